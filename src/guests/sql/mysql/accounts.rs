@@ -20,13 +20,9 @@ struct Account {
 
 impl Accounts {
     pub(super) fn new(root_password: &str) -> Self {
-        Self(
-            [(
-                "root".to_owned(),
-                Account { password: root_password.to_owned(), databases: [ALL.to_owned()].into() },
-            )]
-            .into(),
-        )
+        let root =
+            Account { password: root_password.to_owned(), databases: [ALL.to_owned()].into() };
+        Self([("root".to_owned(), root)].into())
     }
 
     pub(crate) fn authenticate(
@@ -38,6 +34,7 @@ impl Accounts {
         if self.0.get(user).is_some_and(|account| account.password == password) {
             return Ok(());
         }
+
         let given = if password.is_empty() { "NO" } else { "YES" };
         Err(MysqlError::new(
             1045,
@@ -46,6 +43,7 @@ impl Accounts {
         ))
     }
 
+    /// Checks that a user may use a database. Everyone may read `information_schema`.
     pub(super) fn authorize(&self, user: Option<&str>, database: &str) -> Result<(), MysqlError> {
         let Some(user) = user.filter(|_| database != "information_schema") else { return Ok(()) };
         if self.0.get(user).is_some_and(|account| {
@@ -53,6 +51,7 @@ impl Accounts {
         }) {
             return Ok(());
         }
+
         Err(MysqlError::new(
             1044,
             "42000",
@@ -60,6 +59,7 @@ impl Accounts {
         ))
     }
 
+    /// An administrator is a user with a grant on `*.*`. `privilege` is only for the message.
     pub(crate) fn require_administrator(
         &self,
         user: Option<&str>,
@@ -79,10 +79,12 @@ impl Accounts {
         is_optional: bool,
     ) -> Result<(), MysqlError> {
         let name = &operands.first().ok_or_else(|| MysqlError::syntax(""))?.value;
+        // `CREATE` needs a new name, and the others an existing one.
         if self.0.contains_key(name) == (verb == "create") {
             let text = format!("Operation {} USER failed for '{name}'@'%'", verb.to_uppercase());
             return if is_optional { Ok(()) } else { Err(MysqlError::general(1396, text)) };
         }
+
         let account = self.0.entry(name.clone()).or_default();
         if let Some(password) = after("by", operands) {
             password.clone_into(&mut account.password);
@@ -98,18 +100,25 @@ impl Accounts {
         let (database, name) = after("on", all)
             .zip(after("to", all).or(after("from", all)))
             .ok_or_else(|| MysqlError::syntax(""))?;
+
+        // As in old versions, a grant with `IDENTIFIED BY` creates the user.
         if let Some(password) = after("by", all) {
             password.clone_into(&mut self.0.entry(name.to_owned()).or_default().password);
         }
         let account = self.0.get_mut(name).ok_or_else(|| {
             MysqlError::new(1410, "42000", "You are not allowed to create a user with GRANT")
         })?;
-        account.databases.remove(database);
-        account.databases.extend((all[0].keyword == "grant").then(|| database.to_owned()));
+
+        if all[0].keyword == "grant" {
+            account.databases.insert(database.to_owned());
+        } else {
+            account.databases.remove(database);
+        }
         Ok(())
     }
 }
 
+/// The value of the token that follows `keyword`.
 fn after<'t>(keyword: &str, all: &'t [Token]) -> Option<&'t str> {
     all.windows(2).find(|pair| pair[0].keyword == keyword).map(|pair| pair[1].value.as_str())
 }

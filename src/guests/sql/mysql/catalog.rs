@@ -35,7 +35,7 @@ impl Catalog {
         }
     }
 
-    /// `position` is that of the log.
+    /// A snapshot, which includes everything up to `position` in the log.
     pub(crate) fn encode(&self, position: u64) -> Vec<u8> {
         to_json(&(position, &self.accounts, SavedCluster::from_cluster(&self.cluster)))
     }
@@ -71,6 +71,8 @@ impl Catalog {
     ) -> Result<Answer, MysqlError> {
         let all: Vec<Token> = tokens(&event.sql).collect();
         let words = keywords(&all);
+
+        // `IF EXISTS` or `IF NOT EXISTS` may stand between the kind of object and its name.
         let is_optional = words.get(2) == Some(&"if");
         let skipped =
             words.iter().skip(2).take_while(|word| ["if", "not", "exists"].contains(word)).count();
@@ -102,18 +104,14 @@ impl Catalog {
     fn change_database(&mut self, verb: &str, name: &str) -> Result<Answer, MysqlError> {
         let databases = &mut self.cluster.databases;
         if verb == "drop" {
-            let missing = || {
-                MysqlError::general(
-                    1008,
-                    format!("Can't drop database '{name}'; database doesn't exist"),
-                )
+            let Some(old) = databases.remove(name) else {
+                let text = format!("Can't drop database '{name}'; database doesn't exist");
+                return Err(MysqlError::general(1008, text));
             };
-            return databases
-                .remove(name)
-                .map(|old| Answer::Done(old.tables.len() as u64))
-                .ok_or_else(missing);
+            return Ok(Answer::Done(old.tables.len() as u64));
         }
 
+        // The name becomes that of a folder.
         if name.is_empty() || name.contains(['/', '.']) {
             return Err(MysqlError::new(
                 1102,
@@ -140,7 +138,9 @@ impl Catalog {
     ) -> Result<Answer, MysqlError> {
         let sql = translate::statement(all)?;
         let database = translate::database_of(all, &event.database)?;
-        database.map(|name| self.database(name, user)).transpose()?;
+        if let Some(name) = database {
+            self.database(name, user)?;
+        }
         let database = database.unwrap_or_default();
         if SYSTEM_DATABASES.contains(&database) {
             return Err(MysqlError::not_modelled(&format!("the tables of {database}")));
@@ -148,6 +148,7 @@ impl Catalog {
 
         let request = PgRequest { database: database.to_owned(), ..PgRequest::default() };
         let moment = ReplayState {
+            // MySQL's `NOW()` has whole seconds.
             now: (event.unix_millis / 1_000).saturating_mul(1_000_000),
             seed: event.unix_millis.unsigned_abs(),
         };
@@ -162,6 +163,8 @@ impl Catalog {
         if outcome.tag.starts_with("INSERT") {
             advance_auto_increments(session.current_database_mut());
         }
+
+        // A command tag such as `UPDATE 3` ends in the number of rows.
         let affected = outcome.tag.rsplit(' ').next().and_then(|count| count.parse().ok());
         Ok(outcome.table.as_ref().map_or(Answer::Done(affected.unwrap_or(0)), result_set))
     }
@@ -183,10 +186,6 @@ fn advance_auto_increments(database: &mut Database) {
 }
 
 fn result_set(relation: &Relation) -> Answer {
-    let cell = |(value, field): (&Value, &Field)| {
-        let text = value.format(field.kind)?;
-        Some(if field.kind == SqlType::Boolean { u8::from(text == "t").to_string() } else { text })
-    };
     Answer::Rows(ResultSet {
         columns: relation
             .fields
@@ -196,7 +195,13 @@ fn result_set(relation: &Relation) -> Answer {
         rows: relation
             .rows
             .iter()
-            .map(|row: &Row| row.iter().zip(&relation.fields).map(cell).collect())
+            .map(|row: &Row| row.iter().zip(&relation.fields).map(format_cell).collect())
             .collect(),
     })
+}
+
+/// MySQL has no booleans: it shows 1 and 0.
+fn format_cell((value, field): (&Value, &Field)) -> Option<String> {
+    let text = value.format(field.kind)?;
+    Some(if field.kind == SqlType::Boolean { u8::from(text == "t").to_string() } else { text })
 }

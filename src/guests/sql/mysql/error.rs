@@ -38,6 +38,7 @@ impl MysqlError {
         Self::new(1146, "42S02", format!("Table '{database}.{table}' doesn't exist"))
     }
 
+    /// Translates an error of the engine, which is told by the first word of PostgreSQL's message.
     pub(crate) fn from_engine(error: &SqlError, database: &str, sql: &str) -> Self {
         let text = &error.message;
         let name = text.split('"').nth(1).unwrap_or_default();
@@ -57,6 +58,7 @@ impl MysqlError {
             }
             ("null", _) => Self::new(1048, "23000", format!("Column '{name}' cannot be null")),
             ("duplicate", _) => {
+                // The detail reads `Key (id)=(1) already exists.`
                 let value = error.detail.split(['(', ')']).nth(3).unwrap_or_default();
                 let key = name.replace("_pkey", ".PRIMARY");
                 Self::new(1062, "23000", format!("Duplicate entry '{value}' for key '{key}'"))

@@ -32,16 +32,17 @@ pub(crate) fn tokens(sql: &str) -> impl Iterator<Item = Token> {
     let mut rest = sql;
     std::iter::from_fn(move || {
         rest = skip_comments(rest);
-        let is_letter = |letter: char| letter.is_alphanumeric() || letter == '_' || letter == '$';
+        // The token that is written as it is, up to `after`.
         let plain = |kind, after: &str| {
             (kind, rest[..rest.len() - after.len()].to_owned(), rest.len() - after.len())
         };
         let (kind, value, length) = match rest.chars().next()? {
             quote @ ('\'' | '"' | '`') => {
+                // An open quote takes the rest of the text.
                 quoted(rest, quote).unwrap_or_else(|| plain(Kind::Symbol, ""))
             }
             '@' if rest.starts_with("@@") => {
-                plain(Kind::Variable, rest[2..].trim_start_matches(|it| is_letter(it) || it == '.'))
+                plain(Kind::Variable, rest[2..].trim_start_matches(|c| is_letter(c) || c == '.'))
             }
             '\\' if rest[1..].starts_with(['g', 'G']) => plain(Kind::Symbol, &rest[2..]),
             first if is_letter(first) => plain(Kind::Word, rest.trim_start_matches(is_letter)),
@@ -59,11 +60,16 @@ pub(crate) fn tokens(sql: &str) -> impl Iterator<Item = Token> {
     })
 }
 
+fn is_letter(letter: char) -> bool {
+    letter.is_alphanumeric() || letter == '_' || letter == '$'
+}
+
 fn skip_comments(mut rest: &str) -> &str {
     loop {
         rest =
             rest.trim_start_matches(|letter: char| letter.is_whitespace() || letter == '\u{feff}');
         let end = match rest.as_bytes() {
+            // `--` begins a comment only if white space follows.
             [b'#', ..] | [b'-', b'-'] | [b'-', b'-', ..=b' ', ..] => "\n",
             [b'/', b'*', ..] => "*/",
             _ => return rest,
@@ -78,6 +84,7 @@ fn quoted(text: &str, quote: char) -> Option<(Kind, String, usize)> {
     let mut letters = text.char_indices().skip(1).peekable();
     loop {
         value.push(match letters.next()? {
+            // A doubled quote stands for itself.
             (at, letter)
                 if letter == quote && letters.next_if(|(_, next)| *next == quote).is_none() =>
             {
@@ -94,6 +101,7 @@ fn quoted(text: &str, quote: char) -> Option<(Kind, String, usize)> {
     }
 }
 
+/// Writes a text as a string literal.
 pub fn quote(text: &str) -> String {
     format!("'{}'", text.replace('\\', "\\\\").replace('\'', "\\'").replace('\n', "\\n"))
 }
@@ -117,6 +125,7 @@ pub(crate) fn split(script: &str) -> (Vec<Statement>, Option<Statement>) {
         counted = span.start;
         Statement { sql: script[span].to_owned(), line, is_vertical }
     };
+
     for token in tokens(script) {
         if token.keyword == ";" || token.keyword == "\\g" {
             all.extend(
@@ -126,6 +135,7 @@ pub(crate) fn split(script: &str) -> (Vec<Statement>, Option<Statement>) {
             start.get_or_insert(token.span.start);
         }
     }
+
     (all, start.map(|start| statement(start..script.len(), false)))
 }
 

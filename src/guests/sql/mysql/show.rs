@@ -15,16 +15,9 @@ impl Catalog {
     ) -> Result<Answer, MysqlError> {
         let words = keywords(all);
         let last = &all[all.len() - 1].value;
-        let table = || {
-            self.table(
-                if let [.., _, ".", _] = words[..] {
-                    &all[all.len() - 3].value
-                } else {
-                    &event.database
-                },
-                last,
-                user,
-            )
+        let database = match words[..] {
+            [.., _, ".", _] => &all[all.len() - 3].value,
+            _ => &event.database,
         };
 
         Ok(match words[..] {
@@ -43,9 +36,11 @@ impl Catalog {
             }
             ["show", "create", "table", ..] => Answer::table(
                 ["Table", "Create Table"],
-                [[last.clone(), definition(last, table()?)]],
+                [[last.clone(), definition(last, self.table(database, last, user)?)]],
             ),
-            ["describe" | "desc", ..] | ["show", "columns", "from", ..] => describe(table()?),
+            ["describe" | "desc", ..] | ["show", "columns", "from", ..] => {
+                describe(self.table(database, last, user)?)
+            }
             _ => return Err(MysqlError::not_modelled(&event.sql)),
         })
     }
@@ -58,6 +53,8 @@ impl Catalog {
             .ok_or_else(|| MysqlError::no_table(database, name))?)
     }
 
+    /// The output of `mysqldump`. See [`Command::Dump`](super::protocol::Command::Dump) for the
+    /// names.
     pub(crate) fn dump(
         &self,
         names: &[String],
@@ -66,6 +63,7 @@ impl Catalog {
     ) -> Result<String, MysqlError> {
         let (named, tables) =
             names.split_at(if creates_databases { names.len() } else { names.len().min(1) });
+        // Without names it dumps all databases but the system's.
         let all = self
             .database_names()
             .filter(|name| named.is_empty() && !SYSTEM_DATABASES.contains(&name.as_str()));
@@ -76,13 +74,10 @@ impl Catalog {
                 text +=
                     &format!("\nCREATE DATABASE IF NOT EXISTS `{database}`;\nUSE `{database}`;\n");
             }
-            for name in self
-                .database(database, user)?
-                .tables
-                .keys()
-                .filter(|_| tables.is_empty())
-                .chain(tables)
-            {
+            let all_tables = self.database(database, user)?.tables.keys();
+            let names: Vec<&String> =
+                if tables.is_empty() { all_tables.collect() } else { tables.iter().collect() };
+            for name in names {
                 let table = self.table(database, name, user)?;
                 text +=
                     &format!("\nDROP TABLE IF EXISTS `{name}`;\n{};\n", definition(name, table));
@@ -108,6 +103,7 @@ fn values(row: &Row, table: &Table) -> String {
     literals.collect::<Vec<_>>().join(",")
 }
 
+/// MySQL's name for the engine's type.
 fn type_name(column: &Column) -> String {
     let names = [
         ("character varying", "varchar"),
@@ -129,27 +125,27 @@ fn default_of(column: &Column) -> Option<String> {
 }
 
 fn describe(table: &Table) -> Answer {
-    let row = |(at, column): (usize, &Column)| {
-        let key =
-            table.keys.iter().find(|key| key.columns.contains(&at)).map_or("", |key| {
-                match key.sort {
-                    KeyKind::Primary => "PRI",
-                    KeyKind::Unique | KeyKind::UniqueIndex => "UNI",
-                    KeyKind::Index => "MUL",
-                }
-            });
-        let null = if column.is_required { "NO" } else { "YES" };
-        let extra = column.sequence().map_or("", |_| "auto_increment");
-        let default = default_of(column)
-            .map_or_else(|| "NULL".to_owned(), |text| text.trim_matches('\'').to_owned());
-        [column.name.clone(), type_name(column), null.into(), key.into(), default, extra.into()]
-    };
     Answer::table(
         ["Field", "Type", "Null", "Key", "Default", "Extra"],
-        table.columns.iter().enumerate().map(row),
+        table.columns.iter().enumerate().map(|(at, column)| describe_column(table, at, column)),
     )
 }
 
+fn describe_column(table: &Table, at: usize, column: &Column) -> [String; 6] {
+    let key =
+        table.keys.iter().find(|key| key.columns.contains(&at)).map_or("", |key| match key.sort {
+            KeyKind::Primary => "PRI",
+            KeyKind::Unique | KeyKind::UniqueIndex => "UNI",
+            KeyKind::Index => "MUL",
+        });
+    let null = if column.is_required { "NO" } else { "YES" };
+    let extra = column.sequence().map_or("", |_| "auto_increment");
+    let default = default_of(column)
+        .map_or_else(|| "NULL".to_owned(), |text| text.trim_matches('\'').to_owned());
+    [column.name.clone(), type_name(column), null.into(), key.into(), default, extra.into()]
+}
+
+/// The `CREATE TABLE` statement.
 fn definition(name: &str, table: &Table) -> String {
     let columns = table.columns.iter().map(|column| {
         let default = default_of(column).map(|text| format!(" DEFAULT {text}")).unwrap_or_default();

@@ -17,6 +17,7 @@ pub(crate) fn bind(
     for (at, token) in all.iter().enumerate() {
         let (literal, last) = match words[at..] {
             [word, ..] if token.kind == Kind::Variable => {
+                // `@@global.port` is `port`.
                 let name = word.rsplit(['@', '.']).next().unwrap_or_default();
                 let value = value_of(name)
                     .ok_or_else(|| MysqlError::not_modelled(&format!("the variable '{name}'")))?;
@@ -49,18 +50,21 @@ pub(crate) fn column_titles(sql: &str) -> Vec<String> {
     let list = split_outside(&all, &["from", "where", "limit", "union", "order"])
         .next()
         .unwrap_or_default();
-    let title = |item: &[Token]| {
-        let first = item.first()?;
-        let last = item.last()?;
-        let is_name = last.kind != Kind::Symbol
-            && !last.keyword.starts_with(|letter: char| letter.is_ascii_digit());
-        match keywords(item)[..] {
-            [.., "*"] => None,
-            [_] | [_, _] | [_, ".", _] | [.., "as" | ")", _] if is_name => Some(last.value.clone()),
-            _ => Some(sql[first.span.start..last.span.end].to_owned()),
-        }
-    };
-    items(list).map(title).collect::<Option<_>>().unwrap_or_default()
+    // A column or an alias gives its name, and anything else its text.
+    items(list).map(|item| column_title(item, sql)).collect::<Option<_>>().unwrap_or_default()
+}
+
+/// `None` for a wildcard.
+fn column_title(item: &[Token], sql: &str) -> Option<String> {
+    let first = item.first()?;
+    let last = item.last()?;
+    let is_name = last.kind != Kind::Symbol
+        && !last.keyword.starts_with(|letter: char| letter.is_ascii_digit());
+    match keywords(item)[..] {
+        [.., "*"] => None,
+        [_] | [_, _] | [_, ".", _] | [.., "as" | ")", _] if is_name => Some(last.value.clone()),
+        _ => Some(sql[first.span.start..last.span.end].to_owned()),
+    }
 }
 
 /// The database of the tables that a statement names; `None` if it names none.
@@ -69,6 +73,7 @@ pub(super) fn database_of<'a>(
     selected: &'a str,
 ) -> Result<Option<&'a str>, MysqlError> {
     let words = keywords(all);
+    // A table's name follows certain keywords. The first two arms are their other uses.
     let mut named = (0..all.len()).filter_map(|at| match words[at..] {
         [_, "(" | "if" | "table" | "dual" | "current_timestamp" | "cascade", ..] => None,
         ["on", ..] if !words[..at.min(3)].contains(&"index") => None,
@@ -87,6 +92,7 @@ pub(super) fn database_of<'a>(
     }
 }
 
+/// Translates a statement about tables.
 pub(super) fn statement(all: &[Token]) -> Result<String, MysqlError> {
     let words = keywords(all);
     if words.windows(2).any(|pair| pair == ["duplicate", "key"]) {
@@ -101,7 +107,7 @@ pub(super) fn statement(all: &[Token]) -> Result<String, MysqlError> {
                 ["key" | "index" | "fulltext", ..] => None,
                 ["unique", ..] => Some(format!(
                     "UNIQUE {}",
-                    render(&item[item.iter().position(|it| it.keyword == "(")?..], false)
+                    render(&item[item.iter().position(|token| token.keyword == "(")?..], false)
                 )),
                 _ => Some(render(item, true)),
             });
@@ -118,6 +124,7 @@ pub(super) fn statement(all: &[Token]) -> Result<String, MysqlError> {
     })
 }
 
+/// Writes tokens in the engine's dialect. `is_definition` is for those that define a column.
 fn render(all: &[Token], is_definition: bool) -> String {
     let words = keywords(all);
     let mut sql = String::new();
@@ -127,10 +134,11 @@ fn render(all: &[Token], is_definition: bool) -> String {
             sql.push(' ');
         }
 
-        let replaced = (is_definition && at > 0)
-            .then(|| in_definition(&words[at..]))
-            .flatten()
-            .or_else(|| in_expression(&words[at..]));
+        let mut replaced = in_expression(&words[at..]);
+        // The first word of a definition is the column's name, whatever it looks like.
+        if is_definition && at > 0 {
+            replaced = in_definition(&words[at..]).or(replaced);
+        }
         let (text, count) = match (replaced, token.kind, &words[at..]) {
             (Some((text, count)), ..) => (text.to_owned(), count),
             // The statement runs in the database that it names.
@@ -139,6 +147,7 @@ fn render(all: &[Token], is_definition: bool) -> String {
                 (format!("LIMIT {count} OFFSET {offset}"), 4)
             }
             (_, Kind::Text, _) => (format!("'{}'", token.value.replace('\'', "''")), 1),
+            // `user` is a name in MySQL, and reserved in PostgreSQL.
             (_, Kind::Name, _) | (_, _, ["user", ..]) => {
                 (format!("\"{}\"", token.value.to_lowercase().replace('"', "\"\"")), 1)
             }
@@ -179,6 +188,7 @@ fn in_expression(words: &[&str]) -> Option<(&'static str, usize)> {
         ["uuid", "(", ")", ..] => ("gen_random_uuid()::text", 3),
         ["rand", "(", ..] => ("random", 1),
         ["ifnull", "(", ..] => ("coalesce", 1),
+        // MySQL's default collation ignores case.
         ["like", ..] => ("ILIKE", 1),
         // Untyped, so that it serves as a number and as a condition.
         ["true", ..] => ("'1'", 1),

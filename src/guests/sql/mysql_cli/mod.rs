@@ -62,6 +62,7 @@ impl Mysql {
             return Err((0, format!("{name}  Ver {version} for Linux on x86_64 ({edition})")));
         }
 
+        // An option wins over the environment.
         let setting = |letter, variable: &str, default: &str| {
             options.get(letter).or(env.get(variable)).map_or(default, String::as_str).to_owned()
         };
@@ -107,7 +108,8 @@ impl Mysql {
         self.has_terminal && !self.options.has('e')
     }
 
-    fn ask(
+    /// Reads a line. The prompt is shown once, however often the read has to wait.
+    fn read_line(
         &mut self,
         text: &str,
         host: HostPid,
@@ -124,7 +126,8 @@ impl Mysql {
     fn connect(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Stage, Step> {
         // `-p` without a value asks for the password.
         if self.options.get('p').is_some_and(String::is_empty) {
-            self.session.password = self.ask("Enter password: ", host, kernel)?.unwrap_or_default();
+            self.session.password =
+                self.read_line("Enter password: ", host, kernel)?.unwrap_or_default();
         }
 
         match self.first_command() {
@@ -137,6 +140,7 @@ impl Mysql {
         Ok(Stage::Connecting)
     }
 
+    /// What is sent on connecting. For `mysqladmin` and `mysqldump` it is all there is to do.
     fn first_command(&self) -> Result<Command, &'static str> {
         let names = &self.options.operands;
         if self.name.ends_with("dump") {
@@ -164,6 +168,7 @@ impl Mysql {
         })
     }
 
+    /// Waits for the server's answer, and takes over the session that comes with it.
     fn receive(
         &mut self,
         host: HostPid,
@@ -172,12 +177,6 @@ impl Mysql {
         let received = self.connection.receive(host, kernel)?;
 
         let Connection { name, port, .. } = &self.connection;
-        let unreachable = |errno: u8| {
-            Err(MysqlError::general(
-                2003,
-                format!("Can't connect to MySQL server on '{name}:{port}' ({errno})"),
-            ))
-        };
 
         let response = match received {
             Received::Bytes(bytes) => decode(&bytes),
@@ -185,13 +184,14 @@ impl Mysql {
             Received::UnknownHost => {
                 Err(MysqlError::general(2005, format!("Unknown MySQL server host '{name}' (-2)")))
             }
+            // For `localhost` the real client uses the Unix socket.
             _ if name == "localhost" => Err(MysqlError::general(
                 2002,
                 "Can't connect to local MySQL server through socket '/var/run/mysqld/mysqld.sock' (2)",
             )),
-            Received::TimedOut => unreachable(110),
-            Received::Refused => unreachable(111),
-            Received::NoRoute => unreachable(113),
+            Received::TimedOut => Err(cannot_connect(name, *port, 110)),
+            Received::Refused => Err(cannot_connect(name, *port, 111)),
+            Received::NoRoute => Err(cannot_connect(name, *port, 113)),
         };
 
         Ok(response.map(|(session, answer)| {
@@ -200,6 +200,7 @@ impl Mysql {
         }))
     }
 
+    /// Prints the answer to the first command.
     fn greet(&mut self, answer: Answer) -> Stage {
         let Answer::Text(text) = answer else { return Stage::Done(0) };
         if self.name.ends_with("dump") {
@@ -263,18 +264,23 @@ impl Mysql {
             return self.read_typed_line(host, kernel);
         }
 
+        // A script is read whole, and its last statement needs no semicolon.
         let Some(input) = &mut self.input else { return Ok(Stage::Done(0)) };
         let (statements, last) = match self.options.get('e') {
             Some(script) => split(script),
             None => split(&String::from_utf8_lossy(&input.read_to_end(host, kernel)?)),
         };
-        (self.statements, self.input) = (statements.into_iter().chain(last).collect(), None);
+        self.statements = statements.into_iter().chain(last).collect();
+        self.input = None;
         Ok(Stage::Idle)
     }
 
     fn read_typed_line(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Stage, Step> {
-        let Some(line) =
-            self.ask(if self.unfinished.is_empty() { "mysql> " } else { "    -> " }, host, kernel)?
+        let Some(line) = self.read_line(
+            if self.unfinished.is_empty() { "mysql> " } else { "    -> " },
+            host,
+            kernel,
+        )?
         else {
             return Ok(Stage::Done(0));
         };
@@ -290,17 +296,17 @@ impl Mysql {
         };
 
         let (statements, last) = split(&format!("{}{line}{end}", self.unfinished));
-        (self.statements, self.unfinished) =
-            (statements.into(), last.map(|it| it.sql).unwrap_or_default());
+        self.statements = statements.into();
+        self.unfinished = last.map_or_else(String::new, |statement| statement.sql);
         Ok(Stage::Idle)
     }
 
     fn print(&mut self, result: Result<Answer, MysqlError>, statement: &Statement) -> Stage {
-        let rows = |count: u64| format!("{count} row{}", if count == 1 { "" } else { "s" });
         let summary = match result {
             Err(error) => {
                 self.output
                     .print_error(&error.format((!self.is_interactive()).then_some(statement.line)));
+                // A script stops at its first error, unless `-f` forces it on.
                 return if self.is_interactive() || self.options.has('f') {
                     Stage::Idle
                 } else {
@@ -308,18 +314,22 @@ impl Mysql {
                 };
             }
             Ok(Answer::Rows(set)) if !set.rows.is_empty() => {
-                let has = |letter| self.options.has(letter);
-                self.output.print(if statement.is_vertical || has('E') {
+                self.output.print(if statement.is_vertical || self.options.has('E') {
                     table::vertical(&set)
-                } else if has('t') || self.has_terminal && !has('s') {
-                    table::boxed(&set, !has('N'))
+                } else if self.options.has('t') || self.has_terminal && !self.options.has('s') {
+                    table::boxed(&set, !self.options.has('N'))
                 } else {
-                    table::tabbed(&set, !has('N') && (self.has_terminal || !has('s')))
+                    table::tabbed(
+                        &set,
+                        !self.options.has('N') && (self.has_terminal || !self.options.has('s')),
+                    )
                 });
-                format!("{} in set (0.00 sec)\n", rows(set.rows.len() as u64))
+                format!("{} in set (0.00 sec)\n", format_row_count(set.rows.len() as u64))
             }
             Ok(Answer::Rows(_) | Answer::Events(_)) => "Empty set (0.00 sec)\n".to_owned(),
-            Ok(Answer::Done(count)) => format!("Query OK, {} affected (0.00 sec)\n", rows(count)),
+            Ok(Answer::Done(count)) => {
+                format!("Query OK, {} affected (0.00 sec)\n", format_row_count(count))
+            }
             Ok(Answer::Text(text)) => text,
         };
 
@@ -330,11 +340,16 @@ impl Mysql {
     }
 }
 
+fn format_row_count(count: u64) -> String {
+    format!("{count} row{}", if count == 1 { "" } else { "s" })
+}
+
 impl Guest for Mysql {
     fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
         let (host, kernel, out) = ctx.split();
 
         loop {
+            // A prompt is written directly, so all other output has to be out first.
             if !self.output.flush(out) || !out.is_empty() {
                 return Step::Again;
             }
@@ -354,4 +369,8 @@ impl Guest for Mysql {
             };
         }
     }
+}
+
+fn cannot_connect(host: &str, port: u16, errno: u8) -> MysqlError {
+    MysqlError::general(2003, format!("Can't connect to MySQL server on '{host}:{port}' ({errno})"))
 }

@@ -31,30 +31,19 @@ impl Options {
     pub(super) fn parse(args: &[String]) -> Result<Self, String> {
         let mut options = Self::default();
         let mut args = args.iter();
-        let needs_value = |letter| NAMES[..5].iter().any(|(other, _)| *other == letter);
         while let Some(arg) = args.next() {
-            let mut set = |letter, given: Option<&str>| {
-                let value = given.or_else(|| {
-                    if needs_value(letter) { args.next().map(String::as_str) } else { Some("") }
-                });
-                let value = value.ok_or_else(|| format!("option '{arg}' requires an argument."));
-                value.map(|value| _ = options.values.insert(letter, value.to_owned()))
-            };
-
             if let Some(long) = arg.strip_prefix("--").filter(|long| *long != "password=") {
                 let (name, value) =
                     long.split_once('=').map_or((long, None), |(name, value)| (name, Some(value)));
-                NAMES
-                    .iter()
-                    .filter(|(_, other)| *other == name)
-                    .try_for_each(|(letter, _)| set(*letter, value))?;
+                if let Some((letter, _)) = NAMES.iter().find(|(_, known)| *known == name) {
+                    options.set(*letter, value, arg, &mut args)?;
+                }
             } else if let Some(letters) = arg.strip_prefix('-') {
                 for (at, letter) in letters.char_indices().take_while(|(_, letter)| *letter != '-')
                 {
-                    set(
-                        letter,
-                        Some(&letters[at + letter.len_utf8()..]).filter(|rest| !rest.is_empty()),
-                    )?;
+                    let attached =
+                        Some(&letters[at + letter.len_utf8()..]).filter(|rest| !rest.is_empty());
+                    options.set(letter, attached, arg, &mut args)?;
                     // The rest of the argument was the value. A password can only be given this
                     // way.
                     if needs_value(letter) || letter == 'p' {
@@ -68,6 +57,25 @@ impl Options {
         Ok(options)
     }
 
+    /// Without an attached value, an option that needs one takes the next of `rest`.
+    fn set(
+        &mut self,
+        letter: char,
+        attached: Option<&str>,
+        arg: &str,
+        rest: &mut std::slice::Iter<'_, String>,
+    ) -> Result<(), String> {
+        let value = match attached {
+            Some(value) => value,
+            None if needs_value(letter) => {
+                rest.next().ok_or_else(|| format!("option '{arg}' requires an argument."))?
+            }
+            None => "",
+        };
+        self.values.insert(letter, value.to_owned());
+        Ok(())
+    }
+
     pub(super) fn get(&self, letter: char) -> Option<&String> {
         self.values.get(&letter)
     }
@@ -75,4 +83,8 @@ impl Options {
     pub(super) fn has(&self, letter: char) -> bool {
         self.values.contains_key(&letter)
     }
+}
+
+fn needs_value(letter: char) -> bool {
+    NAMES[..5].iter().any(|(other, _)| *other == letter)
 }

@@ -8,37 +8,32 @@ use crate::mysql::protocol::ResultSet;
 const WIDTH_MAX: usize = 1_024;
 
 fn lines(set: &ResultSet, has_titles: bool) -> Vec<Vec<&str>> {
-    let titles = has_titles.then(|| set.columns.iter().map(|(title, _)| title.as_str()).collect());
-    titles
-        .into_iter()
-        .chain(
-            set.rows
-                .iter()
-                .map(|row| row.iter().map(|cell| cell.as_deref().unwrap_or("NULL")).collect()),
-        )
-        .collect()
+    let mut lines = Vec::new();
+    if has_titles {
+        lines.push(set.columns.iter().map(|(title, _)| title.as_str()).collect());
+    }
+    for row in &set.rows {
+        lines.push(row.iter().map(|cell| cell.as_deref().unwrap_or("NULL")).collect());
+    }
+    lines
 }
 
+/// The format for scripts: cells separated by tabs.
 pub(super) fn tabbed(set: &ResultSet, has_titles: bool) -> String {
-    let escape = |cell: &&str| cell.replace('\\', "\\\\").replace('\n', "\\n").replace('\t', "\\t");
     lines(set, has_titles)
         .iter()
-        .map(|line| line.iter().map(escape).collect::<Vec<_>>().join("\t") + "\n")
+        .map(|line| line.iter().map(|cell| escape(cell)).collect::<Vec<_>>().join("\t") + "\n")
         .collect()
 }
 
+fn escape(cell: &str) -> String {
+    cell.replace('\\', "\\\\").replace('\n', "\\n").replace('\t', "\\t")
+}
+
+/// The format for terminals, with numbers aligned to the right.
 pub(super) fn boxed(set: &ResultSet, has_titles: bool) -> String {
     let lines = lines(set, has_titles);
-    let width_of = |at: usize| {
-        lines
-            .iter()
-            .filter_map(|line| line.get(at))
-            .map(|cell| cell.width())
-            .max()
-            .unwrap_or(0)
-            .min(WIDTH_MAX)
-    };
-    let widths: Vec<usize> = (0..set.columns.len()).map(width_of).collect();
+    let widths: Vec<usize> = (0..set.columns.len()).map(|at| column_width(&lines, at)).collect();
 
     let rule =
         widths.iter().fold("+".to_owned(), |rule, width| rule + &"-".repeat(width + 2) + "+")
@@ -60,6 +55,17 @@ pub(super) fn boxed(set: &ResultSet, has_titles: bool) -> String {
     text + &rule
 }
 
+fn column_width(lines: &[Vec<&str>], at: usize) -> usize {
+    lines
+        .iter()
+        .filter_map(|line| line.get(at))
+        .map(|cell| cell.width())
+        .max()
+        .unwrap_or(0)
+        .min(WIDTH_MAX)
+}
+
+/// The format of `\G`: a line for each column.
 pub(super) fn vertical(set: &ResultSet) -> String {
     let width =
         set.columns.iter().map(|(title, _)| title.width()).max().unwrap_or(0).min(WIDTH_MAX);

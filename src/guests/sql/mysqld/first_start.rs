@@ -13,6 +13,8 @@ use podlab_machine::guest::GuestContext;
 
 const SCRIPTS: &str = "/docker-entrypoint-initdb.d";
 
+/// Makes the data directory, the root account, and what the variables and scripts ask for. The
+/// error is a line for the log.
 pub(super) fn initialize(
     settings: &Settings,
     ctx: &mut GuestContext<'_, '_>,
@@ -24,18 +26,16 @@ pub(super) fn initialize(
     }
 
     note("Initializing database files", ctx);
+    // MySQL 5.7 has to be told to overlook the `lost+found` of a new volume.
     let ignored = if settings.text("version").starts_with("5.7") {
         settings.text("ignore_db_dir")
     } else {
         "lost+found"
     };
-    if !settings.is_mariadb()
-        && ctx
-            .list(folder)
-            .unwrap_or_default()
-            .iter()
-            .any(|name| !name.starts_with('.') && **name != *ignored)
-    {
+    let has_files = ctx
+        .list(folder)
+        .is_ok_and(|names| names.iter().any(|name| !name.starts_with('.') && **name != *ignored));
+    if has_files && !settings.is_mariadb() {
         return Err(
             "[ERROR] --initialize specified but the data directory has files in it. Aborting."
                 .into(),
@@ -45,6 +45,7 @@ pub(super) fn initialize(
     let store = Store::create(folder, Catalog::new(&password), ctx).map_err(|error| {
         format!("mysqld: Can't create/write to file '{folder}is_writable' ({error})")
     })?;
+    // Like the entrypoint's temporary server, this one does not listen.
     let mut server =
         Mysqld { settings: settings.clone(), store, replica: None, listen_at: None, exit_at: None };
 
@@ -105,6 +106,7 @@ impl Mysqld {
 
 fn root_password(settings: &Settings, ctx: &mut GuestContext<'_, '_>) -> Result<String, String> {
     if variable("RANDOM_ROOT_PASSWORD", ctx).is_some() {
+        // Derived from the Pod and the time, so that every run gets the same.
         let digest = Sha256::digest(format!("{} {}", ctx.hostname(), ctx.unix_millis()));
         let password: String = digest.iter().map(|byte| char::from(b'a' + byte % 26)).collect();
         note(&format!("GENERATED ROOT PASSWORD: {password}"), ctx);
@@ -129,14 +131,18 @@ fn root_password(settings: &Settings, ctx: &mut GuestContext<'_, '_>) -> Result<
 /// Given directly or, with `_FILE`, in a file.
 fn variable(name: &str, ctx: &mut GuestContext<'_, '_>) -> Option<String> {
     let env = ctx.env();
-    let get = |suffix: &str| {
-        ["MARIADB", "MYSQL"].iter().find_map(|prefix| {
-            env.get(&format!("{prefix}_{name}{suffix}")).filter(|it| !it.is_empty())
-        })
+    let given = |suffix: &str| {
+        let mut values = ["MARIADB", "MYSQL"]
+            .iter()
+            .filter_map(|prefix| env.get(&format!("{prefix}_{name}{suffix}")));
+        values.find(|value| !value.is_empty())
     };
-    get("")
-        .cloned()
-        .or_else(|| Some(ctx.read_text(get("_FILE")?).ok()?.trim_end_matches('\n').to_owned()))
+
+    if let Some(value) = given("") {
+        return Some(value.clone());
+    }
+    let text = ctx.read_text(given("_FILE")?).ok()?;
+    Some(text.trim_end_matches('\n').to_owned())
 }
 
 fn note(text: &str, ctx: &mut GuestContext<'_, '_>) {

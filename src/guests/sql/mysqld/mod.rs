@@ -35,6 +35,7 @@ struct Mysqld {
     exit_at: Option<SimTime>,
 }
 
+/// Starts the server, after setting up its data directory if that is empty.
 pub fn start(ctx: &mut GuestContext<'_, '_>) -> Started {
     let settings = Settings::read(ctx).map_err(|message| fail(&message, ctx))?;
     let version = settings.text("version");
@@ -91,6 +92,8 @@ impl Guest for Mysqld {
         if self.exit_at.is_some_and(|at| at <= ctx.now()) {
             return Step::exit(0);
         }
+
+        // Replication runs only while the server is up.
         Step::until(self.listen_at.or(self.exit_at).or_else(|| {
             self.replica.as_mut()?.step(&mut self.store, self.settings.text("server_id"), ctx)
         }))
@@ -105,11 +108,14 @@ impl Guest for Mysqld {
         let Ok((mut session, command)) = serde_json::from_slice(&request.body) else {
             return reset(socket, ctx);
         };
+
         let host = request
             .from
             .filter(|ip| !ip.is_loopback())
             .map_or_else(|| "localhost".to_owned(), |ip| ip.to_string());
+
         match self.answer(&mut session, command, &host, ctx) {
+            // A replica that is up to date waits for the next commit.
             Ok(Answer::Events(events)) if events.is_empty() => hold_back(),
             result => reply(200, to_json(&result.map(|answer| (session, answer)))),
         }
@@ -120,7 +126,10 @@ impl Guest for Mysqld {
     }
 
     fn on_signal(&mut self, signal: Signal) {
-        self.listen_at.take_if(|_| signal == Signal::Term);
+        // A server that is told to stop while it starts never opens its port.
+        if signal == Signal::Term {
+            self.listen_at = None;
+        }
     }
 }
 

@@ -27,9 +27,12 @@ impl Mysqld {
                 session.database.clone_from(&all[1].value);
                 return Ok(Answer::Text("Database changed".into()));
             }
-            ["begin", ..] | ["start", "transaction", ..] => self
-                .store
-                .apply(&session.transaction.replace(Vec::new()).unwrap_or_default(), ctx)?,
+            // `BEGIN` commits a transaction that is open.
+            ["begin", ..] | ["start", "transaction", ..] => {
+                if let Some(open) = session.transaction.replace(Vec::new()) {
+                    self.store.apply(&open, ctx)?;
+                }
+            }
             ["commit"] => self.store.apply(&session.transaction.take().unwrap_or_default(), ctx)?,
             ["rollback"] => session.transaction = None,
             ["change" | "start" | "stop" | "reset" | "shutdown", ..] | ["set", "global", ..] => {
@@ -39,6 +42,7 @@ impl Mysqld {
             ["set", "autocommit", "=", "0" | "off"] | ["set", "password" | "persist", ..] => {
                 return Err(MysqlError::not_modelled(sql));
             }
+            // Accepted without effect, since dumps and drivers send them.
             ["set" | "flush" | "lock" | "unlock", ..] => {}
             ["show", "variables", ref rest @ ..] | ["show", _, "variables", ref rest @ ..] => {
                 return self.show_variables(if rest.is_empty() {
@@ -69,6 +73,8 @@ impl Mysqld {
         Ok(Answer::Done(0))
     }
 
+    /// Makes a statement independent of the session and the server, so that a replay or a replica
+    /// gets the same result.
     fn event(
         &self,
         sql: &str,
@@ -89,6 +95,7 @@ impl Mysqld {
         })
     }
 
+    /// Runs a query on a copy of the data that includes the session's uncommitted writes.
     fn read(
         &self,
         typed: &str,
@@ -102,10 +109,9 @@ impl Mysqld {
         if let Answer::Rows(set) = &mut answer
             && tokens(typed).next().is_some_and(|first| first.keyword == "select")
         {
-            set.columns
-                .iter_mut()
-                .zip(translate::column_titles(typed))
-                .for_each(|(column, title)| column.0 = title);
+            for ((name, _), title) in set.columns.iter_mut().zip(translate::column_titles(typed)) {
+                *name = title;
+            }
         }
         Ok(answer)
     }
@@ -119,6 +125,7 @@ impl Mysqld {
     ) -> Result<Answer, MysqlError> {
         let is_administrator =
             self.store.catalog.accounts.require_administrator(Some(&session.user), "SUPER").is_ok();
+        // `read_only` does not bind administrators.
         let option = if is_administrator { "super_read_only" } else { "read_only" };
         if self.settings.is_on(option) {
             let option = option.replace('_', "-");
@@ -136,6 +143,7 @@ impl Mysqld {
                 "more than {TRANSACTION_MAX} writes in a transaction"
             )));
         }
+
         let mut changed = self.store.preview(&events)?;
         let answer = changed.execute(&event, Some(&session.user))?;
         events.push(event);
@@ -170,7 +178,11 @@ impl Mysqld {
                 let text = "The server is not configured as replica; fix in config file or with CHANGE REPLICATION SOURCE TO";
                 self.replica.as_mut().ok_or_else(|| MysqlError::general(1200, text))?.start();
             }
-            ["stop", "slave" | "replica"] => self.replica.iter_mut().for_each(Replica::stop),
+            ["stop", "slave" | "replica"] => {
+                if let Some(replica) = &mut self.replica {
+                    replica.stop();
+                }
+            }
             ["reset", "slave" | "replica", ..] => {
                 self.replica = None;
                 ctx.remove(&self.store.path(super::replica::FILE));

@@ -1,5 +1,5 @@
-//! A MySQL replica: it fetches the events of its source and runs them, and remembers in a file how
-//! far it has come.
+//! A MySQL replica: replica fetches the events of its source and runs them, and remembers in a file
+//! how far replica has come.
 
 use podlab_engine::SortedMap;
 
@@ -47,6 +47,7 @@ pub(super) fn unreadable_log(why: &str) -> MysqlError {
 }
 
 impl Replica {
+    /// A server that was a replica before starts replicating again by itself.
     pub(super) fn load(store: &Store, ctx: &mut GuestContext<'_, '_>) -> Option<Self> {
         let text = ctx.read_text(&store.path(FILE)).ok()?;
         let options = text
@@ -90,10 +91,12 @@ impl Replica {
                 "This operation cannot be performed with a running replica; run STOP REPLICA first",
             ));
         }
+
         for item in items(options) {
             let [name, _, value] = item else {
-                return Err(MysqlError::syntax(item.first().map_or("", |it| &it.value)));
+                return Err(MysqlError::syntax(item.first().map_or("", |token| &token.value)));
             };
+            // `MASTER_HOST` and `SOURCE_HOST` are the same option.
             let (_, name) =
                 name.keyword.split_once('_').ok_or_else(|| MysqlError::syntax(&name.value))?;
             self.options.insert(name.to_owned(), value.value.clone());
@@ -110,7 +113,8 @@ impl Replica {
     }
 
     pub(super) fn stop(&mut self) {
-        (self.poll, self.is_connected) = (None, false);
+        self.poll = None;
+        self.is_connected = false;
     }
 
     /// Returns when to run again.
@@ -137,6 +141,7 @@ impl Replica {
             let poll = self.poll.as_mut()?;
             let response = match poll.next(|| session.encode(&command), ctx) {
                 None => return Some(poll.wake_at),
+                // An empty answer is the source's heartbeat.
                 Some(Received::Bytes(bytes)) if bytes.is_empty() && self.is_connected => continue,
                 Some(Received::Bytes(bytes)) => decode(&bytes),
                 Some(failure) => Err(MysqlError::general(2003, failure.error_message())),
@@ -146,19 +151,21 @@ impl Replica {
                 Ok((_, Answer::Events(events))) => {
                     if let Err(error) = self.apply(events, store, server_id, ctx) {
                         log(&format!("[ERROR] [Repl] Replica SQL: {}", error.message), ctx);
-                        (self.poll, self.sql_error) = (None, error.message);
+                        self.poll = None;
+                        self.sql_error = error.message;
                     }
                 }
                 Ok(_) => {
-                    (self.is_connected, self.io_error) = (true, String::new());
+                    self.is_connected = true;
+                    self.io_error.clear();
                     log(&format!("[System] [Repl] Replica I/O thread: connected to {source}"), ctx);
                 }
                 Err(error) => {
                     poll.reconnect_later(ctx.now());
-                    let is_fatal = self
-                        .poll
-                        .take_if(|_| [UNREADABLE_LOG, EQUAL_IDS].contains(&error.code))
-                        .is_some();
+                    let is_fatal = [UNREADABLE_LOG, EQUAL_IDS].contains(&error.code);
+                    if is_fatal {
+                        self.poll = None;
+                    }
                     self.io_error = if is_fatal {
                         error.message
                     } else {
@@ -179,7 +186,7 @@ impl Replica {
         ctx: &mut GuestContext<'_, '_>,
     ) -> Result<(), MysqlError> {
         for (event, position) in events {
-            // In a ring of servers an event comes back to where it began.
+            // In a ring of servers an event comes back to where replica began.
             if event.server_id != server_id {
                 store.apply(&[event], ctx)?;
             }
@@ -205,23 +212,23 @@ impl Replica {
         let old_titles =
             titles.map(|title| title.replace("Source", "Master").replace("Replica", "Slave"));
 
-        let row = replica.map(|it| {
-            let (io, sql, lag) = match (it.poll.is_some(), it.is_connected) {
+        let row = replica.map(|replica| {
+            let (io, sql, lag) = match (replica.poll.is_some(), replica.is_connected) {
                 (true, true) => ("Yes", "Yes", "0"),
                 (true, false) => ("Connecting", "Yes", "NULL"),
                 (false, true) => ("Yes", "No", "NULL"),
                 (false, false) => ("No", "No", "NULL"),
             };
             [
-                it.option("host"),
-                it.option("user"),
+                replica.option("host"),
+                replica.option("user"),
                 BINLOG,
-                &it.position().to_string(),
+                &replica.position().to_string(),
                 io,
                 sql,
                 lag,
-                &it.io_error,
-                &it.sql_error,
+                &replica.io_error,
+                &replica.sql_error,
             ]
             .map(str::to_owned)
         });

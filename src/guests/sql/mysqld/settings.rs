@@ -20,7 +20,9 @@ impl Settings {
     pub(super) fn read(ctx: &mut GuestContext<'_, '_>) -> Result<Self, String> {
         let mut settings = Self(SortedMap::new());
         let env = ctx.env();
-        DEFAULTS.split(' ').for_each(|option| settings.set(option));
+        for option in DEFAULTS.split(' ') {
+            settings.set(option);
+        }
         let version = env
             .get("MARIADB_VERSION")
             .map(|number| format!("{number}-MariaDB"))
@@ -29,6 +31,7 @@ impl Settings {
             ("version".to_owned(), version.unwrap_or_default()),
             ("hostname".to_owned(), ctx.hostname().to_owned()),
         ]);
+        // The binary log is on by default only since MySQL 8.
         settings.set(if settings.is_mariadb() || settings.is_version_5() {
             "skip-log-bin"
         } else {
@@ -40,11 +43,11 @@ impl Settings {
         for file in FILES.map(|pattern| expand_path(&view, "/", pattern)).concat() {
             settings.read_file(&file, &ctx.read_text(&file).unwrap_or_default())?;
         }
-        ctx.argv()
-            .iter()
-            .filter_map(|arg| arg.strip_prefix("--"))
-            .filter(|option| *option != "version")
-            .for_each(|option| settings.set(option));
+        for option in ctx.argv().iter().filter_map(|arg| arg.strip_prefix("--")) {
+            if option != "version" {
+                settings.set(option);
+            }
+        }
         Ok(settings)
     }
 
@@ -54,6 +57,7 @@ impl Settings {
             text.lines().filter_map(|line| line.split('#').next()).map(str::trim).zip(1..)
         {
             match (line.chars().next(), group) {
+                // A comment, or an `!include`, whose usual targets are in `FILES`.
                 (None | Some(';' | '!'), _) => {}
                 (Some('['), _) => group = Some(line),
                 (_, None) => {
@@ -74,6 +78,8 @@ impl Settings {
         let name = name.trim().replace('-', "_");
         let value = value.trim().trim_matches(['"', '\'']);
         let is_on = ["on", "1", "true"].contains(&value.to_lowercase().as_str());
+
+        // `super_read_only` implies `read_only`, so each can change the other.
         let (names, value): (&[&str], _) = match (name.as_str(), is_on) {
             ("skip_log_bin" | "disable_log_bin", _) => (&["log_bin"], "OFF"),
             ("super_read_only", true) => (&["read_only", "super_read_only"], "ON"),

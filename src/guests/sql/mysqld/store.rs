@@ -40,16 +40,12 @@ impl Store {
         ctx.make_directory(folder, 0o750)?;
         store.write(LOG_FILE, Vec::new(), ctx)?;
         store.write(SNAPSHOT_FILE, store.catalog.encode(0), ctx)?;
+        // Last, because this folder is the sign that the directory is complete.
         ctx.make_directory(&store.path("mysql"), 0o750).map(|()| store)
     }
 
+    /// Loads the snapshot and recovers from the log. The error is a line for the error log.
     pub(super) fn open(folder: &str, ctx: &mut GuestContext<'_, '_>) -> Result<Self, String> {
-        let damaged = |file| {
-            format!(
-                "[ERROR] [InnoDB] podlab cannot read {file}: it reads only what its own servers have written"
-            )
-        };
-
         let snapshot = ctx
             .read(&format!("{folder}/{SNAPSHOT_FILE}"))
             .ok()
@@ -57,6 +53,8 @@ impl Store {
         let (catalog, position) = snapshot.ok_or_else(|| damaged(SNAPSHOT_FILE))?;
         let mut store =
             Self { folder: folder.to_owned(), catalog, position, events_since_snapshot: 0 };
+
+        // Appending nothing finds out whether the directory is writable.
         ctx.append(&store.path(LOG_FILE), b"").map_err(
             |_| "[ERROR] [InnoDB] The innodb_system data file 'ibdata1' must be writable",
         )?;
@@ -108,7 +106,10 @@ impl Store {
     /// The data as it would be after `events`.
     pub(super) fn preview(&self, events: &[Event]) -> Result<Catalog, MysqlError> {
         let mut catalog = self.catalog.clone();
-        events.iter().try_for_each(|event| catalog.execute(event, None).map(drop)).map(|()| catalog)
+        for event in events {
+            catalog.execute(event, None)?;
+        }
+        Ok(catalog)
     }
 
     pub(super) fn apply(
@@ -130,21 +131,23 @@ impl Store {
             return Err(MysqlError::not_modelled("more than 16 MiB of data or of binary log"));
         }
 
-        let failed =
-            |error| MysqlError::general(1030, format!("Got error '{error}' from storage engine"));
+        // A new snapshot keeps recovery short. The log stays whole, for replicas.
         if self.events_since_snapshot >= BATCH {
-            self.write(SNAPSHOT_FILE, self.catalog.encode(self.position), ctx).map_err(failed)?;
+            self.write(SNAPSHOT_FILE, self.catalog.encode(self.position), ctx)
+                .map_err(storage_error)?;
             self.events_since_snapshot = 0;
         }
 
         for name in
             changed.database_names().filter(|name| self.catalog.database(name, None).is_err())
         {
-            ctx.make_directory(&self.path(name), 0o750).map_err(failed)?;
+            ctx.make_directory(&self.path(name), 0o750).map_err(storage_error)?;
         }
+
+        // The append is the commit: before it nothing is removed, and after it nothing can fail.
         let lines: Vec<u8> =
             events.iter().flat_map(|event| to_json(event).into_iter().chain(*b"\n")).collect();
-        ctx.append(&self.path(LOG_FILE), &lines).map_err(failed)?;
+        ctx.append(&self.path(LOG_FILE), &lines).map_err(storage_error)?;
         for name in
             self.catalog.database_names().filter(|name| changed.database(name, None).is_err())
         {
@@ -157,4 +160,14 @@ impl Store {
         long_poll::announce_news(ctx);
         Ok(())
     }
+}
+
+fn damaged(file: &str) -> String {
+    format!(
+        "[ERROR] [InnoDB] podlab cannot read {file}: it reads only what its own servers have written"
+    )
+}
+
+fn storage_error(error: Errno) -> MysqlError {
+    MysqlError::general(1030, format!("Got error '{error}' from storage engine"))
 }

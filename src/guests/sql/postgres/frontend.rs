@@ -56,14 +56,12 @@ impl Postgres {
     }
 
     fn log_in(&self, startup: &[u8], out: &mut Messages) -> Option<PgRequest> {
+        // After the protocol version come names and values, each ended by a NUL.
         let text = String::from_utf8_lossy(startup.get(4..).unwrap_or_default());
         let words: Vec<&str> = text.split('\0').collect();
-        let parameter = |name: &str| {
-            words.chunks_exact(2).find(|pair| pair[0] == name).map(|pair| pair[1].to_owned())
-        };
 
-        let user = parameter("user").unwrap_or_default();
-        let database = parameter("database").unwrap_or_else(|| user.clone());
+        let user = startup_parameter(&words, "user").unwrap_or_default();
+        let database = startup_parameter(&words, "database").unwrap_or_else(|| user.clone());
         let login = PgRequest { user, database, is_local: true, ..PgRequest::default() };
         if let Some(rejection) = self.authenticate(&login) {
             out.report(b'E', &rejection.refusal.unwrap_or_default());
@@ -114,12 +112,16 @@ impl Postgres {
         login.moments.push(answer.moment);
         connection.transaction = answer.transaction;
         if answer.transaction.is_none() {
-            (login.queries, login.moments) = Default::default();
+            login.queries.clear();
+            login.moments.clear();
         }
-        answer.results.iter().for_each(|result| out.result(result));
+        for result in &answer.results {
+            out.result(result);
+        }
 
         match &answer.error {
             Some(error) => out.report(b'E', error),
+            // EmptyQueryResponse
             None if answer.results.is_empty() => out.push(b'I', b""),
             None => {}
         }
@@ -149,6 +151,7 @@ impl Messages {
         self.0.extend(body.as_ref());
     }
 
+    /// `ReadyForQuery`: idle, in a transaction, or in a failed one.
     fn ready(&mut self, transaction: Option<bool>) {
         self.push(b'Z', transaction.map_or("I", |has_failed| if has_failed { "E" } else { "T" }));
     }
@@ -159,8 +162,11 @@ impl Messages {
         self.push(kind, format!("S{severity}\0CXX000\0M{message}\0\0"));
     }
 
+    /// `RowDescription`, a `DataRow` for each row, and `CommandComplete`.
     fn result(&mut self, result: &StatementResult) {
-        result.notices.iter().for_each(|notice| self.report(b'N', notice));
+        for notice in &result.notices {
+            self.report(b'N', notice);
+        }
         if let Some(columns) = &result.columns {
             let mut body = (columns.len() as u16).to_be_bytes().to_vec();
             for (name, is_number) in columns {
@@ -188,4 +194,8 @@ impl Messages {
             tag => self.push(b'C', format!("{tag}\0")),
         }
     }
+}
+
+fn startup_parameter(words: &[&str], name: &str) -> Option<String> {
+    words.chunks_exact(2).find(|pair| pair[0] == name).map(|pair| pair[1].to_owned())
 }

@@ -115,23 +115,22 @@ impl Postgres {
         &mut self,
         ctx: &mut GuestContext<'_, '_>,
     ) -> Result<(), ExitStatus> {
-        let env = ctx.env();
-        let env_var = |name: &str| env.get(name).filter(|value| !value.is_empty()).cloned();
-        let mut password = env_var("POSTGRES_PASSWORD");
-        if let Some(file) = env_var("POSTGRES_PASSWORD_FILE") {
+        let mut password = super::variable(ctx, "POSTGRES_PASSWORD");
+        if let Some(file) = super::variable(ctx, "POSTGRES_PASSWORD_FILE") {
             password = ctx
                 .read(&file)
                 .ok()
                 .map(|text| String::from_utf8_lossy(&text).trim_end().to_owned());
         }
 
-        self.trusts_all = env_var("POSTGRES_HOST_AUTH_METHOD").as_deref() == Some("trust");
+        self.trusts_all =
+            super::variable(ctx, "POSTGRES_HOST_AUTH_METHOD").as_deref() == Some("trust");
         if password.is_none() && !self.trusts_all {
             ctx.eprintln(NO_PASSWORD);
             return Err(ExitStatus::Code(1));
         }
 
-        let user = env_var("POSTGRES_USER").unwrap_or_else(|| "postgres".into());
+        let user = super::variable(ctx, "POSTGRES_USER").unwrap_or_else(|| "postgres".into());
         self.cluster = Cluster::new(&user, &password.unwrap_or_default());
 
         ctx.println(INITDB_HEADER);
@@ -153,10 +152,9 @@ impl Postgres {
                 "initdb: error: could not write file \"{folder}/base/1/1255\": {error}"
             ));
             ctx.eprintln(&format!("initdb: removing contents of data directory \"{folder}\""));
-            ctx.list(folder)
-                .unwrap_or_default()
-                .iter()
-                .for_each(|name| ctx.remove(&format!("{folder}/{name}")));
+            for name in ctx.list(folder).unwrap_or_default() {
+                ctx.remove(&format!("{folder}/{name}"));
+            }
             return Err(ExitStatus::Code(1));
         }
 
@@ -212,13 +210,7 @@ impl Postgres {
         let answer = response.answers.into_iter().next().unwrap_or_default();
         match answer.error {
             Some(error) => Err(error),
-            None => {
-                let text = |result: &super::protocol::StatementResult| match &result.columns {
-                    Some(_) => format_table(result, &Style::default()),
-                    None => format!("{}\n", result.tag),
-                };
-                Ok(answer.results.iter().map(text).collect())
-            }
+            None => Ok(answer.results.iter().map(format_result).collect()),
         }
     }
 
@@ -230,15 +222,12 @@ impl Postgres {
     ) -> Result<(), ExitStatus> {
         const ENTRYPOINT: &str = "/usr/local/bin/docker-entrypoint.sh";
         let mut names = ctx.list(INIT_SCRIPTS_DIR).unwrap_or_default();
+        // A ConfigMap's volume has hidden entries such as `..data`.
         names.retain(|name| !name.starts_with('.'));
 
         for name in names {
             let file = format!("{INIT_SCRIPTS_DIR}/{name}");
-            if name.ends_with(".sh")
-                || name.ends_with(".gz")
-                || name.ends_with(".xz")
-                || name.ends_with(".zst")
-            {
+            if [".sh", ".gz", ".xz", ".zst"].iter().any(|suffix| name.ends_with(suffix)) {
                 ctx.eprintln(&format!("podlab does not run {file}: of such scripts only *.sql"));
                 continue;
             }
@@ -274,5 +263,13 @@ impl Postgres {
             ));
             ExitStatus::Code(1)
         })
+    }
+}
+
+/// As `psql` prints it.
+fn format_result(result: &super::protocol::StatementResult) -> String {
+    match &result.columns {
+        Some(_) => format_table(result, &Style::default()),
+        None => format!("{}\n", result.tag),
     }
 }

@@ -110,11 +110,12 @@ impl Postgres {
         self.log(pid, text, ctx);
     }
 
+    /// Decides between a first start, with `initdb`, and a start on existing data.
     fn start(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<Stage, ExitStatus> {
-        let env = ctx.env();
-        let env_var = |name: &str| env.get(name).filter(|value| !value.is_empty()).cloned();
-        self.data_dir = env_var("PGDATA").unwrap_or_else(|| "/var/lib/postgresql/data".into());
-        self.major = env_var("PG_MAJOR").unwrap_or(std::mem::take(&mut self.major));
+        self.data_dir =
+            super::variable(ctx, "PGDATA").unwrap_or_else(|| "/var/lib/postgresql/data".into());
+        self.major = super::variable(ctx, "PG_MAJOR").unwrap_or(std::mem::take(&mut self.major));
+
         self.read_settings(ctx)?;
         self.create_data_dir(ctx)?;
         let Some(version) = self.data_dir_version(ctx) else {
@@ -122,6 +123,7 @@ impl Postgres {
             self.start_initdb(ctx)?;
             return Ok(Stage::Initdb(ctx.now() + INITDB_DURATION));
         };
+
         ctx.println("\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n");
         if version != self.major {
             self.log_as_postmaster("FATAL:  database files are incompatible with server", ctx);
@@ -155,6 +157,7 @@ impl Postgres {
             defaults.into_iter().map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
         self.settings.insert("data_directory".into(), self.data_dir.clone());
         self.settings.insert("server_version".into(), self.release().to_owned());
+
         let argv = ctx.argv();
         let mut args = argv.iter().skip(1);
         while let Some(arg) = args.next() {
@@ -163,11 +166,11 @@ impl Postgres {
                 "-c" => args
                     .next()
                     .and_then(|pair| pair.split_once('='))
-                    .map(|(a, b)| (a.to_owned(), b.to_owned())),
+                    .map(|(name, value)| (name.to_owned(), value.to_owned())),
                 arg => arg
                     .strip_prefix("--")
                     .and_then(|pair| pair.split_once('='))
-                    .map(|(a, b)| (a.replace('-', "_"), b.to_owned())),
+                    .map(|(name, value)| (name.replace('-', "_"), value.to_owned())),
             };
             if let Some((name, value)) = pair {
                 if !self.settings.contains_key(&name) {
@@ -189,6 +192,7 @@ impl Postgres {
         if self.data_dir != format!("/var/lib/postgresql/{}/docker", self.major) {
             return Ok(());
         }
+
         let found = if ctx.read(&format!("{LEGACY_DATA_DIR}/PG_VERSION")).is_ok() {
             LEGACY_DATA_DIR.to_owned()
         } else if ctx.is_mounted(LEGACY_DATA_DIR) {
@@ -227,13 +231,17 @@ impl Postgres {
         let port = self.settings.get("port").and_then(|port| port.parse().ok()).unwrap_or(5_432);
         let version = self.version();
         self.log_as_postmaster(&format!("LOG:  starting {version}"), ctx);
+
         if ctx.listen(port).is_err() {
             let text = format!(
                 "LOG:  could not bind IPv4 address \"0.0.0.0\": Address already in use\nHINT:  Is another postmaster already running on port {port}? If not, wait a few seconds and retry.\nFATAL:  could not create any TCP/IP sockets"
             );
-            text.lines().for_each(|line| self.log_as_postmaster(line, ctx));
+            for line in text.lines() {
+                self.log_as_postmaster(line, ctx);
+            }
             return Err(ExitStatus::Code(1));
         }
+
         for address in ["IPv4 address \"0.0.0.0\"", "IPv6 address \"::\""] {
             self.log_as_postmaster(&format!("LOG:  listening on {address}, port {port}"), ctx);
         }
@@ -241,11 +249,13 @@ impl Postgres {
             &format!("LOG:  listening on Unix socket \"/var/run/postgresql/.s.PGSQL.{port}\""),
             ctx,
         );
+
         let child = ctx.allocate_child_pid();
         let (control, changes) = self.load(ctx).map_err(|text| {
             self.log(child, &format!("FATAL:  {text}"), ctx);
             ExitStatus::Code(1)
         })?;
+
         let at = format_time(control.at, "%Y-%m-%d %H:%M:%S");
         if control.is_clean {
             self.log(child, &format!("LOG:  database system was shut down at {at} UTC"), ctx);
@@ -263,10 +273,13 @@ impl Postgres {
                 &format!("LOG:  redo starts at {}", format_lsn(self.wal_position)),
                 ctx,
             );
+
             for change in &changes {
+                // Later requests must not reuse the random seeds of these.
                 self.request_count = self.request_count.max(change.seed);
                 self.run_queries(change, 0);
             }
+
             self.wal_position += self.wal_bytes;
             let end = format_lsn(self.wal_position);
             self.log(
@@ -279,6 +292,7 @@ impl Postgres {
             );
             self.log(child, &text, ctx);
         }
+
         if let Err(error) = self.checkpoint(false, ctx) {
             self.log(
                 child,
@@ -305,7 +319,9 @@ impl Postgres {
                     continue;
                 }
             };
+
             self.log_as_postmaster(&format!("LOG:  received {mode} shutdown request"), ctx);
+            // Without this checkpoint, the next start has to recover from the WAL.
             if self.stage == Stage::Up && is_graceful {
                 if *signal == Signal::Int {
                     self.log_as_postmaster("LOG:  aborting any active transactions", ctx);

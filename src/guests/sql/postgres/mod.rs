@@ -114,14 +114,12 @@ impl Postgres {
 
     /// Returns the rejection, or `None` if the client may connect.
     fn authenticate(&self, request: &PgRequest) -> Option<PgResponse> {
-        let rejected = |text: String| {
-            Some(PgResponse { refusal: Some(format!("FATAL:  {text}")), ..PgResponse::default() })
-        };
         let role = self.cluster.roles.get(&request.user);
         if !request.is_local && !self.trusts_all {
             let Some(password) = &request.password else {
                 return Some(PgResponse { wants_password: true, ..PgResponse::default() });
             };
+            // An unknown user gets the same answer, so that names cannot be probed.
             if role.is_none_or(|role| role.password.is_empty() || role.password != *password) {
                 return rejected(format!(
                     "password authentication failed for user \"{}\"",
@@ -129,6 +127,7 @@ impl Postgres {
                 ));
             }
         }
+
         if role.is_none() {
             return rejected(format!("role \"{}\" does not exist", request.user));
         }
@@ -146,8 +145,10 @@ impl Postgres {
         ctx: &mut GuestContext<'_, '_>,
     ) -> Option<(Vec<u8>, SimDuration)> {
         let mut request: PgRequest = serde_json::from_slice(bytes).ok()?;
+        // The server decides this, whatever the client claims.
         request.is_local = from.is_none_or(|ip| ip.is_loopback());
         self.request_count += 1;
+
         let response = match self.authenticate(&request) {
             Some(rejected) => {
                 if let Some(text) = &rejected.refusal {
@@ -158,10 +159,12 @@ impl Postgres {
             }
             None => self.execute_and_persist(request, ctx),
         };
+
         let slept_micros = SimDuration::from_micros(std::mem::take(&mut self.slept_micros));
         serde_json::to_vec(&response).ok().map(|bytes| (bytes, slept_micros))
     }
 
+    /// Runs a request, and logs it in the WAL if it changed anything.
     fn execute_and_persist(
         &mut self,
         request: PgRequest,
@@ -170,30 +173,31 @@ impl Postgres {
         let now =
             ctx.unix_millis() * 1_000 + i64::try_from(ctx.now().as_micros() % 1_000).unwrap_or(0);
         let change = WalRecord { now, seed: self.request_count, request };
-        let before = (self.cluster.clone(), self.cluster.change_count);
+        let before = self.cluster.clone();
         let pid = ctx.allocate_child_pid();
         let (mut response, errors) = self.run_queries(&change, pid);
+
         for (text, sql) in errors {
             self.log(pid, &text, ctx);
             self.log(pid, &format!("STATEMENT:  {}", sql.replace('\n', "\n\t")), ctx);
         }
-        let data_size = |cluster: &Cluster| {
-            cluster.databases.values().map(|database| database.size()).sum::<u64>()
-        };
-        if self.cluster.change_count != before.1 {
+
+        if self.cluster.change_count != before.change_count {
             self.data_bytes = data_size(&self.cluster);
-            let failure = match self.data_bytes > DATA_MAX {
-                true => Some(("podlab does not model more than 128 MB of data".to_owned(), "")),
-                false => self.append_to_wal(&change, ctx).err().map(|error| {
+            let failure = if self.data_bytes > DATA_MAX {
+                Some(("podlab does not model more than 128 MB of data".to_owned(), ""))
+            } else {
+                let error = self.append_to_wal(&change, ctx).err();
+                error.map(|error| {
                     (
                         format!("could not extend file \"base/5/16384\": {error}"),
                         "\nHINT:  Check free disk space.",
                     )
-                }),
+                })
             };
             if let Some((text, hint)) = failure {
                 // A change that cannot be persisted is rolled back.
-                self.cluster = before.0;
+                self.cluster = before;
                 self.data_bytes = data_size(&self.cluster);
                 self.log(pid, &format!("ERROR:  {text}"), ctx);
                 let error = Some(format!("ERROR:  {text}{hint}"));
@@ -211,24 +215,30 @@ impl Postgres {
         let moment = ReplayState { now: change.now, seed: change.seed };
         let mut session =
             Session::new(&mut self.cluster, &change.request, moment, version, settings);
+
         let mut response = PgResponse::default();
         let mut errors = Vec::new();
         let mut transaction = None;
         for (at, query) in change.request.queries.iter().enumerate() {
+            // The earlier queries of an open transaction run with the time and seed they had.
             let replayed = change.request.moments.get(at);
             if let Some(ReplayState { now, seed }) = replayed {
-                (session.now, session.rng_state) = (*now, *seed);
+                session.now = *now;
+                session.rng_state = *seed;
             } else if at > 0 && at == change.request.moments.len() {
                 session.rng_state = change.seed;
             }
+            // `now()` stands still within a transaction.
             if transaction.is_none() && replayed.is_none() {
                 session.now = change.now;
             }
+
             let moment = ReplayState { now: session.now, seed: session.rng_state };
             let answer = QueryResponse {
                 moment,
                 ..response::run_query(query, &mut session, &mut transaction)
             };
+
             if replayed.is_some() {
                 session.slept_micros = 0;
             } else if let (Some(error), Query::Sql(sql)) = (&answer.error, query) {
@@ -239,13 +249,16 @@ impl Postgres {
                     sql.clone(),
                 ));
             }
+
             let should_stop = answer.error.is_some() && replayed.is_none() && change.request.stops;
             response.answers.push(answer);
             if should_stop {
                 break;
             }
         }
+
         self.slept_micros = session.slept_micros;
+        // A transaction that is still open is undone; the client sends it again.
         if let Some(transaction) = transaction {
             abandon(transaction, &mut self.cluster);
         }
@@ -255,4 +268,17 @@ impl Postgres {
     pub(crate) fn memory_bytes(&self) -> u64 {
         self.data_bytes
     }
+}
+
+fn rejected(text: String) -> Option<PgResponse> {
+    Some(PgResponse { refusal: Some(format!("FATAL:  {text}")), ..PgResponse::default() })
+}
+
+fn data_size(cluster: &Cluster) -> u64 {
+    cluster.databases.values().map(|database| database.size()).sum::<u64>()
+}
+
+/// An environment variable, unless it is empty.
+fn variable(ctx: &GuestContext<'_, '_>, name: &str) -> Option<String> {
+    ctx.env().get(name).filter(|value| !value.is_empty()).cloned()
 }

@@ -8,12 +8,12 @@ use super::sql::session::Session;
 
 fn format_relation(relation: &Relation) -> StatementResult {
     let columns = relation.fields.iter().map(|field| (field.name.clone(), field.kind.is_number()));
-    let row = |row: &super::sql::catalog::Row| {
+    let rows = relation.rows.iter().map(|row| {
         row.iter().zip(&relation.fields).map(|(value, field)| value.format(field.kind)).collect()
-    };
+    });
     StatementResult {
         columns: Some(columns.collect()),
-        rows: relation.rows.iter().map(row).collect(),
+        rows: rows.collect(),
         ..StatementResult::default()
     }
 }

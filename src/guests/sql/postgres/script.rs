@@ -38,9 +38,11 @@ impl ScriptSplitter {
         let mut chars = line.chars().peekable();
         while let Some(ch) = chars.next() {
             match (self.quote, ch) {
+                // A comment, to the end of the line.
                 (None, '-') if chars.peek() == Some(&'-') => break,
                 (None, ch) if self.text.is_empty() && ch.is_whitespace() => continue,
                 (None, '\'' | '"') => self.quote = Some(ch),
+                // A doubled quote closes and opens again, which comes to the same.
                 (Some(open), ch) if open == ch => self.quote = None,
                 (None, '(') => self.depth += 1,
                 (None, ')') => self.depth = self.depth.saturating_sub(1),

@@ -4,11 +4,14 @@
 //! The WAL (`pg_wal`) records every request that changed something, with its time. Statements are
 //! deterministic, so replaying the WAL restores the state of a killed server.
 
+use std::sync::Arc;
+
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use super::Postgres;
 use super::protocol::PgRequest;
-use super::sql::catalog::{Cluster, SavedCluster};
+use super::sql::catalog::SavedCluster;
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::GuestContext;
 
@@ -44,9 +47,34 @@ pub(super) struct WalRecord {
     pub(super) request: PgRequest,
 }
 
+/// Why a data directory cannot be loaded.
+#[derive(Debug, thiserror::Error)]
+pub(super) enum LoadError {
+    #[error("could not open file \"{0}\": {1}")]
+    Open(&'static str, Errno),
+    #[error("podlab cannot read \"{0}\": it reads only what its own servers have written")]
+    Format(&'static str),
+}
+
 impl Postgres {
     fn file_path(&self, name: &str) -> String {
         format!("{}/{name}", self.data_dir.trim_end_matches('/'))
+    }
+
+    fn read_file(
+        &self,
+        name: &'static str,
+        ctx: &mut GuestContext<'_, '_>,
+    ) -> Result<Arc<Vec<u8>>, LoadError> {
+        ctx.read(&self.file_path(name)).map_err(|error| LoadError::Open(name, error))
+    }
+
+    fn read_json<T: DeserializeOwned>(
+        &self,
+        name: &'static str,
+        ctx: &mut GuestContext<'_, '_>,
+    ) -> Result<T, LoadError> {
+        serde_json::from_slice(&self.read_file(name, ctx)?).map_err(|_| LoadError::Format(name))
     }
 
     fn write_file(
@@ -131,35 +159,24 @@ impl Postgres {
     pub(super) fn load(
         &mut self,
         ctx: &mut GuestContext<'_, '_>,
-    ) -> Result<(ControlFile, Vec<WalRecord>), String> {
-        let mut read = |name: &str| {
-            ctx.read(&self.file_path(name))
-                .map_err(|error| format!("could not open file \"{name}\": {error}"))
-        };
-        let unreadable = |name: &str| {
-            format!(
-                "podlab cannot read \"{name}\": it reads only what its own servers have written"
-            )
-        };
-
-        let saved: SavedCluster =
-            serde_json::from_slice(&read(SNAPSHOT_FILE)?).map_err(|_| unreadable(SNAPSHOT_FILE))?;
-        let control: ControlFile =
-            serde_json::from_slice(&read(CONTROL_FILE)?).map_err(|_| unreadable(CONTROL_FILE))?;
-        let log = read(WAL_FILE)?;
+    ) -> Result<(ControlFile, Vec<WalRecord>), LoadError> {
+        let saved: SavedCluster = self.read_json(SNAPSHOT_FILE, ctx)?;
+        let control: ControlFile = self.read_json(CONTROL_FILE, ctx)?;
+        let log = self.read_file(WAL_FILE, ctx)?;
         // The last line may have been cut off.
         let changes: Vec<WalRecord> = log
             .split(|byte| *byte == b'\n')
             .map_while(|line| serde_json::from_slice(line).ok())
             .collect();
 
-        let hba_conf = read("pg_hba.conf")?;
+        // The method was fixed at the first start; the variable no longer counts.
+        let hba_conf = self.read_file("pg_hba.conf", ctx)?;
         self.trusts_all =
             String::from_utf8_lossy(&hba_conf).lines().any(|line| line == "host all all all trust");
 
-        let cluster: Cluster = saved.into_cluster();
-        (self.cluster, self.wal_bytes, self.wal_position) =
-            (cluster, log.len() as u64, control.position);
+        self.cluster = saved.into_cluster();
+        self.wal_bytes = log.len() as u64;
+        self.wal_position = control.position;
         Ok((control, changes))
     }
 }

@@ -47,6 +47,7 @@ impl Psql {
                 }
             }
             "echo" | "qecho" => self.print_line(argument.trim_matches('\'')),
+            // Of all variables, only this one has an effect here.
             "set" => {
                 self.options.stops_on_error |=
                     argument.starts_with("ON_ERROR_STOP") && !argument.ends_with("off")
@@ -56,12 +57,14 @@ impl Psql {
                 let _read = self.include(argument, host, kernel);
             }
             "c" | "connect" => {
+                // A dash keeps the current value.
                 let mut words = argument.split_whitespace().filter(|word| *word != "-");
                 if let Some(target) = words.next() {
                     self.options.apply_connection_string(target);
                 }
-                self.options.user =
-                    words.next().map_or_else(|| self.options.user.clone(), str::to_owned);
+                if let Some(user) = words.next() {
+                    user.clone_into(&mut self.options.user);
+                }
                 // A new connection has no open transaction.
                 self.transaction = None;
                 return Some(Query::Describe("c".into(), self.options.database.clone()));

@@ -17,7 +17,7 @@ use crate::postgres::script::{ScriptItem, ScriptSplitter};
 use crate::postgres::{PROTOCOL, release};
 use podlab_guest_common::connection::Connection;
 use podlab_guest_common::stdio::{LineReader, OutputQueue, prompt, terminal};
-use podlab_machine::fs::path;
+use podlab_machine::fs::Errno;
 use podlab_machine::guest::{CommandError, Context, Guest, GuestContext};
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
@@ -38,11 +38,17 @@ pub(crate) struct Psql {
     pending: VecDeque<ScriptItem>,
     is_interactive: bool,
     is_greeted: bool,
-    /// Statements of an open transaction, and whether it has failed.
-    transaction: Option<(Vec<(Query, ReplayState)>, bool)>,
+    transaction: Option<OpenTransaction>,
     code: i32,
     /// Counted to stop a script that includes itself.
     opened_files: usize,
+}
+
+/// The statements of an open transaction, which are sent again with each new one.
+#[derive(Clone, Debug, Default)]
+struct OpenTransaction {
+    queries: Vec<(Query, ReplayState)>,
+    has_failed: bool,
 }
 
 /// How many files a process may have open, as `ulimit -n` says.
@@ -159,12 +165,13 @@ impl Psql {
         self.opened_files += 1;
         if self.opened_files > FILES_MAX {
             self.output.print_error(&format!("psql: error: {file}: Too many open files"));
-            (self.code, self.stage) = (1, Stage::Done);
+            self.exit(1);
             self.pending.clear();
             return Ok(());
         }
 
         let text = if file == "-" {
+            // If the read has to wait, the task is put back, to be tried again.
             self.input
                 .read_to_end(host, kernel)
                 .inspect_err(|_| self.options.tasks.insert(0, Task::File("-".into())))?
@@ -173,7 +180,7 @@ impl Psql {
                 Ok(text) => text,
                 Err(error) => {
                     self.output.print_error(&format!("psql: error: {file}: {error}"));
-                    (self.code, self.stage) = (1, Stage::Done);
+                    self.exit(1);
                     return Ok(());
                 }
             }
@@ -182,15 +189,17 @@ impl Psql {
         self.file = Some(if file == "-" { "<stdin>".into() } else { file.to_owned() });
         let pieces = ScriptSplitter::split(&String::from_utf8_lossy(&text));
         // The file's statements go ahead of the rest of the script that includes it.
-        pieces.into_iter().rev().for_each(|piece| self.pending.push_front(piece));
+        for piece in pieces.into_iter().rev() {
+            self.pending.push_front(piece);
+        }
         Ok(())
     }
 
     fn prompt(&self) -> String {
         let mark = match &self.transaction {
             None => "",
-            Some((_, false)) => "*",
-            Some((_, true)) => "!",
+            Some(OpenTransaction { has_failed: false, .. }) => "*",
+            Some(OpenTransaction { has_failed: true, .. }) => "!",
         };
         format!("{}{}{mark}# ", self.options.database, self.script.prompt_char())
     }
@@ -203,6 +212,7 @@ impl Psql {
             return;
         };
 
+        // These words count only at the start of a statement.
         if self.script.prompt_char() == '=' {
             match line.trim().trim_end_matches(';') {
                 "exit" | "quit" => {
@@ -224,6 +234,11 @@ impl Psql {
         self.pending.extend(self.script.push_line(&line));
     }
 
+    fn exit(&mut self, code: i32) {
+        self.code = code;
+        self.stage = Stage::Done;
+    }
+
     fn print_line(&mut self, text: &str) {
         self.output.print(format!("{text}\n"));
     }
@@ -235,13 +250,14 @@ impl Psql {
         kernel: &mut Kernel<'_>,
     ) {
         let (replayed, moments): (Vec<Query>, Vec<ReplayState>) =
-            self.transaction.iter().flat_map(|(queries, _)| queries.iter().cloned()).unzip();
+            self.transaction.iter().flat_map(|open| open.queries.iter().cloned()).unzip();
         let skipped = replayed.len();
 
         let request = PgRequest {
             user: self.options.user.clone(),
             password: self.options.password.clone(),
             database: self.options.database.clone(),
+            // The server decides this by the address.
             is_local: false,
             stops: self.options.stops_on_error,
             queries: replayed
@@ -251,8 +267,7 @@ impl Psql {
             moments,
         };
 
-        // Serializing a request cannot fail.
-        self.connection.send(serde_json::to_vec(&request).unwrap_or_default(), host, kernel);
+        self.connection.send(podlab_guest_common::json::to_json(&request), host, kernel);
         self.stage = Stage::AwaitingResponse(queries, skipped);
     }
 }
@@ -302,13 +317,6 @@ impl Guest for Psql {
     }
 }
 
-fn read_file(file: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Vec<u8>, String> {
-    let process = kernel.sandbox.processes.get(&host).ok_or("No such process")?;
-    let container = process.container.ok_or("No such file or directory")?;
-    let user = process.user;
-    let cwd = process.cwd.clone();
-    let view = kernel.view(container, user).ok_or("No such file or directory")?;
-    view.read(&path::absolute(&cwd, file))
-        .map(|bytes| bytes.to_vec())
-        .map_err(|error| error.to_string())
+fn read_file(file: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Vec<u8>, Errno> {
+    GuestContext::new(host, kernel).read(file).map(|bytes| bytes.to_vec())
 }

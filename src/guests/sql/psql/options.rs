@@ -61,13 +61,13 @@ impl Options {
         os_user: &str,
         version: &str,
     ) -> Result<Self, CommandError> {
-        let env = |name: &str| context.env.get(name).filter(|value| !value.is_empty()).cloned();
+        // The environment gives the defaults. A host that is a path means the Unix socket.
         let mut options = Self {
-            host: env("PGHOST").filter(|host| !host.starts_with('/')),
-            port: env("PGPORT").and_then(|port| port.parse().ok()).unwrap_or(5_432),
-            user: env("PGUSER").unwrap_or_default(),
-            database: env("PGDATABASE").unwrap_or_default(),
-            password: env("PGPASSWORD"),
+            host: variable(context, "PGHOST").filter(|host| !host.starts_with('/')),
+            port: variable(context, "PGPORT").and_then(|port| port.parse().ok()).unwrap_or(5_432),
+            user: variable(context, "PGUSER").unwrap_or_default(),
+            database: variable(context, "PGDATABASE").unwrap_or_default(),
+            password: variable(context, "PGPASSWORD"),
             never_prompts: false,
             is_quiet: false,
             stops_on_error: false,
@@ -85,15 +85,10 @@ impl Options {
                 let (name, value) = long
                     .split_once('=')
                     .map_or((long, None), |(name, value)| (name, Some(value.to_owned())));
-                let message = || {
-                    format!(
-                        "psql: unrecognized option '{word}'\npsql: hint: Try \"psql --help\" for more information."
-                    )
-                };
                 let (_, letter) = LONG_OPTIONS
                     .iter()
-                    .find(|(own, _)| *own == name)
-                    .ok_or_else(|| (1, message()))?;
+                    .find(|(known, _)| *known == name)
+                    .ok_or_else(|| usage_error(&format!("unrecognized option '{word}'")))?;
                 letters.push((*letter, value));
             } else if let Some(short) = word.strip_prefix('-').filter(|short| !short.is_empty()) {
                 for (at, letter) in short.char_indices() {
@@ -114,10 +109,8 @@ impl Options {
             for (letter, value) in letters {
                 let value = match value {
                     None if OPTIONS_WITH_VALUE.contains(letter) => {
-                        let message = format!(
-                            "psql: option requires an argument -- '{letter}'\npsql: hint: Try \"psql --help\" for more information."
-                        );
-                        Some(args.next().cloned().ok_or((1, message))?)
+                        let message = format!("option requires an argument -- '{letter}'");
+                        Some(args.next().cloned().ok_or_else(|| usage_error(&message))?)
                     }
                     value => value,
                 };
@@ -204,13 +197,12 @@ impl Options {
         if let Some(address) = address {
             let address = address.split('?').next().unwrap_or_default();
             let (authority, database) = address.split_once('/').unwrap_or((address, ""));
-            let (login, authority) = authority
-                .rsplit_once('@')
-                .map_or(("", authority), |(login, authority)| (login, authority));
+            let (login, authority) = authority.rsplit_once('@').unwrap_or(("", authority));
             let (user, password) =
                 login.split_once(':').map_or((login, None), |(user, own)| (user, Some(own)));
             let (host, port) = authority.split_once(':').unwrap_or((authority, ""));
 
+            // What the address leaves out stays as it was.
             for (own, given) in [(&mut self.user, user), (&mut self.database, database)] {
                 if !given.is_empty() {
                     *own = given.to_owned();
@@ -234,4 +226,13 @@ impl Options {
             self.database = target.to_owned();
         }
     }
+}
+
+/// An environment variable, unless it is empty.
+fn variable(context: &Context<'_, '_>, name: &str) -> Option<String> {
+    context.env.get(name).filter(|value| !value.is_empty()).cloned()
+}
+
+fn usage_error(text: &str) -> CommandError {
+    (1, format!("psql: {text}\npsql: hint: Try \"psql --help\" for more information."))
 }

@@ -32,7 +32,11 @@ impl Psql {
 
     fn fail_connection(&mut self, why: &str) {
         self.output.print_error(&format!("psql: error: {why}"));
-        (self.stage, self.code) = (Stage::Done, 2);
+        self.exit(2);
+    }
+
+    fn fail_to_connect(&mut self, why: &str) {
+        self.fail_connection(&format!("connection to {} failed: {why}", self.server_label()));
     }
 
     /// The first `skipped` results belong to replayed statements.
@@ -55,10 +59,7 @@ impl Psql {
             }
             Received::Closed => {
                 let why = "server closed the connection unexpectedly\n\tThis probably means the server terminated abnormally\n\tbefore or while processing the request.";
-                return self.fail_connection(&format!(
-                    "connection to {} failed: {why}",
-                    self.server_label()
-                ));
+                return self.fail_to_connect(why);
             }
             other => {
                 let (reason, hint) = match self.options.host {
@@ -71,17 +72,14 @@ impl Psql {
                         "Is the server running locally and accepting connections on that socket?",
                     ),
                 };
-                return self.fail_connection(&format!(
-                    "connection to {} failed: {reason}\n\t{hint}",
-                    self.server_label()
-                ));
+                return self.fail_to_connect(&format!("{reason}\n\t{hint}"));
             }
         };
 
         let Ok(response) = serde_json::from_slice::<PgResponse>(&bytes) else {
+            // The peer is no PostgreSQL; the H is that of an HTTP response.
             let why = "received invalid response to SSL negotiation: H";
-            return self
-                .fail_connection(&format!("connection to {} failed: {why}", self.server_label()));
+            return self.fail_to_connect(why);
         };
 
         if response.wants_password {
@@ -91,15 +89,11 @@ impl Psql {
                 self.stage = Stage::AwaitingPassword;
                 return;
             }
-            return self.fail_connection(&format!(
-                "connection to {} failed: fe_sendauth: no password supplied",
-                self.server_label()
-            ));
+            return self.fail_to_connect("fe_sendauth: no password supplied");
         }
 
         if let Some(why) = &response.refusal {
-            return self
-                .fail_connection(&format!("connection to {} failed: {why}", self.server_label()));
+            return self.fail_to_connect(why);
         }
 
         if self.is_interactive && !self.is_greeted {
@@ -167,20 +161,21 @@ impl Psql {
         // The tag follows the rows of a statement with `RETURNING`, but not those of a query.
         let prints_tag = result.columns.is_none()
             || !result.tag.starts_with("SELECT") && !result.tag.starts_with("SHOW");
-        match prints_tag && !self.options.is_quiet && !result.tag.is_empty() {
-            true => format!("{table}{}\n", result.tag),
-            false => table,
+        if prints_tag && !self.options.is_quiet && !result.tag.is_empty() {
+            format!("{table}{}\n", result.tag)
+        } else {
+            table
         }
     }
 
     fn track_transaction(&mut self, query: &Query, outcome: &QueryResponse) {
-        self.transaction = match (self.transaction.take(), outcome.transaction) {
-            (_, None) => None,
-            (Some((mut queries, _)), Some(has_failed)) => {
-                queries.push((query.clone(), outcome.moment));
-                Some((queries, has_failed))
-            }
-            (None, Some(has_failed)) => Some((vec![(query.clone(), outcome.moment)], has_failed)),
+        let Some(has_failed) = outcome.transaction else {
+            self.transaction = None;
+            return;
         };
+
+        let open = self.transaction.get_or_insert_default();
+        open.queries.push((query.clone(), outcome.moment));
+        open.has_failed = has_failed;
     }
 }

@@ -35,14 +35,17 @@ impl Default for Style {
     }
 }
 
+/// Each name, and whether the column holds numbers, which are aligned to the right.
 type Columns = [(String, bool)];
 
 /// Empty for a result without columns.
 pub(crate) fn format_table(table: &StatementResult, style: &Style) -> String {
     let Some(columns) = &table.columns else { return String::new() };
-    let cell = |cell: &Option<String>| cell.clone().unwrap_or_else(|| style.null.clone());
-    let rows: Vec<Vec<String>> =
-        table.rows.iter().map(|row| row.iter().map(cell).collect()).collect();
+    let rows: Vec<Vec<String>> = table
+        .rows
+        .iter()
+        .map(|row| row.iter().map(|cell| cell.as_ref().unwrap_or(&style.null).clone()).collect())
+        .collect();
 
     let footer = match &table.footer {
         _ if style.is_tuples_only => String::new(),
@@ -57,23 +60,7 @@ pub(crate) fn format_table(table: &StatementResult, style: &Style) -> String {
     match style.format {
         OutputFormat::Csv => csv(columns, &rows, style),
         OutputFormat::Unaligned if style.is_expanded => expanded_unaligned(columns, &rows, style),
-        OutputFormat::Unaligned => {
-            let names: Vec<&str> = columns.iter().map(|(name, _)| name.as_str()).collect();
-            let head = if style.is_tuples_only {
-                String::new()
-            } else {
-                names.join(&style.separator) + "\n"
-            };
-            let title = if style.is_tuples_only || table.title.is_empty() {
-                String::new()
-            } else {
-                format!("{}\n", table.title)
-            };
-            title
-                + &head
-                + &rows.iter().map(|row| row.join(&style.separator) + "\n").collect::<String>()
-                + &footer
-        }
+        OutputFormat::Unaligned => unaligned(&table.title, columns, &rows, style) + &footer,
         OutputFormat::Aligned if style.is_expanded => expanded(columns, &rows) + "\n",
         OutputFormat::Aligned => aligned(&table.title, columns, &rows, style) + &footer + "\n",
     }
@@ -89,13 +76,16 @@ fn centered(text: &str, column_width: usize) -> String {
 }
 
 fn aligned(title: &str, columns: &Columns, rows: &[Vec<String>], style: &Style) -> String {
-    let widest = |index: usize| rows.iter().map(|row| width(&row[index])).max().unwrap_or(0);
-    let widths: Vec<usize> =
-        columns.iter().enumerate().map(|(at, (name, _))| width(name).max(widest(at))).collect();
+    let widths: Vec<usize> = columns
+        .iter()
+        .enumerate()
+        .map(|(at, (name, _))| width(name).max(widest(rows, at)))
+        .collect();
 
     let mut text = String::new();
     if !style.is_tuples_only {
         if !title.is_empty() {
+            // Each column has a space on both sides, and all but the last a bar.
             let total = widths.iter().map(|width| width + 3).sum::<usize>().saturating_sub(1);
             text += &format!("{}{title}\n", " ".repeat(total.saturating_sub(width(title)) / 2));
         }
@@ -112,6 +102,10 @@ fn aligned(title: &str, columns: &Columns, rows: &[Vec<String>], style: &Style) 
         text += &aligned_row(columns, &widths, row);
     }
     text
+}
+
+fn widest(rows: &[Vec<String>], index: usize) -> usize {
+    rows.iter().map(|row| width(&row[index])).max().unwrap_or(0)
 }
 
 /// A row is as high as its tallest multi-line cell.
@@ -148,6 +142,7 @@ fn expanded(columns: &Columns, rows: &[Vec<String>]) -> String {
     for (row, number) in rows.iter().zip(1..) {
         let head = format!("-[ RECORD {number} ]");
         let rule = format!("{}+{}", "-".repeat(names + 1), "-".repeat(values + 1));
+        // The heading overwrites the start of the rule.
         text += &format!("{head}{}\n", rule.get(head.len()..).unwrap_or_default());
         for ((name, _), cell) in columns.iter().zip(row) {
             text += &format!("{name:<names$} | {cell}\n");
@@ -157,24 +152,47 @@ fn expanded(columns: &Columns, rows: &[Vec<String>]) -> String {
 }
 
 fn expanded_unaligned(columns: &Columns, rows: &[Vec<String>], style: &Style) -> String {
-    let row = |row: &Vec<String>| {
-        let pairs = columns
-            .iter()
-            .zip(row)
-            .map(|((name, _), cell)| format!("{name}{}{cell}\n", style.separator));
-        pairs.collect::<String>()
-    };
-    rows.iter().map(row).collect::<Vec<_>>().join("\n")
+    rows.iter().map(|row| unaligned_record(columns, row, style)).collect::<Vec<_>>().join("\n")
+}
+
+fn unaligned_record(columns: &Columns, row: &[String], style: &Style) -> String {
+    let pairs = columns
+        .iter()
+        .zip(row)
+        .map(|((name, _), cell)| format!("{name}{}{cell}\n", style.separator));
+    pairs.collect::<String>()
 }
 
 fn csv(columns: &Columns, rows: &[Vec<String>], style: &Style) -> String {
-    let quoted = |cell: &str| match cell.contains(['"', ',', '\n']) {
-        true => format!("\"{}\"", cell.replace('"', "\"\"")),
-        false => cell.to_owned(),
-    };
-    let line = |cells: Vec<String>| cells.join(",") + "\n";
-    let head = line(columns.iter().map(|(name, _)| quoted(name)).collect());
-    let rows = rows.iter().map(|row| line(row.iter().map(|cell| quoted(cell)).collect()));
-    let head = if style.is_tuples_only { String::new() } else { head };
-    head + &rows.collect::<String>()
+    let mut text = String::new();
+    if !style.is_tuples_only {
+        text += &csv_line(columns.iter().map(|(name, _)| name));
+    }
+    text.extend(rows.iter().map(|row| csv_line(row.iter())));
+    text
+}
+
+fn csv_line<'a>(cells: impl Iterator<Item = &'a String>) -> String {
+    let quoted = cells.map(|cell| {
+        if cell.contains(['"', ',', '\n']) {
+            format!("\"{}\"", cell.replace('"', "\"\""))
+        } else {
+            cell.clone()
+        }
+    });
+    quoted.collect::<Vec<_>>().join(",") + "\n"
+}
+
+fn unaligned(title: &str, columns: &Columns, rows: &[Vec<String>], style: &Style) -> String {
+    let mut text = String::new();
+    if !style.is_tuples_only {
+        if !title.is_empty() {
+            text += &format!("{title}\n");
+        }
+        let names: Vec<&str> = columns.iter().map(|(name, _)| name.as_str()).collect();
+        text += &(names.join(&style.separator) + "\n");
+    }
+
+    text.extend(rows.iter().map(|row| row.join(&style.separator) + "\n"));
+    text
 }

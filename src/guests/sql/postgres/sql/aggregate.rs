@@ -49,6 +49,7 @@ impl Aggregate {
         let arg_type = self.argument.as_ref().map_or(SqlType::Big, |argument| argument.kind);
         match (self.name, arg_type) {
             ("count", _) => SqlType::Big,
+            // A sum has the next wider type, so that it does not overflow.
             ("sum", SqlType::Small | SqlType::Integer) => SqlType::Big,
             ("sum", SqlType::Big | SqlType::Numeric(_)) => SqlType::Numeric(None),
             ("avg", SqlType::Real | SqlType::Double) => SqlType::Double,
@@ -102,6 +103,7 @@ impl Aggregate {
                 Value::Float(if self.name == "avg" { sum / values.len() as f64 } else { sum })
             }
             name => {
+                // Integers are summed as decimals too, and narrowed at the end.
                 let sum = values
                     .iter()
                     .try_fold(Decimal::from_integer(0), |sum, value| sum.add(value.to_decimal()))?;

@@ -145,14 +145,11 @@ fn drop_column(
         }
     }
 
-    let without = |row: &Row| {
-        row.iter()
-            .enumerate()
-            .filter(|(own, _)| *own != at)
-            .map(|(_, value)| value.clone())
-            .collect()
-    };
-    table.rows = table.rows.iter().map(without).collect();
+    table.rows = table
+        .rows
+        .iter()
+        .map(|row| row[..at].iter().chain(&row[at + 1..]).cloned().collect())
+        .collect();
     table.columns.remove(at);
 
     // Constraints that involve the column are dropped with it.
@@ -165,27 +162,25 @@ fn drop_column(
     });
 
     // Keys refer to columns by position, so those after the dropped one move down.
-    let shift = |own: &mut usize| *own -= usize::from(*own > at);
-    table.keys.iter_mut().flat_map(|key| &mut key.columns).for_each(shift);
-    table.references.iter_mut().flat_map(|own| &mut own.columns).for_each(shift);
-    table
-        .references
-        .iter_mut()
-        .filter(|own| own.table == name)
-        .flat_map(|own| &mut own.others)
-        .for_each(shift);
+    for key in &mut table.keys {
+        close_gap(&mut key.columns, at);
+    }
+    for reference in &mut table.references {
+        close_gap(&mut reference.columns, at);
+        if reference.table == name {
+            close_gap(&mut reference.others, at);
+        }
+    }
 
-    for other in database.tables.iter().filter(|(other, _)| *other != name).map(|(other, _)| other)
-    {
-        let pointing = |own: &Table| own.references.iter().any(|reference| reference.table == name);
-        if let Some(own) =
-            session.current_database_mut().tables.get_mut(other).filter(|own| pointing(own))
+    for other in database.tables.keys().filter(|other| *other != name) {
+        if let Some(other) = session.current_database_mut().tables.get_mut(other)
+            && refers_to(other, name)
         {
-            let references = Arc::make_mut(own)
-                .references
-                .iter_mut()
-                .filter(|reference| reference.table == name);
-            references.flat_map(|reference| &mut reference.others).for_each(shift);
+            for reference in &mut Arc::make_mut(other).references {
+                if reference.table == name {
+                    close_gap(&mut reference.others, at);
+                }
+            }
         }
     }
     Ok(())
@@ -214,9 +209,11 @@ fn rename_column(name: &str, table: &mut Table, old: &str, new: &Ident) -> Resul
 
     // `CHECK` conditions are stored as text, which names the column.
     for check in &mut table.checks {
-        let word =
-            |token: &Token| if is_column(token, old) { new.to_string() } else { token.to_string() };
-        check.condition = tokenize(&check.condition).iter().map(word).collect();
+        let tokens = tokenize(&check.condition);
+        let words = tokens
+            .iter()
+            .map(|token| if is_column(token, old) { new.to_string() } else { token.to_string() });
+        check.condition = words.collect();
     }
     Ok(())
 }
@@ -228,13 +225,12 @@ fn drop_constraint(
     if_exists: bool,
     session: &mut Session<'_>,
 ) -> Result<(), SqlError> {
-    let count = |table: &Table| table.keys.len() + table.checks.len() + table.references.len();
-    let before = count(table);
+    let before = constraint_count(table);
     table.keys.retain(|own| own.name != constraint);
     table.checks.retain(|own| own.name != constraint);
     table.references.retain(|own| own.name != constraint);
 
-    if count(table) == before {
+    if constraint_count(table) == before {
         let text = format!("constraint \"{constraint}\" of relation \"{name}\" does not exist");
         if !if_exists {
             return Err(SqlError::new(text));
@@ -242,6 +238,10 @@ fn drop_constraint(
         session.notice(format!("{text}, skipping"));
     }
     Ok(())
+}
+
+fn constraint_count(table: &Table) -> usize {
+    table.keys.len() + table.checks.len() + table.references.len()
 }
 
 fn alter_column(
@@ -264,6 +264,7 @@ fn alter_column(
         AlterColumnOperation::DropNotNull => table.columns[at].is_required = false,
         AlterColumnOperation::SetDefault { value } => {
             table.columns[at].default = Some(value.to_string());
+            // Planned only to find errors now.
             plan_default(table, at, session)?;
         }
         AlterColumnOperation::DropDefault => table.columns[at].default = None,
@@ -283,13 +284,26 @@ fn rename_table(name: &str, to: &str, session: &mut Session<'_>) -> Result<Outco
         database.tables.insert(to.to_owned(), table);
     }
 
-    for table in database
-        .tables
-        .values_mut()
-        .filter(|table| table.references.iter().any(|own| own.table == name))
-    {
-        let references = Arc::make_mut(table).references.iter_mut().filter(|own| own.table == name);
-        references.for_each(|own| to.clone_into(&mut own.table));
+    for table in database.tables.values_mut().filter(|table| refers_to(table, name)) {
+        for reference in &mut Arc::make_mut(table).references {
+            if reference.table == name {
+                to.clone_into(&mut reference.table);
+            }
+        }
     }
     Ok(Outcome::tagged("ALTER TABLE"))
+}
+
+/// Adjusts column positions after the column at `dropped` is gone.
+fn close_gap(positions: &mut [usize], dropped: usize) {
+    for position in positions {
+        if *position > dropped {
+            *position -= 1;
+        }
+    }
+}
+
+/// Whether a table has a foreign key into the table `name`.
+pub(super) fn refers_to(table: &Table, name: &str) -> bool {
+    table.references.iter().any(|reference| reference.table == name)
 }

@@ -118,21 +118,25 @@ impl Database {
 impl Table {
     /// Size in bytes, rounded up to 8 KiB pages.
     pub(crate) fn size(&self) -> u64 {
-        let value =
-            |value: &Value| if let Value::Text(text) = value { text.len() as u64 + 1 } else { 8 };
-        let bytes: u64 = self.rows.iter().map(|row| 28 + row.iter().map(value).sum::<u64>()).sum();
+        let bytes: u64 =
+            self.rows.iter().map(|row| 28 + row.iter().map(stored_size).sum::<u64>()).sum();
         bytes.div_ceil(8_192) * 8_192
     }
+}
+
+fn stored_size(value: &Value) -> u64 {
+    if let Value::Text(text) = value { text.len() as u64 + 1 } else { 8 }
 }
 
 impl Cluster {
     /// The state after `initdb` with this superuser.
     pub(crate) fn new(user: &str, password: &str) -> Self {
-        let owned = || Arc::new(Database { owner: user.to_owned(), ..Database::default() });
-        let names = ["postgres", "template0", "template1"];
+        let databases = ["postgres", "template0", "template1"].map(|name| {
+            (name.to_owned(), Arc::new(Database { owner: user.to_owned(), ..Database::default() }))
+        });
         let role = Role { password: password.to_owned(), is_superuser: true };
         Self {
-            databases: names.into_iter().map(|name| (name.to_owned(), owned())).collect(),
+            databases: databases.into(),
             roles: [(user.to_owned(), role)].into(),
             change_count: 0,
         }
@@ -165,59 +169,59 @@ struct SavedTable {
 
 impl SavedCluster {
     pub(crate) fn from_cluster(cluster: &Cluster) -> Self {
-        let row = |table: &Table, row: &Row| {
-            row.iter()
-                .zip(&table.columns)
-                .map(|(value, column)| value.format(column.kind))
-                .collect()
-        };
-
-        let table = |table: &Arc<Table>| SavedTable {
-            owner: table.owner.clone(),
-            columns: table.columns.clone(),
-            keys: table.keys.clone(),
-            checks: table.checks.clone(),
-            references: table.references.clone(),
-            rows: table.rows.iter().map(|own| row(table, own)).collect(),
-        };
-
-        let database = |database: &Arc<Database>| SavedDatabase {
-            owner: database.owner.clone(),
-            sequences: database.sequences.clone(),
-            tables: database.tables.iter().map(|(name, own)| (name.clone(), table(own))).collect(),
-        };
-
-        let databases =
-            cluster.databases.iter().map(|(name, own)| (name.clone(), database(own))).collect();
+        let databases = cluster
+            .databases
+            .iter()
+            .map(|(name, own)| (name.clone(), save_database(own)))
+            .collect();
         Self { roles: cluster.roles.clone(), databases }
     }
 
     pub(crate) fn into_cluster(self) -> Cluster {
-        let table = |saved: SavedTable| {
-            let kinds: Vec<SqlType> = saved.columns.iter().map(|column| column.kind).collect();
-            // Formatted values always parse back.
-            let value = |(text, kind): (Option<String>, &SqlType)| {
-                text.map_or(Value::Null, |text| kind.parse_value(&text).unwrap_or(Value::Null))
-            };
-            let rows =
-                saved.rows.into_iter().map(|row| row.into_iter().zip(&kinds).map(value).collect());
-            Arc::new(Table {
-                owner: saved.owner,
-                keys: saved.keys,
-                checks: saved.checks,
-                references: saved.references,
-                rows: rows.collect(),
-                columns: saved.columns,
-            })
-        };
-
-        let database = |saved: SavedDatabase| {
-            let tables = saved.tables.into_iter().map(|(name, own)| (name, table(own))).collect();
-            Arc::new(Database { owner: saved.owner, sequences: saved.sequences, tables })
-        };
-
         let databases =
-            self.databases.into_iter().map(|(name, own)| (name, database(own))).collect();
+            self.databases.into_iter().map(|(name, own)| (name, load_database(own))).collect();
         Cluster { roles: self.roles, databases, change_count: 0 }
     }
+}
+
+fn save_row(table: &Table, row: &Row) -> Vec<Option<String>> {
+    row.iter().zip(&table.columns).map(|(value, column)| value.format(column.kind)).collect()
+}
+
+fn save_table(table: &Table) -> SavedTable {
+    SavedTable {
+        owner: table.owner.clone(),
+        columns: table.columns.clone(),
+        keys: table.keys.clone(),
+        checks: table.checks.clone(),
+        references: table.references.clone(),
+        rows: table.rows.iter().map(|own| save_row(table, own)).collect(),
+    }
+}
+
+fn save_database(database: &Database) -> SavedDatabase {
+    SavedDatabase {
+        owner: database.owner.clone(),
+        sequences: database.sequences.clone(),
+        tables: database.tables.iter().map(|(name, own)| (name.clone(), save_table(own))).collect(),
+    }
+}
+
+fn load_database(saved: SavedDatabase) -> Arc<Database> {
+    let tables = saved.tables.into_iter().map(|(name, table)| (name, load_table(table))).collect();
+    Arc::new(Database { owner: saved.owner, sequences: saved.sequences, tables })
+}
+
+fn load_table(saved: SavedTable) -> Arc<Table> {
+    let SavedTable { owner, columns, keys, checks, references, rows } = saved;
+    let rows = rows
+        .into_iter()
+        .map(|row| row.into_iter().zip(&columns).map(load_value).collect())
+        .collect();
+    Arc::new(Table { owner, columns, keys, checks, references, rows })
+}
+
+/// What podlab has saved always parses back; a value that was edited by hand may become NULL.
+fn load_value((text, column): (Option<String>, &Column)) -> Value {
+    text.and_then(|text| column.kind.parse_value(&text).ok()).unwrap_or(Value::Null)
 }

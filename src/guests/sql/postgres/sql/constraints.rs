@@ -13,11 +13,14 @@ use super::select::Ctes;
 use super::session::Session;
 use super::value::Value;
 
+/// The names and the values of some columns, as in `Key (a, b)=(1, 2)`.
 fn format_columns(table: &Table, row: &Row, columns: &[usize]) -> (String, String) {
     let names: Vec<&str> = columns.iter().map(|at| table.columns[*at].name.as_str()).collect();
-    let text =
-        |at: &usize| row[*at].format(table.columns[*at].kind).unwrap_or_else(|| "null".into());
-    (names.join(", "), columns.iter().map(text).collect::<Vec<_>>().join(", "))
+    let values: Vec<String> = columns
+        .iter()
+        .map(|at| row[*at].format(table.columns[*at].kind).unwrap_or_else(|| "null".into()))
+        .collect();
+    (names.join(", "), values.join(", "))
 }
 
 pub(crate) fn duplicate_key_error(table: &Table, key: &Key, row: &Row) -> SqlError {
@@ -84,27 +87,25 @@ impl ConstraintChecker {
         session: &mut Session<'_>,
     ) -> Result<(), SqlError> {
         let name = &self.name;
-        let failing = |text: String| {
-            let all = format_columns(table, row, &(0..row.len()).collect::<Vec<_>>()).1;
-            Err(SqlError::new(text).with_detail(format!("Failing row contains ({all}).")))
-        };
 
         let mut columns = table.columns.iter().zip(row.iter());
         if let Some((column, _)) =
             columns.find(|(column, value)| column.is_required && value.is_null())
         {
             let column = &column.name;
-            return failing(format!(
+            let text = format!(
                 "null value in column \"{column}\" of relation \"{name}\" violates not-null constraint"
-            ));
+            );
+            return failing_row(text, table, row);
         }
 
         // A condition that is NULL passes; only false is a violation.
         for (constraint, condition) in &self.conditions {
             if condition.eval(row, session)? == Value::Boolean(false) {
-                return failing(format!(
+                let text = format!(
                     "new row for relation \"{name}\" violates check constraint \"{constraint}\""
-                ));
+                );
+                return failing_row(text, table, row);
             }
         }
 
@@ -112,11 +113,10 @@ impl ConstraintChecker {
             let rows = other.as_ref().map_or(&table.rows, |other| &other.rows);
             // A key with a NULL in it references nothing, and a row may reference itself.
             let has_null = foreign_key.columns.iter().any(|at| row[*at].is_null());
-            let is_itself = || {
-                let mut pairs = foreign_key.columns.iter().zip(&foreign_key.others);
-                other.is_none() && pairs.all(|(one, other)| row[*one].sql_cmp(&row[*other]).is_eq())
-            };
-            if !has_null && index.find(rows, row, &foreign_key.columns).is_empty() && !is_itself() {
+            let mut pairs = foreign_key.columns.iter().zip(&foreign_key.others);
+            let is_itself = other.is_none()
+                && pairs.all(|(one, other)| row[*one].sql_cmp(&row[*other]).is_eq());
+            if !has_null && index.find(rows, row, &foreign_key.columns).is_empty() && !is_itself {
                 let (names, values) = format_columns(table, row, &foreign_key.columns);
                 let text = format!(
                     "insert or update on table \"{name}\" violates foreign key constraint \"{}\"",
@@ -166,6 +166,11 @@ impl ConstraintChecker {
     }
 }
 
+fn failing_row(text: String, table: &Table, row: &Row) -> Result<(), SqlError> {
+    let (_, all) = format_columns(table, row, &(0..row.len()).collect::<Vec<_>>());
+    Err(SqlError::new(text).with_detail(format!("Failing row contains ({all}).")))
+}
+
 /// Validates the existing rows after a constraint was added.
 pub(super) fn check_all(
     name: &str,
@@ -201,11 +206,11 @@ pub(super) fn check_not_referenced(
             let remaining = Index::new(&table.rows, &foreign_key.others, old_rows.len());
             let referencing = Index::new(&other.rows, &foreign_key.columns, old_rows.len());
             // A key that another row still provides is not lost.
-            let is_still_referenced = |row: &&Row| {
+            let still_referenced = old_rows.iter().find(|row| {
                 !referencing.find(&other.rows, row, &foreign_key.others).is_empty()
                     && remaining.find(&table.rows, row, &foreign_key.others).is_empty()
-            };
-            if let Some(row) = old_rows.iter().find(is_still_referenced) {
+            });
+            if let Some(row) = still_referenced {
                 let (names, values) = format_columns(table, row, &foreign_key.others);
                 let text = format!(
                     "update or delete on table \"{name}\" violates foreign key constraint \"{}\" on table \"{other_name}\"",

@@ -7,6 +7,7 @@ use sqlparser::ast::{
     ColumnDef, ColumnOption, CreateIndex, CreateRole, CreateTable, DataType, Expr, Ident,
     IndexColumn, ObjectName, Password, Spanned, TableConstraint, Value as Literal,
 };
+use sqlparser::tokenizer::Location;
 
 use super::catalog::{CheckConstraint, Column, Database, ForeignKey, Key, KeyKind, Role, Table};
 use super::constraints;
@@ -50,13 +51,7 @@ pub(super) fn table(
     // `CREATE TABLE … AS` takes its columns from the query, without their constraints.
     if let Some(query) = &statement.query {
         let found = select::run(query, session, &select::Ctes::new())?;
-        let column = |field: &super::relation::Field| Column {
-            name: field.name.clone(),
-            kind: field.kind,
-            is_required: false,
-            default: None,
-        };
-        table.columns = found.fields.iter().map(column).collect();
+        table.columns = found.fields.iter().map(unconstrained_column).collect();
 
         let duplicate = table
             .columns
@@ -86,6 +81,10 @@ pub(super) fn table(
     Ok(Outcome::tagged("CREATE TABLE"))
 }
 
+fn unconstrained_column(field: &super::relation::Field) -> Column {
+    Column { name: field.name.clone(), kind: field.kind, is_required: false, default: None }
+}
+
 /// Validates `CHECK` conditions and defaults while the table is still empty.
 fn check_expressions(
     statement: &CreateTable,
@@ -103,7 +102,7 @@ fn check_expressions(
     for (column, option) in options {
         match option {
             ColumnOption::Check(check) => {
-                drop(Planner::new(session, &fields, &ctes).plan_condition("CHECK", &check.expr)?)
+                Planner::new(session, &fields, &ctes).plan_condition("CHECK", &check.expr)?;
             }
             ColumnOption::Default(value) => {
                 let mut planner = Planner::new(session, &[], &ctes);
@@ -126,12 +125,12 @@ fn check_expressions(
 /// Sorts the primary key first and rejects a second one.
 pub(super) fn check_keys(name: &str, table: &mut Table) -> Result<(), SqlError> {
     table.keys.stable_sort_by_key(|key| key.sort);
-    match table.keys.get(1).is_some_and(|key| key.sort == KeyKind::Primary) {
-        true => Err(SqlError::new(format!(
+    if table.keys.get(1).is_some_and(|key| key.sort == KeyKind::Primary) {
+        return Err(SqlError::new(format!(
             "multiple primary keys for table \"{name}\" are not allowed"
-        ))),
-        false => Ok(()),
+        )));
     }
+    Ok(())
 }
 
 pub(super) fn add_column(
@@ -148,7 +147,7 @@ pub(super) fn add_column(
     let kind = match serial_type(&definition.data_type) {
         Some(kind) => kind,
         None => SqlType::from_ast(&definition.data_type)
-            .map_err(|error| error.at(definition.data_type_location()))?,
+            .map_err(|error| error.at(type_location(definition)))?,
     };
     let is_serial = serial_type(&definition.data_type).is_some();
     let mut new_column =
@@ -172,7 +171,8 @@ pub(super) fn add_column(
             }
             // `GENERATED … AS IDENTITY` behaves like `serial`.
             ColumnOption::Generated { generation_expr: None, .. } => {
-                (new_column.is_required, needs_sequence) = (true, true)
+                new_column.is_required = true;
+                needs_sequence = true;
             }
             ColumnOption::Check(check) => {
                 let name = format!("{name}_{column}_check");
@@ -187,14 +187,11 @@ pub(super) fn add_column(
         }
     }
 
-    // As in PostgreSQL, a sequence whose name is taken gets a numeric suffix.
     if needs_sequence {
         let database = session.current_database();
-        let suffixes =
-            std::iter::once(String::new()).chain((1u32..).map(|number| number.to_string()));
-        let mut names = suffixes.map(|suffix| format!("{name}_{column}_seq{suffix}"));
-        let sequence =
-            names.find(|name| !database.sequences.contains_key(name)).expect("some suffix is free");
+        let sequence = free_name(&format!("{name}_{column}_seq"), |name| {
+            database.sequences.contains_key(name)
+        });
         new_column.default = Some(format!("nextval('{sequence}'::regclass)"));
         session.current_database_mut().sequences.insert(sequence, 0);
     }
@@ -247,9 +244,13 @@ fn resolve_foreign_key(
 
     let mut keys = table.keys.iter().filter(|key| key.sort != KeyKind::Index);
     let others = if named.is_empty() {
-        let text = || format!("there is no primary key for referenced table \"{other_name}\"");
-        let primary = keys.find(|key| key.sort == KeyKind::Primary);
-        primary.ok_or_else(|| SqlError::new(text()))?.columns.clone()
+        // Without a list of columns, it references the primary key.
+        let Some(primary) = keys.find(|key| key.sort == KeyKind::Primary) else {
+            return Err(SqlError::new(format!(
+                "there is no primary key for referenced table \"{other_name}\""
+            )));
+        };
+        primary.columns.clone()
     } else {
         let others = resolve_columns(table, named.iter().map(fold_case))?;
         if !keys.any(|key| {
@@ -275,16 +276,22 @@ fn resolve_columns(
     table: &Table,
     names: impl Iterator<Item = String>,
 ) -> Result<Vec<usize>, SqlError> {
-    let missing = |name: &str| SqlError::new(format!("column \"{name}\" does not exist"));
-    names.map(|name| table.column_index(&name).ok_or_else(|| missing(&name))).collect()
+    names.map(|name| table.column_index(&name).ok_or_else(|| missing_column(&name))).collect()
+}
+
+fn missing_column(name: &str) -> SqlError {
+    SqlError::new(format!("column \"{name}\" does not exist"))
 }
 
 fn index_column_names(columns: &[IndexColumn]) -> Result<Vec<String>, SqlError> {
-    let name = |column: &IndexColumn| match &column.column.expr {
+    columns.iter().map(index_column_name).collect()
+}
+
+fn index_column_name(column: &IndexColumn) -> Result<String, SqlError> {
+    match &column.column.expr {
         Expr::Identifier(ident) => Ok(fold_case(ident)),
         _ => Err(SqlError::not_modelled("an index over expressions")),
-    };
-    columns.iter().map(name).collect()
+    }
 }
 
 pub(super) fn add_constraint(
@@ -293,13 +300,12 @@ pub(super) fn add_constraint(
     constraint: &TableConstraint,
     session: &Session<'_>,
 ) -> Result<(), SqlError> {
-    let name_or = |given: &Option<Ident>, default_name: String| {
-        given.as_ref().map_or(default_name, fold_case)
-    };
     match constraint {
         TableConstraint::PrimaryKey(key) => {
             let columns = resolve_columns(table, index_column_names(&key.columns)?.into_iter())?;
-            columns.iter().for_each(|at| table.columns[*at].is_required = true);
+            for at in &columns {
+                table.columns[*at].is_required = true;
+            }
             let name = name_or(&key.name, format!("{name}_pkey"));
             table.keys.push(Key { name, columns, sort: KeyKind::Primary });
         }
@@ -335,6 +341,11 @@ pub(super) fn add_constraint(
     Ok(())
 }
 
+/// The name that a constraint was given, or else the generated one.
+fn name_or(given: &Option<Ident>, default_name: String) -> String {
+    given.as_ref().map_or(default_name, fold_case)
+}
+
 pub(super) fn index(
     statement: &CreateIndex,
     session: &mut Session<'_>,
@@ -344,21 +355,14 @@ pub(super) fn index(
     let names = index_column_names(&statement.columns)?;
 
     let current = session.current_database();
-    let is_taken = |candidate: &str| {
-        current.tables.values().any(|table| table.keys.iter().any(|key| key.name == candidate))
+    let index_name = match &statement.name {
+        Some(given) => unqualified_name(given),
+        None => {
+            free_name(&format!("{name}_{}_idx", names.join("_")), |name| has_index(&current, name))
+        }
     };
-    // A generated name gets a numeric suffix if it is taken.
-    let default_name = |number: usize| {
-        format!(
-            "{name}_{}_idx{}",
-            names.join("_"),
-            if number > 0 { number.to_string() } else { String::new() }
-        )
-    };
-    let free = || (0..).map(default_name).find(|name| !is_taken(name)).unwrap_or_default();
-    let index_name = statement.name.as_ref().map_or_else(free, unqualified_name);
 
-    if is_taken(&index_name) {
+    if has_index(&current, &index_name) {
         if statement.if_not_exists {
             session.notice(format!("{}, skipping", duplicate_relation_message(&index_name)));
             return Ok(Outcome::tagged("CREATE INDEX"));
@@ -409,13 +413,20 @@ pub(super) fn role(statement: &CreateRole, session: &mut Session<'_>) -> Result<
 }
 
 /// Locates a column's type name, assuming one space after the column name.
-trait TypeLocation {
-    fn data_type_location(&self) -> sqlparser::tokenizer::Location;
+fn type_location(definition: &ColumnDef) -> Location {
+    let end = definition.name.span.end;
+    Location { line: end.line, column: end.column + 1 }
 }
 
-impl TypeLocation for ColumnDef {
-    fn data_type_location(&self) -> sqlparser::tokenizer::Location {
-        let end = self.name.span.end;
-        sqlparser::tokenizer::Location { line: end.line, column: end.column + 1 }
-    }
+/// As in PostgreSQL, a generated name that is taken gets a numeric suffix.
+fn free_name(base: &str, is_taken: impl Fn(&str) -> bool) -> String {
+    let numbered = (1_u32..).map(|number| format!("{base}{number}"));
+    std::iter::once(base.to_owned())
+        .chain(numbered)
+        .find(|name| !is_taken(name))
+        .expect("some suffix is free")
+}
+
+fn has_index(database: &Database, name: &str) -> bool {
+    database.tables.values().any(|table| table.keys.iter().any(|key| key.name == name))
 }

@@ -32,6 +32,7 @@ fn power_of_ten(exponent: u32) -> Result<i128, SqlError> {
 }
 
 impl Decimal {
+    /// `None` stands for digits that have overflowed.
     fn new(digits: Option<i128>, scale: u32) -> Result<Self, SqlError> {
         let digits = digits
             .filter(|digits| digits.unsigned_abs() < 10_u128.pow(DIGITS_MAX) && scale <= SCALE_MAX);
@@ -51,7 +52,6 @@ impl Decimal {
         };
         let (whole, rest) = text.split_once('.').unwrap_or((text, ""));
 
-        let is_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
         let exponent = exponent.strip_prefix('+').unwrap_or(exponent);
         let size = exponent.strip_prefix('-').unwrap_or(exponent);
         if whole.len() + rest.len() == 0
@@ -123,6 +123,7 @@ impl Decimal {
     }
 
     pub(crate) fn ceil_or_floor(self, is_up: bool) -> Result<Self, SqlError> {
+        // Such a number is less than 1, and the unit would overflow.
         if self.scale > DIGITS_MAX {
             return Ok(Self::from_integer(if is_up {
                 i64::from(self.digits > 0)
@@ -139,15 +140,17 @@ impl Decimal {
 
     /// Digits before the point, as `numeric(precision, scale)` counts them.
     pub(crate) fn integer_digits(self) -> i64 {
-        let digits =
-            if self.digits == 0 { 0 } else { i64::from(self.digits.unsigned_abs().ilog10()) + 1 };
-        if self.digits == 0 { i64::MIN } else { digits - i64::from(self.scale) }
+        if self.digits == 0 {
+            return i64::MIN;
+        }
+        i64::from(self.digits.unsigned_abs().ilog10()) + 1 - i64::from(self.scale)
     }
 
     pub(crate) fn to_integer(self) -> Option<i64> {
         i64::try_from(self.rounded(0).ok()?.digits).ok()
     }
 
+    /// The digits of both numbers at their common scale, and that scale.
     fn aligned(self, other: Self) -> Result<(i128, i128, u32), SqlError> {
         let scale = self.scale.max(other.scale);
         Ok((self.rounded(scale)?.digits, other.rounded(scale)?.digits, scale))
@@ -180,7 +183,8 @@ impl Decimal {
             if value > 0 {
                 return (weight, value);
             }
-            (weight, rest) = (weight - 1, after);
+            weight -= 1;
+            rest = after;
         }
         (0, 0)
     }
@@ -216,10 +220,15 @@ impl Decimal {
     }
 }
 
+fn is_digits(text: &str) -> bool {
+    text.bytes().all(|byte| byte.is_ascii_digit())
+}
+
 /// Rounds half away from zero.
 fn divide_rounded(digits: i128, by: i128) -> i128 {
     let quotient = digits / by;
     let rest = digits % by;
+    // The same as `2 * rest >= by`, which might overflow.
     let is_up = rest.unsigned_abs() >= by.unsigned_abs() - rest.unsigned_abs();
     if is_up { quotient + (digits.signum() * by.signum()) } else { quotient }
 }
@@ -255,9 +264,6 @@ impl Ord for Decimal {
         }
         // Aligning overflowed, so the number with the smaller scale has the larger magnitude and
         // its sign decides.
-        match self.scale < other.scale {
-            true => self.digits.cmp(&0),
-            false => 0.cmp(&other.digits),
-        }
+        if self.scale < other.scale { self.digits.cmp(&0) } else { 0.cmp(&other.digits) }
     }
 }

@@ -1,8 +1,10 @@
 //! The output of the `psql` meta-commands `\l`, `\dt`, `\d`, `\du` and `\dn`.
 
+use std::sync::Arc;
+
 use podlab_engine::Sort;
 
-use super::catalog::{KeyKind, Table};
+use super::catalog::{Column, Database, ForeignKey, Key, KeyKind, Table};
 use super::relation::{Field, Relation};
 use super::session::Session;
 use super::types::SqlType;
@@ -18,12 +20,10 @@ pub(crate) struct Description {
 }
 
 fn text_relation(names: &[&str], rows: Vec<Vec<String>>) -> Relation {
-    let field = |name: &&str| Field::new("", name, SqlType::Text);
-    let row = |row: Vec<String>| row.into_iter().map(|text| Value::Text(text.into())).collect();
-    Relation {
-        fields: names.iter().map(field).collect(),
-        rows: rows.into_iter().map(row).collect(),
-    }
+    let fields = names.iter().map(|name| Field::new("", name, SqlType::Text));
+    let rows =
+        rows.into_iter().map(|row| row.into_iter().map(|text| Value::Text(text.into())).collect());
+    Relation { fields: fields.collect(), rows: rows.collect() }
 }
 
 fn not_found(text: impl Into<String>, is_error: bool) -> Description {
@@ -37,20 +37,15 @@ pub(crate) fn describe(
     session: &Session<'_>,
 ) -> Option<Description> {
     let database = session.current_database();
-    let listed = |title: &str, table: Relation| Description {
-        title: title.into(),
-        table,
-        ..Description::default()
-    };
 
+    // The `+` asks for more columns, which podlab leaves out.
     Some(match command.trim_end_matches('+') {
         "l" | "list" => listed("List of databases", databases(session)),
         "dt" | "d" if argument.is_empty() => {
-            let row = |name: &String, sort: &str, owner: &str| {
-                ["public", name, sort, owner].map(str::to_owned).to_vec()
-            };
-            let tables =
-                database.tables.iter().map(|(name, table)| row(name, "table", &table.owner));
+            let tables = database
+                .tables
+                .iter()
+                .map(|(name, table)| relation_row(name, "table", &table.owner));
             let mut rows: Vec<Vec<String>> = tables.collect();
             if command.starts_with("dt") {
                 if rows.is_empty() {
@@ -63,7 +58,10 @@ pub(crate) fn describe(
             }
 
             rows.extend(
-                database.sequences.keys().map(|name| row(name, "sequence", &database.owner)),
+                database
+                    .sequences
+                    .keys()
+                    .map(|name| relation_row(name, "sequence", &database.owner)),
             );
             rows.stable_sort();
             if rows.is_empty() {
@@ -100,6 +98,14 @@ pub(crate) fn describe(
     })
 }
 
+fn listed(title: &str, table: Relation) -> Description {
+    Description { title: title.into(), table, ..Description::default() }
+}
+
+fn relation_row(name: &str, sort: &str, owner: &str) -> Vec<String> {
+    ["public", name, sort, owner].map(str::to_owned).to_vec()
+}
+
 fn databases(session: &Session<'_>) -> Relation {
     let names = [
         "Name",
@@ -113,92 +119,50 @@ fn databases(session: &Session<'_>) -> Relation {
         "Access privileges",
     ];
 
-    let row = |(name, database): (&String, &std::sync::Arc<super::catalog::Database>)| {
-        let owner = &database.owner;
-        let privileges = if name.starts_with("template") {
-            format!("=c/{owner}\n{owner}=CTc/{owner}")
-        } else {
-            String::new()
-        };
-        let fixed = ["UTF8", "libc", "en_US.utf8", "en_US.utf8", "", ""].map(str::to_owned);
-        [name.clone(), owner.clone()].into_iter().chain(fixed).chain([privileges]).collect()
-    };
+    text_relation(&names, session.cluster.databases.iter().map(database_row).collect())
+}
 
-    text_relation(&names, session.cluster.databases.iter().map(row).collect())
+fn database_row((name, database): (&String, &Arc<Database>)) -> Vec<String> {
+    let owner = &database.owner;
+    let privileges = if name.starts_with("template") {
+        format!("=c/{owner}\n{owner}=CTc/{owner}")
+    } else {
+        String::new()
+    };
+    let fixed = ["UTF8", "libc", "en_US.utf8", "en_US.utf8", "", ""].map(str::to_owned);
+    [name.clone(), owner.clone()].into_iter().chain(fixed).chain([privileges]).collect()
 }
 
 fn describe_table(name: &str, table: &Table, session: &Session<'_>) -> Description {
-    let row = |column: &super::catalog::Column| {
-        let required = if column.is_required { "not null" } else { "" };
-        let default = column
-            .default
-            .clone()
-            .map(|text| format_default(&text, column.kind))
-            .unwrap_or_default();
-        vec![column.name.clone(), column.kind.name(), String::new(), required.to_owned(), default]
-    };
-    let rows = table.columns.iter().map(row).collect();
+    let rows = table.columns.iter().map(column_row).collect();
 
-    let column_names = |columns: &[usize], table: &Table| {
-        columns.iter().map(|at| table.columns[*at].name.clone()).collect::<Vec<_>>().join(", ")
-    };
     let mut footer = Vec::new();
-    let mut list = |title: &str, lines: Vec<String>| {
-        if !lines.is_empty() {
-            footer.push(title.to_owned());
-            footer.extend(lines.into_iter().map(|line| format!("    {line}")));
-        }
-    };
 
     let mut keys: Vec<_> = table.keys.iter().collect();
     keys.stable_sort_by_key(|key| (key.sort != KeyKind::Primary, key.name.clone()));
-    let key = |key: &&super::catalog::Key| {
-        let sort = match key.sort {
-            KeyKind::Primary => " PRIMARY KEY,",
-            KeyKind::Unique => " UNIQUE CONSTRAINT,",
-            KeyKind::UniqueIndex => " UNIQUE,",
-            KeyKind::Index => "",
-        };
-        format!("\"{}\"{sort} btree ({})", key.name, column_names(&key.columns, table))
-    };
-    list("Indexes:", keys.iter().map(key).collect());
+    add_section(&mut footer, "Indexes:", keys.iter().map(|key| format_index(key, table)).collect());
 
-    let check = |own: &super::catalog::CheckConstraint| {
-        format!("\"{}\" CHECK ({})", own.name, own.condition)
-    };
-    list("Check constraints:", table.checks.iter().map(check).collect());
+    let checks =
+        table.checks.iter().map(|check| format!("\"{}\" CHECK ({})", check.name, check.condition));
+    add_section(&mut footer, "Check constraints:", checks.collect());
 
     let database = session.current_database();
-    let format_foreign_key = |own: &super::catalog::ForeignKey, columns: &Table| {
-        let others = database
-            .tables
-            .get(&own.table)
-            .map(|other| column_names(&own.others, other))
-            .unwrap_or_default();
-        format!(
-            "FOREIGN KEY ({}) REFERENCES {}({others})",
-            column_names(&own.columns, columns),
-            own.table
-        )
-    };
-    let reference = |own: &super::catalog::ForeignKey| {
-        format!("\"{}\" {}", own.name, format_foreign_key(own, table))
-    };
-    list("Foreign-key constraints:", table.references.iter().map(reference).collect());
-
-    let from_others = database.tables.iter().flat_map(|(other, own)| {
-        let incoming = own.references.iter().filter(|reference| reference.table == name);
-        incoming
-            .map(|reference| {
-                format!(
-                    "TABLE \"{other}\" CONSTRAINT \"{}\" {}",
-                    reference.name,
-                    format_foreign_key(reference, own)
-                )
-            })
-            .collect::<Vec<_>>()
+    let references = table.references.iter().map(|reference| {
+        format!("\"{}\" {}", reference.name, format_foreign_key(reference, table, &database))
     });
-    list("Referenced by:", from_others.collect());
+    add_section(&mut footer, "Foreign-key constraints:", references.collect());
+
+    let mut incoming = Vec::new();
+    for (other_name, other) in &database.tables {
+        for reference in other.references.iter().filter(|reference| reference.table == name) {
+            let definition = format_foreign_key(reference, other, &database);
+            incoming.push(format!(
+                "TABLE \"{other_name}\" CONSTRAINT \"{}\" {definition}",
+                reference.name
+            ));
+        }
+    }
+    add_section(&mut footer, "Referenced by:", incoming);
 
     // An empty footer suppresses the row count.
     footer.push(String::new());
@@ -208,6 +172,48 @@ fn describe_table(name: &str, table: &Table, session: &Session<'_>) -> Descripti
         footer,
         not_found: None,
     }
+}
+
+fn column_row(column: &Column) -> Vec<String> {
+    let required = if column.is_required { "not null" } else { "" };
+    let default =
+        column.default.clone().map(|text| format_default(&text, column.kind)).unwrap_or_default();
+    vec![column.name.clone(), column.kind.name(), String::new(), required.to_owned(), default]
+}
+
+fn column_names(columns: &[usize], table: &Table) -> String {
+    columns.iter().map(|at| table.columns[*at].name.clone()).collect::<Vec<_>>().join(", ")
+}
+
+/// Adds a section to the footer, unless it is empty.
+fn add_section(footer: &mut Vec<String>, title: &str, lines: Vec<String>) {
+    if !lines.is_empty() {
+        footer.push(title.to_owned());
+        footer.extend(lines.into_iter().map(|line| format!("    {line}")));
+    }
+}
+
+fn format_index(key: &Key, table: &Table) -> String {
+    let sort = match key.sort {
+        KeyKind::Primary => " PRIMARY KEY,",
+        KeyKind::Unique => " UNIQUE CONSTRAINT,",
+        KeyKind::UniqueIndex => " UNIQUE,",
+        KeyKind::Index => "",
+    };
+    format!("\"{}\"{sort} btree ({})", key.name, column_names(&key.columns, table))
+}
+
+fn format_foreign_key(own: &ForeignKey, columns: &Table, database: &Database) -> String {
+    let others = database
+        .tables
+        .get(&own.table)
+        .map(|other| column_names(&own.others, other))
+        .unwrap_or_default();
+    format!(
+        "FOREIGN KEY ({}) REFERENCES {}({others})",
+        column_names(&own.columns, columns),
+        own.table
+    )
 }
 
 /// Appends a cast to string literals, as `\d` does.

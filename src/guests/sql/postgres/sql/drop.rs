@@ -51,6 +51,7 @@ pub(super) fn drop(
     Ok(Outcome::tagged(tag))
 }
 
+/// Returns whether there was such an index.
 fn drop_index(name: &str, session: &mut Session<'_>) -> Result<bool, SqlError> {
     let database = session.current_database();
     let found =
@@ -87,7 +88,7 @@ fn drop_table(
         .filter(|(_, reference)| reference.table == name)
         .map(|(other, reference)| (other, &reference.name))
         .collect();
-    if let (Some((other, constraint)), false) = (dependents.first(), cascades) {
+    if !cascades && let Some((other, constraint)) = dependents.first() {
         let text = format!("cannot drop table {name} because other objects depend on it");
         let detail = format!("constraint {constraint} on table {other} depends on table {name}");
         return Err(SqlError::new(text)

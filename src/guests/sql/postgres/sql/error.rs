@@ -46,7 +46,7 @@ impl SqlError {
 
     /// Sets the location unless it is already set.
     pub(crate) fn at(mut self, location: Location) -> Self {
-        let number = |number: u64| usize::try_from(number).unwrap_or(usize::MAX);
+        // sqlparser gives line 0 where it knows no location.
         if self.location.is_none() && location.line > 0 {
             self.location = Some((number(location.line), number(location.column)));
         }
@@ -74,6 +74,10 @@ impl SqlError {
             sql.lines().take(line - 1).map(|line| line.chars().count() + 1).sum::<usize>() + column,
         )
     }
+}
+
+fn number(number: u64) -> usize {
+    usize::try_from(number).unwrap_or(usize::MAX)
 }
 
 fn format_caret_line(line: &str, number: usize, column: usize) -> String {

@@ -136,9 +136,10 @@ impl ExprNode {
                 (Value::Text(text), Value::Text(pattern)) => {
                     // Worst case: the whole pattern is tried at every character.
                     session.spend_steps(text.len().saturating_mul(pattern.len()) / 8)?;
-                    Value::Boolean(match ignores_case {
-                        true => is_like(&text.to_lowercase(), &pattern.to_lowercase()),
-                        false => is_like(&text, &pattern),
+                    Value::Boolean(if *ignores_case {
+                        is_like(&text.to_lowercase(), &pattern.to_lowercase())
+                    } else {
+                        is_like(&text, &pattern)
                     })
                 }
                 _ => Value::Null,
@@ -151,32 +152,7 @@ impl ExprNode {
                 }
                 eval(otherwise)?
             }
-            Self::Conditional(choice, nodes) => {
-                let mut best = Value::Null;
-                for node in nodes {
-                    let own = eval(node)?;
-                    let order = own.sql_cmp(&best);
-                    let wins = match choice {
-                        _ if own.is_null() => false,
-                        _ if best.is_null() => true,
-                        ConditionalFn::Coalesce => false,
-                        ConditionalFn::Greatest => order.is_gt(),
-                        ConditionalFn::Least => order.is_lt(),
-                        ConditionalFn::NullIf if order.is_eq() => return Ok(Value::Null),
-                        ConditionalFn::NullIf => false,
-                    };
-                    if wins {
-                        best = own;
-                    }
-                    // `COALESCE` does not evaluate the arguments after its result.
-                    if best.is_null() && *choice == ConditionalFn::NullIf
-                        || !best.is_null() && *choice == ConditionalFn::Coalesce
-                    {
-                        break;
-                    }
-                }
-                best
-            }
+            Self::Conditional(choice, nodes) => choice.eval(nodes, row, session)?,
             Self::Cast(inner, from, to) => cast(eval(inner)?, *from, *to)?,
             Self::Subquery(inner, wanted) => inner.eval(wanted, row, session)?,
             Self::Call(name, arguments) => {
@@ -184,6 +160,43 @@ impl ExprNode {
                 functions::eval(name, &arguments, session)?
             }
         })
+    }
+}
+
+impl ConditionalFn {
+    fn eval(
+        self,
+        nodes: &[ExprNode],
+        row: &[Value],
+        session: &mut Session<'_>,
+    ) -> Result<Value, SqlError> {
+        let mut best = Value::Null;
+        for node in nodes {
+            let value = node.eval(row, session)?;
+            let order = value.sql_cmp(&best);
+            let wins = match self {
+                _ if value.is_null() => false,
+                _ if best.is_null() => true,
+                Self::Greatest => order.is_gt(),
+                Self::Least => order.is_lt(),
+                Self::NullIf if order.is_eq() => return Ok(Value::Null),
+                Self::Coalesce | Self::NullIf => false,
+            };
+            if wins {
+                best = value;
+            }
+
+            // Arguments that cannot change the result are not evaluated.
+            let is_decided = match self {
+                Self::Coalesce => !best.is_null(),
+                Self::NullIf => best.is_null(),
+                Self::Greatest | Self::Least => false,
+            };
+            if is_decided {
+                break;
+            }
+        }
+        Ok(best)
     }
 }
 
@@ -197,30 +210,24 @@ fn apply_operator(
     left: &Value,
     right: &Value,
 ) -> Result<Value, SqlError> {
-    let order = || left.sql_cmp(right);
     Ok(Value::Boolean(match operator {
-        Operator::Equal => order() == Ordering::Equal,
-        Operator::NotEqual => order() != Ordering::Equal,
-        Operator::Less => order() == Ordering::Less,
-        Operator::LessOrEqual => order() != Ordering::Greater,
-        Operator::Greater => order() == Ordering::Greater,
-        Operator::GreaterOrEqual => order() != Ordering::Less,
+        Operator::Equal => left.sql_cmp(right).is_eq(),
+        Operator::NotEqual => left.sql_cmp(right).is_ne(),
+        Operator::Less => left.sql_cmp(right).is_lt(),
+        Operator::LessOrEqual => left.sql_cmp(right).is_le(),
+        Operator::Greater => left.sql_cmp(right).is_gt(),
+        Operator::GreaterOrEqual => left.sql_cmp(right).is_ge(),
         Operator::Concat => return functions::join_texts(&[left.text(), right.text()], ""),
         _ => return arithmetic(operator, kind, left, right),
     }))
 }
 
+/// `None` if the operands are not times.
 fn time_arithmetic(
     operator: Operator,
     left: &Value,
     right: &Value,
 ) -> Option<Result<Value, SqlError>> {
-    let interval = |interval: Option<Interval>| {
-        interval.map(Value::Interval).ok_or_else(|| SqlError::new("interval out of range"))
-    };
-    let factor =
-        |value: &Value| matches!(value, Value::Integer(_) | Value::Decimal(_) | Value::Float(_));
-
     Some(match (operator, left, right) {
         (Operator::Add, Value::Timestamp(stamp), Value::Interval(interval))
         | (Operator::Add, Value::Interval(interval), Value::Timestamp(stamp)) => {
@@ -233,22 +240,22 @@ fn time_arithmetic(
             Ok(Value::Interval(Interval::between(*one, *two)))
         }
         (Operator::Add, Value::Interval(one), Value::Interval(two)) => {
-            interval(one.checked_add(*two))
+            checked_interval(one.checked_add(*two))
         }
         (Operator::Subtract, Value::Interval(one), Value::Interval(two)) => {
-            interval(one.checked_add(two.negated()))
+            checked_interval(one.checked_add(two.negated()))
         }
         (Operator::Multiply, Value::Interval(own), by)
         | (Operator::Multiply, by, Value::Interval(own))
-            if factor(by) =>
+            if is_factor(by) =>
         {
-            interval(own.checked_mul(by.to_float()))
+            checked_interval(own.checked_mul(by.to_float()))
         }
-        (Operator::Divide, Value::Interval(_), by) if factor(by) && by.to_float() == 0.0 => {
+        (Operator::Divide, Value::Interval(_), by) if is_factor(by) && by.to_float() == 0.0 => {
             Err(division_by_zero())
         }
-        (Operator::Divide, Value::Interval(own), by) if factor(by) => {
-            interval(own.checked_mul(1.0 / by.to_float()))
+        (Operator::Divide, Value::Interval(own), by) if is_factor(by) => {
+            checked_interval(own.checked_mul(1.0 / by.to_float()))
         }
         (Operator::Add, Value::Date(day), Value::Integer(days))
         | (Operator::Add, Value::Integer(days), Value::Date(day)) => {
@@ -260,6 +267,15 @@ fn time_arithmetic(
         (Operator::Subtract, Value::Date(one), Value::Date(two)) => Ok(Value::Integer(one - two)),
         _ => return None,
     })
+}
+
+/// `None` is the result of an overflow.
+fn checked_interval(interval: Option<Interval>) -> Result<Value, SqlError> {
+    interval.map(Value::Interval).ok_or_else(|| SqlError::new("interval out of range"))
+}
+
+fn is_factor(value: &Value) -> bool {
+    matches!(value, Value::Integer(_) | Value::Decimal(_) | Value::Float(_))
 }
 
 fn division_by_zero() -> SqlError {
@@ -276,7 +292,9 @@ fn arithmetic(
         return result;
     }
 
-    if let (true, Value::Integer(one), Value::Integer(two)) = (kind.is_integer(), left, right) {
+    if kind.is_integer()
+        && let (Value::Integer(one), Value::Integer(two)) = (left, right)
+    {
         return match operator {
             Operator::Divide | Operator::Remainder if *two == 0 => Err(division_by_zero()),
             // `i64::MIN % -1` overflows; its result is 0.
@@ -327,6 +345,7 @@ fn arithmetic(
     kind.checked_float(result)
 }
 
+/// Converts a value as an explicit `CAST` does.
 pub(crate) fn cast(value: Value, from: SqlType, to: SqlType) -> Result<Value, SqlError> {
     Ok(match (&value, to) {
         (Value::Null, _) => Value::Null,
@@ -394,7 +413,8 @@ fn is_like(mut text: &str, mut pattern: &str) -> bool {
         };
 
         if fits {
-            (text, pattern) = (text_chars.as_str(), pattern_chars.as_str());
+            text = text_chars.as_str();
+            pattern = pattern_chars.as_str();
             continue;
         }
 
@@ -404,7 +424,8 @@ fn is_like(mut text: &str, mut pattern: &str) -> bool {
         if text_chars.next().is_none() {
             return false;
         }
-        (text, pattern) = (text_chars.as_str(), rest);
+        text = text_chars.as_str();
+        pattern = rest;
         backtrack = Some((text, rest));
     }
 }

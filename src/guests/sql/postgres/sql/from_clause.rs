@@ -90,15 +90,16 @@ fn read_factor(
                     Some(found) => found,
                     None => {
                         let qualified = parts.join(".");
-                        let missing = || {
-                            SqlError::new(format!("relation \"{qualified}\" does not exist"))
-                                .at(name.span().start)
-                        };
-                        let table = session
-                            .table(&last)
-                            .ok()
-                            .filter(|_| schema.is_none_or(|schema| schema == "public"));
-                        Relation::from_table(&*table.ok_or_else(missing)?, &last)
+                        // All tables of users are in the schema `public`.
+                        match session.table(&last) {
+                            Ok(table) if schema.is_none_or(|schema| schema == "public") => {
+                                Relation::from_table(&table, &last)
+                            }
+                            _ => {
+                                let text = format!("relation \"{qualified}\" does not exist");
+                                return Err(SqlError::new(text).at(name.span().start));
+                            }
+                        }
                     }
                 },
             };
@@ -187,9 +188,9 @@ fn eval_series(
     let count = (i128::from(to) - i128::from(from)) / i128::from(step);
     session.spend_steps(usize::try_from(count.max(0)).unwrap_or(usize::MAX))?;
 
-    let is_in_range = |number: &i64| if step > 0 { *number <= to } else { *number >= to };
     let all = std::iter::successors(Some(from), |number| number.checked_add(step));
-    Ok(all.take_while(is_in_range).map(Value::Integer).collect())
+    let in_range = all.take_while(|number| if step > 0 { *number <= to } else { *number >= to });
+    Ok(in_range.map(Value::Integer).collect())
 }
 
 /// Finds an equality between a left and a right column and returns their indexes. `width` is the
@@ -201,8 +202,9 @@ fn equi_join_columns(condition: &ExprNode, width: usize) -> Option<(usize, usize
         }
         ExprNode::Binary(Operator::Equal, _, sides) => match (&sides[0], &sides[1]) {
             (ExprNode::Column(one), ExprNode::Column(other)) => {
-                let (one, other) = ((*one).min(*other), (*one).max(*other));
-                (one < width && other >= width).then(|| (one, other - width))
+                let left = *one.min(other);
+                let right = *one.max(other);
+                (left < width && right >= width).then(|| (left, right - width))
             }
             _ => None,
         },
@@ -221,13 +223,10 @@ fn plan_using(
     for column in columns {
         let parts: Vec<_> = column.0.iter().filter_map(|part| part.as_ident().cloned()).collect();
         let name = parts.last().map(fold_case).unwrap_or_default();
-        let missing = |side: &str| {
-            SqlError::new(format!(
-                "column \"{name}\" specified in USING clause does not exist in {side} table"
-            ))
-        };
-        let left = find_column(&left_side.fields, &parts).map_err(|_| missing("left"))?;
-        let right = find_column(&right_side.fields, &parts).map_err(|_| missing("right"))?;
+        let left = find_column(&left_side.fields, &parts)
+            .map_err(|_| missing_using_column(&name, "left"))?;
+        let right = find_column(&right_side.fields, &parts)
+            .map_err(|_| missing_using_column(&name, "right"))?;
 
         let right = left_side.fields.len() + right;
         let sides = Box::new([ExprNode::Column(left), ExprNode::Column(right)]);
@@ -240,12 +239,19 @@ fn plan_using(
     Ok((all, pairs))
 }
 
+fn missing_using_column(name: &str, side: &str) -> SqlError {
+    SqlError::new(format!(
+        "column \"{name}\" specified in USING clause does not exist in {side} table"
+    ))
+}
+
 /// Puts each `USING` column first, once. The originals are reachable only by qualified name.
 fn merge_using_columns(mut found: Relation, pairs: &[(usize, usize)]) -> Relation {
     let mut fields: Vec<Field> =
         pairs.iter().map(|(left, _)| found.fields[*left].clone()).collect();
     for field in &mut fields {
-        (field.table, field.is_primary) = (String::new(), false);
+        field.table.clear();
+        field.is_primary = false;
     }
 
     for at in pairs.iter().flat_map(|(left, right)| [*left, *right]) {
@@ -253,14 +259,15 @@ fn merge_using_columns(mut found: Relation, pairs: &[(usize, usize)]) -> Relatio
     }
     fields.extend(found.fields);
 
-    let row = |row: &Row| {
-        // In an outer join one side may be NULL; the merged column takes the other.
-        let same = pairs
-            .iter()
-            .map(|(left, right)| if row[*left].is_null() { &row[*right] } else { &row[*left] });
-        same.chain(row.iter()).cloned().collect()
-    };
-    Relation { fields, rows: found.rows.iter().map(row).collect() }
+    Relation { fields, rows: found.rows.iter().map(|row| merge_row(row, pairs)).collect() }
+}
+
+fn merge_row(row: &Row, pairs: &[(usize, usize)]) -> Row {
+    // In an outer join one side may be NULL; the merged column takes the other.
+    let same = pairs
+        .iter()
+        .map(|(left, right)| if row[*left].is_null() { &row[*right] } else { &row[*left] });
+    same.chain(row.iter()).cloned().collect()
 }
 
 fn run_join(
@@ -304,7 +311,6 @@ fn run_join(
         session.spend_steps(left_side.rows.len().saturating_mul(right_side.rows.len()))?;
     }
 
-    let null_row = |count: usize| -> Row { vec![Value::Null; count].into() };
     let mut rows = Vec::new();
     let mut right_matched = vec![false; right_side.rows.len()];
     for row in &left_side.rows {
@@ -314,7 +320,8 @@ fn run_join(
             let both = concat_rows(row, &right_side.rows[*at]);
             session.spend_steps(fields.len())?;
             if condition.eval(&both, session)? == Value::Boolean(true) {
-                (has_match, right_matched[*at]) = (true, true);
+                has_match = true;
+                right_matched[*at] = true;
                 rows.push(both);
             }
         }
@@ -333,4 +340,8 @@ fn run_join(
 
     let found = Relation { fields, rows };
     Ok(if pairs.is_empty() { found } else { merge_using_columns(found, &pairs) })
+}
+
+fn null_row(count: usize) -> Row {
+    vec![Value::Null; count].into()
 }

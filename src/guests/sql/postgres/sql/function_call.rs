@@ -18,7 +18,8 @@ impl Planner<'_, '_> {
     pub(super) fn plan_call(&mut self, function: &Function) -> Result<TypedExpr, SqlError> {
         let parts: Vec<&Ident> =
             function.name.0.iter().filter_map(|part| part.as_ident()).collect();
-        let (Some(last), location) = (parts.last(), function.name.span().start) else {
+        let location = function.name.span().start;
+        let Some(last) = parts.last() else {
             return Err(SqlError::new("a function without a name"));
         };
         let name = fold_case(last);
@@ -58,6 +59,7 @@ impl Planner<'_, '_> {
             return self.plan_conditional(&name, planned, &arguments);
         }
 
+        // Other names for the same functions.
         let name = match name.as_str() {
             "ceiling" => "ceil",
             "substring" => "substr",
@@ -127,6 +129,7 @@ impl Planner<'_, '_> {
             grouping.aggregates.push(aggregate);
             grouping.aggregates.len() - 1
         });
+        // In a grouped row the aggregates follow the keys.
         TypedExpr { node: ExprNode::Column(grouping.keys.len() + index), kind }
     }
 
@@ -152,6 +155,7 @@ impl Planner<'_, '_> {
     }
 }
 
+/// Tells a function that podlab lacks from one that PostgreSQL lacks too.
 fn unknown_function_error(name: &str, kinds: &[SqlType]) -> SqlError {
     let list: Vec<String> = kinds.iter().map(|kind| kind.name()).collect();
     if NOT_MODELLED.split_whitespace().any(|known| known == name)

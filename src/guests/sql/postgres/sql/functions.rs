@@ -122,15 +122,12 @@ pub(crate) fn eval(
         return Ok(Value::Null);
     }
 
-    if let Some(text) =
-        arguments.first().filter(|first| matches!(first, Value::Text(_))).map(Value::text)
+    if let Some(Value::Text(text)) = arguments.first()
         && let Some(result) = eval_text_function(name, text, &arguments[1..])
     {
         return result;
     }
 
-    let number = |index: usize| arguments.get(index).and_then(Value::to_integer).unwrap_or(0);
-    let text = |text: &str| Value::Text(text.into());
     Ok(match name {
         "abs" => match &arguments[0] {
             Value::Integer(own) => SqlType::Big.checked_integer(own.checked_abs())?,
@@ -138,7 +135,7 @@ pub(crate) fn eval(
             other if other.to_float() < 0.0 => Value::Decimal(other.to_decimal().negated()),
             other => other.clone(),
         },
-        "round" => Value::Decimal(arguments[0].to_decimal().rounded_to(number(1))?),
+        "round" => Value::Decimal(arguments[0].to_decimal().rounded_to(integer_at(arguments, 1))?),
         "ceil" | "floor" => {
             Value::Decimal(arguments[0].to_decimal().ceil_or_floor(name == "ceil")?)
         }
@@ -152,27 +149,17 @@ pub(crate) fn eval(
             Value::Timestamp(session.now)
         }
         "current_date" => Value::Date(super::time::timestamp_to_date(session.now)),
-        "version" => text(&session.version),
-        "current_user" | "session_user" | "user" => text(&session.user),
-        "current_database" | "current_catalog" => text(&session.database),
-        "current_schema" => text("public"),
-        "gen_random_uuid" => {
-            let high = session.random();
-            let low = session.random();
-            let digits = format!("{high:016x}{low:016x}");
-            // A version 4 UUID: the version digit is 4, and the variant digit is 8 to b.
-            let variant = 8 + (low >> 62);
-            let one = &digits[..8];
-            let two = &digits[8..12];
-            let three = &digits[13..16];
-            let four = &digits[17..20];
-            text(&format!("{one}-{two}-4{three}-{variant:x}{four}-{}", &digits[20..]))
-        }
+        "version" => text_value(&session.version),
+        "current_user" | "session_user" | "user" => text_value(&session.user),
+        "current_database" | "current_catalog" => text_value(&session.database),
+        "current_schema" => text_value("public"),
+        "gen_random_uuid" => text_value(&random_uuid(session)),
         "pg_sleep" => {
+            // The time passes afterwards, as a delay of the response.
             session.slept_micros = session
                 .slept_micros
                 .saturating_add((arguments[0].to_float().clamp(0.0, 1e9) * 1e6) as u64);
-            text("")
+            text_value("")
         }
         "pg_is_in_recovery" => Value::Boolean(false),
         "pg_reload_conf" => Value::Boolean(true),
@@ -181,10 +168,10 @@ pub(crate) fn eval(
         ),
         "nextval" => Value::Integer(session.nextval(arguments[0].text())?),
         "setval" => {
-            session
-                .current_database_mut()
-                .sequences
-                .insert(arguments[0].text().trim_start_matches("public.").to_owned(), number(1));
+            session.current_database_mut().sequences.insert(
+                arguments[0].text().trim_start_matches("public.").to_owned(),
+                integer_at(arguments, 1),
+            );
             arguments[1].clone()
         }
         "currval" => {
@@ -203,55 +190,45 @@ pub(crate) fn eval(
         "pg_relation_size" | "pg_total_relation_size" => Value::Integer(
             i64::try_from(session.table(arguments[0].text())?.size()).unwrap_or(i64::MAX),
         ),
-        "pg_size_pretty" => text(&size_pretty(number(0))),
+        "pg_size_pretty" => text_value(&size_pretty(integer_at(arguments, 0))),
         _ => return Err(SqlError::not_modelled(&format!("the function {name}"))),
     })
 }
 
+fn text_value(text: &str) -> Value {
+    Value::Text(text.into())
+}
+
+/// A letter whose capital is several letters, such as `ß`, stays as it is.
 fn single_uppercase(letter: char, mut changed: std::char::ToUppercase) -> char {
     changed.next().filter(|_| changed.next().is_none()).unwrap_or(letter)
 }
 
 /// `None` if `name` is not a text function.
 fn eval_text_function(name: &str, text: &str, rest: &[Value]) -> Option<Result<Value, SqlError>> {
-    let number = |index: usize| rest.get(index).and_then(Value::to_integer).unwrap_or(0);
-    let char_count = || text.chars().count();
-    // A negative number counts from the other end.
-    let piece = || {
-        let count = usize::try_from(number(0).unsigned_abs()).unwrap_or(usize::MAX);
-        if number(0) < 0 { char_count().saturating_sub(count) } else { count.min(char_count()) }
-    };
-
     let text: String = match name {
         // The C library maps each character to exactly one character.
         "upper" => {
             text.chars().map(|letter| single_uppercase(letter, letter.to_uppercase())).collect()
         }
         "lower" => text.to_lowercase(),
-        "initcap" => {
-            let mut is_first = true;
-            let letter = |letter: char| {
-                let shown = if is_first {
-                    letter.to_ascii_uppercase()
-                } else {
-                    letter.to_ascii_lowercase()
-                };
-                is_first = !letter.is_alphanumeric();
-                shown
-            };
-            text.chars().map(letter).collect()
-        }
+        "initcap" => initcap(text),
         "length" | "char_length" => {
-            return Some(Ok(Value::Integer(i64::try_from(char_count()).unwrap_or(i64::MAX))));
+            return Some(Ok(Value::Integer(
+                i64::try_from(text.chars().count()).unwrap_or(i64::MAX),
+            )));
         }
         "btrim" => text.trim_matches(' ').into(),
         "ltrim" => text.trim_start_matches(' ').into(),
         "rtrim" => text.trim_end_matches(' ').into(),
         "reverse" => text.chars().rev().collect(),
-        "left" => text.chars().take(piece()).collect(),
-        "right" => text.chars().skip(char_count() - piece()).collect(),
+        "left" => text.chars().take(piece_length(text, integer_at(rest, 0))).collect(),
+        "right" => {
+            let skipped = text.chars().count() - piece_length(text, integer_at(rest, 0));
+            text.chars().skip(skipped).collect()
+        }
         "repeat" => {
-            let count = usize::try_from(number(0)).unwrap_or(0);
+            let count = usize::try_from(integer_at(rest, 0)).unwrap_or(0);
             if let Err(error) = check_length(count.saturating_mul(text.len())) {
                 return Some(Err(error));
             }
@@ -262,12 +239,14 @@ fn eval_text_function(name: &str, text: &str, rest: &[Value]) -> Option<Result<V
             let parts: Vec<&str> = text.split(rest[0].text()).collect();
             return Some(join_texts(&parts, rest[1].text()));
         }
-        "substr" if rest.len() > 1 && number(1) < 0 => {
+        "substr" if rest.len() > 1 && integer_at(rest, 1) < 0 => {
             return Some(Err(SqlError::new("negative substring length not allowed")));
         }
         "substr" => {
-            let from = number(0);
-            let to = if rest.len() > 1 { from.saturating_add(number(1)) } else { i64::MAX };
+            // Positions count from 1, and those before the text use up the length too.
+            let from = integer_at(rest, 0);
+            let to =
+                if rest.len() > 1 { from.saturating_add(integer_at(rest, 1)) } else { i64::MAX };
             text.chars()
                 .zip(1..)
                 .filter(|(_, at)| (from..to).contains(at))
@@ -288,7 +267,46 @@ fn size_pretty(bytes: i64) -> String {
         if size.abs() < 10 * 1_024 {
             break;
         }
-        (size, unit) = (size.saturating_add(512 * size.signum()) / 1_024, next);
+        size = size.saturating_add(512 * size.signum()) / 1_024;
+        unit = next;
     }
     format!("{size} {unit}")
+}
+
+/// An integer argument; 0 if it was left out.
+fn integer_at(arguments: &[Value], index: usize) -> i64 {
+    arguments.get(index).and_then(Value::to_integer).unwrap_or(0)
+}
+
+/// The characters that `left` and `right` return. A negative count means all but that many.
+fn piece_length(text: &str, count: i64) -> usize {
+    let length = text.chars().count();
+    let size = usize::try_from(count.unsigned_abs()).unwrap_or(usize::MAX);
+    if count < 0 { length.saturating_sub(size) } else { size.min(length) }
+}
+
+fn initcap(text: &str) -> String {
+    let mut changed = String::new();
+    let mut starts_word = true;
+    for c in text.chars() {
+        changed.push(if starts_word { c.to_ascii_uppercase() } else { c.to_ascii_lowercase() });
+        starts_word = !c.is_alphanumeric();
+    }
+    changed
+}
+
+/// A version 4 UUID: the version digit is 4, and the variant digit is 8 to b.
+fn random_uuid(session: &mut Session<'_>) -> String {
+    let high = session.random();
+    let low = session.random();
+    let hex = format!("{high:016x}{low:016x}");
+    let variant = 8 + (low >> 62);
+    format!(
+        "{}-{}-4{}-{variant:x}{}-{}",
+        &hex[..8],
+        &hex[8..12],
+        &hex[13..16],
+        &hex[17..20],
+        &hex[20..]
+    )
 }

@@ -51,7 +51,7 @@ impl PartialEq for Entry {
 
 impl Eq for Entry {}
 
-/// Uses a linear scan for few searches and a B-tree for many.
+/// Uses a linear scan for few searches and a sorted set for many.
 #[derive(Clone, Debug)]
 pub(super) struct Index {
     columns: Arc<[usize]>,
@@ -62,13 +62,12 @@ impl Index {
     /// `searches` is the expected number of lookups.
     pub(super) fn new(rows: &[Row], columns: &[usize], searches: usize) -> Self {
         let columns: Arc<[usize]> = columns.into();
-        let entry = |(at, row): (usize, &Row)| Entry {
+        let entries = rows.iter().enumerate().map(|(at, row)| Entry {
             row: Arc::clone(row),
             columns: Arc::clone(&columns),
             at,
-        };
-        let entries =
-            (searches > LINEAR_SEARCHES_MAX).then(|| rows.iter().enumerate().map(entry).collect());
+        });
+        let entries = (searches > LINEAR_SEARCHES_MAX).then(|| entries.collect());
         Self { columns, entries }
     }
 
@@ -81,15 +80,16 @@ impl Index {
         }
 
         if let Some(entries) = &self.entries {
+            // Equal keys are ordered by position, so this range covers all of them.
             let last = Entry { at: usize::MAX, ..wanted.clone() };
             return entries.range(wanted..=last).map(|entry| entry.at).collect();
         }
 
-        let is_same = |own: &Row| {
-            let own = self.columns.iter().map(|at| own.get(*at).unwrap_or(&Value::Null));
-            wanted.key().zip(own).all(|(one, two)| one.sql_cmp(two).is_eq())
-        };
-        rows.iter().enumerate().filter(|(_, own)| is_same(own)).map(|(at, _)| at).collect()
+        let found = rows.iter().enumerate().filter(|(_, other)| {
+            let key = self.columns.iter().map(|at| other.get(*at).unwrap_or(&Value::Null));
+            wanted.key().zip(key).all(|(one, two)| one.sql_cmp(two).is_eq())
+        });
+        found.map(|(at, _)| at).collect()
     }
 
     pub(super) fn insert(&mut self, row: &Row, at: usize) {

@@ -12,7 +12,7 @@ use sqlparser::tokenizer::Location;
 use super::catalog::{Key, KeyKind, Row, Table};
 use super::constraints::{self, ConstraintChecker};
 use super::error::SqlError;
-use super::expr::{self, ExprNode};
+use super::expr;
 use super::modify::{
     apply_assignments, apply_returning, fit_to_column, is_default, plan_assignment,
     plan_assignments, plan_default, resolve_column, resolve_table, store_table, unqualified_name,
@@ -22,7 +22,7 @@ use super::relation::{Field, fold_case, table_fields};
 use super::run::Outcome;
 use super::select::{self, Ctes};
 use super::session::Session;
-use super::types::SqlType;
+
 use super::value::Value;
 
 pub(super) fn insert(statement: &Insert, session: &mut Session<'_>) -> Result<Outcome, SqlError> {
@@ -40,6 +40,7 @@ pub(super) fn insert(statement: &Insert, session: &mut Session<'_>) -> Result<Ou
         if columns.is_empty() { (0..table.columns.len()).collect() } else { columns.clone() };
 
     let new = match &statement.source {
+        // `DEFAULT VALUES`
         None => vec![vec![]],
         Some(query) => match &*query.body {
             SetExpr::Values(values) => {
@@ -50,25 +51,16 @@ pub(super) fn insert(statement: &Insert, session: &mut Session<'_>) -> Result<Ou
             _ => {
                 let found = select::run(query, session, &Ctes::new())?;
                 check_width(found.fields.len(), &targets, !columns.is_empty(), query.span().start)?;
-                let kinds: Vec<SqlType> = found.fields.iter().map(|field| field.kind).collect();
-                let cast = |row: &Row| {
-                    let values = row.iter().zip(&kinds).zip(&targets);
-                    let cast = values.map(|((value, from), to)| {
-                        let to = table.columns[*to].kind;
-                        let value = if *from == to {
-                            Ok(value.clone())
-                        } else {
-                            expr::cast(value.clone(), *from, to)
-                        };
-                        value.map(Some)
-                    });
-                    cast.collect::<Result<Vec<_>, SqlError>>()
-                };
-                found.rows.iter().map(cast).collect::<Result<_, _>>()?
+                found
+                    .rows
+                    .iter()
+                    .map(|row| cast_row(row, &found.fields, &targets, &table))
+                    .collect::<Result<_, _>>()?
             }
         },
     };
 
+    // For each column of the table, its place among the given values.
     let positions: Vec<Option<usize>> = (0..table.columns.len())
         .map(|column| targets.iter().position(|own| *own == column))
         .collect();
@@ -94,6 +86,7 @@ pub(super) fn insert(statement: &Insert, session: &mut Session<'_>) -> Result<Ou
     apply_returning(tag, statement.returning.as_deref(), &name, &table, touched, session)
 }
 
+/// Without a list of columns, values may be missing at the end.
 fn check_width(
     given: usize,
     wanted: &[usize],
@@ -132,14 +125,17 @@ fn eval_values(
         let mut planner = Planner::new(session, &[], &ctes);
         for (expression, column) in row.iter().zip(columns) {
             let own = &table.columns[*column];
-            nodes.push(match is_default(expression) {
-                true => None,
-                false => Some(plan_assignment(&mut planner, expression, &own.name, own.kind)?),
-            });
+            let node = if is_default(expression) {
+                None
+            } else {
+                Some(plan_assignment(&mut planner, expression, &own.name, own.kind)?)
+            };
+            nodes.push(node);
         }
 
-        let eval = |node: Option<ExprNode>| node.map(|node| node.eval(&[], session)).transpose();
-        made.push(nodes.into_iter().map(eval).collect::<Result<_, _>>()?);
+        let values =
+            nodes.into_iter().map(|node| node.map(|node| node.eval(&[], session)).transpose());
+        made.push(values.collect::<Result<_, _>>()?);
     }
     Ok(made)
 }
@@ -165,8 +161,11 @@ fn insert_rows(
         let handled = conflicts
             .iter()
             .find(|(key, _)| conflict.as_ref().is_some_and(|conflict| conflict.applies_to(key)));
+
+        // The row goes to the end, or updates the one that it conflicts with.
         let (at, new) = match (handled, conflicts.first(), &conflict) {
             (Some((_, at)), _, Some(conflict)) => {
+                // `DO NOTHING`
                 let OnConflictAction::DoUpdate(update) = conflict.action else { continue };
                 // The result would depend on the order of the proposed rows.
                 if affected.contains(at) {
@@ -186,6 +185,7 @@ fn insert_rows(
         };
 
         let old = table.rows.get(at).cloned();
+        // The updated row has to pass the constraints too.
         if let Some(old) = &old {
             checker.check(&table, &new, session)?;
             if let Some((key, _)) = checker.find_conflicts(&table, &new, Some(at)).first() {
@@ -237,14 +237,12 @@ impl<'i> ConflictClause<'i> {
                 return Err(SqlError::not_modelled("ON CONFLICT … WHERE"));
             }
             Some(ConflictTarget::Columns { columns, .. }) => {
-                let column = |ident: &Ident| {
-                    let missing =
-                        || SqlError::new(format!("column \"{}\" does not exist", fold_case(ident)));
-                    table
-                        .column_index(&fold_case(ident))
-                        .ok_or_else(|| missing().at(ident.span.start))
-                };
-                made.columns = Some(columns.iter().map(column).collect::<Result<_, _>>()?);
+                made.columns = Some(
+                    columns
+                        .iter()
+                        .map(|ident| conflict_column(table, ident))
+                        .collect::<Result<_, _>>()?,
+                );
             }
             Some(ConflictTarget::OnConstraint(name)) => {
                 made.constraint = Some(unqualified_name(name))
@@ -262,12 +260,18 @@ impl<'i> ConflictClause<'i> {
     }
 
     fn applies_to(&self, key: &Key) -> bool {
-        let is_own = |own: &Vec<usize>| {
-            own.len() == key.columns.len() && own.iter().all(|at| key.columns.contains(at))
-        };
-        self.columns.as_ref().is_none_or(is_own)
-            && self.constraint.as_ref().is_none_or(|name| *name == key.name)
+        // The order of the columns does not matter.
+        self.columns.as_ref().is_none_or(|columns| {
+            columns.len() == key.columns.len() && columns.iter().all(|at| key.columns.contains(at))
+        }) && self.constraint.as_ref().is_none_or(|name| *name == key.name)
     }
+}
+
+fn conflict_column(table: &Table, ident: &Ident) -> Result<usize, SqlError> {
+    let name = fold_case(ident);
+    table.column_index(&name).ok_or_else(|| {
+        SqlError::new(format!("column \"{name}\" does not exist")).at(ident.span.start)
+    })
 }
 
 /// Returns the updated row, or `None` if the `WHERE` condition leaves it unchanged.
@@ -295,4 +299,24 @@ fn apply_do_update(
 
     let set = plan_assignments(&update.assignments, name, table, &scope, session)?;
     apply_assignments(old, &both, &set, table, session).map(Some)
+}
+
+/// Casts a row of a query to the types of the columns that it goes into.
+fn cast_row(
+    row: &Row,
+    fields: &[Field],
+    targets: &[usize],
+    table: &Table,
+) -> Result<Vec<Option<Value>>, SqlError> {
+    let mut values = Vec::new();
+    for ((value, field), target) in row.iter().zip(fields).zip(targets) {
+        let to = table.columns[*target].kind;
+        let value = if field.kind == to {
+            value.clone()
+        } else {
+            expr::cast(value.clone(), field.kind, to)?
+        };
+        values.push(Some(value));
+    }
+    Ok(values)
 }

@@ -59,13 +59,14 @@ fn parse_fixed_point(text: &str) -> Option<i128> {
     let (whole, rest) = text.split_once('.').unwrap_or((text, ""));
     let (sign, whole) =
         whole.strip_prefix('-').map_or((1, whole.trim_start_matches('+')), |whole| (-1, whole));
-    let digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
-    let is_number = digits(whole) && digits(rest) && !(whole.is_empty() && rest.is_empty());
-    let read = |text: &str| {
-        if text.is_empty() { Some(0) } else { text.parse::<u64>().ok().map(i128::from) }
-    };
-    is_number.then_some(())?;
-    Some(sign * (read(whole)? * FIXED_POINT_ONE + read(&format!("{rest:0<6.6}"))?))
+    if whole.is_empty() && rest.is_empty() || !rest.bytes().all(|byte| byte.is_ascii_digit()) {
+        return None;
+    }
+
+    // The fraction is padded or cut to six digits.
+    let fraction = parse_digits(&format!("{rest:0<6.6}"))?;
+    let whole = if whole.is_empty() { 0 } else { parse_digits(whole)? };
+    Some(sign * (whole * FIXED_POINT_ONE + fraction))
 }
 
 impl Interval {
@@ -75,6 +76,7 @@ impl Interval {
         Self { days: micros / MICROS_PER_DAY, micros: micros % MICROS_PER_DAY, ..Self::default() }
     }
 
+    /// As in PostgreSQL, months and days have 32 bits.
     fn checked_new(months: i128, days: i128, micros: i128) -> Option<Self> {
         let months = i32::try_from(months).ok()?.into();
         let days = i32::try_from(days).ok()?.into();
@@ -120,31 +122,31 @@ impl Interval {
         }
 
         while !rest.is_empty() {
-            let is_of_number = |c: char| c.is_ascii_digit() || matches!(c, '.' | ':' | '-' | '+');
             let (count, behind) =
                 rest.split_at(rest.find(|c| !is_of_number(c)).unwrap_or(rest.len()));
             let behind = behind.trim_start();
             let (name, after) =
                 behind.split_at(behind.find(|c: char| !c.is_alphabetic()).unwrap_or(behind.len()));
 
-            let own = match count.contains(':') {
-                true => Self::from_units(
+            let own = if count.contains(':') {
+                Self::from_units(
                     parse_clock(count).ok_or_else(invalid)?,
                     Unit::Micros(FIXED_POINT_ONE),
-                ),
-                false => Self::from_units(
+                )
+            } else {
+                Self::from_units(
                     parse_fixed_point(count).ok_or_else(invalid)?,
                     parse_unit(name).ok_or_else(invalid)?,
-                ),
+                )
             };
             total = own.and_then(|own| total.checked_add(own)).ok_or_else(out_of_range)?;
+            // A clock time has no unit, so the word after it belongs to what follows.
             rest = if count.contains(':') { behind } else { after.trim_start() };
         }
         Ok(if is_ago { total.negated() } else { total })
     }
 
     pub(crate) fn checked_add(self, other: Self) -> Option<Self> {
-        let sum = |one: i64, other: i64| i128::from(one) + i128::from(other);
         Self::checked_new(
             sum(self.months, other.months),
             sum(self.days, other.days),
@@ -167,12 +169,22 @@ impl Interval {
     }
 
     pub(crate) fn sql_cmp(&self, other: &Self) -> Ordering {
-        let length = |own: &Self| {
-            let days = i128::from(own.months) * MONTH_DAYS + i128::from(own.days);
-            days * i128::from(MICROS_PER_DAY) + i128::from(own.micros)
-        };
-        length(self).cmp(&length(other))
+        total_micros(self).cmp(&total_micros(other))
     }
+}
+
+fn is_of_number(c: char) -> bool {
+    c.is_ascii_digit() || matches!(c, '.' | ':' | '-' | '+')
+}
+
+fn sum(one: i64, other: i64) -> i128 {
+    i128::from(one) + i128::from(other)
+}
+
+/// For comparisons, a month has 30 days.
+fn total_micros(own: &Interval) -> i128 {
+    let days = i128::from(own.months) * MONTH_DAYS + i128::from(own.days);
+    days * i128::from(MICROS_PER_DAY) + i128::from(own.micros)
 }
 
 /// `1 mon 2 days 02:30:00`. Source: `EncodeInterval` in `datetime.c`.
@@ -180,21 +192,21 @@ impl fmt::Display for Interval {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut parts = Vec::new();
         // After a negative field, a positive one is written with a plus sign.
-        let mut is_before = false;
+        let mut follows_negative = false;
         for (count, name) in
             [(self.months / 12, "year"), (self.months % 12, "mon"), (self.days, "day")]
         {
             if count != 0 {
-                let sign = if is_before && count > 0 { "+" } else { "" };
+                let sign = if follows_negative && count > 0 { "+" } else { "" };
                 parts.push(format!("{sign}{count} {name}{}", if count == 1 { "" } else { "s" }));
-                is_before = count < 0;
+                follows_negative = count < 0;
             }
         }
 
         if self.micros != 0 || parts.is_empty() {
             let size = self.micros.unsigned_abs();
             let sign = if self.micros < 0 { "-" } else { "" };
-            let sign = if is_before && self.micros > 0 { "+" } else { sign };
+            let sign = if follows_negative && self.micros > 0 { "+" } else { sign };
             let seconds = size / 1_000_000;
             let rest = size % 1_000_000;
             let mut time = format!(
@@ -210,4 +222,11 @@ impl fmt::Display for Interval {
         }
         f.write_str(&parts.join(" "))
     }
+}
+
+fn parse_digits(text: &str) -> Option<i128> {
+    if !text.bytes().all(|byte| byte.is_ascii_digit()) {
+        return None;
+    }
+    text.parse::<u64>().ok().map(i128::from)
 }

@@ -39,8 +39,10 @@ pub(super) fn store_table(name: &str, table: Table, session: &mut Session<'_>) {
 
 pub(super) fn resolve_column(table: &Table, name: &str, ident: &Ident) -> Result<usize, SqlError> {
     let own = fold_case(ident);
-    let text = || format!("column \"{own}\" of relation \"{name}\" does not exist");
-    table.column_index(&own).ok_or_else(|| SqlError::new(text()).at(ident.span.start))
+    table.column_index(&own).ok_or_else(|| {
+        SqlError::new(format!("column \"{own}\" of relation \"{name}\" does not exist"))
+            .at(ident.span.start)
+    })
 }
 
 /// Plans the column's default expression, or `NULL` if it has none.
@@ -73,6 +75,7 @@ pub(super) fn fit_to_column(
     Ok(value)
 }
 
+/// The parser reads the keyword `DEFAULT` as a name.
 pub(super) fn is_default(expression: &Expr) -> bool {
     matches!(expression, Expr::Identifier(ident) if ident.quote_style.is_none() && ident.value.eq_ignore_ascii_case("default"))
 }
@@ -127,20 +130,23 @@ pub(super) fn plan_assignments(
         let Some(ident) = target.0.last().and_then(|part| part.as_ident()) else { continue };
         let column = resolve_column(table, name, ident)?;
         let definition = &table.columns[column];
-        let node = match is_default(&assignment.value) {
-            true => None,
-            false => Some(plan_assignment(
+        let node = if is_default(&assignment.value) {
+            None
+        } else {
+            Some(plan_assignment(
                 &mut planner,
                 &assignment.value,
                 &definition.name,
                 definition.kind,
-            )?),
+            )?)
         };
         set.push((column, node));
     }
     Ok(set)
 }
 
+/// Returns `old` with the assignments made. Their expressions read `seen`, so none sees another's
+/// result.
 pub(super) fn apply_assignments(
     old: &Row,
     seen: &Row,
@@ -215,7 +221,9 @@ pub(super) fn update(statement: &Update, session: &mut Session<'_>) -> Result<Ou
     }
 
     let mut checker = ConstraintChecker::new(&name, &table, matched.len(), session)?;
-    let (mut new, mut touched, mut old_rows) = (Table::clone(&table), Vec::new(), Vec::new());
+    let mut new = Table::clone(&table);
+    let mut touched = Vec::new();
+    let mut old_rows = Vec::new();
     for at in matched {
         let row = &table.rows[at];
         let new_row = apply_assignments(row, row, &set, &table, session)?;
@@ -231,6 +239,7 @@ pub(super) fn update(statement: &Update, session: &mut Session<'_>) -> Result<Ou
         old_rows.push(Arc::clone(row));
     }
 
+    // Storing counts as a change, which would go into the WAL.
     if !touched.is_empty() {
         store_table(&name, new, session);
         constraints::check_not_referenced(&name, &old_rows, session)?;
@@ -282,15 +291,13 @@ pub(super) fn truncate(
     let mut next = 0;
     while let Some(name) = names.get(next).cloned() {
         next += 1;
-        let points_here =
-            |own: &Table| own.references.iter().any(|reference| reference.table == name);
         let others = database
             .tables
             .iter()
-            .filter(|(other, own)| !names.contains(other) && points_here(own));
+            .filter(|(other, own)| !names.contains(other) && super::alter::refers_to(own, &name));
         let others: Vec<String> = others.map(|(other, _)| other.clone()).collect();
-        if let (Some(other), false) =
-            (others.first(), statement.cascade == Some(CascadeOption::Cascade))
+        if statement.cascade != Some(CascadeOption::Cascade)
+            && let Some(other) = others.first()
         {
             return Err(SqlError::new(
                 "cannot truncate a table referenced in a foreign key constraint",
@@ -338,10 +345,12 @@ pub(super) fn apply_returning(
     let ctes = Ctes::new();
     let outputs = select::projection(items, &mut Planner::new(session, &scope, &ctes))?;
 
-    let project = |row: &Row| {
-        outputs.iter().map(|(_, node)| node.eval(row, session)).collect::<Result<Row, _>>()
-    };
-    let rows = rows.iter().map(project).collect::<Result<_, _>>()?;
+    let mut returned = Vec::new();
+    for row in &rows {
+        returned.push(
+            outputs.iter().map(|(_, node)| node.eval(row, session)).collect::<Result<Row, _>>()?,
+        );
+    }
     let fields = outputs.iter().map(|(field, _)| field.clone()).collect();
-    Ok(Outcome { table: Some(Relation { fields, rows }), ..Outcome::tagged(tag) })
+    Ok(Outcome { table: Some(Relation { fields, rows: returned }), ..Outcome::tagged(tag) })
 }

@@ -78,6 +78,7 @@ impl Planner<'_, '_> {
             BinaryOperator::StringConcat => {
                 let one = self.plan(left)?;
                 let other = self.plan(right)?;
+                // One side has to be text; the other is cast to it.
                 if !one.kind.is_text() && !other.kind.is_text() {
                     return Err(no_operator(one.kind, "||", other.kind).at(operator_location(left)));
                 }
@@ -146,8 +147,9 @@ impl Planner<'_, '_> {
         let (mut one, mut other, mut kind) = self.plan_operands(left, right, &name.to_string())?;
         // `^` is computed in `double precision`, whatever the operands.
         if operator == Operator::Power {
-            let cast = |node| ExprNode::Cast(Box::new(node), kind, SqlType::Double);
-            (one, other, kind) = (cast(one), cast(other), SqlType::Double);
+            one = ExprNode::Cast(Box::new(one), kind, SqlType::Double);
+            other = ExprNode::Cast(Box::new(other), kind, SqlType::Double);
+            kind = SqlType::Double;
         }
 
         if !kind.is_number() {
@@ -188,6 +190,7 @@ fn time_operator_types(
         (Operator::Subtract, Unknown, kind) | (Operator::Subtract, kind, Unknown) => {
             return time_operator_types(operator, kind, kind);
         }
+        // Ambiguous: it might be a number of days or an interval.
         (Operator::Add, Unknown, Date) | (Operator::Add, Date, Unknown) => return None,
         (Operator::Add, Unknown, kind) => (Interval, kind, kind),
         (Operator::Add, kind, Unknown) => (kind, Interval, kind),

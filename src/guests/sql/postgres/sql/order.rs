@@ -52,9 +52,11 @@ pub(super) fn plan_order_by(
         let is_descending = item.options.sort == Some(OrderBySort::Desc);
         // A bare name or a number means an output column; anything else is an expression over the
         // input.
-        let by_name = |name: &str| outputs.iter().position(|(field, _)| field.name == name);
         let output = match &item.expr {
-            Expr::Identifier(ident) => by_name(&fold_case(ident)),
+            Expr::Identifier(ident) => {
+                let name = fold_case(ident);
+                outputs.iter().position(|(field, _)| field.name == name)
+            }
             Expr::Value(value) => match &value.value {
                 Literal::Number(digits, _) => {
                     let at = digits
@@ -156,28 +158,32 @@ pub(super) fn apply_limit(
         }
     };
 
-    let mut number = |name: &str, expression: Option<&Expr>| -> Result<Option<usize>, SqlError> {
-        let Some(expression) = expression else { return Ok(None) };
-        let mut planner = Planner::new(session, &[], ctes);
-        let planned = planner.plan(expression)?;
-        let value = planner
-            .coerce(planned, SqlType::Big, expression.span().start)?
-            .node
-            .eval(&[], session)?;
-        // `LIMIT NULL` means no limit.
-        let Some(number) = value.to_integer() else { return Ok(None) };
-        usize::try_from(number)
-            .map(Some)
-            .map_err(|_| SqlError::new(format!("{name} must not be negative")))
-    };
-
-    if let Some(offset) = number("OFFSET", offset)? {
+    if let Some(offset) = eval_count("OFFSET", offset, session, ctes)? {
         relation.rows.drain(..offset.min(relation.rows.len()));
     }
-    if let Some(limit) = number("LIMIT", limit)? {
+    if let Some(limit) = eval_count("LIMIT", limit, session, ctes)? {
         relation.rows.truncate(limit);
     }
     Ok(())
+}
+
+/// The value of `LIMIT` or `OFFSET`, which `name` says.
+fn eval_count(
+    name: &str,
+    expression: Option<&Expr>,
+    session: &mut Session<'_>,
+    ctes: &Ctes,
+) -> Result<Option<usize>, SqlError> {
+    let Some(expression) = expression else { return Ok(None) };
+    let mut planner = Planner::new(session, &[], ctes);
+    let planned = planner.plan(expression)?;
+    let value =
+        planner.coerce(planned, SqlType::Big, expression.span().start)?.node.eval(&[], session)?;
+    // `LIMIT NULL` means no limit.
+    let Some(number) = value.to_integer() else { return Ok(None) };
+    usize::try_from(number)
+        .map(Some)
+        .map_err(|_| SqlError::new(format!("{name} must not be negative")))
 }
 
 /// Resolves a position or an alias to its expression in the select list.

@@ -31,7 +31,10 @@ fn check_depth(sql: &str) -> Result<(), SqlError> {
     let mut open = vec![0];
     let is_too_deep = tokens.any(|token| {
         match token {
-            Token::SemiColon => (chain, open) = (0, vec![0]),
+            Token::SemiColon => {
+                chain = 0;
+                open = vec![0];
+            }
             Token::Comma => chain = open.last().copied().unwrap_or(0),
             Token::LParen | Token::LBracket => {
                 chain += 1;
@@ -88,6 +91,7 @@ fn syntax_error(error: &ParserError, sql: &str) -> SqlError {
 
     let is_end = text.contains("found: EOF");
     let Some((line, column)) = location.filter(|_| !is_end) else {
+        // An error without a location is about something that the parser lacks.
         if !is_end {
             return SqlError::not_modelled(&format!("this statement: {text}"));
         }

@@ -68,6 +68,7 @@ impl<'p, 'c> Planner<'p, 'c> {
         self.plan_ungrouped(expression)
     }
 
+    /// Plans an expression by its form, without asking whether it is a grouping key.
     fn plan_ungrouped(&mut self, expression: &Expr) -> Result<TypedExpr, SqlError> {
         Ok(match expression {
             Expr::Identifier(ident) => return self.plan_column(std::slice::from_ref(ident)),
@@ -133,8 +134,9 @@ impl<'p, 'c> Planner<'p, 'c> {
                 let (one, other, _) = self.plan_operands(one, other, "=")?;
                 let node = ExprNode::IsDistinct(pair(one, other));
                 let is_negated = matches!(expression, Expr::IsNotDistinctFrom(..));
-                boolean(if is_negated { ExprNode::Not(Box::new(node)) } else { node })
+                negated_if(is_negated, node)
             }
+            // Two comparisons, each with a common type of its own.
             Expr::Between { expr, negated, low, high } => {
                 let (own, low, _) = self.plan_operands(expr, low, ">=")?;
                 let (again, high, kind) = self.plan_operands(expr, high, "<=")?;
@@ -142,11 +144,11 @@ impl<'p, 'c> Planner<'p, 'c> {
                     ExprNode::Binary(Operator::GreaterOrEqual, kind, pair(own, low)),
                     ExprNode::Binary(Operator::LessOrEqual, kind, pair(again, high)),
                 ));
-                boolean(if *negated { ExprNode::Not(Box::new(node)) } else { node })
+                negated_if(*negated, node)
             }
             Expr::In { expr, target, negated, .. } => {
                 let node = self.plan_in(expr, target)?;
-                boolean(if *negated { ExprNode::Not(Box::new(node)) } else { node })
+                negated_if(*negated, node)
             }
             Expr::Like { negated, expr, pattern, .. }
             | Expr::ILike { negated, expr, pattern, .. } => {
@@ -156,7 +158,7 @@ impl<'p, 'c> Planner<'p, 'c> {
                     pair(own.node, pattern.node),
                     matches!(expression, Expr::ILike { .. }),
                 );
-                boolean(if *negated { ExprNode::Not(Box::new(node)) } else { node })
+                negated_if(*negated, node)
             }
             Expr::Cast {
                 kind: CastKind::Cast | CastKind::DoubleColon, expr, data_type, ..
@@ -213,7 +215,7 @@ impl<'p, 'c> Planner<'p, 'c> {
                         ExprNode::Subquery(inner, SubqueryUse::Exists)
                     }
                 };
-                boolean(if *negated { ExprNode::Not(Box::new(node)) } else { node })
+                negated_if(*negated, node)
             }
             other => {
                 return Err(SqlError::not_modelled(&format!("the expression {other}"))
@@ -242,6 +244,7 @@ impl<'p, 'c> Planner<'p, 'c> {
             return Ok(TypedExpr { node: ExprNode::Call(name, Vec::new()), kind });
         }
 
+        // The query's own columns hide those of the queries around it.
         let index = match find_column(self.fields, parts) {
             Ok(index) => index,
             Err(error) => return self.outer_column(parts).ok_or(error),
@@ -299,14 +302,13 @@ impl<'p, 'c> Planner<'p, 'c> {
     /// row of it.
     fn is_grouped_by_primary_key(&self, table: &str) -> bool {
         let Some(grouping) = &self.grouping else { return false };
-        let is_key = |at: usize| grouping.keys.iter().any(|key| key.node == ExprNode::Column(at));
-        let own = self
-            .fields
-            .iter()
-            .enumerate()
-            .filter(|(_, field)| field.is_primary && field.table == table);
-        let mut own = own.map(|(at, _)| is_key(at)).peekable();
-        own.peek().is_some() && own.all(|is_key| is_key)
+        let is_primary =
+            |at: &usize| self.fields[*at].is_primary && self.fields[*at].table == table;
+        let primary_key: Vec<usize> = (0..self.fields.len()).filter(is_primary).collect();
+        !primary_key.is_empty()
+            && primary_key
+                .iter()
+                .all(|at| grouping.keys.iter().any(|key| key.node == ExprNode::Column(*at)))
     }
 
     fn require_boolean(
@@ -420,10 +422,6 @@ impl<'p, 'c> Planner<'p, 'c> {
 }
 
 fn literal(value: &ValueWithSpan) -> Result<TypedExpr, SqlError> {
-    let text = |text: &str| TypedExpr {
-        node: ExprNode::Value(Value::Text(Arc::from(text))),
-        kind: SqlType::Unknown,
-    };
     Ok(match &value.value {
         Literal::Number(digits, _) => {
             // A number has the narrowest of `integer`, `bigint` and `numeric` that holds it.
@@ -437,8 +435,8 @@ fn literal(value: &ValueWithSpan) -> Result<TypedExpr, SqlError> {
                 .map_or_else(|| kind.parse_value(digits), |number| Ok(Value::Integer(number)))?;
             TypedExpr { node: ExprNode::Value(node), kind }
         }
-        Literal::SingleQuotedString(own) | Literal::EscapedStringLiteral(own) => text(own),
-        Literal::DollarQuotedString(own) => text(&own.value),
+        Literal::SingleQuotedString(own) | Literal::EscapedStringLiteral(own) => untyped_text(own),
+        Literal::DollarQuotedString(own) => untyped_text(&own.value),
         Literal::Boolean(flag) => boolean(ExprNode::Value(Value::Boolean(*flag))),
         Literal::Null => TypedExpr { node: ExprNode::Value(Value::Null), kind: SqlType::Unknown },
         other => {
@@ -447,4 +445,13 @@ fn literal(value: &ValueWithSpan) -> Result<TypedExpr, SqlError> {
             );
         }
     })
+}
+
+fn negated_if(is_negated: bool, node: ExprNode) -> TypedExpr {
+    boolean(if is_negated { ExprNode::Not(Box::new(node)) } else { node })
+}
+
+/// A string literal, whose type is decided by where it is used.
+fn untyped_text(text: &str) -> TypedExpr {
+    TypedExpr { node: ExprNode::Value(Value::Text(Arc::from(text))), kind: SqlType::Unknown }
 }

@@ -88,14 +88,15 @@ pub(crate) fn find_column(fields: &[Field], parts: &[Ident]) -> Result<usize, Sq
         [] => return Err(SqlError::new("no column is named")),
     };
 
-    let is_match = |(_, field): &&(usize, &Field)| {
-        field.name == *name && table.map_or(!field.is_hidden, |table| field.table == *table)
-    };
-    let all: Vec<(usize, &Field)> = fields.iter().enumerate().collect();
-    let found: Vec<&(usize, &Field)> = all.iter().filter(is_match).collect();
+    let found: Vec<usize> = (0..fields.len())
+        .filter(|&index| {
+            let field = &fields[index];
+            field.name == *name && table.map_or(!field.is_hidden, |table| field.table == *table)
+        })
+        .collect();
 
     match (found.as_slice(), table) {
-        ([(index, _)], _) => Ok(*index),
+        ([index], _) => Ok(*index),
         ([], Some(table)) if !fields.iter().any(|field| field.table == *table) => {
             Err(SqlError::new(format!("missing FROM-clause entry for table \"{table}\""))
                 .at(location))
@@ -128,6 +129,8 @@ fn closest_field<'f>(fields: &'f [Field], name: &str) -> Option<&'f Field> {
     (is_near && is_only).then_some(best)
 }
 
+/// Unlike `podlab_model::suggest::edit_distance`, this counts two swapped letters as two edits, as
+/// PostgreSQL does.
 fn levenshtein(one: &str, other: &str) -> usize {
     let other: Vec<char> = other.chars().collect();
     let mut row: Vec<usize> = (0..=other.len()).collect();

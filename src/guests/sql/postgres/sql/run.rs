@@ -13,7 +13,7 @@ use super::types::SqlType;
 use super::value::Value;
 use super::{alter, create, drop, insert, modify, parse, select};
 
-/// podlab's own limit.
+/// podlab's statement limit.
 const RESULT_MAX_BYTES: usize = 16 << 20;
 /// Bytes counted per value in addition to its text.
 const CELL_OVERHEAD: usize = 32;
@@ -64,7 +64,7 @@ pub(crate) fn run(
     // The state to return to after an error. It moves on at `BEGIN`, `COMMIT` and `ROLLBACK`.
     let mut before = session.cluster.clone();
     for statement in &statements {
-        let has_failed = transaction.as_ref().is_some_and(|own| own.has_failed);
+        let has_failed = transaction.as_ref().is_some_and(|open| open.has_failed);
         let result = match run_transaction_control(statement, session, transaction) {
             Some(outcome) => {
                 before = session.cluster.clone();
@@ -112,10 +112,11 @@ fn roll_back(session: &mut Session<'_>, before: Cluster) {
     let mut after = std::mem::replace(session.cluster, before);
     for (name, database) in &mut session.cluster.databases {
         let Some(later) = after.databases.remove(name) else { continue };
-        let is_behind = |(name, last): (&String, &i64)| {
-            later.sequences.get(name).is_some_and(|later| later > last)
-        };
-        if database.sequences.iter().any(is_behind) {
+        if database
+            .sequences
+            .iter()
+            .any(|(name, last)| later.sequences.get(name).is_some_and(|later| later > last))
+        {
             for (sequence, last) in &mut Arc::make_mut(database).sequences {
                 *last = later.sequences.get(sequence).map_or(*last, |later| (*last).max(*later));
             }
@@ -124,13 +125,12 @@ fn roll_back(session: &mut Session<'_>, before: Cluster) {
     }
 }
 
+/// `None` for any statement but `BEGIN`, `COMMIT` and `ROLLBACK`.
 fn run_transaction_control(
     statement: &Statement,
     session: &mut Session<'_>,
     transaction: &mut Option<Transaction>,
 ) -> Option<Outcome> {
-    let warn =
-        |session: &mut Session<'_>, text: &str| session.notices.push(format!("WARNING:  {text}"));
     Some(Outcome::tagged(match statement {
         Statement::StartTransaction { begin, .. } => {
             if transaction.is_some() {
@@ -143,8 +143,8 @@ fn run_transaction_control(
         }
         Statement::Commit { .. } => match transaction.take() {
             // `COMMIT` of a failed transaction rolls it back, and says so in its tag.
-            Some(own) if own.has_failed => {
-                roll_back(session, own.before);
+            Some(open) if open.has_failed => {
+                roll_back(session, open.before);
                 "ROLLBACK"
             }
             Some(_) => "COMMIT",
@@ -155,13 +155,17 @@ fn run_transaction_control(
         },
         Statement::Rollback { savepoint: None, .. } => {
             match transaction.take() {
-                Some(own) => roll_back(session, own.before),
+                Some(open) => roll_back(session, open.before),
                 None => warn(session, "there is no transaction in progress"),
             }
             "ROLLBACK"
         }
         _ => return None,
     }))
+}
+
+fn warn(session: &mut Session<'_>, text: &str) {
+    session.notices.push(format!("WARNING:  {text}"))
 }
 
 /// Rolls back a transaction that the client left open.
@@ -174,15 +178,15 @@ fn execute(statement: &Statement, session: &mut Session<'_>) -> Result<Outcome, 
         Statement::Query(query) => {
             select::run(query, session, &Ctes::new()).map(Outcome::from_relation)
         }
-        Statement::Insert(own) => insert::insert(own, session),
-        Statement::Update(own) => modify::update(own, session),
-        Statement::Delete(own) => modify::delete(own, session),
-        Statement::Truncate(own) => modify::truncate(own, session),
-        Statement::CreateTable(own) => create::table(own, session),
-        Statement::AlterTable(own) => alter::alter(own, session),
-        Statement::CreateIndex(own) => create::index(own, session),
+        Statement::Insert(statement) => insert::insert(statement, session),
+        Statement::Update(statement) => modify::update(statement, session),
+        Statement::Delete(statement) => modify::delete(statement, session),
+        Statement::Truncate(statement) => modify::truncate(statement, session),
+        Statement::CreateTable(statement) => create::table(statement, session),
+        Statement::AlterTable(statement) => alter::alter(statement, session),
+        Statement::CreateIndex(statement) => create::index(statement, session),
         Statement::CreateDatabase { db_name, .. } => create::database(db_name, session),
-        Statement::CreateRole(own) => create::role(own, session),
+        Statement::CreateRole(statement) => create::role(statement, session),
         Statement::Drop { object_type, if_exists, names, cascade, .. } => {
             drop::drop(*object_type, names, (*if_exists, *cascade), session)
         }

@@ -34,6 +34,7 @@ pub(crate) fn run(
 ) -> Result<Relation, SqlError> {
     session.spend_steps(1)?;
 
+    // Each `WITH` query sees those before it, and those of the enclosing queries.
     let mut local_ctes;
     let mut ctes = ctes;
     if let Some(with) = &query.with {
@@ -155,11 +156,10 @@ fn union_all(
                 rows.push(row);
                 continue;
             }
-            let values = row.iter().zip(from.iter().zip(&to)).enumerate();
-            let cast = |(at, (value, (from, to))): (usize, (&Value, (&SqlType, &SqlType)))| {
-                expr::cast(value.clone(), *from, *to).map_err(|error| (error, at))
-            };
-            rows.push(values.map(cast).collect::<Result<Row, _>>()?);
+            let values = row.iter().enumerate().map(|(at, value)| {
+                expr::cast(value.clone(), from[at], to[at]).map_err(|error| (error, at))
+            });
+            rows.push(values.collect::<Result<Row, _>>()?);
         }
     }
     Ok(Relation { fields: one.fields, rows })
@@ -231,13 +231,13 @@ fn select(
     if let Some(condition) = &statement.selection {
         let condition =
             Planner::new(session, &relation.fields, ctes).plan_condition("WHERE", condition)?;
-        let mut kept = Vec::new();
+        let mut matching = Vec::new();
         for row in relation.rows {
             if condition.eval(&row, session)? == Value::Boolean(true) {
-                kept.push(row);
+                matching.push(row);
             }
         }
-        relation.rows = kept;
+        relation.rows = matching;
     }
 
     if let Some(series) = find_generate_series(&statement.projection) {
@@ -249,9 +249,10 @@ fn select(
         GroupByExpr::Expressions(keys, _) => keys,
         GroupByExpr::All(_) => return Err(SqlError::not_modelled("GROUP BY ALL")),
     };
-    let items = || statement.projection.iter().filter_map(expression_of);
+    let mut items = statement.projection.iter().filter_map(expression_of);
+    // An aggregate without `GROUP BY` makes one group of all rows.
     let is_grouped =
-        !keys.is_empty() || statement.having.is_some() || items().any(contains_aggregate);
+        !keys.is_empty() || statement.having.is_some() || items.any(contains_aggregate);
     let mut planner = Planner::new(session, &relation.fields, ctes);
     if is_grouped {
         let planned = keys
@@ -425,11 +426,11 @@ fn expand_series(
         &mut Planner::new(session, &relation.fields, ctes),
     )?;
 
-    let with = |row: &Row, number: &Value| row.iter().chain([number]).cloned().collect::<Row>();
-    let rows = relation
-        .rows
-        .iter()
-        .flat_map(|row| numbers.iter().map(|number| with(row, number)))
-        .collect();
+    let mut rows = Vec::new();
+    for row in &relation.rows {
+        rows.extend(
+            numbers.iter().map(|number| row.iter().chain([number]).cloned().collect::<Row>()),
+        );
+    }
     project_and_sort(statement, &outputs, None, &orders, rows, session)
 }

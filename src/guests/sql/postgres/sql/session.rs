@@ -42,30 +42,23 @@ impl<'c> Session<'c> {
         version: String,
         settings: SortedMap<String, String>,
     ) -> Self {
-        let user = request.user.clone();
-        let database = request.database.clone();
-        let ReplayState { now, seed } = moment;
-        let notices = Vec::new();
-        let slept_micros = 0;
-        let steps_spent = 0;
-        let outer_rows = Vec::new();
-
         Self {
             cluster,
-            user,
-            database,
-            now,
-            rng_state: seed,
+            user: request.user.clone(),
+            database: request.database.clone(),
+            now: moment.now,
+            rng_state: moment.seed,
             version,
             settings,
-            notices,
+            notices: Vec::new(),
             fills_null_serials: false,
-            slept_micros,
-            steps_spent,
-            outer_rows,
+            slept_micros: 0,
+            steps_spent: 0,
+            outer_rows: Vec::new(),
         }
     }
 
+    /// Empty if there is none, as for a MySQL statement that names no table.
     pub(crate) fn current_database(&self) -> Arc<Database> {
         self.cluster.databases.get(&self.database).cloned().unwrap_or_default()
     }
@@ -112,9 +105,12 @@ impl<'c> Session<'c> {
         }
 
         let last = self.current_database_mut().sequences.entry(name.to_owned()).or_default();
-        let text =
-            || format!("nextval: reached maximum value of sequence \"{name}\" ({})", i64::MAX);
-        *last = last.checked_add(1).ok_or_else(|| SqlError::new(text()))?;
+        *last = last.checked_add(1).ok_or_else(|| {
+            SqlError::new(format!(
+                "nextval: reached maximum value of sequence \"{name}\" ({})",
+                i64::MAX
+            ))
+        })?;
         Ok(*last)
     }
 

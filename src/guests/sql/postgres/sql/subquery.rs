@@ -103,10 +103,11 @@ impl Planner<'_, '_> {
             Err(error) => error,
         };
 
-        let mentions =
-            |name: &str| !name.is_empty() && error.message.contains(&format!("\"{name}\""));
         if !error.is_missing_name()
-            || !self.fields.iter().any(|field| mentions(&field.name) || mentions(&field.table))
+            || !self
+                .fields
+                .iter()
+                .any(|field| mentions(&error, &field.name) || mentions(&error, &field.table))
         {
             return Err(error);
         }
@@ -123,4 +124,9 @@ impl Planner<'_, '_> {
         let fields = subquery.rows(&vec![Value::Null; self.fields.len()], self.session)?.fields;
         Ok(PlannedSubquery::Correlated(Arc::new(subquery), fields))
     }
+}
+
+/// Whether an error is about this name.
+fn mentions(error: &SqlError, name: &str) -> bool {
+    !name.is_empty() && error.message.contains(&format!("\"{name}\""))
 }

@@ -11,9 +11,8 @@ fn text(text: &str) -> Value {
 }
 
 fn relation(name: &str, fields: &[(&str, SqlType)], rows: Vec<Vec<Value>>) -> Relation {
-    let field = |(own, kind): &(&str, SqlType)| Field::new(name, own, *kind);
     Relation {
-        fields: fields.iter().map(field).collect(),
+        fields: fields.iter().map(|(column, kind)| Field::new(name, column, *kind)).collect(),
         rows: rows.into_iter().map(Into::into).collect(),
     }
 }
@@ -24,8 +23,6 @@ pub(crate) fn table(
     name: &str,
     session: &Session<'_>,
 ) -> Result<Option<Relation>, SqlError> {
-    let names =
-        |own: &[&'static str]| own.iter().map(|own| (*own, SqlType::Name)).collect::<Vec<_>>();
     let database = session.current_database();
 
     Ok(Some(match (schema, name) {
@@ -34,14 +31,11 @@ pub(crate) fn table(
             relation(name, &names(&["datname"]), rows)
         }
         (None | Some("pg_catalog"), "pg_tables") => {
-            let row = |(name, table): (&String, &std::sync::Arc<super::catalog::Table>)| {
-                vec![text("public"), text(name), text(&table.owner)]
-            };
-            relation(
-                name,
-                &names(&["schemaname", "tablename", "tableowner"]),
-                database.tables.iter().map(row).collect(),
-            )
+            let rows = database
+                .tables
+                .iter()
+                .map(|(name, table)| vec![text("public"), text(name), text(&table.owner)]);
+            relation(name, &names(&["schemaname", "tablename", "tableowner"]), rows.collect())
         }
         (None | Some("pg_catalog"), "pg_roles" | "pg_user") => {
             let roles = session.cluster.roles.iter();
@@ -53,6 +47,7 @@ pub(crate) fn table(
             relation(name, &[(fields[0], SqlType::Name), (fields[1], SqlType::Boolean)], rows)
         }
         (None | Some("pg_catalog"), "pg_stat_activity") => {
+            // Connections leave no state in the server, so a client sees only its own.
             let pid = session.settings.get("pid").and_then(|pid| pid.parse().ok()).unwrap_or(0);
             let row = vec![
                 Value::Integer(pid),
@@ -69,24 +64,24 @@ pub(crate) fn table(
             relation(name, &fields, vec![row])
         }
         (Some("information_schema"), "tables") => {
-            let row = |table: &String| {
+            let rows = database.tables.keys().map(|table| {
                 vec![text(&session.database), text("public"), text(table), text("BASE TABLE")]
-            };
+            });
             let fields = names(&["table_catalog", "table_schema", "table_name", "table_type"]);
-            relation(name, &fields, database.tables.keys().map(row).collect())
+            relation(name, &fields, rows.collect())
         }
         (Some("information_schema"), "columns") => {
             let columns = database
                 .tables
                 .iter()
                 .flat_map(|(table, own)| own.columns.iter().map(move |column| (table, column)));
-            let row = |(table, column): (&String, &super::catalog::Column)| {
+            let rows = columns.map(|(table, column)| {
                 vec![text("public"), text(table), text(&column.name), text(&column.kind.name())]
-            };
+            });
             relation(
                 name,
                 &names(&["table_schema", "table_name", "column_name", "data_type"]),
-                columns.map(row).collect(),
+                rows.collect(),
             )
         }
         (Some("information_schema" | "pg_catalog"), _) => {
@@ -97,4 +92,9 @@ pub(crate) fn table(
         }
         _ => return Ok(None),
     }))
+}
+
+/// Columns of the type `name`.
+fn names(own: &[&'static str]) -> Vec<(&'static str, SqlType)> {
+    own.iter().map(|own| (*own, SqlType::Name)).collect::<Vec<_>>()
 }

@@ -43,19 +43,16 @@ enum ParseError {
 /// `2024-02-03`, `2024/2/3`, `20240203`
 fn parse_date(text: &str) -> Result<Date, ParseError> {
     let is_plain = text.len() == 8 && text.bytes().all(|byte| byte.is_ascii_digit());
-    let parts: Vec<&str> = match is_plain {
-        true => vec![&text[..4], &text[4..6], &text[6..]],
-        false => text.split(['-', '/']).collect(),
+    let parts: Vec<&str> = if is_plain {
+        vec![&text[..4], &text[4..6], &text[6..]]
+    } else {
+        text.split(['-', '/']).collect()
     };
     let [year, month, day] = parts.as_slice() else { return Err(ParseError::Syntax) };
 
-    let number = |text: &str| match text.bytes().all(|byte| byte.is_ascii_digit()) {
-        true => text.parse::<i16>().map_err(|_| ParseError::Syntax),
-        false => Err(ParseError::Syntax),
-    };
-    let year = number(year)?;
-    let month = number(month)?;
-    let day = number(day)?;
+    let year = parse_field(year)?;
+    let month = parse_field(month)?;
+    let day = parse_field(day)?;
 
     let made = i8::try_from(month).ok().zip(i8::try_from(day).ok());
     let made = made.filter(|_| year > 0).and_then(|(month, day)| Date::new(year, month, day).ok());
@@ -76,6 +73,7 @@ fn parse_time(text: &str) -> Result<Time, ParseError> {
         _ => return Err(ParseError::Syntax),
     };
 
+    // The fraction is padded or cut to nine digits.
     let nanos = if rest.is_empty() { Ok(0) } else { format!("{rest:0<9.9}").parse::<i32>() };
     Time::new(hour, minute, second, nanos.map_err(|_| ParseError::Syntax)?)
         .map_err(|_| ParseError::Range(false))
@@ -128,9 +126,10 @@ pub(crate) fn parse(kind: SqlType, text: &str) -> Result<Value, SqlError> {
             ParseError::Range(is_month) => {
                 let error =
                     SqlError::new(format!("date/time field value out of range: \"{text}\""));
-                match is_month {
-                    true => error.with_hint("Perhaps you need a different \"DateStyle\" setting."),
-                    false => error,
+                if is_month {
+                    error.with_hint("Perhaps you need a different \"DateStyle\" setting.")
+                } else {
+                    error
                 }
             }
         })?;
@@ -167,12 +166,21 @@ pub(crate) fn date_to_timestamp(days: i64) -> i64 {
 
 /// Adds months first, then days, then microseconds.
 pub(crate) fn add_interval(micros: i64, interval: Interval) -> Result<Value, SqlError> {
-    let moved = || {
-        let date = Offset::UTC.to_datetime(Timestamp::from_microsecond(micros).ok()?);
-        let calendar =
-            jiff::Span::new().try_months(interval.months).ok()?.try_days(interval.days).ok()?;
-        let date = date.checked_add(calendar).ok()?;
-        Offset::UTC.to_timestamp(date).ok()?.as_microsecond().checked_add(interval.micros)
-    };
-    checked_timestamp(moved())
+    checked_timestamp(checked_add(micros, interval))
+}
+
+fn checked_add(micros: i64, interval: Interval) -> Option<i64> {
+    let date = Offset::UTC.to_datetime(Timestamp::from_microsecond(micros).ok()?);
+    let calendar =
+        jiff::Span::new().try_months(interval.months).ok()?.try_days(interval.days).ok()?;
+    let date = date.checked_add(calendar).ok()?;
+    Offset::UTC.to_timestamp(date).ok()?.as_microsecond().checked_add(interval.micros)
+}
+
+/// A field of a date: digits without a sign.
+fn parse_field(text: &str) -> Result<i16, ParseError> {
+    if !text.bytes().all(|byte| byte.is_ascii_digit()) {
+        return Err(ParseError::Syntax);
+    }
+    text.parse().map_err(|_| ParseError::Syntax)
 }

@@ -17,6 +17,7 @@ pub(crate) enum SqlType {
     Small,
     Integer,
     Big,
+    /// With precision and scale, if they are declared.
     Numeric(Option<(u32, u32)>),
     Real,
     Double,
@@ -67,6 +68,7 @@ impl SqlType {
             DataType::Uuid => Self::Uuid,
             DataType::JSON => Self::Json,
             DataType::JSONB => Self::Jsonb,
+            // The type of the argument of `nextval`, which is a name.
             DataType::Regclass => Self::Text,
             other => {
                 return Err(SqlError::not_modelled(&format!(
@@ -164,12 +166,14 @@ impl SqlType {
 
     /// Fails if the number is `None` or out of this type's range.
     pub(crate) fn checked_integer(self, number: Option<i64>) -> Result<Value, SqlError> {
-        let fits =
-            |number: &i64| self.bounds().is_none_or(|(low, high)| (low..=high).contains(number));
-        number
-            .filter(fits)
-            .map(Value::Integer)
-            .ok_or_else(|| SqlError::new(format!("{} out of range", self.name())))
+        match number {
+            Some(number)
+                if self.bounds().is_none_or(|(low, high)| (low..=high).contains(&number)) =>
+            {
+                Ok(Value::Integer(number))
+            }
+            _ => Err(SqlError::new(format!("{} out of range", self.name()))),
+        }
     }
 
     /// The type to which both convert implicitly, if any. `Unknown` takes the other type.
@@ -192,6 +196,7 @@ impl SqlType {
     }
 }
 
+/// The length of `char(n)` or `varchar(n)`. `name` is the type, for messages.
 fn length(name: &str, length: &Option<CharacterLength>) -> Result<Option<u32>, SqlError> {
     match length {
         Some(CharacterLength::IntegerLength { length: 0, .. }) => {

@@ -28,13 +28,12 @@ pub(crate) enum Value {
 }
 
 impl SqlType {
+    /// Reads a value of this type from its text, as the type's input function does.
     pub(crate) fn parse_value(self, text: &str) -> Result<Value, SqlError> {
         let invalid = || {
             let name = if let Self::Numeric(_) = self { "numeric".to_owned() } else { self.name() };
             SqlError::new(format!("invalid input syntax for type {name}: \"{text}\""))
         };
-        let out_of_range =
-            || SqlError::new(format!("\"{text}\" is out of range for type {}", self.name()));
         let trimmed = text.trim();
 
         Ok(match self {
@@ -60,9 +59,14 @@ impl SqlType {
             )?,
             Self::Real | Self::Double => {
                 let number: f64 = trimmed.parse().map_err(|_| invalid())?;
-                let is_huge =
-                    number.is_infinite() && trimmed.bytes().any(|byte| byte.is_ascii_digit());
-                if is_huge { Err(out_of_range()) } else { self.checked_float(number) }?
+                // `1e999` parses as infinity, which only the word itself may mean.
+                if number.is_infinite() && trimmed.bytes().any(|byte| byte.is_ascii_digit()) {
+                    return Err(SqlError::new(format!(
+                        "\"{text}\" is out of range for type {}",
+                        self.name()
+                    )));
+                }
+                self.checked_float(number)?
             }
             Self::Date | Self::Timestamp | Self::Timestamptz => time::parse(self, text)?,
             Self::Interval => Value::Interval(Interval::parse(text)?),
@@ -70,6 +74,7 @@ impl SqlType {
             Self::Json | Self::Jsonb => {
                 let parsed: serde_json::Value = serde_json::from_str(text)
                     .map_err(|_| SqlError::new("invalid input syntax for type json"))?;
+                // `json` keeps the text as it was written.
                 if self == Self::Json {
                     Value::Text(text.into())
                 } else {
@@ -86,10 +91,10 @@ impl SqlType {
     /// Rounds to this type's precision; fails on overflow.
     pub(crate) fn checked_float(self, number: f64) -> Result<Value, SqlError> {
         let stored = if self == Self::Real { f64::from(number as f32) } else { number };
-        match stored.is_infinite() && number.is_finite() {
-            true => Err(SqlError::new("value out of range: overflow")),
-            false => Ok(Value::Float(stored)),
+        if stored.is_infinite() && number.is_finite() {
+            return Err(SqlError::new("value out of range: overflow"));
         }
+        Ok(Value::Float(stored))
     }
 
     /// Rounds, pads and checks a value against the type's length or precision. A cast truncates
@@ -155,10 +160,13 @@ fn format_jsonb(value: &serde_json::Value) -> String {
             let mut pairs: Vec<_> = map.iter().collect();
             // `jsonb` orders keys by length first.
             pairs.stable_sort_by_key(|(name, _)| (name.len(), name.as_str()));
-            let pair = |(name, value): &(&String, &serde_json::Value)| {
-                format!("{}: {}", serde_json::Value::from(name.as_str()), format_jsonb(value))
-            };
-            format!("{{{}}}", pairs.iter().map(pair).collect::<Vec<_>>().join(", "))
+            let pairs: Vec<String> = pairs
+                .into_iter()
+                .map(|(name, value)| {
+                    format!("{}: {}", serde_json::Value::from(name.as_str()), format_jsonb(value))
+                })
+                .collect();
+            format!("{{{}}}", pairs.join(", "))
         }
         other => other.to_string(),
     }
@@ -172,13 +180,8 @@ fn format_float(number: f64, kind: SqlType) -> String {
     let limit = if is_real { 1e6 } else { 1e15 };
     match number {
         _ if number.is_nan() => "NaN".into(),
-        _ if number.is_infinite() => {
-            if number > 0.0 {
-                "Infinity".into()
-            } else {
-                "-Infinity".into()
-            }
-        }
+        f64::INFINITY => "Infinity".into(),
+        f64::NEG_INFINITY => "-Infinity".into(),
         _ if size == 0.0 || (1e-4..limit).contains(&size) => {
             if is_real {
                 (number as f32).to_string()
@@ -208,13 +211,8 @@ impl Value {
     pub(crate) fn format(&self, kind: SqlType) -> Option<String> {
         Some(match self {
             Self::Null => return None,
-            Self::Boolean(flag) => {
-                if *flag {
-                    "t".into()
-                } else {
-                    "f".into()
-                }
-            }
+            Self::Boolean(true) => "t".into(),
+            Self::Boolean(false) => "f".into(),
             Self::Integer(number) => number.to_string(),
             Self::Decimal(number) => number.to_string(),
             Self::Float(number) => format_float(*number, kind),
@@ -228,6 +226,7 @@ impl Value {
         })
     }
 
+    /// Empty for anything but text.
     pub(crate) fn text(&self) -> &str {
         match self {
             Self::Text(text) => text,
@@ -260,6 +259,7 @@ impl Value {
         match self {
             Self::Integer(number) => Some(*number),
             Self::Float(number) => {
+                // Unlike `numeric`, a float rounds ties to even.
                 let rounded = number.round_ties_even();
                 (rounded.abs() < 9.2e18).then_some(rounded as i64)
             }
