@@ -1,5 +1,6 @@
 //! `du`: disk usage of files and directories.
 
+use super::ls::child_path;
 use super::ls::{FileInfo, lstat};
 use super::memory::human_size;
 use podlab_machine::fs::{Errno, View};
@@ -20,12 +21,6 @@ pub fn du(context: &mut Context<'_, '_>) -> i32 {
     let has = |letter: char| arguments.letters.contains(letter);
     let is_gnu = context.flavour == Flavour::Gnu;
     let max_depth = if has('s') { 0 } else { arguments.number('d').unwrap_or(usize::MAX) };
-    let size = |bytes: u64| match () {
-        () if has('h') => human_size(bytes, is_gnu),
-        () if has('b') => bytes.to_string(),
-        () if has('m') => bytes.div_ceil(1 << 20).to_string(),
-        () => (bytes / 1_024).to_string(),
-    };
 
     let here = [".".to_owned()];
     let operands = if arguments.operands.is_empty() { &here[..] } else { &arguments.operands };
@@ -37,13 +32,18 @@ pub fn du(context: &mut Context<'_, '_>) -> i32 {
             if has('b') { |row| row.size } else { FileInfo::disk_usage };
         match context.view().and_then(|view| walk(&view, &file, operand, size_of_file)) {
             Ok(entries) => {
+                // The operand itself comes last and holds the sum.
                 total += entries.last().map_or(0, |entry| entry.bytes);
                 let is_shown = |entry: &&Entry| {
                     entry.depth == 0
                         || (entry.depth <= max_depth && (entry.is_directory || has('a')))
                 };
                 for entry in entries.iter().filter(is_shown) {
-                    context.print_line(&format!("{}\t{}", size(entry.bytes), entry.name));
+                    context.print_line(&format!(
+                        "{}\t{}",
+                        format_size(entry.bytes, &arguments.letters, is_gnu),
+                        entry.name
+                    ));
                 }
             }
             Err(error) => {
@@ -56,7 +56,7 @@ pub fn du(context: &mut Context<'_, '_>) -> i32 {
     }
 
     if has('c') {
-        context.print_line(&format!("{}\ttotal", size(total)));
+        context.print_line(&format!("{}\ttotal", format_size(total, &arguments.letters, is_gnu)));
     }
     status
 }
@@ -80,10 +80,11 @@ fn walk(
 
         let is_directory = row.kind == 'd';
         if is_directory {
-            let below = |of: &str, inner: &str| format!("{}/{inner}", of.trim_end_matches('/'));
             let inner = view.list(&file).unwrap_or_default();
             pending.extend(
-                inner.iter().map(|inner| (below(&file, inner), below(&name, inner), depth + 1)),
+                inner
+                    .iter()
+                    .map(|inner| (child_path(&file, inner), child_path(&name, inner), depth + 1)),
             );
         }
         found.push(Entry { bytes: size_of_file(&row), name, depth, is_directory });
@@ -100,4 +101,16 @@ fn walk(
         sums[entry.depth] += entry.bytes;
     }
     Ok(found)
+}
+
+fn format_size(bytes: u64, letters: &str, is_gnu: bool) -> String {
+    if letters.contains('h') {
+        human_size(bytes, is_gnu)
+    } else if letters.contains('b') {
+        bytes.to_string()
+    } else if letters.contains('m') {
+        bytes.div_ceil(1 << 20).to_string()
+    } else {
+        (bytes / 1_024).to_string()
+    }
 }

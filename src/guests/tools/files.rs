@@ -46,6 +46,7 @@ pub fn mkdir(context: &mut Context<'_, '_>) -> i32 {
     let mode = arguments.value('m').map(|text| apply_mode(0o777, &text));
     let operands: Vec<&str> = arguments.operands.iter().map(String::as_str).collect();
 
+    // busybox's wording, then GNU's.
     let templates = ("can't create directory '{}'", "cannot create directory '{}'");
     for_each_path(&operands, context, templates, |context, file| {
         let mut view = context.view()?;
@@ -90,6 +91,7 @@ pub fn rm(context: &mut Context<'_, '_>) -> i32 {
     let (letters, mut operands) = context.options();
     let is_recursive = letters.contains(['r', 'R']);
     let is_forced = letters.contains('f');
+    // `rm -f ""` succeeds, as it does for any missing file.
     operands.retain(|operand| !is_forced || !operand.is_empty());
     for_each_path(
         &operands,
@@ -162,6 +164,7 @@ pub fn mktemp(context: &mut Context<'_, '_>) -> i32 {
     let result = context.view().and_then(|mut view| {
         if letters.contains('d') { view.make_directory(&file, 0o700) } else { view.touch(&file) }
     });
+
     match result {
         Ok(()) => {
             context.print_line(&file);

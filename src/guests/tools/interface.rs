@@ -60,7 +60,6 @@ pub(super) fn interfaces(kernel: &Kernel<'_>) -> Vec<Interface> {
     let Some(IpAddr::V4(own)) = kernel.sandbox.config.ip else { return Vec::new() };
     let mtu = kernel.shared.pod_mtu;
     let bridge = kernel.shared.system.bridge;
-    let veth_index = |pod: Ipv4Addr| u32::from(pod.octets()[3]) + 3;
     if !kernel.sandbox.config.host_network {
         return vec![Interface {
             peer: Some(veth_index(own)),
@@ -83,6 +82,10 @@ pub(super) fn interfaces(kernel: &Kernel<'_>) -> Vec<Interface> {
         address: None,
     }));
     all
+}
+
+fn veth_index(pod: Ipv4Addr) -> u32 {
+    u32::from(pod.octets()[3]) + 3
 }
 
 /// `ifconfig [-a] [interface]`, of net-tools 2.10 or busybox.
@@ -111,7 +114,9 @@ pub(super) fn ifconfig(context: &mut Context<'_, '_>) -> i32 {
         return 1;
     }
 
-    all.iter().for_each(|(_, text)| context.print_line(text));
+    for (_, text) in &all {
+        context.print_line(text);
+    }
     0
 }
 

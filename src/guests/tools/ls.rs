@@ -64,12 +64,11 @@ pub fn ls(context: &mut Context<'_, '_>) -> i32 {
     let mut status = 0;
     for operand in operands {
         let full = context.path(operand);
-        match context.view().and_then(|view| {
-            Ok((
-                listing.file_info(&view, &full, operand)?,
-                view.find(&full).is_ok_and(is_directory),
-            ))
-        }) {
+        let found = context.view().and_then(|view| {
+            let row = listing.file_info(&view, &full, operand)?;
+            Ok((row, view.find(&full).is_ok_and(is_directory)))
+        });
+        match found {
             // The long format shows a link itself; the short format follows it.
             Ok((row, true))
                 if !listing.has('d')
@@ -100,6 +99,7 @@ pub fn ls(context: &mut Context<'_, '_>) -> i32 {
             String::new()
         };
         is_first = false;
+
         match context.view().and_then(|view| listing.read_directory(&view, &full)) {
             Ok(rows) => {
                 if listing.has('R') {
@@ -107,10 +107,10 @@ pub fn ls(context: &mut Context<'_, '_>) -> i32 {
                         .iter()
                         .rev()
                         .filter(|row| row.kind == 'd' && row.name != "." && row.name != "..");
-                    let below =
-                        |of: &str, inner: &str| format!("{}/{inner}", of.trim_end_matches('/'));
                     directories.extend(
-                        inner.map(|row| (below(&full, &row.name), below(&name, &row.name))),
+                        inner.map(|row| {
+                            (child_path(&full, &row.name), child_path(&name, &row.name))
+                        }),
                     );
                 }
                 context.print(&(title + &listing.total_line(&rows) + &listing.format_rows(&rows)));
@@ -172,21 +172,21 @@ impl Listing {
     }
 
     fn sort(&self, rows: &mut [FileInfo]) {
-        match () {
-            () if self.has('U') => {}
-            () if self.has('t') => {
-                rows.stable_sort_by(|one, other| {
-                    (Reverse(one.meta.modified), &one.name)
-                        .cmp(&(Reverse(other.meta.modified), &other.name))
-                });
-            }
-            () if self.has('S') => {
-                rows.stable_sort_by(|one, other| {
-                    (Reverse(one.size), &one.name).cmp(&(Reverse(other.size), &other.name))
-                });
-            }
-            () => rows.stable_sort_by(|one, other| one.name.cmp(&other.name)),
+        if self.has('U') {
+            // The directory's own order.
+        } else if self.has('t') {
+            rows.stable_sort_by(|one, other| {
+                (Reverse(one.meta.modified), &one.name)
+                    .cmp(&(Reverse(other.meta.modified), &other.name))
+            });
+        } else if self.has('S') {
+            rows.stable_sort_by(|one, other| {
+                (Reverse(one.size), &one.name).cmp(&(Reverse(other.size), &other.name))
+            });
+        } else {
+            rows.stable_sort_by(|one, other| one.name.cmp(&other.name));
         }
+
         if self.has('r') {
             rows.reverse();
         }
@@ -209,9 +209,6 @@ impl Listing {
             return rows.iter().map(|row| format!("{}\n", row.name)).collect();
         }
 
-        let name = |names: &NamesById, number: u32| {
-            names.get(&number).cloned().unwrap_or_else(|| number.to_string())
-        };
         let cells: Vec<[String; 3]> = rows
             .iter()
             .map(|row| {
@@ -220,7 +217,11 @@ impl Listing {
                 } else {
                     row.size.to_string()
                 };
-                [name(&self.users, row.meta.owner), name(&self.groups, row.meta.group), size]
+                [
+                    name_or_id(&self.users, row.meta.owner),
+                    name_or_id(&self.groups, row.meta.group),
+                    size,
+                ]
             })
             .collect();
 
@@ -295,17 +296,26 @@ fn to_file_info(found: NodeRef<'_>, name: &str) -> FileInfo {
 /// `-rw-r--r--`
 pub(super) fn format_mode(row: &FileInfo) -> String {
     let has = |bit: u16| row.meta.mode >> bit & 1 == 1;
-    // The letters that replace `x` when the setuid, setgid or sticky bit is set.
-    let special = [(11, 's', 'S'), (10, 's', 'S'), (9, 't', 'T')];
-    let one = |(at, (bit, if_executable, if_not_executable)): (u16, (u16, char, char))| {
-        let shift = 6 - 3 * at;
-        let last = match (has(bit), has(shift)) {
-            (true, true) => if_executable,
-            (true, false) => if_not_executable,
+    let mut text = String::from(row.kind);
+    // The setuid, setgid and sticky bits take the place of `x`, in upper case if `x` is not set.
+    for (shift, special_bit, special) in [(6, 11, 's'), (3, 10, 's'), (0, 9, 't')] {
+        text.push(if has(shift + 2) { 'r' } else { '-' });
+        text.push(if has(shift + 1) { 'w' } else { '-' });
+        text.push(match (has(special_bit), has(shift)) {
+            (true, true) => special,
+            (true, false) => special.to_ascii_uppercase(),
             (false, true) => 'x',
             (false, false) => '-',
-        };
-        [if has(shift + 2) { 'r' } else { '-' }, if has(shift + 1) { 'w' } else { '-' }, last]
-    };
-    [row.kind].into_iter().chain((0..).zip(special).flat_map(one)).collect()
+        });
+    }
+    text
+}
+
+/// Joins with one slash and resolves nothing, so that a path is shown as it was typed.
+pub(super) fn child_path(directory: &str, name: &str) -> String {
+    format!("{}/{name}", directory.trim_end_matches('/'))
+}
+
+fn name_or_id(names: &NamesById, id: u32) -> String {
+    names.get(&id).cloned().unwrap_or_else(|| id.to_string())
 }

@@ -13,10 +13,13 @@ pub(super) fn human_size(bytes: u64, is_gnu: bool) -> String {
         unit += 1;
         size <<= 10;
     }
+
     let letter = ["", "K", "M", "G", "T", "P", "E"][unit];
     if unit == 0 {
         return bytes.to_string();
     }
+
+    // GNU rounds up, busybox to the nearest.
     let tenths = if is_gnu { (bytes * 10).div_ceil(size) } else { (bytes * 10 + size / 2) / size };
     if is_gnu && tenths >= 100 {
         return format!("{}{letter}", bytes.div_ceil(size));
@@ -63,6 +66,7 @@ fn human_size_iec(bytes: u64) -> String {
         unit += 1;
         size <<= 10;
     }
+
     let letter = ["B", "Ki", "Mi", "Gi", "Ti", "Pi"][unit];
     let tenths = u128::from(bytes) * 10 / u128::from(size);
     if tenths < 100 && unit > 0 {

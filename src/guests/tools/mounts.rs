@@ -13,6 +13,7 @@ pub fn mount(context: &mut Context<'_, '_>) -> i32 {
         context.print_error("permission denied (are you root?)");
         return 1;
     }
+
     for MountEntry { device, target, kind, options, .. } in
         mount_table(context.host, context.kernel)
     {
@@ -32,18 +33,15 @@ pub fn df(context: &mut Context<'_, '_>) -> i32 {
         .into_iter()
         .filter(|row| row.space.is_some())
         .collect();
+
     if operands.is_empty() {
         // Only the first mount point of the disk is listed.
         let mut seen = false;
         shown.retain(|row| row.device != "/dev/sda1" || !std::mem::replace(&mut seen, true));
     } else {
         let files: Vec<String> = operands.iter().map(|operand| context.path(operand)).collect();
-        let contains_path = |row: &MountEntry, file: &str| {
-            row.target == "/"
-                || file == row.target
-                || file.strip_prefix(&row.target).is_some_and(|rest| rest.starts_with('/'))
-        };
-        let mut all = shown;
+        let all = shown;
+        // A file lies on the deepest mount that contains it.
         let best = |file: &String| {
             (0..all.len())
                 .filter(|at| contains_path(&all[*at], file))
@@ -51,9 +49,8 @@ pub fn df(context: &mut Context<'_, '_>) -> i32 {
         };
         let mut indices: Vec<usize> = files.iter().filter_map(best).collect();
         indices.dedup();
-        let mut index = 0;
-        all.retain(|_| (indices.contains(&index), index += 1).0);
-        shown = all;
+        let numbered = all.into_iter().enumerate();
+        shown = numbered.filter(|(at, _)| indices.contains(at)).map(|(_, row)| row).collect();
     }
 
     let size =
@@ -66,6 +63,7 @@ pub fn df(context: &mut Context<'_, '_>) -> i32 {
         "Use%".into(),
         "Mounted on".into(),
     ]];
+
     for row in shown {
         let (total, used) = row.space.unwrap_or_default();
         let percent = if total == 0 { 0 } else { (u128::from(used) * 100).div_ceil(total.into()) };
@@ -95,4 +93,10 @@ pub fn df(context: &mut Context<'_, '_>) -> i32 {
 
     context.print(&text);
     0
+}
+
+fn contains_path(row: &MountEntry, file: &str) -> bool {
+    row.target == "/"
+        || file == row.target
+        || file.strip_prefix(&row.target).is_some_and(|rest| rest.starts_with('/'))
 }

@@ -24,11 +24,13 @@ fn listeners(context: &Context<'_, '_>) -> Vec<Listener> {
             address: if is_loopback { "127.0.0.1" } else { "0.0.0.0" }.to_owned(),
             port: *port,
             name: process
-                .and_then(|it| it.argv.first())
+                .and_then(|process| process.argv.first())
                 .map_or("", |name| path::base_name(name))
                 .to_owned(),
             // Processes of other containers are visible only if the Pod shares its PID namespace.
-            pid: process.filter(|it| Some(it.namespace) == own_namespace).map_or(0, |it| it.pid),
+            pid: process
+                .filter(|process| Some(process.namespace) == own_namespace)
+                .map_or(0, |process| process.pid),
         }
     });
     all.collect()
@@ -40,23 +42,26 @@ pub fn ss(context: &mut Context<'_, '_>) -> i32 {
     let shows_listeners =
         letters.contains(['l', 'a']) && (letters.contains('t') || !letters.contains('u'));
     let found = if shows_listeners { listeners(context) } else { Vec::new() };
-    let port_width = found.iter().map(|it| it.port.to_string().len()).max().unwrap_or(0).max(4);
-    let address_width =
-        "Local Address".len().max(found.iter().map(|it| it.address.len()).max().unwrap_or(0));
+
+    let port_width =
+        found.iter().map(|listener| listener.port.to_string().len()).max().unwrap_or(0).max(4);
+    let address_width = "Local Address"
+        .len()
+        .max(found.iter().map(|listener| listener.address.len()).max().unwrap_or(0));
 
     let mut text = format!(
         "{:<6} Recv-Q Send-Q {:>address_width$}:{:<port_width$} Peer Address:PortProcess\n",
         "State", "Local Address", "Port"
     );
-    for it in &found {
-        let process = match it.pid {
+    for listener in &found {
+        let process = match listener.pid {
             0 => String::new(),
-            pid => format!("users:((\"{}\",pid={pid},fd=3))", it.name),
+            pid => format!("users:((\"{}\",pid={pid},fd=3))", listener.name),
         };
         let process = if letters.contains('p') { process } else { String::new() };
         text += &format!(
             "{:<6} {:<6} {:<6} {:>address_width$}:{:<port_width$} {:>12}:{:<4}{process:<7}\n",
-            "LISTEN", 0, 4_096, it.address, it.port, "0.0.0.0", "*"
+            "LISTEN", 0, 4_096, listener.address, listener.port, "0.0.0.0", "*"
         );
     }
 
@@ -81,6 +86,7 @@ pub fn netstat(context: &mut Context<'_, '_>) -> i32 {
     } else {
         "w/o servers"
     };
+
     let state = if is_busybox || shows_programs { 12 } else { 11 };
     let mut text = format!("Active Internet connections ({title})\n");
     let process = if shows_programs { "PID/Program name    " } else { "" };
@@ -89,13 +95,13 @@ pub fn netstat(context: &mut Context<'_, '_>) -> i32 {
         "Local Address", "Foreign Address", "State"
     );
 
-    for it in if shows_listeners { listeners(context) } else { Vec::new() } {
-        let process = match (shows_programs, it.pid) {
+    for listener in if shows_listeners { listeners(context) } else { Vec::new() } {
+        let process = match (shows_programs, listener.pid) {
             (false, _) => String::new(),
             (true, 0) => format!("{:<20}", "-"),
-            (true, pid) => format!("{:<20}", format!("{pid}/{}", it.name)),
+            (true, pid) => format!("{:<20}", format!("{pid}/{}", listener.name)),
         };
-        let local = format!("{}:{}", it.address, it.port);
+        let local = format!("{}:{}", listener.address, listener.port);
         text += &format!(
             "tcp   {:>6} {:>6} {local:<23} {:<23} {:<state$}{process}\n",
             0, 0, "0.0.0.0:*", "LISTEN"

@@ -42,20 +42,18 @@ fn parse_owner(
     context: &mut Context<'_, '_>,
     owner: &str,
 ) -> Result<(Option<u32>, Option<u32>), String> {
-    let mut text = |file: &str| {
-        let bytes = context.view().ok().and_then(|view| view.read(file).ok()).unwrap_or_default();
-        String::from_utf8_lossy(&bytes).into_owned()
-    };
-    let users = text("/etc/passwd");
-    let groups = text("/etc/group");
+    let users = read_or_empty(context, "/etc/passwd");
+    let groups = read_or_empty(context, "/etc/group");
 
     let (user, group) =
         owner.split_once(':').map_or((owner, None), |(user, group)| (user, Some(group)));
+    // `user:` means the user's login group.
     let has_own_group = group == Some("") && !user.is_empty();
     let uid = lookup_id(&users, user, 2);
-    let gid = match has_own_group {
-        true => lookup_id(&users, user, 3),
-        false => lookup_id(&groups, group.unwrap_or_default(), 2),
+    let gid = if has_own_group {
+        lookup_id(&users, user, 3)
+    } else {
+        lookup_id(&groups, group.unwrap_or_default(), 2)
     };
     if let (Ok(uid), Ok(gid)) = (uid, gid) {
         return Ok((uid, gid));
@@ -81,6 +79,7 @@ fn lookup_id(text: &str, name: &str, field: usize) -> Result<Option<u32>, ()> {
         "root" => return Ok(Some(0)),
         _ => {}
     }
+
     let mut lines = text.lines().map(|line| line.split(':').collect::<Vec<_>>());
     let found = lines
         .find(|fields| fields.first() == Some(&name))
@@ -90,13 +89,8 @@ fn lookup_id(text: &str, name: &str, field: usize) -> Result<Option<u32>, ()> {
 
 /// Returns whether `-R` is given, and the operands.
 fn parse_args<'a>(context: &Context<'a, '_>) -> (bool, Vec<&'a String>) {
-    let is_option = |arg: &&String| match arg.strip_prefix('-') {
-        Some(letters) => {
-            letters == "-recursive" || letters.chars().all(|letter| OPTIONS.contains(letter))
-        }
-        None => false,
-    };
-    let (options, args): (Vec<_>, Vec<_>) = context.argv[1..].iter().partition(is_option);
+    let (options, args): (Vec<_>, Vec<_>) =
+        context.argv[1..].iter().partition(|arg| is_option(arg));
     (options.iter().any(|option| option.contains('R') || *option == "--recursive"), args)
 }
 
@@ -148,4 +142,16 @@ fn walk(view: &View<'_>, path: &str) -> Vec<String> {
         next += 1;
     }
     all
+}
+
+fn read_or_empty(context: &mut Context<'_, '_>, file: &str) -> String {
+    let bytes = context.view().ok().and_then(|view| view.read(file).ok()).unwrap_or_default();
+    String::from_utf8_lossy(&bytes).into_owned()
+}
+
+/// A mode such as `-x` starts with a dash too, so only known letters make an option.
+fn is_option(arg: &str) -> bool {
+    arg.strip_prefix('-').is_some_and(|letters| {
+        letters == "-recursive" || letters.chars().all(|letter| OPTIONS.contains(letter))
+    })
 }

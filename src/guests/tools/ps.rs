@@ -45,12 +45,14 @@ pub(super) fn process_rows(host: HostPid, kernel: &mut Kernel<'_>) -> Vec<Proces
             let name = process.name().to_owned();
             let cpu_milli =
                 if process.is_alive() { process.cpu_milli(&sandbox.config.hostname) } else { 0 };
+
             let state = match process.state {
                 ProcessState::Zombie(_) => 'Z',
                 ProcessState::Stopped => 'T',
                 ProcessState::Alive if process.host == host || cpu_milli >= 500 => 'R',
                 ProcessState::Alive => 'S',
             };
+
             rows.push(ProcessRow {
                 host: process.host,
                 pid: process.pid,
@@ -73,6 +75,7 @@ pub(super) fn process_rows(host: HostPid, kernel: &mut Kernel<'_>) -> Vec<Proces
     };
 
     add(kernel.sandbox, &mut rows, &|process| process.namespace == namespace);
+
     for other in &kernel.shared.other_sandboxes {
         let first = rows.len();
         add(other, &mut rows, &|_| true);
@@ -118,23 +121,14 @@ pub fn ps(context: &mut Context<'_, '_>) -> i32 {
         .flat_map(|(_, list)| list.split(',').map(str::to_owned))
         .collect();
     let has = |letter| arguments.letters.contains(letter);
+    // BSD options have no dash, so `aux` arrives as an operand.
     let is_bsd = arguments.operands.iter().any(|arg| arg.contains('u'));
 
     let text = if !columns.is_empty() {
         format_columns(&rows, &columns, context.flavour == Flavour::Busybox)
     } else if context.flavour == Flavour::Busybox {
-        let line = |row: &ProcessRow| {
-            let seconds = row.cpu_micros / 1_000_000;
-            format!(
-                "{:>5} {:<8} {:>2}:{:02} {}\n",
-                row.pid,
-                row.user,
-                seconds / 60,
-                seconds % 60,
-                row.command
-            )
-        };
-        "PID   USER     TIME  COMMAND\n".to_owned() + &rows.iter().map(line).collect::<String>()
+        "PID   USER     TIME  COMMAND\n".to_owned()
+            + &rows.iter().map(busybox_line).collect::<String>()
     } else if is_bsd {
         let total = context.kernel.shared.memory_capacity.max(1);
         "USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND\n".to_owned()
@@ -147,15 +141,8 @@ pub fn ps(context: &mut Context<'_, '_>) -> i32 {
         "UID          PID    PPID  C STIME TTY          TIME CMD\n".to_owned()
             + &rows.iter().map(full_format_line).collect::<String>()
     } else {
-        let line = |row: &ProcessRow| {
-            format!(
-                "{:>7} ?        {} {}\n",
-                row.pid,
-                format_cpu_time(row.cpu_micros),
-                mark_defunct(row, &row.name)
-            )
-        };
-        "    PID TTY          TIME CMD\n".to_owned() + &rows.iter().map(line).collect::<String>()
+        "    PID TTY          TIME CMD\n".to_owned()
+            + &rows.iter().map(default_line).collect::<String>()
     };
 
     context.print(&text);
@@ -199,6 +186,7 @@ fn long_format_line(row: &ProcessRow) -> String {
     let start = format_start_time(row.started_at);
     let time = format_cpu_time(row.cpu_micros);
     let command = mark_defunct(row, &row.command);
+
     format!(
         "4 {state} {user:<8} {pid:>7} {parent:>7} {percent:>2}  80   0 - {pages:>5} -      {start} ?        {time} {command}\n"
     )
@@ -210,11 +198,11 @@ fn short_user(row: &ProcessRow) -> String {
 }
 
 fn user_format_line(row: &ProcessRow, total: u64) -> String {
-    let share = |thousandths: u64| format!("{}.{}", thousandths / 10, thousandths % 10);
-    let cpu = share(row.cpu_milli);
-    let memory = share(row.memory * 1_000 / total);
+    let cpu = format_percent(row.cpu_milli);
+    let memory = format_percent(row.memory * 1_000 / total);
     let kib = row.memory / 1_024;
     let seconds = row.cpu_micros / 1_000_000;
+
     format!(
         "{:<8} {:>7} {cpu:>4} {memory:>4} {kib:>6} {kib:>5} ?        {:<4} {} {:>3}:{:02} {}\n",
         short_user(row),
@@ -252,6 +240,7 @@ fn format_columns(rows: &[ProcessRow], wanted: &[String], is_busybox: bool) -> S
     let columns: Vec<(&str, &str, usize, bool)> = wanted
         .iter()
         .map(|arg| {
+            // `pid=ID` renames a column, and `pid=` leaves it without a title.
             let (name, title) = arg
                 .split_once('=')
                 .map_or((arg.as_str(), None), |(name, title)| (name, Some(title)));
@@ -302,7 +291,7 @@ fn column_value(row: &ProcessRow, column: &str, is_busybox: bool) -> String {
         "time" => format_cpu_time(row.cpu_micros),
         "rss" | "vsz" | "vsize" if is_busybox && kib > 9_999 => format!("{}m", kib / 1_024),
         "rss" | "vsz" | "vsize" => kib.to_string(),
-        "pcpu" | "%cpu" => format!("{}.{}", row.cpu_milli / 10, row.cpu_milli % 10),
+        "pcpu" | "%cpu" => format_percent(row.cpu_milli),
         _ => "-".to_owned(),
     }
 }
@@ -323,12 +312,12 @@ pub fn pidof(context: &mut Context<'_, '_>) -> i32 {
 
 /// `pgrep`, `pkill` and `killall`: processes by name, or by their whole command line with `-f`.
 pub fn pgrep(context: &mut Context<'_, '_>) -> i32 {
-    let signals = context.name() != "pgrep";
+    let sends_signal = context.name() != "pgrep";
     let mut signal = Signal::Term;
     let mut args = Vec::new();
     for arg in &context.argv[1..] {
         match arg.strip_prefix('-').map(str::parse) {
-            Some(Ok(named)) if signals => signal = named,
+            Some(Ok(named)) if sends_signal => signal = named,
             _ => args.push(arg.clone()),
         }
     }
@@ -359,18 +348,20 @@ pub fn pgrep(context: &mut Context<'_, '_>) -> i32 {
     let sender =
         context.kernel.sandbox.processes.get(&caller).map(|process| (process.pid, process.cause));
     for row in &found {
-        if signals && let Some(error) = context.kernel.daemon_signal_error(row.pid) {
+        if sends_signal && let Some(error) = context.kernel.daemon_signal_error(row.pid) {
             context.print_error(&error);
             continue;
         }
+
         match sender {
-            Some(_) if signals && !context.kernel.may_signal(context.host, row.host) => context
-                .print_error(&format!(
+            Some(_) if sends_signal && !context.kernel.may_signal(context.host, row.host) => {
+                context.print_error(&format!(
                     "killing pid {} failed: {}",
                     row.pid,
                     podlab_machine::fs::Errno::NotPermitted
-                )),
-            Some((pid, cause)) if signals => {
+                ))
+            }
+            Some((pid, cause)) if sends_signal => {
                 context.kernel.signal_any(row.host, signal, SignalSender::Process(pid), cause)
             }
             _ if has('l') => context.print_line(&format!("{} {}", row.pid, row.name)),
@@ -379,4 +370,25 @@ pub fn pgrep(context: &mut Context<'_, '_>) -> i32 {
     }
 
     i32::from(found.is_empty())
+}
+
+fn default_line(row: &ProcessRow) -> String {
+    let time = format_cpu_time(row.cpu_micros);
+    format!("{:>7} ?        {time} {}\n", row.pid, mark_defunct(row, &row.name))
+}
+
+fn busybox_line(row: &ProcessRow) -> String {
+    let seconds = row.cpu_micros / 1_000_000;
+    format!(
+        "{:>5} {:<8} {:>2}:{:02} {}\n",
+        row.pid,
+        row.user,
+        seconds / 60,
+        seconds % 60,
+        row.command
+    )
+}
+
+fn format_percent(thousandths: u64) -> String {
+    format!("{}.{}", thousandths / 10, thousandths % 10)
 }

@@ -10,12 +10,15 @@ pub fn readlink(context: &mut Context<'_, '_>) -> i32 {
     let mut status = i32::from(operands.is_empty());
     for operand in operands {
         let file = context.path(operand);
-        let target = context.view().and_then(|view| match canonicalizes {
-            true => view.canonical(&file).map(Some),
-            false => view.resolve_link(&file).map(|place| match view.node_at(&place) {
+        let target = context.view().and_then(|view| {
+            if canonicalizes {
+                return view.canonical(&file).map(Some);
+            }
+            let place = view.resolve_link(&file)?;
+            Ok(match view.node_at(&place) {
                 Some(NodeRef::Link(target)) => Some(target.to_owned()),
                 _ => None,
-            }),
+            })
         });
         match target {
             Ok(Some(target)) => context.print_line(&target),
@@ -23,6 +26,7 @@ pub fn readlink(context: &mut Context<'_, '_>) -> i32 {
                 context.print_error(&format!("{operand}: {error}"));
                 status = 1;
             }
+            // `readlink` fails without a word.
             _ => status = 1,
         }
     }

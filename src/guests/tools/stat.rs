@@ -20,7 +20,10 @@ pub fn stat(context: &mut Context<'_, '_>) -> i32 {
         match arg.as_str() {
             "-c" | "--format" => format = args.next().cloned(),
             "-L" | "--dereference" => follows = true,
-            "-Lc" => (follows, format) = (true, args.next().cloned()),
+            "-Lc" => {
+                follows = true;
+                format = args.next().cloned();
+            }
             "-t" | "-f" => {}
             arg => match arg.strip_prefix("--format=").or(arg.strip_prefix("-c")) {
                 Some(given) => format = Some(given.to_owned()),
@@ -37,10 +40,13 @@ pub fn stat(context: &mut Context<'_, '_>) -> i32 {
     let mut status = 0;
     for file in files {
         let full = context.path(&file);
+        // A trailing slash names the directory that a link points to.
         let follows = follows || file.ends_with('/');
-        match context.view().and_then(|view| {
-            lstat(&view, &if follows { view.canonical(&full)? } else { full }, &file)
-        }) {
+        let found = context.view().and_then(|view| {
+            let path = if follows { view.canonical(&full)? } else { full };
+            lstat(&view, &path, &file)
+        });
+        match found {
             Ok(info) => {
                 let text =
                     expand_format(format.as_deref().unwrap_or(DEFAULT_FORMAT), &info, context);
@@ -69,6 +75,7 @@ fn expand_format(format: &str, info: &FileInfo, context: &mut Context<'_, '_>) -
         let width = &rest[at + 1..at + 1 + digits];
         let Some(letter) = rest[at + 1 + digits..].chars().next() else { return out + &rest[at..] };
         rest = &rest[at + 1 + digits + letter.len_utf8()..];
+
         let text = directive_value(letter, info, context, format == DEFAULT_FORMAT);
         out += &match width.parse::<usize>() {
             // The mode is zero-padded, as with `%04a`.
@@ -117,9 +124,12 @@ fn directive_value(
                 .processes
                 .get(&context.host)
                 .and_then(|process| process.container);
-            let names = container.map(|container| match is_user {
-                true => user_names(container, context.kernel),
-                false => group_names(container, context.kernel),
+            let names = container.map(|container| {
+                if is_user {
+                    user_names(container, context.kernel)
+                } else {
+                    group_names(container, context.kernel)
+                }
             });
             names
                 .and_then(|mut names| names.remove(&number))

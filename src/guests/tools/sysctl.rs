@@ -15,6 +15,7 @@ pub fn sysctl(context: &mut Context<'_, '_>) -> i32 {
     } else {
         operands.into_iter().map(str::to_owned).collect()
     };
+
     let mut status = 0;
     for operand in operands {
         match apply(&operand, context) {
@@ -40,6 +41,7 @@ fn apply(operand: &str, context: &mut Context<'_, '_>) -> Result<(String, String
         own.retain(|(other, _)| *other != name);
         own.push((name.clone(), value.to_owned()));
     }
+
     let value = context.kernel.sysctls().get(name.as_str()).map(|value| (*value).to_owned());
     let value = value.ok_or_else(|| format!("error: '{name}' is an unknown key"))?;
     Ok((name, value))

@@ -11,6 +11,7 @@ pub fn hostname(context: &mut Context<'_, '_>) -> i32 {
     if let Some(name) = context.argv.get(1).filter(|arg| !arg.starts_with('-')) {
         return set_hostname(name, context);
     }
+
     let config = &context.kernel.sandbox.config;
     let text = match context.argv.get(1).map(String::as_str) {
         Some("-i" | "-I") => config.ip.map(|ip| ip.to_string()).unwrap_or_default(),
@@ -51,7 +52,7 @@ fn user_name(context: &mut Context<'_, '_>, number: u32) -> Option<String> {
 pub fn id(context: &mut Context<'_, '_>) -> i32 {
     let user = current_uid(context);
     let Some(container) =
-        context.kernel.sandbox.processes.get(&context.host).and_then(|it| it.container)
+        context.kernel.sandbox.processes.get(&context.host).and_then(|process| process.container)
     else {
         return 1;
     };
@@ -63,10 +64,11 @@ pub fn id(context: &mut Context<'_, '_>) -> i32 {
         .sandbox
         .containers
         .get(&container)
-        .map(|it| (it.group(), it.config.groups.clone()))
+        .map(|container| (container.group(), container.config.groups.clone()))
     else {
         return 1;
     };
+
     groups.push(group);
     groups.stable_sort();
     groups.dedup();
@@ -83,29 +85,32 @@ pub fn id(context: &mut Context<'_, '_>) -> i32 {
             Some(name) => name.clone(),
             None => number.to_string(),
         };
-    let full = |number: u32, names: &NamesById| match names.get(&number) {
-        Some(name) => format!("{number}({name})"),
-        None => number.to_string(),
-    };
     let all = |show: &dyn Fn(u32) -> String, separator| {
-        groups.iter().map(|it| show(*it)).collect::<Vec<_>>().join(separator)
+        groups.iter().map(|group| show(*group)).collect::<Vec<_>>().join(separator)
     };
 
     let text = match letters.chars().find(|letter| "ugG".contains(*letter)) {
         Some('u') => one(user, &users),
         Some('g') => one(group, &known_groups),
-        Some(_) => all(&|it| one(it, &known_groups), " "),
+        Some(_) => all(&|group| one(group, &known_groups), " "),
         None => {
             format!(
                 "uid={} gid={} groups={}",
-                full(user, &users),
-                full(group, &known_groups),
-                all(&|it| full(it, &known_groups), ",")
+                id_with_name(user, &users),
+                id_with_name(group, &known_groups),
+                all(&|group| id_with_name(group, &known_groups), ",")
             )
         }
     };
     context.print_line(&text);
     0
+}
+
+fn id_with_name(number: u32, names: &NamesById) -> String {
+    match names.get(&number) {
+        Some(name) => format!("{number}({name})"),
+        None => number.to_string(),
+    }
 }
 
 pub fn whoami(context: &mut Context<'_, '_>) -> i32 {
@@ -158,6 +163,7 @@ pub fn printenv(context: &mut Context<'_, '_>) -> i32 {
         }
         return 0;
     }
+
     let mut status = 0;
     for name in &context.argv[1..] {
         match env.get(name) {

@@ -35,7 +35,6 @@ pub(super) fn compile(program: &Program) -> Result<Code, String> {
     compiler.rules(program, |pattern| matches!(pattern, Pattern::Begin));
     compiler.emit(Instruction::Done);
 
-    let is_rule = |pattern: &Pattern| !matches!(pattern, Pattern::Begin | Pattern::End);
     if program.rules.iter().any(|(pattern, _)| is_rule(pattern)) {
         compiler.code.rules = Some(compiler.next_address());
         compiler.rules(program, is_rule);
@@ -65,6 +64,10 @@ pub(super) fn compile(program: &Program) -> Result<Code, String> {
     // The interpreter jumps to this last instruction when it has no code to run.
     compiler.emit(Instruction::Done);
     compiler.undefined_function.map_or(Ok(compiler.code), Err)
+}
+
+fn is_rule(pattern: &Pattern) -> bool {
+    !matches!(pattern, Pattern::Begin | Pattern::End)
 }
 
 impl Compiler {
@@ -157,7 +160,9 @@ impl Compiler {
     }
 
     fn block(&mut self, body: &[Statement]) {
-        body.iter().for_each(|statement| self.statement(statement));
+        for statement in body {
+            self.statement(statement);
+        }
     }
 
     fn statement(&mut self, statement: &Statement) {
@@ -168,7 +173,9 @@ impl Compiler {
             }
             Statement::Block(body) => self.block(body),
             Statement::Print { values, is_formatted, to } => {
-                values.iter().for_each(|value| self.expression(value));
+                for value in values {
+                    self.expression(value);
+                }
                 if let Some((_, name)) = to {
                     self.expression(name);
                 }
@@ -299,12 +306,18 @@ impl Compiler {
 
     fn end_loop(&mut self, continue_at: usize) {
         let Some(Loop { breaks, continues }) = self.loops.pop() else { return };
-        breaks.into_iter().for_each(|jump| self.patch_to_here(jump));
-        continues.into_iter().for_each(|jump| self.patch_jump(jump, continue_at));
+        for jump in breaks {
+            self.patch_to_here(jump);
+        }
+        for jump in continues {
+            self.patch_jump(jump, continue_at);
+        }
     }
 
     pub(super) fn key(&mut self, place: &[Expression]) {
-        place.iter().for_each(|part| self.expression(part));
+        for part in place {
+            self.expression(part);
+        }
         self.emit(Instruction::JoinSubscripts(place.len()));
     }
 

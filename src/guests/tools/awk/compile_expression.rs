@@ -66,7 +66,9 @@ impl Compiler {
             Expression::Builtin(function, arguments) => self.builtin(function, arguments),
             Expression::Getline(source, place) => self.getline(source, place.as_ref()),
             Expression::Group(values) => {
-                values.iter().for_each(|value| self.expression(value));
+                for value in values {
+                    self.expression(value);
+                }
                 self.emit(Instruction::JoinSubscripts(values.len()));
             }
         }

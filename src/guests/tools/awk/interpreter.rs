@@ -299,10 +299,13 @@ impl Awk {
     /// Unwinds all calls and iterations, and jumps to `pc`.
     pub(super) fn enter_phase(&mut self, phase: Phase, pc: usize) {
         let calls = std::mem::take(&mut self.frames);
-        calls.into_iter().for_each(|frame| self.release_arrays(frame.arrays));
+        for frame in calls {
+            self.release_arrays(frame.arrays);
+        }
         self.stack.truncate(self.code.globals.len());
         self.iterators.clear();
-        (self.phase, self.pc) = (phase, pc);
+        self.phase = phase;
+        self.pc = pc;
     }
 
     /// Converts a field number, `NF` or string position.

@@ -404,12 +404,8 @@ impl Parser {
     fn print(&mut self, is_formatted: bool) -> ParseResult<Statement> {
         self.is_printing = true;
         let mut values = Vec::new();
-        let ends = |parser: &Self| {
-            matches!(parser.peek(), Token::Newline | Token::End)
-                || [";", "}", ">", ">>", "|"].iter().any(|symbol| parser.is_at(symbol))
-        };
 
-        while !ends(self) {
+        while !ends_print_list(self) {
             values.push(self.expression()?);
             if !self.eat(",") {
                 break;
@@ -455,4 +451,9 @@ impl Parser {
         self.is_printing = was_printing;
         Ok(list)
     }
+}
+
+fn ends_print_list(parser: &Parser) -> bool {
+    matches!(parser.peek(), Token::Newline | Token::End)
+        || [";", "}", ">", ">>", "|"].iter().any(|symbol| parser.is_at(symbol))
 }

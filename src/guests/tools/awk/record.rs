@@ -44,24 +44,27 @@ pub(super) fn split(text: &str, separator: &FieldSeparator) -> Vec<Value> {
         return Vec::new();
     }
 
-    let part = |part: &str| Value::StrNum(part.into());
     match separator {
         FieldSeparator::Whitespace => {
-            text.split([' ', '\t', '\n']).filter(|part| !part.is_empty()).map(part).collect()
+            text.split([' ', '\t', '\n']).filter(|part| !part.is_empty()).map(to_field).collect()
         }
-        FieldSeparator::Char(delimiter) => text.split(*delimiter).map(part).collect(),
-        FieldSeparator::Empty => text.split_inclusive(|_| true).map(part).collect(),
+        FieldSeparator::Char(delimiter) => text.split(*delimiter).map(to_field).collect(),
+        FieldSeparator::Empty => text.split_inclusive(|_| true).map(to_field).collect(),
         FieldSeparator::Regex(pattern) => {
             let mut parts = Vec::new();
             let mut from = 0;
             for found in pattern.find_iter(text).filter(|found| !found.is_empty()) {
-                parts.push(part(&text[from..found.start()]));
+                parts.push(to_field(&text[from..found.start()]));
                 from = found.end();
             }
-            parts.push(part(&text[from..]));
+            parts.push(to_field(&text[from..]));
             parts
         }
     }
+}
+
+fn to_field(part: &str) -> Value {
+    Value::StrNum(part.into())
 }
 
 impl Record {

@@ -262,7 +262,9 @@ impl Guest for Find {
 fn collect_batch_commands<'c>(expression: &'c Expression, found: &mut Vec<(usize, &'c [String])>) {
     match expression {
         Expression::And(all) | Expression::Or(all) => {
-            all.iter().for_each(|one| collect_batch_commands(one, found))
+            for one in all {
+                collect_batch_commands(one, found);
+            }
         }
         Expression::Not(inner) => collect_batch_commands(inner, found),
         Expression::ExecBatch(number, argv) => found.push((*number, argv)),

@@ -67,7 +67,6 @@ struct Parser<'w> {
 }
 
 pub(super) fn parse_options(args: &[String], flavour: Flavour) -> Result<Options, String> {
-    let starts_expression = |word: &&String| word.starts_with('-') || *word == "(" || *word == "!";
     let count = args.iter().take_while(|word| !starts_expression(word)).count();
     let roots = if count == 0 { vec![".".to_owned()] } else { args[..count].to_vec() };
 
@@ -95,6 +94,10 @@ pub(super) fn parse_options(args: &[String], flavour: Flavour) -> Result<Options
         Expression::And(vec![expression, Expression::Print('\n')])
     };
     Ok(options)
+}
+
+fn starts_expression(word: &str) -> bool {
+    word.starts_with('-') || word == "(" || word == "!"
 }
 
 impl<'w> Parser<'w> {
@@ -276,6 +279,7 @@ impl<'w> Parser<'w> {
     fn exec_action(&mut self) -> Result<Expression, String> {
         self.has_action = true;
         // `+` is a terminator only after `{}`.
+        // `+` ends the command only straight after `{}`; elsewhere it is an argument.
         let is_batch = |at: usize| self.args[at] == "+" && at > 0 && self.args[at - 1] == "{}";
         let end = (0..self.args.len()).find(|at| self.args[*at] == ";" || is_batch(*at));
         let Some(end) = end.filter(|end| *end > 0) else {

@@ -107,7 +107,8 @@ impl Ping {
             _ => {}
         }
         if self.address.is_some() {
-            (self.next_at, self.started_at) = (kernel.now, kernel.now);
+            self.next_at = kernel.now;
+            self.started_at = kernel.now;
             return Step::Again;
         }
         let (text, code) = match self.flavour {

@@ -170,7 +170,8 @@ impl Guest for Watchdog {
         if self.deadline <= kernel.now {
             send_signal(self.target, host, self.signal, kernel);
             let Some(after) = self.kill_after.take() else { return Step::exit(0) };
-            (self.signal, self.deadline) = (Signal::Kill, kernel.now + after);
+            self.signal = Signal::Kill;
+            self.deadline = kernel.now + after;
         }
         Step::Wait(WaitReason::Time, Some(self.deadline.min(kernel.now + POLL_INTERVAL)))
     }
@@ -238,6 +239,7 @@ fn parse_options(words: &[String], is_busybox: bool) -> Result<Options, CommandE
     let Some((after, argv)) = operands.split_first().filter(|(_, argv)| !argv.is_empty()) else {
         return Err((usage_code, format!("missing operand{more}")));
     };
-    (options.after, options.argv) = (duration(after)?, argv.to_vec());
+    options.after = duration(after)?;
+    options.argv = argv.to_vec();
     Ok(options)
 }

@@ -63,7 +63,6 @@ impl Top {
         let zombies = rows.iter().filter(|row| row.state == 'Z').count();
         let load = fixed_point(busy / 10, 2);
         let share = (busy / shared.processors.max(1)).min(1_000);
-        let mib = |bytes: u64| fixed_point(bytes * 10 / (1 << 20), 1);
         let total = shared.memory_capacity;
         let used = shared.memory_used;
         let free = total.saturating_sub(used);
@@ -87,19 +86,21 @@ impl Top {
             ),
             format!(
                 "MiB Mem : {:>8} total, {:>8} free, {:>8} used,      0.0 buff/cache     ",
-                mib(total),
-                mib(free),
-                mib(used)
+                format_mib(total),
+                format_mib(free),
+                format_mib(used)
             ),
             format!(
                 "MiB Swap:      0.0 total,      0.0 free,      0.0 used. {:>8} avail Mem ",
-                mib(free)
+                format_mib(free)
             ),
             String::new(),
             "    PID USER      PR  NI    VIRT    RES    SHR S  %CPU  %MEM     TIME+ COMMAND"
                 .to_owned(),
         ];
-        lines.iter().for_each(|line| text += &format!("{line}\n"));
+        for line in &lines {
+            text += &format!("{line}\n");
+        }
 
         for row in rows {
             let name: String = row.name.chars().take(15).collect();
@@ -122,6 +123,10 @@ impl Top {
         }
         text + if self.iterations_left == Some(1) || !self.is_batch { "" } else { "\n" }
     }
+}
+
+fn format_mib(bytes: u64) -> String {
+    fixed_point(bytes * 10 / (1 << 20), 1)
 }
 
 impl Guest for Top {

@@ -159,7 +159,8 @@ impl Xargs {
                         Flavour::Busybox => "",
                     };
                     out.eprint(&format!("xargs: unmatched {kind} quote{rest}\n"));
-                    (self.is_stopped, self.status) = (true, 1);
+                    self.is_stopped = true;
+                    self.status = 1;
                 }
             },
             SplitMode::Lines => {
@@ -214,7 +215,8 @@ impl Xargs {
                 Some(ExitStatus::Code(0)) => {}
                 Some(ExitStatus::Code(255)) => {
                     out.eprint(&format!("xargs: {name}: exited with status 255; aborting\n"));
-                    (self.is_stopped, self.status) = (true, 124);
+                    self.is_stopped = true;
+                    self.status = 124;
                 }
                 Some(ExitStatus::Code(_)) => self.status = 123,
                 Some(exit_status) => {
@@ -227,7 +229,8 @@ impl Xargs {
                             format!("xargs: '{name}' terminated by signal {signal}\n")
                         }
                     });
-                    (self.is_stopped, self.status) = (true, 125);
+                    self.is_stopped = true;
+                    self.status = 125;
                 }
             }
         }

@@ -65,11 +65,15 @@ pub(super) fn format_report(table: &ConntrackTable, report: Report) -> String {
         ),
         // Source: Linux, `net/netfilter/nf_conntrack_core.c`, in `__nf_conntrack_alloc`.
         Report::KernelLog => {
-            let stamp = |at: &podlab_engine::SimTime| (at.as_secs(), at.as_micros() % 1_000_000);
-            let lines = full_at.iter().map(stamp).map(|(seconds, micros)| {
-                format!("[{seconds:5}.{micros:06}] nf_conntrack: nf_conntrack: table full, dropping packet\n")
-            });
-            lines.collect()
+            let mut log = String::new();
+            for at in full_at {
+                let seconds = at.as_secs();
+                let micros = at.as_micros() % 1_000_000;
+                log += &format!(
+                    "[{seconds:5}.{micros:06}] nf_conntrack: nf_conntrack: table full, dropping packet\n"
+                );
+            }
+            log
         }
     }
 }

@@ -54,9 +54,12 @@ impl NetTool {
             };
             request.headers.retain(|(header, _)| !header.eq_ignore_ascii_case("host"));
             request.headers.push(("Host".into(), name.clone()));
-            (request.path, request.tls) = (path.into(), is_secure.then(|| name.as_str().into()));
+            request.path = path.into();
+            request.tls = is_secure.then(|| name.as_str().into());
+            // The address is kept only while the host stays the same.
             self.address = self.address.filter(|_| self.name == name);
-            (self.name, self.port) = (name, port);
+            self.name = name;
+            self.port = port;
         } else if location.starts_with('/') {
             request.path = location.into();
         } else {
@@ -67,7 +70,8 @@ impl NetTool {
 
         // Only 307 and 308 keep the method and the body.
         if response.status < 307 && *request.method == *"POST" {
-            (request.method, request.body) = ("GET".into(), Vec::new());
+            request.method = "GET".into();
+            request.body = Vec::new();
         }
 
         self.stage = match self.address.or_else(|| resolve_locally(&self.name, kernel)) {
@@ -89,7 +93,9 @@ impl NetTool {
         };
 
         if *shows_headers {
-            format_head(response).lines().for_each(|line| out.eprint(&format!("  {line}\n")));
+            for line in format_head(response).lines() {
+                out.eprint(&format!("  {line}\n"));
+            }
         }
 
         if response.status >= 300 {

@@ -38,6 +38,7 @@ impl DnsQuery {
                 server = address.parse().ok().or(server);
                 continue;
             }
+
             match arg.as_str() {
                 "A" | "a" | "CNAME" | "cname" | "IN" => {}
                 option if option.starts_with('+') => {}
@@ -51,6 +52,7 @@ impl DnsQuery {
         if let Some(address) = positional.get(1).and_then(|arg| arg.parse().ok()) {
             server = Some(address);
         }
+
         let reverse = options.value("-x");
         // dig does a reverse lookup of an address only with `-x`.
         let is_address = tool_name != "dig" || reverse.is_some();
@@ -84,6 +86,7 @@ impl NetTool {
         let display_server = server.unwrap_or(IpAddr::from([127, 0, 0, 1]));
         let has = |word: &str| options.operands.iter().any(|arg| arg.eq_ignore_ascii_case(word));
         let plain = name.trim_end_matches('.').to_owned();
+
         let uses_libc = flavour == Flavour::Busybox && is_old_busybox(host, kernel);
         let searches = match (tool_name, flavour) {
             ("dig", _) => has("+search"),
@@ -256,6 +259,7 @@ impl NetTool {
             Resolution::NotFound(aliases) => (aliases.as_slice(), Some("3(NXDOMAIN)")),
             _ => (&[][..], Some("2(SERVFAIL)")),
         };
+
         for DnsRecord { name, data } in records {
             let what = match data {
                 DnsData::Alias(target) => format!("is an alias for {target}."),
@@ -295,25 +299,14 @@ impl NetTool {
             .filter(|record| !only_aliases || matches!(record.data, DnsData::Alias(_)))
             .collect();
 
-        let data = |record: &DnsRecord| match &record.data {
-            DnsData::Address(address) => ("A", address.to_string()),
-            DnsData::Alias(target) => ("CNAME", format!("{target}.")),
-            DnsData::Pointer(target) => ("PTR", format!("{target}.")),
-            DnsData::Service(priority, weight, port, target) => {
-                ("SRV", format!("{priority} {weight} {port} {target}."))
-            }
-        };
-
         if is_short {
-            records.iter().for_each(|record| out.print(&format!("{}\n", data(record).1)));
+            for record in records {
+                out.print(&format!("{}\n", type_and_data(record).1));
+            }
             return 0;
         }
 
-        let line = |record: &&DnsRecord| {
-            let (kind, text) = data(record);
-            format!("{}. 5 IN\t{kind}\t{text}\n", record.name)
-        };
-        let answers: String = records.iter().map(line).collect();
+        let answers: String = records.iter().copied().map(answer_line).collect();
         if matches!(self.tool, Tool::Dig { only_answers: true, .. }) {
             out.print(&answers);
             return 0;
@@ -324,6 +317,7 @@ impl NetTool {
             Resolution::ServerFailure => "SERVFAIL",
             _ => "NXDOMAIN",
         };
+
         let kind = if only_aliases { "CNAME" } else { record.as_str() };
         out.print(&format!(
                 ";; ->>HEADER<<- opcode: QUERY, status: {status}\n\n;; QUESTION SECTION:\n;{}.\tIN\t{kind}\n\n",
@@ -335,6 +329,17 @@ impl NetTool {
             out.print(&answers);
         }
         0
+    }
+}
+
+fn type_and_data(record: &DnsRecord) -> (&'static str, String) {
+    match &record.data {
+        DnsData::Address(address) => ("A", address.to_string()),
+        DnsData::Alias(target) => ("CNAME", format!("{target}.")),
+        DnsData::Pointer(target) => ("PTR", format!("{target}.")),
+        DnsData::Service(priority, weight, port, target) => {
+            ("SRV", format!("{priority} {weight} {port} {target}."))
+        }
     }
 }
 
@@ -368,4 +373,9 @@ fn is_old_busybox(host: HostPid, kernel: &Kernel<'_>) -> bool {
             .and_then(|minor| minor.parse::<u32>().ok())
             .is_some_and(|minor| minor < 29)
     })
+}
+
+fn answer_line(record: &DnsRecord) -> String {
+    let (kind, data) = type_and_data(record);
+    format!("{}. 5 IN\t{kind}\t{data}\n", record.name)
 }

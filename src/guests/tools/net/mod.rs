@@ -271,7 +271,8 @@ impl NetTool {
                     };
                     match found {
                         Some(address) => {
-                            (self.stage, self.resolved_at) = (Stage::Resolved(address), kernel.now);
+                            self.stage = Stage::Resolved(address);
+                            self.resolved_at = kernel.now;
                         }
                         None => return Ok(self.report_unknown_host(out)),
                     }

@@ -6,15 +6,11 @@ use podlab_machine::image::executable::Flavour;
 pub(super) fn cmp(tool: &TextTool) -> Outcome {
     let [one, two] = tool.inputs.as_slice() else { return Outcome::default() };
 
-    let skipped = |at: usize| {
-        tool.arguments.operands.get(at).and_then(|text| text.parse::<usize>().ok()).unwrap_or(0)
-    };
-    let rest = |bytes: &'_ [u8], at: usize| bytes.get(skipped(at)..).unwrap_or_default().to_vec();
-    let first = rest(&one.bytes, 2);
-    let second = rest(&two.bytes, 3);
+    let first = after_skip(tool, &one.bytes, 2);
+    let second = after_skip(tool, &two.bytes, 3);
 
     let is_gnu = tool.flavour == Flavour::Gnu;
-    let differing = first.iter().zip(&second).enumerate().filter(|(_, (one, two))| one != two);
+    let differing = first.iter().zip(second).enumerate().filter(|(_, (one, two))| one != two);
     let shorter = first.len().min(second.len());
     let line_at = |end: usize| first[..end].iter().filter(|byte| **byte == b'\n').count();
 
@@ -22,12 +18,8 @@ pub(super) fn cmp(tool: &TextTool) -> Outcome {
     if tool.has('l') {
         let width = if is_gnu { shorter.to_string().len() } else { 1 };
         for (at, (one, two)) in differing {
-            let number = (at + 1).to_string();
-            let padding = width;
-            let padding = " ".repeat(padding.saturating_sub(number.len()));
-            output
-                .out
-                .extend_from_slice(format!("{padding}{number} {one:>3o} {two:>3o}\n").as_bytes());
+            let line = format!("{:>width$} {one:>3o} {two:>3o}\n", at + 1);
+            output.out.extend_from_slice(line.as_bytes());
             output.code = 1;
         }
     } else if let Some((at, _)) = differing.into_iter().next() {
@@ -56,4 +48,10 @@ pub(super) fn cmp(tool: &TextTool) -> Outcome {
         };
     }
     output
+}
+
+/// `bytes` without as many as the operand at `index` says: `cmp FILE1 FILE2 SKIP1 SKIP2`.
+fn after_skip<'a>(tool: &TextTool, bytes: &'a [u8], index: usize) -> &'a [u8] {
+    let skip = tool.arguments.operands.get(index).and_then(|text| text.parse::<usize>().ok());
+    bytes.get(skip.unwrap_or(0)..).unwrap_or_default()
 }

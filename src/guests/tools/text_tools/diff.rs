@@ -223,18 +223,15 @@ pub(super) fn diff_directories(
 
     let is_directory = |path: &str| matches!(view.find(path), Ok(NodeRef::Directory(_)));
     let names = tool.arguments.operands.clone();
-    let within = |folder: &str, file: &str| {
-        format!("{}/{}", folder.trim_end_matches('/'), path::base_name(file))
-    };
     // `pending` is in reverse order.
     match (is_directory(&one), is_directory(&two)) {
         (true, true) => {}
         (true, false) if names[1] != "-" => {
-            tool.pending[1] = within(&names[0], &names[1]);
+            tool.pending[1] = same_name_within(&names[0], &names[1]);
             return None;
         }
         (false, true) if names[0] != "-" => {
-            tool.pending[0] = within(&names[1], &names[0]);
+            tool.pending[0] = same_name_within(&names[1], &names[0]);
             return None;
         }
         _ => return None,
@@ -253,6 +250,10 @@ pub(super) fn diff_directories(
     let out = tree.out;
     let code = i32::from(tree.differs);
     Some(Outcome { out, code, ..Outcome::default() })
+}
+
+fn same_name_within(folder: &str, file: &str) -> String {
+    format!("{}/{}", folder.trim_end_matches('/'), path::base_name(file))
 }
 
 struct DirectoryDiff<'t> {

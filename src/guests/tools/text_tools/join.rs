@@ -20,25 +20,6 @@ struct Options {
 
 impl Options {
     fn parse(tool: &TextTool) -> Result<Self, String> {
-        let field =
-            |letter: char| match tool.arguments.value(letter).or_else(|| tool.arguments.value('j'))
-            {
-                None => Ok(0),
-                Some(text) => match text.parse::<usize>() {
-                    Ok(number @ 1..) => Ok(number - 1),
-                    _ => Err(format!("invalid field number: '{text}'")),
-                },
-            };
-
-        let parse_field_spec = |text: &str| match text.split_once('.') {
-            None if text == "0" => Ok((0, 0)),
-            Some((file @ ("1" | "2"), field)) => match field.parse::<usize>() {
-                Ok(field @ 1..) => Ok((if file == "1" { 1 } else { 2 }, field - 1)),
-                _ => Err(format!("invalid field number: '{field}'")),
-            },
-            _ => Err(format!("invalid field specifier: '{text}'")),
-        };
-
         let format = tool.arguments.value('o').map(|text| {
             text.split([',', ' '])
                 .filter(|part| !part.is_empty())
@@ -48,26 +29,27 @@ impl Options {
 
         Ok(Self {
             separator: tool.arguments.value('t').and_then(|text| text.chars().next()),
-            keys: [field('1')?, field('2')?],
+            keys: [key_field(tool, '1')?, key_field(tool, '2')?],
             format: format.transpose()?,
             empty: tool.arguments.value('e').unwrap_or_default(),
         })
     }
 
     fn rows(&self, text: &Input, side: usize) -> Vec<Row> {
-        let row = |line: &[u8]| {
-            let line = lossy_string(line);
-            let fields: Vec<String> = match self.separator {
-                Some(separator) => line.split(separator).map(str::to_owned).collect(),
-                None => line
-                    .split([' ', '\t'])
-                    .filter(|field| !field.is_empty())
-                    .map(str::to_owned)
-                    .collect(),
-            };
-            Row { key: fields.get(self.keys[side]).cloned().unwrap_or_default(), fields }
+        lines(&text.bytes).into_iter().map(|line| self.parse_row(line, side)).collect()
+    }
+
+    fn parse_row(&self, line: &[u8], side: usize) -> Row {
+        let line = lossy_string(line);
+        let fields: Vec<String> = match self.separator {
+            Some(separator) => line.split(separator).map(str::to_owned).collect(),
+            None => line
+                .split([' ', '\t'])
+                .filter(|field| !field.is_empty())
+                .map(str::to_owned)
+                .collect(),
         };
-        lines(&text.bytes).into_iter().map(row).collect()
+        Row { key: fields.get(self.keys[side]).cloned().unwrap_or_default(), fields }
     }
 
     /// Formats a joined pair of rows, or an unpaired row.
@@ -99,10 +81,9 @@ impl Options {
             }
         };
 
-        parts
-            .iter_mut()
-            .filter(|part| part.is_empty())
-            .for_each(|part| self.empty.clone_into(part));
+        for part in parts.iter_mut().filter(|part| part.is_empty()) {
+            self.empty.clone_into(part);
+        }
         parts.join(&self.separator.unwrap_or(' ').to_string()) + "\n"
     }
 }
@@ -163,6 +144,7 @@ pub(super) fn join(tool: &TextTool) -> Outcome {
                 && next < rows[side].len()
                 && rows[side][next].key < rows[side][next - 1].key;
             let name = &tool.inputs[side].name;
+            // Disorder is reported once for each file, and only once a line has gone unpaired.
             if is_unsorted && has_unpaired && !output.err.contains(&format!("{name}:")) {
                 let line = lossy_string(lines(&tool.inputs[side].bytes)[next]);
                 output.err += &format!("{name}:{}: is not sorted: {line}\n", next + 1);
@@ -175,4 +157,29 @@ pub(super) fn join(tool: &TextTool) -> Outcome {
         output.code = 1;
     }
     output
+}
+
+/// The index of the join field that `-1` or `-2` names, or else `-j`.
+fn key_field(tool: &TextTool, letter: char) -> Result<usize, String> {
+    match tool.arguments.value(letter).or_else(|| tool.arguments.value('j')) {
+        Some(text) => parse_field_index(&text),
+        None => Ok(0),
+    }
+}
+
+/// Parses an item of `-o`: `FILE.FIELD`, or `0` for the join field.
+fn parse_field_spec(text: &str) -> Result<(usize, usize), String> {
+    match text.split_once('.') {
+        None if text == "0" => Ok((0, 0)),
+        Some(("1", field)) => Ok((1, parse_field_index(field)?)),
+        Some(("2", field)) => Ok((2, parse_field_index(field)?)),
+        _ => Err(format!("invalid field specifier: '{text}'")),
+    }
+}
+
+fn parse_field_index(text: &str) -> Result<usize, String> {
+    match text.parse::<usize>() {
+        Ok(number @ 1..) => Ok(number - 1),
+        _ => Err(format!("invalid field number: '{text}'")),
+    }
 }

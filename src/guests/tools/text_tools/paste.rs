@@ -38,7 +38,8 @@ pub(super) fn paste(tool: &TextTool) -> Outcome {
     loop {
         let row: Vec<Option<&[u8]>> = (0..texts.len())
             .map(|at| {
-                texts[if tool.inputs[at].name == "-" { first.unwrap_or(at) } else { at }].next()
+                let source = if tool.inputs[at].name == "-" { first.unwrap_or(at) } else { at };
+                texts[source].next()
             })
             .collect();
         if row.iter().all(Option::is_none) {
@@ -50,9 +51,8 @@ pub(super) fn paste(tool: &TextTool) -> Outcome {
             let is_last = at + 1 == row.len();
             // busybox writes a delimiter only after a line that exists.
             if line.is_some() || tool.flavour == Flavour::Gnu {
-                out.extend_from_slice(
-                    if is_last { "\n".to_owned() } else { separator(at) }.as_bytes(),
-                );
+                let end = if is_last { "\n".to_owned() } else { separator(at) };
+                out.extend_from_slice(end.as_bytes());
             }
         }
     }

@@ -18,23 +18,13 @@ enum PieceSize {
 }
 
 fn parse_size(tool: &TextTool) -> Result<PieceSize, String> {
-    let number = |letter: char, what: &str| match tool.arguments.value(letter) {
-        None => Ok(None),
-        Some(text) => {
-            match text.parse::<usize>().ok().or_else(|| usize::try_from(parse_bytes(&text)?).ok()) {
-                Some(number @ 1..) => Ok(Some(number)),
-                _ => Err(format!("invalid number of {what}: '{text}'")),
-            }
-        }
-    };
-
-    if let Some(bytes) = number('b', "bytes")? {
+    if let Some(bytes) = parse_count(tool, 'b', "bytes")? {
         return Ok(PieceSize::Bytes(bytes));
     }
-    if let Some(parts) = number('n', "chunks")? {
+    if let Some(parts) = parse_count(tool, 'n', "chunks")? {
         return Ok(PieceSize::Parts(parts));
     }
-    Ok(PieceSize::Lines(number('l', "lines")?.unwrap_or(DEFAULT_LINES)))
+    Ok(PieceSize::Lines(parse_count(tool, 'l', "lines")?.unwrap_or(DEFAULT_LINES)))
 }
 
 fn pieces(text: &[u8], size: &PieceSize) -> Vec<Vec<u8>> {
@@ -49,8 +39,8 @@ fn pieces(text: &[u8], size: &PieceSize) -> Vec<Vec<u8>> {
             let length = text.len() / count;
             (0..*count)
                 .map(|at| {
-                    text[at * length..if at + 1 == *count { text.len() } else { (at + 1) * length }]
-                        .to_vec()
+                    let end = if at + 1 == *count { text.len() } else { (at + 1) * length };
+                    text[at * length..end].to_vec()
                 })
                 .collect()
         }
@@ -69,7 +59,6 @@ fn suffix(mut number: usize, length: usize, is_numeric: bool) -> Option<String> 
 }
 
 pub(super) fn split(tool: &TextTool, host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
-    let failed = |err: String| Outcome { err, code: 1, ..Outcome::default() };
     let size = match parse_size(tool) {
         Ok(PieceSize::Parts(PIECES_MAX..)) => {
             return failed("podlab makes at most 10000 pieces".into());
@@ -110,4 +99,17 @@ pub(super) fn split(tool: &TextTool, host: HostPid, kernel: &mut Kernel<'_>) -> 
         }
     }
     Outcome::default()
+}
+
+fn failed(err: String) -> Outcome {
+    Outcome { err, code: 1, ..Outcome::default() }
+}
+
+/// The positive value of the option `letter`, which may have a suffix such as `K`.
+fn parse_count(tool: &TextTool, letter: char, unit: &str) -> Result<Option<usize>, String> {
+    let Some(text) = tool.arguments.value(letter) else { return Ok(None) };
+    match text.parse::<usize>().ok().or_else(|| usize::try_from(parse_bytes(&text)?).ok()) {
+        Some(count @ 1..) => Ok(Some(count)),
+        _ => Err(format!("invalid number of {unit}: '{text}'")),
+    }
 }

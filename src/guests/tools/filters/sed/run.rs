@@ -62,10 +62,9 @@ impl Sed {
         flavour: Flavour,
     ) -> Result<Self, String> {
         let script = parse_script(script, is_extended, flavour)?;
-        let is_last = |address: &Address| matches!(address, Address::Last);
         let looks_ahead = script.iter().any(|command| {
-            command.first.as_ref().is_some_and(is_last)
-                || matches!(&command.until, Some(RangeEnd::Address(address)) if is_last(address))
+            command.first.as_ref().is_some_and(is_last_line)
+                || matches!(&command.until, Some(RangeEnd::Address(address)) if is_last_line(address))
         });
 
         Ok(Self {
@@ -323,4 +322,8 @@ impl Sed {
         }
         Some(next)
     }
+}
+
+fn is_last_line(address: &Address) -> bool {
+    matches!(address, Address::Last)
 }

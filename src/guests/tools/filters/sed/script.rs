@@ -338,11 +338,8 @@ impl<'t> Parser<'t> {
         let delimiter = self.delimiter('y')?;
         let from = self.read_delimited(delimiter)?;
         let to = self.read_delimited(delimiter)?;
-        let characters = |text: &str| {
-            podlab_guest_common::escape::unescape(text, false).0.chars().collect::<Vec<_>>()
-        };
-        let from = characters(&from);
-        let to = characters(&to);
+        let from = unescaped_chars(&from);
+        let to = unescaped_chars(&to);
 
         if from.len() != to.len() {
             return self.error(
@@ -379,4 +376,8 @@ impl<'t> Parser<'t> {
         }
         Ok(self.commands)
     }
+}
+
+fn unescaped_chars(text: &str) -> Vec<char> {
+    podlab_guest_common::escape::unescape(text, false).0.chars().collect::<Vec<_>>()
 }
