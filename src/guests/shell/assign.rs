@@ -85,7 +85,7 @@ impl Expander<'_, '_> {
                                 .elements(&name)
                                 .into_iter()
                                 .find(|(at, _)| at == subscript)
-                                .map(|it| it.1),
+                                .map(|(_, value)| value),
                         };
                         Ok(MemoValue::Text(old.map(|old| old.to_string())))
                     })?;
@@ -126,20 +126,23 @@ impl State {
         // A scalar that becomes an array is its element 0.
         let Some(variable) = self.writable(name) else { return false };
         let old = variable.value.take().map(|value| (Subscript::Index(0), value));
-        let mut elements: BTreeMap<Subscript, Arc<str>> = match variable.elements.take() {
-            Some(elements) => Arc::unwrap_or_clone(elements),
-            None => old.into_iter().collect(),
-        };
+        let mut elements = BTreeMap::new();
+        match variable.elements.take() {
+            Some(held) => elements = Arc::unwrap_or_clone(held),
+            None => elements.extend(old),
+        }
 
         match (value, subscript) {
             (Value::Text(text), Some(subscript)) => {
-                drop(elements.insert(subscript.clone(), text.as_str().into()))
+                elements.insert(subscript.clone(), text.as_str().into());
             }
             (Value::Text(_), None) => {}
             (Value::List(list), _) => {
                 if !is_append {
                     elements.clear();
                 }
+
+                // Elements without a subscript follow the one before them.
                 let mut next = match elements.last_key_value() {
                     Some((Subscript::Index(last), _)) => last + 1,
                     _ => 0,

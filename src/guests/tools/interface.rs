@@ -4,6 +4,7 @@
 
 use std::net::{IpAddr, Ipv4Addr};
 
+use podlab_engine::Sort;
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::Kernel;
@@ -59,7 +60,6 @@ pub(super) fn interfaces(kernel: &Kernel<'_>) -> Vec<Interface> {
     let Some(IpAddr::V4(own)) = kernel.sandbox.config.ip else { return Vec::new() };
     let mtu = kernel.shared.pod_mtu;
     let bridge = kernel.shared.system.bridge;
-    let veth_index = |pod: Ipv4Addr| u32::from(pod.octets()[3]) + 3;
     if !kernel.sandbox.config.host_network {
         return vec![Interface {
             peer: Some(veth_index(own)),
@@ -84,6 +84,10 @@ pub(super) fn interfaces(kernel: &Kernel<'_>) -> Vec<Interface> {
     all
 }
 
+fn veth_index(pod: Ipv4Addr) -> u32 {
+    u32::from(pod.octets()[3]) + 3
+}
+
 /// `ifconfig [-a] [interface]`, of net-tools 2.10 or busybox.
 pub(super) fn ifconfig(context: &mut Context<'_, '_>) -> i32 {
     let (_, operands) = context.options();
@@ -99,7 +103,7 @@ pub(super) fn ifconfig(context: &mut Context<'_, '_>) -> i32 {
         interfaces(context.kernel).iter().map(|one| (one.name.clone(), describe(one))).collect();
     all.push(("lo".to_owned(), loopback.to_owned()));
     all.retain(|(name, _)| operands.first().is_none_or(|wanted| wanted == name));
-    all.sort();
+    all.stable_sort();
 
     if let ([], [name]) = (&all[..], &operands[..]) {
         let prefix = if is_gnu { "" } else { "ifconfig: " };
@@ -110,7 +114,9 @@ pub(super) fn ifconfig(context: &mut Context<'_, '_>) -> i32 {
         return 1;
     }
 
-    all.iter().for_each(|(_, text)| context.print_line(text));
+    for (_, text) in &all {
+        context.print_line(text);
+    }
     0
 }
 

@@ -1,7 +1,8 @@
 //! One numbered Redis database: keys, values and expiry times.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
+
+use podlab_engine::SortedMap;
 
 use super::error::{RedisError, WRONG_TYPE};
 use super::resp::Text;
@@ -23,7 +24,7 @@ pub(crate) struct Entry {
 /// Clones are copy-on-write.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Database {
-    entries: Arc<BTreeMap<Text, Entry>>,
+    entries: Arc<SortedMap<Text, Entry>>,
     /// Memory used by all entries.
     pub(crate) bytes: u64,
     /// Number of changes so far.
@@ -116,6 +117,7 @@ impl Database {
     }
 
     pub(crate) fn remove(&mut self, key: &Text) -> Option<Entry> {
+        // Looking first spares a copy of entries that a checkpoint shares.
         if !self.entries.contains_key(key) {
             return None;
         }
@@ -150,11 +152,10 @@ impl Database {
             return 0;
         }
 
-        let is_expired = |entry: &Entry| entry.expires_at.is_some_and(|expiry| expiry < now);
         let expired: Vec<Text> = self
             .entries
             .iter()
-            .filter(|(_, entry)| is_expired(entry))
+            .filter(|(_, entry)| entry.expires_at.is_some_and(|expiry| expiry < now))
             .map(|(key, _)| Arc::clone(key))
             .collect();
         for key in &expired {
@@ -167,6 +168,7 @@ impl Database {
         expired.len() as u64
     }
 
+    /// Removes all keys, each of which counts as a change.
     pub(crate) fn clear(&mut self) {
         let changes = self.changes + self.len() as u64;
         let lru_clock = self.lru_clock;

@@ -1,11 +1,12 @@
 //! Redis set commands.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::call::{Call, CommandResult, glob_matches, random_members};
+use podlab_engine::SortedSet;
+
+use super::call::{Call, CommandResult, random_members};
 use super::error::RedisError;
-use super::keys::{optional_count, scan_options};
+use super::keys::{ScanOptions, optional_count};
 use super::resp::{Reply, Text, parse_integer};
 use super::value::{Set, Value};
 
@@ -18,15 +19,14 @@ fn put(set: &mut Set, member: &Text) -> bool {
         return false;
     }
     // An integer-only set is sorted (intset).
-    let value = |text: &Text| parse_integer(text);
-    let may_be_sorted = set.len() < INTSET_MAX;
-    match value(member).filter(|_| may_be_sorted && set.iter().all(|text| value(text).is_some())) {
-        Some(new) => {
-            let position = set.partition_point(|text| value(text) < Some(new));
-            set.shift_insert(position, Arc::clone(member))
-        }
-        None => set.insert(Arc::clone(member)),
+    if let Some(new) = parse_integer(member)
+        && set.len() < INTSET_MAX
+        && set.iter().all(|text| parse_integer(text).is_some())
+    {
+        let position = set.partition_point(|text| parse_integer(text) < Some(new));
+        return set.shift_insert(position, Arc::clone(member));
     }
+    set.insert(Arc::clone(member))
 }
 
 pub(super) fn add(call: &mut Call<'_>) -> CommandResult {
@@ -38,7 +38,7 @@ pub(super) fn add(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn rem(call: &mut Call<'_>) -> CommandResult {
-    let members: BTreeSet<&Text> = call.args_from(2).iter().collect();
+    let members: SortedSet<&Text> = call.args_from(2).iter().collect();
     call.db.modify(call.key(), |set: &mut Set| {
         let before = set.len();
         set.retain(|member| !members.contains(member));
@@ -70,7 +70,7 @@ pub(super) fn pop(call: &mut Call<'_>) -> CommandResult {
     let count = optional_count(call, 2)?;
     let set = call.db.read::<Set>(call.key())?;
     let taken = random_members(&*set, count.unwrap_or(1), false, call.seed);
-    let removed: BTreeSet<&Text> = taken.iter().collect();
+    let removed: SortedSet<&Text> = taken.iter().collect();
 
     // With this reference gone, `modify` need not copy the set.
     drop(set);
@@ -153,11 +153,10 @@ pub(super) fn smove(call: &mut Call<'_>) -> CommandResult {
     Ok(Reply::Integer(1))
 }
 
+/// `SSCAN`. All members come on the first page.
 pub(super) fn scan(call: &mut Call<'_>) -> CommandResult {
-    let (pattern, ..) = scan_options(call, 3)?;
+    let options = ScanOptions::parse(call, 3)?;
     let set = call.db.read::<Set>(call.key())?;
-    let found = set
-        .iter()
-        .filter(|member| pattern.as_ref().is_none_or(|pattern| glob_matches(pattern, member)));
+    let found = set.iter().filter(|member| options.matches(member));
     Ok(Reply::List(vec![Reply::text("0"), Reply::list(found.cloned())]))
 }

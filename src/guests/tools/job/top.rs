@@ -6,7 +6,7 @@
 use std::fmt::Write as _;
 
 use crate::ps::{ProcessRow, process_rows};
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, Sort};
 use podlab_machine::guest::{CommandError, Context, Guest, GuestContext};
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::image::spec::parse_duration;
@@ -63,7 +63,6 @@ impl Top {
         let zombies = rows.iter().filter(|row| row.state == 'Z').count();
         let load = fixed_point(busy / 10, 2);
         let share = (busy / shared.processors.max(1)).min(1_000);
-        let mib = |bytes: u64| fixed_point(bytes * 10 / (1 << 20), 1);
         let total = shared.memory_capacity;
         let used = shared.memory_used;
         let free = total.saturating_sub(used);
@@ -87,19 +86,21 @@ impl Top {
             ),
             format!(
                 "MiB Mem : {:>8} total, {:>8} free, {:>8} used,      0.0 buff/cache     ",
-                mib(total),
-                mib(free),
-                mib(used)
+                format_mib(total),
+                format_mib(free),
+                format_mib(used)
             ),
             format!(
                 "MiB Swap:      0.0 total,      0.0 free,      0.0 used. {:>8} avail Mem ",
-                mib(free)
+                format_mib(free)
             ),
             String::new(),
             "    PID USER      PR  NI    VIRT    RES    SHR S  %CPU  %MEM     TIME+ COMMAND"
                 .to_owned(),
         ];
-        lines.iter().for_each(|line| text += &format!("{line}\n"));
+        for line in &lines {
+            text += &format!("{line}\n");
+        }
 
         for row in rows {
             let name: String = row.name.chars().take(15).collect();
@@ -124,6 +125,10 @@ impl Top {
     }
 }
 
+fn format_mib(bytes: u64) -> String {
+    fixed_point(bytes * 10 / (1 << 20), 1)
+}
+
 impl Guest for Top {
     fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
         let (host, kernel, out) = ctx.split();
@@ -132,7 +137,7 @@ impl Guest for Top {
             return Step::exit(0);
         }
         let mut rows = process_rows(host, kernel);
-        rows.sort_by_key(|row| (std::cmp::Reverse(row.cpu_milli), row.pid));
+        rows.stable_sort_by_key(|row| (std::cmp::Reverse(row.cpu_milli), row.pid));
         if !self.is_batch {
             out.print("\x1b[H\x1b[J");
         }

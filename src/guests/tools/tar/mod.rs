@@ -5,8 +5,10 @@
 //! root. Programs of the image catalogue have no bytes and are left out.
 
 mod header;
+mod process;
 
 use header::Header;
+pub(crate) use process::start;
 
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Directory, Errno, File, Node, path};
@@ -138,7 +140,7 @@ impl Tar {
         let mut status = 0;
         if self.operands.is_empty() {
             context.print_error("empty archive");
-            return if context.flavour == Flavour::Gnu { 2 } else { 1 };
+            return failure_code(context.flavour);
         }
 
         for operand in &self.operands {
@@ -161,7 +163,7 @@ impl Tar {
                         Flavour::Gnu => format!("{operand}: Cannot stat: {error}"),
                     };
                     context.print_error(&text);
-                    status = if context.flavour == Flavour::Gnu { 2 } else { 1 };
+                    status = failure_code(context.flavour);
                     continue;
                 }
             };
@@ -246,7 +248,7 @@ impl Tar {
                     Flavour::Busybox => "invalid tar magic",
                     Flavour::Gnu => "This does not look like a tar archive",
                 });
-                return if context.flavour == Flavour::Gnu { 2 } else { 1 };
+                return failure_code(context.flavour);
             };
 
             let size = header.size;
@@ -254,11 +256,9 @@ impl Tar {
             rest =
                 rest.get(BLOCK_SIZE + size.div_ceil(BLOCK_SIZE) * BLOCK_SIZE..).unwrap_or_default();
 
-            let is_wanted = self.operands.is_empty()
-                || self.operands.iter().any(|one| {
-                    header.name.trim_end_matches('/').starts_with(one.trim_end_matches('/'))
-                });
-            if !is_wanted {
+            if !self.operands.is_empty()
+                && !self.operands.iter().any(|operand| selects(operand, &header.name))
+            {
                 continue;
             }
 
@@ -273,7 +273,7 @@ impl Tar {
                     Flavour::Gnu => format!("{}: Cannot open: {error}", header.name),
                 };
                 context.print_error(&text);
-                status = if context.flavour == Flavour::Gnu { 2 } else { 1 };
+                status = failure_code(context.flavour);
                 if context.flavour == Flavour::Busybox {
                     return status;
                 }
@@ -289,7 +289,7 @@ impl Tar {
             Flavour::Busybox => "short read",
             Flavour::Gnu => "Unexpected EOF in archive",
         });
-        if context.flavour == Flavour::Gnu { 2 } else { 1 }
+        failure_code(context.flavour)
     }
 
     fn unpack(
@@ -337,6 +337,19 @@ impl Tar {
             }
         }
         Ok(())
+    }
+}
+
+/// Whether an operand names a member, or a directory above it.
+fn selects(operand: &str, member: &str) -> bool {
+    let rest = member.strip_prefix(operand.trim_end_matches('/'));
+    rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+}
+
+fn failure_code(flavour: Flavour) -> i32 {
+    match flavour {
+        Flavour::Gnu => 2,
+        Flavour::Busybox => 1,
     }
 }
 

@@ -1,7 +1,6 @@
 //! `diff`: compares files or directories, in normal or unified format.
 
-use std::collections::BTreeSet;
-
+use podlab_engine::SortedSet;
 use similar::{Algorithm, DiffOp, capture_diff_slices, group_diff_ops};
 
 use super::{Input, Outcome, TextTool, absolute_path, lossy_string};
@@ -224,18 +223,15 @@ pub(super) fn diff_directories(
 
     let is_directory = |path: &str| matches!(view.find(path), Ok(NodeRef::Directory(_)));
     let names = tool.arguments.operands.clone();
-    let within = |folder: &str, file: &str| {
-        format!("{}/{}", folder.trim_end_matches('/'), path::base_name(file))
-    };
     // `pending` is in reverse order.
     match (is_directory(&one), is_directory(&two)) {
         (true, true) => {}
         (true, false) if names[1] != "-" => {
-            tool.pending[1] = within(&names[0], &names[1]);
+            tool.pending[1] = same_name_within(&names[0], &names[1]);
             return None;
         }
         (false, true) if names[0] != "-" => {
-            tool.pending[0] = within(&names[1], &names[0]);
+            tool.pending[0] = same_name_within(&names[1], &names[0]);
             return None;
         }
         _ => return None,
@@ -254,6 +250,10 @@ pub(super) fn diff_directories(
     let out = tree.out;
     let code = i32::from(tree.differs);
     Some(Outcome { out, code, ..Outcome::default() })
+}
+
+fn same_name_within(folder: &str, file: &str) -> String {
+    format!("{}/{}", folder.trim_end_matches('/'), path::base_name(file))
 }
 
 struct DirectoryDiff<'t> {
@@ -275,7 +275,7 @@ impl DirectoryDiff<'_> {
     /// `below` is the path relative to both roots.
     fn compare_directories(&mut self, paths: [&str; 2], below: &str) {
         let lists = paths.map(|path| self.view.list(path).unwrap_or_default());
-        let names: BTreeSet<_> = lists.iter().flatten().cloned().collect();
+        let names: SortedSet<_> = lists.iter().flatten().cloned().collect();
         for name in names {
             let inner = format!("{below}{name}");
             let exists = [0, 1].map(|side: usize| lists[side].contains(&name));

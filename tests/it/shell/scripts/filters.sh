@@ -22,3 +22,13 @@ seq 5 | head -n -2; seq 3 | head -n -5; seq 2 > f; seq 3 > g; head -n -1 f g
 seq -s, 3; seq -w 8 11; seq -s ' ' 5 -2 1; seq 3 1; echo $?
 ### what tells one content from another
 printf hi | sha256sum; printf hi > f; sha256sum f f
+### a count of last lines may have a minus
+seq 20 | tail -n -3
+### bytes from a position on
+seq 5 > f; tail -c +3 f; tail -c +0 f; tail -c +99 f; tail -c -3 f; seq 3000 | tail -c +13880
+### characters are counted
+echo 'ab c' > f; wc -m f; wc -m < f; wc -lwm f; wc -mc f
+### cut by bytes
+echo abcdef | cut -b 2-3,5; echo 'héa' | cut -b 2 | od -An -tx1
+### tr deletes one set and squeezes the other
+echo aabbccdd | tr -ds a c; echo cacbb | tr -ds a c

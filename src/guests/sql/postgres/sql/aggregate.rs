@@ -1,5 +1,7 @@
 //! Aggregate functions: `count`, `sum`, `avg`, `min`, `max`, `string_agg`.
 
+use podlab_engine::Sort;
+
 use super::catalog::Row;
 use super::decimal::Decimal;
 use super::error::SqlError;
@@ -47,6 +49,7 @@ impl Aggregate {
         let arg_type = self.argument.as_ref().map_or(SqlType::Big, |argument| argument.kind);
         match (self.name, arg_type) {
             ("count", _) => SqlType::Big,
+            // A sum has the next wider type, so that it does not overflow.
             ("sum", SqlType::Small | SqlType::Integer) => SqlType::Big,
             ("sum", SqlType::Big | SqlType::Numeric(_)) => SqlType::Numeric(None),
             ("avg", SqlType::Real | SqlType::Double) => SqlType::Double,
@@ -69,7 +72,7 @@ impl Aggregate {
             }
         }
         if self.is_distinct {
-            values.sort_by(Value::sql_cmp);
+            values.stable_sort_by(Value::sql_cmp);
             values.dedup_by(|one, other| one.sql_cmp(other).is_eq());
         }
 
@@ -100,6 +103,7 @@ impl Aggregate {
                 Value::Float(if self.name == "avg" { sum / values.len() as f64 } else { sum })
             }
             name => {
+                // Integers are summed as decimals too, and narrowed at the end.
                 let sum = values
                     .iter()
                     .try_fold(Decimal::from_integer(0), |sum, value| sum.add(value.to_decimal()))?;

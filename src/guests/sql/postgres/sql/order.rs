@@ -3,6 +3,8 @@
 use std::cmp::Ordering;
 use std::sync::Arc;
 
+use super::select::expression_of;
+use podlab_engine::Sort;
 use sqlparser::ast::{
     Expr, LimitClause, Offset, OrderBy, OrderByKind, OrderBySort, SelectItem, Spanned,
     Value as Literal,
@@ -12,7 +14,7 @@ use sqlparser::tokenizer::Location;
 use super::catalog::Row;
 use super::error::SqlError;
 use super::expr::ExprNode;
-use super::group::resolve_output_reference;
+
 use super::plan::Planner;
 use super::relation::{Relation, fold_case};
 use super::select::{Ctes, Output};
@@ -50,9 +52,11 @@ pub(super) fn plan_order_by(
         let is_descending = item.options.sort == Some(OrderBySort::Desc);
         // A bare name or a number means an output column; anything else is an expression over the
         // input.
-        let by_name = |name: &str| outputs.iter().position(|(field, _)| field.name == name);
         let output = match &item.expr {
-            Expr::Identifier(ident) => by_name(&fold_case(ident)),
+            Expr::Identifier(ident) => {
+                let name = fold_case(ident);
+                outputs.iter().position(|(field, _)| field.name == name)
+            }
             Expr::Value(value) => match &value.value {
                 Literal::Number(digits, _) => {
                     let at = digits
@@ -89,7 +93,7 @@ pub(super) fn plan_order_by(
 
 /// Sorts (sort values, row) pairs.
 pub(super) fn sort(keyed_rows: &mut [(Vec<Value>, Row)], orders: &[SortKey]) {
-    keyed_rows.sort_by(|(one, _), (other, _)| {
+    keyed_rows.stable_sort_by(|(one, _), (other, _)| {
         let keys = one.iter().zip(other).zip(orders);
         let order = keys.map(|((one, other), order)| match (one.is_null(), other.is_null()) {
             (true, true) => Ordering::Equal,
@@ -154,26 +158,52 @@ pub(super) fn apply_limit(
         }
     };
 
-    let mut number = |name: &str, expression: Option<&Expr>| -> Result<Option<usize>, SqlError> {
-        let Some(expression) = expression else { return Ok(None) };
-        let mut planner = Planner::new(session, &[], ctes);
-        let planned = planner.plan(expression)?;
-        let value = planner
-            .coerce(planned, SqlType::Big, expression.span().start)?
-            .node
-            .eval(&[], session)?;
-        // `LIMIT NULL` means no limit.
-        let Some(number) = value.to_integer() else { return Ok(None) };
-        usize::try_from(number)
-            .map(Some)
-            .map_err(|_| SqlError::new(format!("{name} must not be negative")))
-    };
-
-    if let Some(offset) = number("OFFSET", offset)? {
+    if let Some(offset) = eval_count("OFFSET", offset, session, ctes)? {
         relation.rows.drain(..offset.min(relation.rows.len()));
     }
-    if let Some(limit) = number("LIMIT", limit)? {
+    if let Some(limit) = eval_count("LIMIT", limit, session, ctes)? {
         relation.rows.truncate(limit);
     }
     Ok(())
+}
+
+/// The value of `LIMIT` or `OFFSET`, which `name` says.
+fn eval_count(
+    name: &str,
+    expression: Option<&Expr>,
+    session: &mut Session<'_>,
+    ctes: &Ctes,
+) -> Result<Option<usize>, SqlError> {
+    let Some(expression) = expression else { return Ok(None) };
+    let mut planner = Planner::new(session, &[], ctes);
+    let planned = planner.plan(expression)?;
+    let value =
+        planner.coerce(planned, SqlType::Big, expression.span().start)?.node.eval(&[], session)?;
+    // `LIMIT NULL` means no limit.
+    let Some(number) = value.to_integer() else { return Ok(None) };
+    usize::try_from(number)
+        .map(Some)
+        .map_err(|_| SqlError::new(format!("{name} must not be negative")))
+}
+
+/// Resolves a position or an alias to its expression in the select list.
+fn resolve_output_reference<'e>(key: &'e Expr, items: &'e [SelectItem]) -> &'e Expr {
+    let found = match key {
+        Expr::Value(value) => match &value.value {
+            Literal::Number(digits, _) => digits
+                .parse::<usize>()
+                .ok()
+                .and_then(|at| items.get(at.checked_sub(1)?))
+                .and_then(expression_of),
+            _ => None,
+        },
+        Expr::Identifier(name) => items.iter().find_map(|item| match item {
+            SelectItem::ExprWithAlias { expr, alias } if fold_case(alias) == fold_case(name) => {
+                Some(expr)
+            }
+            _ => None,
+        }),
+        _ => None,
+    };
+    found.unwrap_or(key)
 }

@@ -1,8 +1,8 @@
 //! `SELECT`: reads, joins, filters, groups, sorts and limits rows.
 
 use std::cmp::Ordering;
-use std::collections::BTreeMap;
 
+use podlab_engine::{Sort, SortedMap};
 use sqlparser::ast::{
     Distinct, Expr, GroupByExpr, OrderBy, Query, Select, SelectItem,
     SelectItemQualifiedWildcardKind, SetExpr, SetOperator, SetQuantifier, Spanned,
@@ -13,7 +13,7 @@ use super::catalog::Row;
 use super::error::SqlError;
 use super::expr::{self, ExprNode, TypedExpr};
 use super::from_clause;
-use super::group::{contains_aggregate, group_rows, resolve_output_reference};
+use super::group::{contains_aggregate, group_rows, plan_key};
 use super::order::{SortKey, SortSource, apply_limit, plan_order_by, sort, sort_relation};
 use super::plan::{Grouping, Planner};
 use super::relation::{Field, Relation, fold_case};
@@ -22,7 +22,7 @@ use super::types::SqlType;
 use super::value::Value;
 
 /// Common table expressions (`WITH`), by name.
-pub(crate) type Ctes = BTreeMap<String, Relation>;
+pub(crate) type Ctes = SortedMap<String, Relation>;
 
 /// How many columns a result may have. Source: `MaxTupleAttributeNumber` in `htup_details.h`.
 const COLUMNS_MAX: usize = 1_664;
@@ -34,6 +34,7 @@ pub(crate) fn run(
 ) -> Result<Relation, SqlError> {
     session.spend_steps(1)?;
 
+    // Each `WITH` query sees those before it, and those of the enclosing queries.
     let mut local_ctes;
     let mut ctes = ctes;
     if let Some(with) = &query.with {
@@ -155,11 +156,10 @@ fn union_all(
                 rows.push(row);
                 continue;
             }
-            let values = row.iter().zip(from.iter().zip(&to)).enumerate();
-            let cast = |(at, (value, (from, to))): (usize, (&Value, (&SqlType, &SqlType)))| {
-                expr::cast(value.clone(), *from, *to).map_err(|error| (error, at))
-            };
-            rows.push(values.map(cast).collect::<Result<Row, _>>()?);
+            let values = row.iter().enumerate().map(|(at, value)| {
+                expr::cast(value.clone(), from[at], to[at]).map_err(|error| (error, at))
+            });
+            rows.push(values.collect::<Result<Row, _>>()?);
         }
     }
     Ok(Relation { fields: one.fields, rows })
@@ -186,7 +186,7 @@ pub(super) fn compare_rows(one: &[Value], other: &[Value]) -> Ordering {
 }
 
 fn distinct(mut rows: Vec<Row>) -> Vec<Row> {
-    rows.sort_by(|one, other| compare_rows(one, other));
+    rows.stable_sort_by(|one, other| compare_rows(one, other));
     rows.dedup_by(|one, other| compare_rows(one, other).is_eq());
     rows
 }
@@ -231,13 +231,13 @@ fn select(
     if let Some(condition) = &statement.selection {
         let condition =
             Planner::new(session, &relation.fields, ctes).plan_condition("WHERE", condition)?;
-        let mut kept = Vec::new();
+        let mut matching = Vec::new();
         for row in relation.rows {
             if condition.eval(&row, session)? == Value::Boolean(true) {
-                kept.push(row);
+                matching.push(row);
             }
         }
-        relation.rows = kept;
+        relation.rows = matching;
     }
 
     if let Some(series) = find_generate_series(&statement.projection) {
@@ -249,14 +249,15 @@ fn select(
         GroupByExpr::Expressions(keys, _) => keys,
         GroupByExpr::All(_) => return Err(SqlError::not_modelled("GROUP BY ALL")),
     };
-    let items = || statement.projection.iter().filter_map(expression_of);
+    let mut items = statement.projection.iter().filter_map(expression_of);
+    // An aggregate without `GROUP BY` makes one group of all rows.
     let is_grouped =
-        !keys.is_empty() || statement.having.is_some() || items().any(contains_aggregate);
+        !keys.is_empty() || statement.having.is_some() || items.any(contains_aggregate);
     let mut planner = Planner::new(session, &relation.fields, ctes);
     if is_grouped {
         let planned = keys
             .iter()
-            .map(|key| planner.plan(resolve_output_reference(key, &statement.projection)))
+            .map(|key| plan_key(key, &statement.projection, &mut planner))
             .collect::<Result<Vec<_>, _>>()?;
         planner.grouping = Some(Grouping { keys: planned, aggregates: Vec::new() });
     }
@@ -312,7 +313,7 @@ fn project_and_sort(
                 let text = "for SELECT DISTINCT, ORDER BY expressions must appear in select list";
                 return Err(SqlError::new(text).at(order.location));
             }
-            result_rows.sort_by(|(_, one), (_, other)| compare_rows(one, other));
+            result_rows.stable_sort_by(|(_, one), (_, other)| compare_rows(one, other));
             result_rows.dedup_by(|(_, one), (_, other)| compare_rows(one, other).is_eq());
         }
         Some(Distinct::On(_)) => return Err(SqlError::not_modelled("DISTINCT ON")),
@@ -340,32 +341,41 @@ pub(crate) fn projection(
 ) -> Result<Vec<Output>, SqlError> {
     let mut outputs = Vec::new();
     for item in items {
-        let table = match item {
+        match item {
             SelectItem::UnnamedExpr(expression) => {
                 let TypedExpr { node, kind } = planner.plan(expression)?;
                 outputs.push((field(&default_column_name(expression, kind), kind), node));
-                continue;
             }
             SelectItem::ExprWithAlias { expr, alias } => {
                 let TypedExpr { node, kind } = planner.plan(expr)?;
                 outputs.push((field(&fold_case(alias), kind), node));
-                continue;
             }
-            SelectItem::Wildcard(_) => None,
-            SelectItem::QualifiedWildcard(SelectItemQualifiedWildcardKind::ObjectName(name), _) => {
-                name.0.last().and_then(|part| part.as_ident()).map(fold_case)
+            wildcard => {
+                for index in expand_wildcard(wildcard, planner.fields)? {
+                    let planned = planner.plan_wildcard_field(index, wildcard.span().start)?;
+                    outputs.push((planner.fields[index].clone(), planned.node));
+                }
             }
-            other => return Err(SqlError::not_modelled(&format!("the column {other}"))),
-        };
-
-        let fields = planner.fields.iter().enumerate();
-        for (index, own) in fields
-            .filter(|(_, own)| table.as_ref().map_or(!own.is_hidden, |table| own.table == *table))
-        {
-            outputs.push((own.clone(), ExprNode::Column(index)));
         }
     }
     Ok(outputs)
+}
+
+/// The positions of the fields that `*` or `table.*` stands for.
+pub(super) fn expand_wildcard(item: &SelectItem, fields: &[Field]) -> Result<Vec<usize>, SqlError> {
+    let table = match item {
+        SelectItem::Wildcard(_) => None,
+        SelectItem::QualifiedWildcard(SelectItemQualifiedWildcardKind::ObjectName(name), _) => {
+            name.0.last().and_then(|part| part.as_ident()).map(fold_case)
+        }
+        other => return Err(SqlError::not_modelled(&format!("the column {other}"))),
+    };
+
+    let positions = (0..fields.len()).filter(|&index| match &table {
+        Some(table) => fields[index].table == *table,
+        None => !fields[index].is_hidden,
+    });
+    Ok(positions.collect())
 }
 
 /// The position of `generate_series(…)` in the select list.
@@ -416,11 +426,11 @@ fn expand_series(
         &mut Planner::new(session, &relation.fields, ctes),
     )?;
 
-    let with = |row: &Row, number: &Value| row.iter().chain([number]).cloned().collect::<Row>();
-    let rows = relation
-        .rows
-        .iter()
-        .flat_map(|row| numbers.iter().map(|number| with(row, number)))
-        .collect();
+    let mut rows = Vec::new();
+    for row in &relation.rows {
+        rows.extend(
+            numbers.iter().map(|number| row.iter().chain([number]).cloned().collect::<Row>()),
+        );
+    }
     project_and_sort(statement, &outputs, None, &orders, rows, session)
 }
