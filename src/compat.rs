@@ -41,6 +41,10 @@ pub mod machine {
         pub use crate::compat::Shared;
         pub use podlab_machine::kernel::*;
 
+        pub mod run {
+            pub use podlab_machine::compat::Step;
+        }
+
         pub mod shared {
             pub use crate::compat::Shared;
             pub use podlab_machine::kernel::shared::*;

@@ -29,7 +29,7 @@ pub struct Images {
 /// When the scenario does not load, or no image matches.
 pub fn images(args: &Images, out: &mut dyn Write) -> Result<u8, Failure> {
     let scenario = sources::scenario_or_sandbox(args.scenario.as_deref())?;
-    let catalogue = scenario.catalogue().map_err(Failure::input)?;
+    let catalogue = scenario.image_catalogue().map_err(Failure::input)?;
 
     // `nginx:1.27` finds nginx, whatever its tags.
     let given = args.word.as_deref().unwrap_or("");

@@ -15,6 +15,7 @@
 pub mod assessment;
 pub mod catalog;
 pub mod command;
+mod compat;
 mod diagnosis;
 pub mod draw;
 mod exported_manifest;

@@ -85,7 +85,7 @@ impl Scenario {
     ///
     /// # Errors
     /// When an image of the scenario cannot be laid over the catalogue.
-    pub fn catalogue(&self) -> Result<Arc<Catalogue>, String> {
+    pub fn image_catalogue(&self) -> Result<Arc<Catalogue>, String> {
         let mut catalogue = podlab_guests::catalogue()?;
         catalogue.overlay(self.spec().images.clone())?;
         Ok(Arc::new(catalogue))
@@ -96,7 +96,7 @@ impl Scenario {
     /// # Errors
     /// When no such cluster can be built.
     pub fn boot(&self, seed: u64) -> Result<Cluster, SpecError> {
-        let catalogue = self.catalogue().map_err(SpecError::Images)?;
+        let catalogue = self.image_catalogue().map_err(SpecError::Images)?;
         let mut cluster =
             Cluster::boot(self.spec().cluster.clone(), catalogue, Seed(seed), Recording::On)?;
         for load in &self.spec().load {

@@ -21,8 +21,9 @@ impl Program {
     }
 
     #[deprecated(note = "use `Guest::step`")]
-    pub fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Step {
-        self.advance(host, kernel)
+    #[expect(deprecated, reason = "it returns the old type")]
+    pub fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> podlab_machine::compat::Step {
+        self.advance(host, kernel).into()
     }
 }
 

@@ -15,6 +15,7 @@ pub mod arithmetic;
 pub mod assign;
 pub mod ast;
 pub mod builtin;
+mod compat;
 pub mod compound;
 pub mod expand;
 pub mod fork;
@@ -75,7 +76,7 @@ pub struct Shell {
 
 impl Guest for Shell {
     fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
-        Shell::step(self, ctx.host, ctx.kernel)
+        self.run_until_blocked(ctx.host, ctx.kernel)
     }
 
     fn handles(&self, signal: Signal) -> Option<SignalOutcome> {

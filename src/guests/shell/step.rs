@@ -42,7 +42,7 @@ pub enum Flow {
 
 impl Shell {
     /// Runs until the shell blocks or exits.
-    pub fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Step {
+    pub(crate) fn run_until_blocked(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Step {
         self.reap_children(host, kernel);
         if !self.state.variables.contains_key("PWD")
             && let Some(process) = kernel.sandbox.processes.get(&host)

@@ -69,7 +69,7 @@ impl ToolProcess {
     }
 
     /// Runs until the tool blocks or exits.
-    pub fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Step {
+    pub(crate) fn run_until_blocked(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Step {
         loop {
             // Even the smallest transfer costs a system call.
             let uncharged_bytes = std::mem::take(&mut self.uncharged_bytes);
@@ -239,7 +239,7 @@ impl ToolProcess {
 
 impl Guest for ToolProcess {
     fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
-        ToolProcess::step(self, ctx.host, ctx.kernel)
+        self.run_until_blocked(ctx.host, ctx.kernel)
     }
 
     fn handles(&self, signal: Signal) -> Option<SignalOutcome> {

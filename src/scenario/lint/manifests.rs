@@ -29,7 +29,7 @@ impl Lint<'_> {
     pub(super) fn manifests(&mut self) {
         let scenario = self.scenario;
         let spec = scenario.spec();
-        let catalogue = scenario.catalogue().ok().map(|catalogue| {
+        let catalogue = scenario.image_catalogue().ok().map(|catalogue| {
             if scenario.spec().cluster.stand_in_images {
                 catalogue.with_stand_ins().into()
             } else {

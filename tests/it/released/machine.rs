@@ -9,12 +9,15 @@ use podlab::machine::data::Kept;
 use podlab::machine::fs::host::root_filesystem;
 use podlab::machine::image::executable::Flavour;
 use podlab::machine::image::{Dialect, ProgramSpec, Tool};
+use podlab::machine::kernel::run::Step;
 use podlab::machine::kernel::{Body, HostPid, Kernel, Sandbox, Shared};
 use podlab::machine::program::Program;
 use podlab::machine::shell::Shell;
 use podlab::machine::{
-    Catalogue, ContainerConfig, ContainerId, Machine, MachineConfig, SandboxConfig, Signal,
+    Catalogue, ContainerConfig, ContainerId, HttpRequest, Machine, MachineConfig, SandboxConfig,
+    Signal, SocketId,
 };
+use podlab::scenario::Scenario;
 
 const NOW: SimTime = SimTime::ZERO;
 
@@ -128,4 +131,39 @@ fn a_data_server_has_its_signal_handlers_before_its_first_step() {
             Signal::ALL.map(|signal| stepped.handles(signal)),
         );
     }
+}
+
+#[test]
+fn a_step_has_one_of_three_results() {
+    fn exit_code(step: Step) -> Option<i32> {
+        match step {
+            Step::Exit(status) => Some(status.code()),
+            Step::Wait(..) | Step::Exec => None,
+        }
+    }
+
+    let mut parts = Parts::new("redis");
+    let host = parts.fork(Body::Idle, &["false"]);
+    assert_eq!(exit_code(shell("exit 3").step(host, &mut parts.kernel())), Some(3));
+    assert_eq!(exit_code(tool("false").step(host, &mut parts.kernel())), Some(1));
+    let host = parts.fork(Body::Idle, &["redis-server"]);
+    assert_eq!(exit_code(data_server(Kept::Redis).step(host, &mut parts.kernel())), None);
+}
+
+#[test]
+fn a_listening_tool_accepts_a_connection() {
+    let mut parts = Parts::new("busybox");
+    let host = parts.fork(Body::Idle, &["nc", "-l", "-p", "80"]);
+    let mut listener = tool("nc");
+    listener.step(host, &mut parts.kernel());
+
+    listener.accept(SocketId(7), &HttpRequest::get(80, "/hello"));
+    listener.step(host, &mut parts.kernel());
+
+    assert!(parts.log().starts_with("GET /hello HTTP/1.1"), "{}", parts.log());
+}
+
+#[test]
+fn the_catalogue_of_a_scenario_has_the_released_type() {
+    let _: fn(&Scenario) -> Result<Arc<Catalogue>, String> = Scenario::catalogue;
 }

@@ -32,6 +32,7 @@ impl ToolProcess {
     }
 }
 
+#[expect(deprecated, reason = "it returns the old type")]
 impl NetTool {
     #[deprecated(note = "use `Guest::step`")]
     pub fn step(
@@ -39,7 +40,7 @@ impl NetTool {
         host: HostPid,
         kernel: &mut Kernel<'_>,
         out: &mut [Vec<u8>; 2],
-    ) -> Result<i32, Step> {
+    ) -> Result<i32, podlab_machine::compat::Step> {
         let [stdout, stderr] = std::mem::take(out);
         let mut ctx = GuestContext { host, kernel, out: Output { stdout, stderr } };
         let step = Guest::step(self, &mut ctx);
@@ -47,7 +48,15 @@ impl NetTool {
 
         match step {
             Step::Exit(ExitStatus::Code(code)) => Ok(code),
-            step => Err(step),
+            step => Err(step.into()),
         }
+    }
+}
+
+#[expect(deprecated, reason = "it returns the old type")]
+impl ToolProcess {
+    #[deprecated(note = "use `Guest::step`")]
+    pub fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> podlab_machine::compat::Step {
+        self.run_until_blocked(host, kernel).into()
     }
 }
