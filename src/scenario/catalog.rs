@@ -1,6 +1,6 @@
 //! The scenarios that come with podlab, embedded in the binary.
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use podlab_engine::Sort;
 
@@ -92,8 +92,8 @@ pub const FILES: &[(&str, &str)] = &[
 /// When one does not load, which a test rules out.
 pub fn all() -> Result<Vec<Arc<Scenario>>, LoadError> {
     let mut scenarios = Vec::with_capacity(FILES.len());
-    for (file, text) in FILES {
-        scenarios.push(Arc::new(read(file, text)?));
+    for index in 0..FILES.len() {
+        scenarios.push(lesson(index)?);
     }
 
     scenarios.stable_sort_by_key(|scenario| scenario.label("order").map(str::to_owned));
@@ -112,8 +112,18 @@ pub fn find(name: &str) -> Result<Option<Arc<Scenario>>, LoadError> {
         return Ok(Some(drawn));
     }
 
-    let found = FILES.iter().find(|(file, _)| *file == format!("scenarios/{name}.yaml"));
-    found.map(|(file, text)| read(file, text).map(Arc::new)).transpose()
+    let index = FILES.iter().position(|(file, _)| *file == format!("scenarios/{name}.yaml"));
+    index.map(lesson).transpose()
+}
+
+/// The scenario at that index of [`FILES`]. Each is parsed once, since all of them take half a
+/// second in a debug build.
+fn lesson(index: usize) -> Result<Arc<Scenario>, LoadError> {
+    static PARSED: [OnceLock<Result<Arc<Scenario>, LoadError>>; FILES.len()] =
+        [const { OnceLock::new() }; FILES.len()];
+
+    let (file, text) = FILES[index];
+    PARSED[index].get_or_init(|| read(file, text).map(Arc::new)).clone()
 }
 
 /// An empty cluster without a story, to try things in.

@@ -12,6 +12,8 @@ mod refusals;
 mod statuses;
 mod watching;
 
+use std::sync::{LazyLock, Mutex};
+
 use std::sync::Arc;
 
 use serde_json::{Value, json};
@@ -25,7 +27,10 @@ use podlab_engine::SimTime;
 use podlab_model::{Kind, Object};
 
 fn cluster() -> Standalone {
-    Standalone::new(SimTime::ZERO)
+    // Bootstrapping is most of what a test does.
+    static FRESH: LazyLock<Mutex<Standalone>> =
+        LazyLock::new(|| Mutex::new(Standalone::new(SimTime::ZERO)));
+    FRESH.lock().unwrap().clone()
 }
 
 fn create(cluster: &mut Standalone, manifest: Value) -> Outcome {

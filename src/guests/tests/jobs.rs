@@ -12,10 +12,16 @@ fn transcript(image: &str, commands: &[&str]) -> String {
         sandbox,
         config("hashicorp/http-echo", &["/http-echo", "-text=hi", "-listen=:80"]),
     );
+    // A busy loop is slow to simulate, so it runs only where `top` looks for it.
+    let script = if commands.iter().any(|command| command.starts_with("top")) {
+        "while :; do :; done & exec sleep 1000"
+    } else {
+        "sleep 1000 & exec sleep 1000"
+    };
     let limits = ContainerConfig {
         memory_limit: Some(256 << 20),
         cpu_limit_milli: Some(500),
-        ..config(image, &["sh", "-c", "while :; do :; done & exec sleep 1000"])
+        ..config(image, &["sh", "-c", script])
     };
     let id = bench.start_in(sandbox, limits);
     bench.seconds(10);

@@ -192,7 +192,7 @@ fn a_script_that_never_waits_does_not_stop_the_clock() {
     for script in SPINNING {
         let mut bench = Bench::new();
         let id = start(&mut bench, script);
-        bench.seconds(60);
+        bench.seconds(if option_env!("PODLAB_GATE").is_some() { 60 } else { 1 });
         // An exec in the same container still gets to run.
         let config = ExecConfig { argv: vec!["echo".into(), "hello".into()], ..Default::default() };
         bench.machine.exec(bench.now, id, config, podlab_engine::CauseId::NONE);
@@ -209,6 +209,7 @@ fn a_script_that_never_waits_does_not_stop_the_clock() {
     }
 }
 
+#[podlab_test_macros::needs(gate)]
 #[test]
 fn a_busy_shell_uses_a_full_core_and_runs_its_trap() {
     let mut bench = Bench::new();
@@ -252,6 +253,7 @@ $x `y`
 E"#,
 ];
 
+#[podlab_test_macros::needs(dash, bash, busybox)]
 #[test]
 fn scripts_match_the_real_shells() {
     let shells =
@@ -268,9 +270,6 @@ fn scripts_match_the_real_shells() {
                 .args(["-c", script])
                 .output()
         };
-        if !real("exit").is_ok_and(|run| run.status.success()) {
-            continue;
-        }
         for script in SCRIPTS {
             let real = real(script).unwrap();
             let mut bench = Bench::new();

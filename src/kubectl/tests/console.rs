@@ -22,7 +22,9 @@ pub(super) struct Console {
 
 impl Console {
     pub(super) fn new() -> Self {
-        let server = Standalone::new(SimTime::from_secs(100));
+        // The property tests ask for hundreds, and bootstrapping is most of what a case does.
+        thread_local!(static FRESH: Standalone = Standalone::new(SimTime::from_secs(100)));
+        let server = FRESH.with(Standalone::clone);
         Self {
             server,
             files: std::collections::BTreeMap::new(),

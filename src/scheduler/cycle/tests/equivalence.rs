@@ -320,6 +320,9 @@ fn history(seed: u64, remember_from_nodes: usize, percentage: usize) -> Vec<Stri
     world.history
 }
 
+/// The gate, `.ci/run`, tries further seeds.
+const IS_GATE: bool = option_env!("PODLAB_GATE").is_some();
+
 fn compare(seed: u64, percentage: usize) {
     let plain = history(seed, usize::MAX, percentage);
     let quick = history(seed, 0, percentage);
@@ -331,10 +334,10 @@ fn compare(seed: u64, percentage: usize) {
 
 #[test]
 fn decisions_are_equal_with_and_without_a_cache() {
-    (1..=6).for_each(|seed| compare(seed, 100));
+    (1..=if IS_GATE { 6 } else { 1 }).for_each(|seed| compare(seed, 100));
 }
 
 #[test]
 fn decisions_are_equal_with_and_without_a_cache_when_some_nodes_are_scored() {
-    (11..=14).for_each(|seed| compare(seed, 0));
+    (11..=if IS_GATE { 14 } else { 11 }).for_each(|seed| compare(seed, 0));
 }
