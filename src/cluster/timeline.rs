@@ -1,5 +1,6 @@
 //! What every part of the cluster may do: read the clock, schedule signals and record causes.
 
+use podlab_apiserver::server::CauseDetail;
 use podlab_apiserver::{CallId, Outcome};
 use podlab_client::Incoming;
 use podlab_engine::{Agenda, Cause, CauseId, SimDuration, SimTime, Trace};
@@ -41,6 +42,25 @@ impl<'a> Timeline<'a> {
         let object = object.into();
         let text = text.into();
         self.trace.record(Cause { parent, at: self.now, actor: actor.into(), verb, object, text })
+    }
+
+    /// Records a cause from outside the cluster, with what programs may read of it.
+    pub(crate) fn record_input(
+        &mut self,
+        actor: &str,
+        object: &str,
+        text: &str,
+        detail: CauseDetail,
+    ) -> CauseId {
+        let cause = Cause {
+            parent: CauseId::NONE,
+            at: self.now,
+            actor: actor.into(),
+            verb: detail.verb(),
+            object: object.into(),
+            text: text.into(),
+        };
+        self.trace.record_with(cause, detail)
     }
 
     pub(crate) fn schedule_after(&mut self, delay: SimDuration, signal: Signal) {

@@ -19,7 +19,25 @@ pub mod assessment {
 
 #[deprecated(note = "moved to `wording::cause_sentence`")]
 pub mod cause_sentence {
-    pub use crate::wording::cause_sentence::*;
+    use podlab_explain::{CauseDetail, WhyLink};
+    use podlab_model::ObjectKey;
+
+    use crate::locale::Locale;
+    use crate::wording::cause_sentence::describe;
+    pub use crate::wording::cause_sentence::{ChainEntry, collapse_repeats};
+
+    /// A cause as a sentence. Without the trace, its detail is guessed from its text.
+    #[must_use]
+    pub fn sentence(locale: &Locale, link: &WhyLink, about: &ObjectKey) -> String {
+        let detail = match (link.verb, link.text.strip_prefix("to ")) {
+            ("bind", Some(node)) => Some(CauseDetail::Bound { node: node.into() }),
+            ("run", _) if link.text.ends_with("apply -f -") => {
+                Some(CauseDetail::ManifestsApplied { command_line: link.text.clone() })
+            }
+            _ => None,
+        };
+        describe(locale, link, detail.as_ref(), about)
+    }
 }
 
 #[deprecated(note = "moved to `guidance::completion`")]

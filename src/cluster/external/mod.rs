@@ -5,12 +5,14 @@
 pub mod streams;
 
 use podlab_apiserver::authorization::Attributes;
+use podlab_apiserver::server::CauseDetail;
 use podlab_apiserver::{
     CallId, Credentials, Outcome, Request, Status, StreamChunk, Verb, WatchEvent,
 };
 use podlab_client::Incoming;
 use podlab_engine::{CauseId, SimTime, SortedMap};
 use podlab_kubelet::StreamInput;
+use podlab_model::Kind;
 
 use crate::actor::{ActorId, Role};
 use crate::external::streams::{ForwardOutcome, StreamTarget};
@@ -179,6 +181,11 @@ impl Cluster {
         let object = request.key().path();
         let user = request.impersonate.as_ref().unwrap_or(&request.user);
         let text = if user.name.is_empty() { String::new() } else { format!("as {}", user.name) };
+
+        if request.verb == Verb::Update && request.kind == Kind::Lease {
+            let detail = CauseDetail::LeaseRenewed;
+            return self.timeline().record_input(&actor_name, &object, &text, detail);
+        }
         self.record(CauseId::NONE, &actor_name, request.verb.as_str(), &object, &text)
     }
 }

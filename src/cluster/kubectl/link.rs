@@ -1,5 +1,6 @@
 //! Connects kubectl to the cluster: gives a command its replies, and carries out its steps.
 
+use podlab_apiserver::server::CauseDetail;
 use podlab_client::{Incoming, Timer};
 use podlab_engine::CauseId;
 use podlab_kubectl::{Reply, Step, Workspace};
@@ -52,7 +53,14 @@ impl Cluster {
             &["system:masters"],
         );
         self.actors[actor].is_up = true;
-        let cause = self.record(CauseId::NONE, actor_name, "run", "", &line);
+
+        // A scenario hands its manifests to kubectl on standard input.
+        let cause = if line.ends_with("apply -f -") {
+            let detail = CauseDetail::ManifestsApplied { command_line: line.as_str().into() };
+            self.timeline().record_input(actor_name, "", &line, detail)
+        } else {
+            self.record(CauseId::NONE, actor_name, "run", "", &line)
+        };
 
         let mut program = self.kubectl.new_program(number, &line, workspace);
         program.set_versions(self.spec.release(None), self.control_plane.served_version());

@@ -7,7 +7,7 @@ use ratatui::text::Line;
 
 use podlab_engine::{SimDuration, SimTime, Sort};
 use podlab_explain::pod_termination::{counterpart, pod_terminations};
-use podlab_explain::{PodTermination, TerminationEvent, TimedEvent};
+use podlab_explain::{CauseDetail, PodTermination, TerminationEvent, TimedEvent};
 use podlab_model::ObjectKey;
 
 use super::ui_command::UiCommand;
@@ -135,8 +135,8 @@ fn sentence(context: &ScreenContext<'_>, what: &TerminationEvent) -> (String, Me
         }
         TerminationEvent::PreStopEnded(container, how) => {
             let (id, meaning) = match *how {
-                "preStop ended" => ("ending-hook-ended", Meaning::Good),
-                "preStop failed" => ("ending-hook-failed", Meaning::Bad),
+                CauseDetail::PRE_STOP_ENDED => ("ending-hook-ended", Meaning::Good),
+                CauseDetail::PRE_STOP_FAILED => ("ending-hook-failed", Meaning::Bad),
                 _ => ("ending-hook-cut", Meaning::Warning),
             };
             (context.sentence(id, &[("container", container)]), meaning)

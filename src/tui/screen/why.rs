@@ -8,7 +8,7 @@ use ratatui::text::{Line, Span};
 use podlab_engine::SimTime;
 use podlab_explain::refusal::Refusal;
 use podlab_explain::why::why;
-use podlab_explain::{Why, WhyLink};
+use podlab_explain::{Actor, CauseDetail, Why, WhyLink};
 use podlab_model::{Kind, Object, ObjectKey, Pod};
 
 use super::ui_command::{TimeCommand, UiCommand};
@@ -178,10 +178,11 @@ impl Page<'_> {
             self.lines.push(context.line(context.text("why-no-chain"), Meaning::Muted));
         }
 
-        let mut entries: Vec<_> = chain
-            .iter()
-            .map(|link| (link.at, cause_sentence::sentence(context.locale, link, about)))
-            .collect();
+        let mut entries = Vec::new();
+        for link in chain {
+            let detail = detail_of(context, link);
+            entries.push((link.at, cause_sentence::describe(context.locale, link, detail, about)));
+        }
         // A request and its execution may have the same sentence; it is shown once.
         entries.dedup_by_key(|(at, sentence)| (context.clock(*at), sentence.clone()));
 
@@ -229,14 +230,22 @@ fn timestamped(
 /// The text id for the origin of a causal chain.
 fn origin(context: &ScreenContext<'_>, root: &WhyLink) -> &'static str {
     let arrival = context.session().map_or(SimTime::ZERO, podlab_session::Session::arrived_at);
-    match &*root.actor {
+    let is_before_arrival = root.at < arrival;
+    let is_manifests =
+        matches!(detail_of(context, root), Some(CauseDetail::ManifestsApplied { .. }));
+
+    match Actor::named(&root.actor) {
         // Applied by the scenario, not typed by the learner.
-        "kubectl" if root.at < arrival || root.text.ends_with("apply -f -") => "why-root-scenario",
-        "kubectl" => "why-root-typed",
-        "podlab" if root.at < arrival => "why-root-scenario",
-        "fault" => "why-root-fault",
+        Actor::Kubectl if is_before_arrival || is_manifests => "why-root-scenario",
+        Actor::Kubectl => "why-root-typed",
+        Actor::Other("podlab") if is_before_arrival => "why-root-scenario",
+        Actor::Fault => "why-root-fault",
         _ => "why-root",
     }
+}
+
+fn detail_of<'a>(context: &'a ScreenContext<'_>, link: &WhyLink) -> Option<&'a CauseDetail> {
+    context.cluster()?.trace().detail(link.id)
 }
 
 impl Screen for WhyScreen {

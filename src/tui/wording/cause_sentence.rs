@@ -45,19 +45,6 @@ pub(crate) fn describe(
     locale.with("did-how", &[("told", sentence.into()), ("text", text.into())])
 }
 
-/// Like `describe`, for a caller that has no trace: the detail is guessed from the text.
-#[must_use]
-pub fn sentence(locale: &Locale, link: &WhyLink, about: &ObjectKey) -> String {
-    let detail = match (link.verb, link.text.strip_prefix("to ")) {
-        ("bind", Some(node)) => Some(CauseDetail::Bound { node: node.into() }),
-        ("run", _) if link.text.ends_with("apply -f -") => {
-            Some(CauseDetail::ManifestsApplied { command_line: link.text.clone() })
-        }
-        _ => None,
-    };
-    describe(locale, link, detail.as_ref(), about)
-}
-
 /// An injected fault, by its name in the fault palette.
 fn fault(locale: &Locale, link: &WhyLink) -> String {
     // Faults that the palette offers as one, such as `StopComponent`, go by their first word.
@@ -196,6 +183,14 @@ mod tests {
         WhyLink { id, at, actor: actor.into(), verb, object: object.into(), text: text.into() }
     }
 
+    fn detail(link: &WhyLink) -> Option<CauseDetail> {
+        match link.verb {
+            "bind" => Some(CauseDetail::Bound { node: "node-1".into() }),
+            "run" => Some(CauseDetail::ManifestsApplied { command_line: link.text.clone() }),
+            _ => None,
+        }
+    }
+
     #[test]
     fn causes_are_plain_sentences_in_every_language() {
         let about = ObjectKey::new(Kind::Pod, "default", "web-1");
@@ -211,7 +206,11 @@ mod tests {
         ];
         let sentence = Language::ALL.map(|language| {
             let locale = Locale::new(language);
-            links.iter().map(|link| sentence(&locale, link, &about)).collect::<Vec<_>>().join("\n")
+            links
+                .iter()
+                .map(|link| describe(&locale, link, detail(link).as_ref(), &about))
+                .collect::<Vec<_>>()
+                .join("\n")
         });
         insta::assert_snapshot!(sentence.join("\n\n"));
     }
