@@ -133,6 +133,6 @@ impl<'a, 'm> Context<'a, 'm> {
 pub fn run_immediate(context: &mut Context<'_, '_>) -> Option<i32> {
     match context.kernel.shared.guests.command(context.name())?.run {
         Run::Immediate(run) => Some(run(context)),
-        Run::Guest(_) | Run::InRunner => None,
+        Run::Guest(_) => None,
     }
 }

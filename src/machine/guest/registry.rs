@@ -63,8 +63,6 @@ pub enum Run {
     Immediate(fn(&mut Context<'_, '_>) -> i32),
     /// It reads its command line, and then runs as a guest that prints to [`GuestContext::out`].
     Guest(StartCommand),
-    /// The runner of tools does its work itself, as for filters.
-    InRunner,
 }
 
 impl Registry {
@@ -144,12 +142,6 @@ impl Command {
     /// See [`Run::Guest`]. An error is printed after the name of the tool.
     pub const fn guest(name: &'static str, installed: Installed, start: StartCommand) -> Self {
         Self { name, installed, run: Run::Guest(start) }
-    }
-
-    /// See [`Run::InRunner`].
-    #[must_use]
-    pub const fn in_runner(name: &'static str, installed: Installed) -> Self {
-        Self { name, installed, run: Run::InRunner }
     }
 }
 
