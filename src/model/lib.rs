@@ -12,8 +12,8 @@
 //! [`custom_object`], [`custom_schema`], [`gateway`], [`conversion`], [`cron`]; then values and
 //! formats: [`quantity`], [`selector`], [`field_selector`], [`names`], [`age`], [`text`], [`yaml`],
 //! [`json_read`], [`json_text`], [`patch`], [`fields`], [`jsonpath`], [`suggest`],
-//! [`unified_diff`], [`go_dump`], [`mod@cel`], [`api_types`], [`schema`], [`fidelity`], [`packed`],
-//! [`pod_event`].
+//! [`unified_diff`], [`ustar`], [`go_dump`], [`mod@cel`], [`api_types`], [`schema`], [`fidelity`],
+//! [`packed`], [`pod_event`].
 
 pub mod age;
 pub mod api_types;
@@ -72,6 +72,7 @@ pub mod text;
 pub mod time;
 pub mod toleration;
 pub mod unified_diff;
+pub mod ustar;
 pub mod value_reader;
 pub mod version;
 pub mod well_known;

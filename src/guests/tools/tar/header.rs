@@ -1,127 +1,50 @@
-//! The ustar header block that precedes each member of an archive.
+//! The header that describes a node of the file system in an archive.
 
-use std::sync::Arc;
-
-use super::BLOCK_SIZE;
 use podlab_machine::fs::{Content, Meta, Node};
 use podlab_model::time;
+use podlab_model::ustar::{DIRECTORY, Header, REGULAR_FILE, SYMBOLIC_LINK};
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Header {
-    pub(super) name: String,
-    pub(super) mode: u16,
-    pub(super) owner: u32,
-    pub(super) group: u32,
-    pub(super) size: usize,
-    pub(super) modified: time::Timestamp,
-    pub(super) kind: u8,
-    pub(super) link: Arc<str>,
+/// `None` for an executable of the image catalogue, which has no bytes.
+pub(super) fn of_node(member: &str, node: &Node) -> Option<Header> {
+    match node {
+        Node::File(file) if matches!(file.content, Content::Executable(_)) => None,
+        Node::File(file) => {
+            let size = usize::try_from(file.len()).unwrap_or(0);
+            Some(Header { size, ..header(member.to_owned(), REGULAR_FILE, file.meta) })
+        }
+        Node::Directory(directory) => Some(header(format!("{member}/"), DIRECTORY, directory.meta)),
+        Node::Link(target) => {
+            let link = target.to_string();
+            Some(Header { link, ..header(member.to_owned(), SYMBOLIC_LINK, Meta::root(0o777)) })
+        }
+    }
 }
 
-impl Header {
-    /// `None` for an executable of the image catalogue, which has no bytes.
-    pub(super) fn from_node(member: &str, node: &Node) -> Option<Self> {
-        let (meta, kind, link) = match node {
-            Node::File(file) if matches!(file.content, Content::Executable(_)) => return None,
-            Node::File(file) => (file.meta, b'0', "".into()),
-            Node::Directory(directory) => (directory.meta, b'5', "".into()),
-            Node::Link(target) => (Meta::root(0o777), b'2', Arc::clone(target)),
-        };
-        let size =
-            if let Node::File(file) = node { usize::try_from(file.len()).unwrap_or(0) } else { 0 };
-        let name = if kind == b'5' { format!("{member}/") } else { member.to_owned() };
-        let modified = time::timestamp(meta.modified);
-
-        Some(Self {
-            name,
-            mode: meta.mode,
-            owner: meta.owner,
-            group: meta.group,
-            size,
-            modified,
-            kind,
-            link,
-        })
+fn header(name: String, kind: u8, meta: Meta) -> Header {
+    let modified = time::timestamp(meta.modified).as_second().max(0).unsigned_abs();
+    Header {
+        name,
+        kind,
+        modified,
+        mode: meta.mode,
+        owner: meta.owner,
+        group: meta.group,
+        ..Header::default()
     }
+}
 
-    pub(super) fn to_block(&self) -> Vec<u8> {
-        let mut block = vec![0; BLOCK_SIZE];
-        let mut put = |at: usize, field_len: usize, bytes: &[u8]| {
-            let count = bytes.len().min(field_len);
-            block[at..at + count].copy_from_slice(&bytes[..count]);
-        };
-
-        let (prefix, name) = self.split_name();
-        put(0, 100, name.as_bytes());
-        put(100, 8, format!("{:07o}\0", self.mode).as_bytes());
-        put(108, 8, format!("{:07o}\0", self.owner).as_bytes());
-        put(116, 8, format!("{:07o}\0", self.group).as_bytes());
-        put(124, 12, format!("{:011o}\0", self.size).as_bytes());
-        put(136, 12, format!("{:011o}\0", self.modified.as_second().max(0)).as_bytes());
-        // The checksum is computed with its own field filled with spaces.
-        put(148, 8, b"        ");
-        put(156, 1, &[self.kind]);
-        put(157, 100, self.link.as_bytes());
-        put(257, 8, b"ustar\x0000");
-        put(345, 155, prefix.as_bytes());
-
-        let sum: u32 = block.iter().map(|byte| u32::from(*byte)).sum();
-        block[148..156].copy_from_slice(format!("{sum:06o}\0 ").as_bytes());
-        block
-    }
-
-    /// A name of more than 100 bytes is split at a slash into prefix and name.
-    fn split_name(&self) -> (&str, &str) {
-        if self.name.len() <= 100 {
-            return ("", &self.name);
-        }
-        let mut slashes = self.name.match_indices('/').map(|(at, _)| at);
-        let cut = slashes
-            .rfind(|at| *at <= 155 && self.name.len() - at - 1 <= 100 && *at + 1 < self.name.len());
-        cut.map_or(("", &self.name), |at| (&self.name[..at], &self.name[at + 1..]))
-    }
-
-    /// `None` if the checksum or a numeric field is invalid.
-    pub(super) fn from_block(block: &[u8]) -> Option<Self> {
-        let text = |at: usize, length: usize| {
-            let field = &block[at..at + length];
-            let end = field.iter().position(|byte| *byte == 0).unwrap_or(length);
-            String::from_utf8_lossy(&field[..end]).into_owned()
-        };
-        let number = |at: usize, length: usize| {
-            let digits = text(at, length);
-            let digits = digits.trim();
-            if digits.is_empty() { Some(0) } else { u64::from_str_radix(digits, 8).ok() }
-        };
-
-        let sum: u64 = block
-            .iter()
-            .enumerate()
-            .map(|(at, byte)| if (148..156).contains(&at) { 32 } else { u64::from(*byte) })
-            .sum();
-        if number(148, 8) != Some(sum) {
-            return None;
-        }
-
-        let prefix = if block[257..262] == *b"ustar" { text(345, 155) } else { String::new() };
-        let name = text(0, 100);
-        Some(Self {
-            name: if prefix.is_empty() { name } else { format!("{prefix}/{name}") },
-            mode: u16::try_from(number(100, 8)? & 0o7777).ok()?,
-            owner: u32::try_from(number(108, 8)?).ok()?,
-            group: u32::try_from(number(116, 8)?).ok()?,
-            size: usize::try_from(number(124, 12)?).ok()?,
-            modified: time::Timestamp::from_second(i64::try_from(number(136, 12)?).ok()?).ok()?,
-            kind: block[156],
-            link: text(157, 100).into(),
-        })
-    }
+/// When a member was last modified.
+pub(super) fn modified(header: &Header) -> time::Timestamp {
+    let seconds = i64::try_from(header.modified).ok();
+    let time = seconds.and_then(|seconds| time::Timestamp::from_second(seconds).ok());
+    time.expect("twelve octal digits end in the year 4147")
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use podlab_machine::fs::File;
+    use podlab_model::ustar::BLOCK_SIZE;
 
     #[test]
     fn a_header_round_trips() {
@@ -129,7 +52,7 @@ mod tests {
         node.meta.owner = 1000;
         let long = format!("{}/{}/file", "a".repeat(90), "b".repeat(60));
         for name in ["etc/motd", &long] {
-            let header = Header::from_node(name, &Node::File(node.clone())).unwrap();
+            let header = of_node(name, &Node::File(node.clone())).unwrap();
             let read = Header::from_block(&header.to_block()).unwrap();
             assert_eq!(read, header);
             assert_eq!((read.name.as_str(), read.size, read.mode), (name, 5, 0o640));

@@ -7,7 +7,6 @@
 mod header;
 mod process;
 
-use header::Header;
 pub(crate) use process::start;
 
 use podlab_machine::fs::view::NodeRef;
@@ -15,8 +14,8 @@ use podlab_machine::fs::{Directory, Errno, File, Node, path};
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
 use podlab_model::time;
+use podlab_model::ustar::{BLOCK_SIZE, DIRECTORY, Header, SYMBOLIC_LINK};
 
-const BLOCK_SIZE: usize = 512;
 /// Archives are padded to a multiple of this. Source: `tar -b 20`.
 const RECORD_SIZE: usize = 20 * BLOCK_SIZE;
 
@@ -207,7 +206,7 @@ impl Tar {
         archive: &mut Vec<u8>,
         context: &mut Context<'_, '_>,
     ) {
-        let Some(header) = Header::from_node(member, node) else { return };
+        let Some(header) = header::of_node(member, node) else { return };
         if self.is_verbose {
             context.err.extend(format!("{}\n", header.name).into_bytes());
         }
@@ -239,7 +238,7 @@ impl Tar {
     fn extract(&self, input: &[u8], working_directory: &str, context: &mut Context<'_, '_>) -> i32 {
         let mut rest = input;
         let mut status = 0;
-        while let Some(block) = rest.get(..BLOCK_SIZE) {
+        while let Some(block) = rest.first_chunk() {
             if block.iter().all(|byte| *byte == 0) {
                 return status;
             }
@@ -317,18 +316,19 @@ impl Tar {
         }
 
         match header.kind {
-            b'5' => {
+            DIRECTORY => {
                 if !matches!(view.find(&file), Ok(NodeRef::Directory(_))) {
                     view.make_directory(&file, header.mode)?;
                 }
             }
-            b'2' => {
+            SYMBOLIC_LINK => {
                 // Replace an existing file.
                 drop(view.remove(&file));
                 view.make_link(&file, &header.link)?;
             }
             _ => {
-                let modified = if self.touches { now } else { time::sim_time(header.modified) };
+                let modified =
+                    if self.touches { now } else { time::sim_time(header::modified(header)) };
                 let mut extracted = File::new(bytes, header.mode);
                 extracted.meta.modified = modified;
                 (extracted.meta.owner, extracted.meta.group) =
