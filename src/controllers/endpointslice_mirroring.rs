@@ -15,7 +15,7 @@ use podlab_model::core::{EndpointAddress, Endpoints, Service};
 use podlab_model::discovery::{Endpoint, EndpointConditions, EndpointPort, EndpointSlice};
 use podlab_model::meta::controller_reference;
 use podlab_model::metav1::ObjectMeta;
-use podlab_model::{Kind, Meta, Object, ObjectKey, Resource};
+use podlab_model::{Kind, Meta, Object, ObjectKey, Resource, well_known};
 
 use super::endpoints::subsets;
 use super::endpointslice::slices::{MANAGED_BY, PortKey, SERVICE_NAME, port_key};
@@ -26,13 +26,9 @@ use crate::calls::deletion_by_uid;
 
 /// The name of this controller in the label [`MANAGED_BY`].
 const MANAGER: &str = "endpointslicemirroring-controller.k8s.io";
-/// The label of Endpoints that must not be mirrored. Source: `discovery.LabelSkipMirror`.
-const SKIP: &str = "endpointslice.kubernetes.io/skip-mirror";
 /// The annotation of Endpoints that were used as a leader election lock. Source:
 /// `resourcelock.LeaderElectionRecordAnnotationKey`.
 const LEADER: &str = "control-plane.alpha.kubernetes.io/leader";
-/// The annotation of `kubectl apply`. Source: `core.LastAppliedConfigAnnotation`.
-const APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 /// `--mirroring-max-endpoints-per-subset`.
 const MAX_PER_SUBSET: usize = 1000;
 /// The first and the longest back-off. Source: `defaultSyncBackOff`, `maxSyncBackOff`.
@@ -166,7 +162,7 @@ fn endpoints_to_mirror<'c>(key: &ObjectKey, caches: &'c Caches) -> Option<&'c Ar
 }
 
 fn is_mirrored(meta: &ObjectMeta) -> bool {
-    meta.label(SKIP) != Some("true") && meta.annotation(LEADER).is_none()
+    meta.label(well_known::SKIP_MIRROR_LABEL) != Some("true") && meta.annotation(LEADER).is_none()
 }
 
 /// The contents of the slices that mirror `endpoints`. Addresses that are left out get an Event.
@@ -295,7 +291,7 @@ fn slice(
 
     // These two describe writes of the Endpoints, not of the slice.
     annotations.remove(trigger::ANNOTATION);
-    annotations.remove(APPLIED);
+    annotations.remove(well_known::LAST_APPLIED_ANNOTATION);
 
     EndpointSlice {
         metadata: ObjectMeta {

@@ -11,7 +11,7 @@ use podlab_client::{
 use podlab_engine::{SimDuration, SimTime, Sort, SortedMap, SortedSet};
 use podlab_model::core::Node;
 use podlab_model::node::NodeExt;
-use podlab_model::{Kind, Meta, ObjectKey, Pod, PodPhase};
+use podlab_model::{Kind, Meta, ObjectKey, Pod, PodPhase, well_known};
 
 use super::disruption_target::with_disruption_target;
 use crate::calls::{live_get, tagged_call};
@@ -25,7 +25,7 @@ const QUARANTINE: SimDuration = SimDuration::from_secs(40);
 const THRESHOLD: usize = 12_500;
 /// The taint by which an administrator declares a node down. Source:
 /// `core/v1/well_known_taints.go`.
-const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
+const OUT_OF_SERVICE: &str = well_known::OUT_OF_SERVICE_TAINT;
 
 /// The tag of the call that reads a node.
 const NODE: u64 = 1;

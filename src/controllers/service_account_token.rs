@@ -14,15 +14,13 @@ use podlab_client::{
 use podlab_engine::SortedMap;
 use podlab_model::core::{Secret, ServiceAccount};
 use podlab_model::jwt::{Key, LEGACY_CLAIMS, LEGACY_ISSUER};
-use podlab_model::{ByteString, Kind, Meta, ObjectKey, Resource};
+use podlab_model::{ByteString, Kind, Meta, ObjectKey, Resource, well_known};
 
 use super::options::Options;
 use crate::calls::{deletion_by_uid, live_get};
 use crate::keys::key_of;
 
 const TYPE: &str = "kubernetes.io/service-account-token";
-/// The annotations that name the ServiceAccount of a Secret.
-const ACCOUNT_NAME: &str = "kubernetes.io/service-account.name";
 const ACCOUNT_UID: &str = "kubernetes.io/service-account.uid";
 
 #[derive(Clone, Debug)]
@@ -105,7 +103,10 @@ fn fill(data: &mut BTreeMap<String, ByteString>, key: &str, value: impl FnOnce()
 /// The ServiceAccount of a token Secret; `None` for other Secrets.
 fn account_of(secret: &Secret) -> Option<&str> {
     let is_token = secret.type_.as_deref() == Some(TYPE);
-    secret.metadata.annotation(ACCOUNT_NAME).filter(|name| is_token && !name.is_empty())
+    secret
+        .metadata
+        .annotation(well_known::SERVICE_ACCOUNT_NAME_ANNOTATION)
+        .filter(|name| is_token && !name.is_empty())
 }
 
 /// A ServiceAccount that was created again under the same name does not inherit the tokens.

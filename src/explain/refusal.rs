@@ -11,7 +11,7 @@ use podlab_model::admissionregistration::{
 };
 use podlab_model::core::{LimitRange, Namespace, ResourceQuota};
 use podlab_model::discovery::EndpointSlice;
-use podlab_model::{Kind, Meta, ObjectKey, Resource};
+use podlab_model::{Kind, Meta, ObjectKey, Resource, well_known};
 
 /// A rule that denied a request, and the object that defines it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -188,7 +188,7 @@ fn webhook_location(cluster: &Cluster, client: &WebhookClientConfig) -> String {
         slice
             .metadata
             .label_map()
-            .get("kubernetes.io/service-name")
+            .get(well_known::SERVICE_NAME_LABEL)
             .is_some_and(|name| *name == service.name)
     });
     let endpoints = own.flat_map(|slice| slice.endpoints.iter().flatten());

@@ -4,7 +4,7 @@ use podlab_model::core::{Event, PersistentVolumeClaim};
 use podlab_model::csi_migration::{ZONE_LABEL, driver_of};
 use podlab_model::node_selector::NodeTerms;
 use podlab_model::storage::{CSIDriver, StorageClass};
-use podlab_model::{Meta, Object, Pod, PodPhase, Resource, claim};
+use podlab_model::{Meta, Object, Pod, PodPhase, Resource, claim, well_known};
 use podlab_storage::Driver;
 use podlab_storage::attach_detach::is_ready;
 pub use podlab_storage::plugin::removed::{RemovedType, Successor};
@@ -123,7 +123,7 @@ impl VolumeChain<'_> {
 
         // Such a class provisions only after the scheduler has chosen a node for the Pod.
         let is_delayed = class.volume_binding_mode.as_deref() == Some("WaitForFirstConsumer")
-            && claim.metadata.annotation("volume.kubernetes.io/selected-node").is_none();
+            && claim.metadata.annotation(well_known::SELECTED_NODE_ANNOTATION).is_none();
         match driver_of(&class.provisioner) {
             _ if is_delayed && self.user.is_none() => Some(VolumeProblem::AwaitsConsumer),
             "kubernetes.io/no-provisioner" => Some(VolumeProblem::NoVolume),

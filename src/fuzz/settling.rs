@@ -11,7 +11,7 @@ use podlab_engine::SimDuration;
 use podlab_kubectl::commands::is_read_only;
 use podlab_model::apps::{Deployment, ReplicaSet};
 use podlab_model::core::Node;
-use podlab_model::{Kind, Meta, Pod, time};
+use podlab_model::{Kind, Meta, Pod, time, well_known};
 use podlab_session::{Cluster, ComponentName, Fault, Input, Session};
 
 use crate::template;
@@ -212,7 +212,7 @@ fn nodes_are_ready(cluster: &Cluster) -> Result<(), Unsettled> {
 
 /// Whether the taint stands for a problem of the node. A cordon is no problem.
 fn is_condition_taint(key: &str) -> bool {
-    key.starts_with("node.kubernetes.io/") && key != "node.kubernetes.io/unschedulable"
+    key.starts_with("node.kubernetes.io/") && key != well_known::UNSCHEDULABLE_TAINT
 }
 
 fn deployments_are_observed(cluster: &Cluster) -> Result<(), Unsettled> {

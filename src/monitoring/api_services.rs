@@ -11,7 +11,7 @@ use podlab_engine::{SimDuration, SortedMap};
 use podlab_model::apiregistration::{APIService, APIServiceCondition, ServiceReference};
 use podlab_model::core::Service;
 use podlab_model::discovery::EndpointSlice;
-use podlab_model::{Kind, Meta, Object, Resource, time};
+use podlab_model::{Kind, Meta, Object, Resource, time, well_known};
 
 const RESYNC_TIMER: u16 = 1;
 /// Source: the upstream controller's resync.
@@ -146,7 +146,7 @@ impl ApiServices {
 
         let slices = slices.store().iter().filter_map(EndpointSlice::of);
         let slices: Vec<_> = slices
-            .filter(|slice| slice.metadata.label("kubernetes.io/service-name") == Some(name))
+            .filter(|slice| slice.metadata.label(well_known::SERVICE_NAME_LABEL) == Some(name))
             .collect();
         if slices.is_empty() {
             return Some(Availability::unavailable(

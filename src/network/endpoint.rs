@@ -5,14 +5,14 @@ use std::net::IpAddr;
 use std::sync::Arc;
 
 use podlab_engine::SortedMap;
-use podlab_model::Meta;
 use podlab_model::discovery::EndpointSlice;
+use podlab_model::{Meta, well_known};
 
 use super::service_table::ServiceName;
 
 /// The label by which a slice names its Service. Source: `k8s.io/api/discovery/v1`,
 /// `LabelServiceName`.
-pub(crate) const SERVICE_NAME: &str = "kubernetes.io/service-name";
+pub(crate) const SERVICE_NAME: &str = well_known::SERVICE_NAME_LABEL;
 
 /// One address behind a Service.
 #[derive(Clone, Debug, PartialEq, Eq)]

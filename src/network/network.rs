@@ -7,7 +7,7 @@ use podlab_client::{Component, Ctx, Delta, Incoming, Informer};
 use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_model::core::{Node, Service};
 use podlab_model::discovery::EndpointSlice;
-use podlab_model::{Kind, Meta, Resource};
+use podlab_model::{Kind, Meta, Resource, well_known};
 
 use super::endpoint::{Endpoints, SliceIndex};
 use super::proxy::affinity::AffinityTable;
@@ -22,7 +22,6 @@ pub const CLUSTER_DOMAIN: &str = "cluster.local";
 /// The address of `kube-dns`. Source: kubeadm gives DNS the tenth address of the Service network
 /// 10.96.0.0/12.
 pub const CLUSTER_DNS: IpAddr = IpAddr::V4(std::net::Ipv4Addr::new(10, 96, 0, 10));
-const ZONE: &str = "topology.kubernetes.io/zone";
 /// The endpoints of a typical Service, as in the default of `podlab proxies`.
 const TYPICAL_ENDPOINTS: u64 = 10;
 
@@ -212,7 +211,9 @@ impl Network {
         if !delta.is_removal() {
             self.node_by_ip.extend(internal_ips(node).map(|ip| (ip, Arc::clone(&name))));
             self.node_by_range.extend(pod_ranges(node).map(|range| (range, Arc::clone(&name))));
-            self.zones.extend(node.metadata.label(ZONE).map(|zone| (name, zone.into())));
+            self.zones.extend(
+                node.metadata.label(well_known::ZONE_LABEL).map(|zone| (name, zone.into())),
+            );
         }
     }
 

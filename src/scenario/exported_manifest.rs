@@ -1,5 +1,6 @@
 //! Cleans manifests that were pasted from `kubectl get -o yaml`.
 
+use podlab_model::well_known;
 use serde_json::Value;
 
 /// What the other cluster has filled in: the kind (empty for all), the parent, and its fields.
@@ -12,7 +13,7 @@ const ASSIGNED: &[(&str, &str, &[&str])] = &[
     ),
     // The garbage collector would delete an object whose owner has another UID here.
     ("", "/metadata", &["ownerReferences"]),
-    ("Deployment", "/metadata/annotations", &["deployment.kubernetes.io/revision"]),
+    ("Deployment", "/metadata/annotations", &[well_known::REVISION_ANNOTATION]),
     ("Pod", "/spec", &["nodeName"]),
     ("Service", "/spec", &["clusterIP", "clusterIPs"]),
     ("PersistentVolume", "/spec/claimRef", &["uid", "resourceVersion"]),
@@ -21,16 +22,16 @@ const ASSIGNED: &[(&str, &str, &[&str])] = &[
         "PersistentVolumeClaim",
         "/metadata/annotations",
         &[
-            "pv.kubernetes.io/bind-completed",
-            "pv.kubernetes.io/bound-by-controller",
-            "volume.kubernetes.io/selected-node",
+            well_known::BIND_COMPLETED_ANNOTATION,
+            well_known::BOUND_BY_CONTROLLER_ANNOTATION,
+            well_known::SELECTED_NODE_ANNOTATION,
         ],
     ),
     ("Job", "/spec", &["selector", "manualSelector"]),
     (
         "Job",
         "/spec/template/metadata/labels",
-        &["controller-uid", "batch.kubernetes.io/controller-uid"],
+        &[well_known::LEGACY_JOB_CONTROLLER_UID_LABEL, well_known::JOB_CONTROLLER_UID_LABEL],
     ),
 ];
 

@@ -8,7 +8,7 @@ use podlab_model::core::{Node, Taint};
 use podlab_model::node::NodeExt;
 use podlab_model::resources::NonZeroRequests;
 use podlab_model::selector::Labels;
-use podlab_model::{Meta, Resources};
+use podlab_model::{Meta, Resources, well_known};
 
 use super::pod_info::PodInfo;
 
@@ -113,12 +113,8 @@ impl NodeInfo {
     /// Region and zone. Source: `component-helpers/node/topology/helpers.go`, `GetZoneKey`.
     #[must_use]
     pub fn zone(&self) -> String {
-        let zone = self
-            .first_label(["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"]);
-        let region = self.first_label([
-            "topology.kubernetes.io/region",
-            "failure-domain.beta.kubernetes.io/region",
-        ]);
+        let zone = self.first_label([well_known::ZONE_LABEL, well_known::BETA_ZONE_LABEL]);
+        let region = self.first_label([well_known::REGION_LABEL, well_known::BETA_REGION_LABEL]);
         format!("{region}/{zone}")
     }
 

@@ -12,12 +12,9 @@ use crate::status::Status;
 use crate::storage_key;
 use crate::stored::Stored;
 use podlab_etcd::Store;
-use podlab_model::{Kind, Meta, Pod};
+use podlab_model::{Kind, Meta, Pod, well_known};
 
 use super::{Step, WriteCtx};
-
-/// The annotation that names a Pod's default container.
-const DEFAULT_CONTAINER: &str = "kubectl.kubernetes.io/default-container";
 
 /// Finds the node whose kubelet serves the request.
 ///
@@ -91,7 +88,9 @@ fn check_container(pod: &Pod, container: &str) -> Result<(), Box<Status>> {
     let main: Vec<_> = pod.spec.containers.iter().map(|one| one.name.as_str()).collect();
 
     if container.is_empty() {
-        if main.len() == 1 || pod.metadata.annotation(DEFAULT_CONTAINER).is_some() {
+        if main.len() == 1
+            || pod.metadata.annotation(well_known::DEFAULT_CONTAINER_ANNOTATION).is_some()
+        {
             return Ok(());
         }
         let mut choice = format!("choose one of: [{}]", main.join(" "));

@@ -6,7 +6,7 @@ use podlab_model::apps::DaemonSet;
 use podlab_model::core::{
     Affinity, NodeAffinity, NodeSelectorRequirement, NodeSelectorTerm, PodSpec, Toleration,
 };
-use podlab_model::{Kind, Meta, Pod};
+use podlab_model::{Kind, Meta, Pod, well_known};
 
 use crate::controller_history::REVISION_LABEL;
 use crate::pod_template::PodTemplate;
@@ -17,14 +17,14 @@ const GENERATION: &str = "deprecated.daemonset.template.generation";
 
 /// The tolerations that every Pod of a DaemonSet gets, in the order in which they are added.
 const TOLERATED: [(&str, &str); 6] = [
-    ("node.kubernetes.io/not-ready", "NoExecute"),
-    ("node.kubernetes.io/unreachable", "NoExecute"),
-    ("node.kubernetes.io/disk-pressure", "NoSchedule"),
-    ("node.kubernetes.io/memory-pressure", "NoSchedule"),
-    ("node.kubernetes.io/pid-pressure", "NoSchedule"),
-    ("node.kubernetes.io/unschedulable", "NoSchedule"),
+    (well_known::NOT_READY_TAINT, "NoExecute"),
+    (well_known::UNREACHABLE_TAINT, "NoExecute"),
+    (well_known::DISK_PRESSURE_TAINT, "NoSchedule"),
+    (well_known::MEMORY_PRESSURE_TAINT, "NoSchedule"),
+    (well_known::PID_PRESSURE_TAINT, "NoSchedule"),
+    (well_known::UNSCHEDULABLE_TAINT, "NoSchedule"),
 ];
-const NETWORK: (&str, &str) = ("node.kubernetes.io/network-unavailable", "NoSchedule");
+const NETWORK: (&str, &str) = (well_known::NETWORK_UNAVAILABLE_TAINT, "NoSchedule");
 
 /// The tolerations of `spec` and those of every DaemonSet Pod. Source:
 /// `AddOrUpdateTolerationInPodSpec`.

@@ -2,22 +2,22 @@
 //!
 //! Models `pkg/controller/deployment/util/deployment_util.go`, `SetNewReplicaSetAnnotations`.
 
-use podlab_model::Meta;
 use podlab_model::apps::{Deployment, ReplicaSet};
+use podlab_model::{Meta, well_known};
 
 use super::bounds;
 
 /// The revision number of a rollout.
-pub const REVISION: &str = "deployment.kubernetes.io/revision";
+pub const REVISION: &str = well_known::REVISION_ANNOTATION;
 /// Earlier revision numbers of the same template.
-pub const REVISION_HISTORY: &str = "deployment.kubernetes.io/revision-history";
+pub const REVISION_HISTORY: &str = well_known::REVISION_HISTORY_ANNOTATION;
 /// `spec.replicas` of the Deployment when the ReplicaSet was last scaled.
-pub const DESIRED_REPLICAS: &str = "deployment.kubernetes.io/desired-replicas";
+pub const DESIRED_REPLICAS: &str = well_known::DESIRED_REPLICAS_ANNOTATION;
 /// `spec.replicas` and the surge at that time.
-pub const MAX_REPLICAS: &str = "deployment.kubernetes.io/max-replicas";
+pub const MAX_REPLICAS: &str = well_known::MAX_REPLICAS_ANNOTATION;
 /// Annotations of a Deployment that are not copied to its ReplicaSets.
 const NOT_COPIED: &[&str] = &[
-    "kubectl.kubernetes.io/last-applied-configuration",
+    well_known::LAST_APPLIED_ANNOTATION,
     REVISION,
     REVISION_HISTORY,
     DESIRED_REPLICAS,

@@ -5,9 +5,10 @@
 use podlab_model::core::PodTemplateSpec;
 use podlab_model::go_dump;
 use podlab_model::metav1::ObjectMeta;
+use podlab_model::well_known;
 
 /// The label with the hash. Source: `apps/v1/types.go`.
-pub const LABEL: &str = "pod-template-hash";
+pub const LABEL: &str = well_known::POD_TEMPLATE_HASH_LABEL;
 
 /// `collisions` changes the hash after a collision of two templates.
 #[must_use]

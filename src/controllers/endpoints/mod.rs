@@ -17,7 +17,7 @@ use podlab_client::{
 use podlab_engine::{SimDuration, SortedMap};
 use podlab_model::core::{EndpointSubset, Endpoints, Service};
 use podlab_model::metav1::ObjectMeta;
-use podlab_model::{Kind, Meta, ObjectKey, Selector};
+use podlab_model::{Kind, Meta, ObjectKey, Selector, well_known};
 
 use super::endpointslice::{endpoint, trigger};
 use super::rejection::is_namespace_terminating;
@@ -27,8 +27,6 @@ use subsets::Addresses;
 /// Source: `LabelManagedBy`, `ControllerName`.
 const MANAGED_BY: &str = "endpoints.kubernetes.io/managed-by";
 const MANAGER: &str = "endpoint-controller";
-/// Source: `core.IsHeadlessService`.
-const HEADLESS: &str = "service.kubernetes.io/headless";
 /// Source: `core.EndpointsOverCapacity`.
 const OVER_CAPACITY: &str = "endpoints.kubernetes.io/over-capacity";
 /// The first and the longest back-off. Source: `defaultSyncBackOff`, `maxSyncBackOff`.
@@ -232,9 +230,9 @@ fn labels(service: &Service) -> BTreeMap<String, String> {
     let address =
         service.spec.as_ref().and_then(|spec| spec.cluster_ip.as_deref()).unwrap_or_default();
 
-    labels.remove(HEADLESS);
+    labels.remove(well_known::HEADLESS_LABEL);
     if matches!(address, "" | "None") {
-        labels.insert(HEADLESS.into(), String::new());
+        labels.insert(well_known::HEADLESS_LABEL.into(), String::new());
     }
     labels.insert(MANAGED_BY.into(), MANAGER.into());
     labels
@@ -243,7 +241,7 @@ fn labels(service: &Service) -> BTreeMap<String, String> {
 /// Whether nothing has to be written.
 fn is_up_to_date(present: &Endpoints, service: &Service, wanted: &[EndpointSubset]) -> bool {
     let mut copied_labels = present.metadata.label_map().clone();
-    copied_labels.remove(HEADLESS);
+    copied_labels.remove(well_known::HEADLESS_LABEL);
     copied_labels.remove(MANAGED_BY);
 
     present.subsets.as_deref().unwrap_or_default() == wanted

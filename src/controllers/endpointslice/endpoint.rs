@@ -8,11 +8,11 @@ use podlab_model::discovery::{
 };
 use podlab_model::metav1::IntOrString;
 use podlab_model::resources::is_sidecar;
-use podlab_model::{Meta, Pod};
+use podlab_model::{Meta, Pod, well_known};
 
 use crate::selected_pods::PodChange;
 
-pub(super) const ZONE: &str = "topology.kubernetes.io/zone";
+pub(super) const ZONE: &str = well_known::ZONE_LABEL;
 
 /// Whether the Pod can be an endpoint: it has an address and has not terminated. A Pod that is
 /// being deleted can be one.

@@ -10,20 +10,18 @@ use podlab_model::core::Service;
 use podlab_model::discovery::{Endpoint, EndpointPort, EndpointSlice};
 use podlab_model::meta::controller_reference;
 use podlab_model::metav1::ObjectMeta;
-use podlab_model::{Kind, Meta, names};
+use podlab_model::{Kind, Meta, names, well_known};
 
 use super::wanted::{PortGroup, Wanted};
 
 /// `--max-endpoints-per-slice`.
 pub const MAX_ENDPOINTS: usize = 100;
 /// The label with the name of the Service. Source: `discovery/v1/well_known_labels.go`.
-pub const SERVICE_NAME: &str = "kubernetes.io/service-name";
+pub const SERVICE_NAME: &str = well_known::SERVICE_NAME_LABEL;
 /// The label with the name of the managing controller.
 pub const MANAGED_BY: &str = "endpointslice.kubernetes.io/managed-by";
 /// The value of that label for this controller.
 pub const MANAGER: &str = "endpointslice-controller.k8s.io";
-/// The label of slices of headless Services.
-const HEADLESS: &str = "service.kubernetes.io/headless";
 
 /// Name, protocol, number and application protocol of each port, sorted.
 pub type PortKey = Vec<(String, String, i32, String)>;
@@ -235,15 +233,18 @@ fn labels(
     before: Option<&BTreeMap<String, String>>,
 ) -> BTreeMap<String, String> {
     let mut labels = service.metadata.label_map().clone();
-    labels.remove(HEADLESS);
+    labels.remove(well_known::HEADLESS_LABEL);
     labels.insert(SERVICE_NAME.to_owned(), service.metadata.name().to_owned());
     labels.insert(MANAGED_BY.to_owned(), MANAGER.to_owned());
 
     let address = service.spec.as_ref().and_then(|spec| spec.cluster_ip.as_deref());
     if address == Some("None") {
         // An existing value of the label is kept.
-        let value = before.and_then(|before| before.get(HEADLESS)).cloned().unwrap_or_default();
-        labels.insert(HEADLESS.to_owned(), value);
+        let value = before
+            .and_then(|before| before.get(well_known::HEADLESS_LABEL))
+            .cloned()
+            .unwrap_or_default();
+        labels.insert(well_known::HEADLESS_LABEL.to_owned(), value);
     }
     labels
 }

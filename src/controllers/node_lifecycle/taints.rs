@@ -6,19 +6,19 @@ use podlab_engine::SimTime;
 use podlab_model::core::{Node, Taint};
 use podlab_model::node::NodeExt;
 use podlab_model::time;
+use podlab_model::well_known;
 
 use super::health::{Readiness, readiness};
 
 /// Source: `core/v1/well_known_taints.go`.
-pub const NOT_READY: &str = "node.kubernetes.io/not-ready";
-pub const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
-const UNSCHEDULABLE: &str = "node.kubernetes.io/unschedulable";
+pub const NOT_READY: &str = well_known::NOT_READY_TAINT;
+pub const UNREACHABLE: &str = well_known::UNREACHABLE_TAINT;
 /// Conditions with their NoSchedule taints.
 const PRESSURES: [(&str, &str); 4] = [
-    ("MemoryPressure", "node.kubernetes.io/memory-pressure"),
-    ("DiskPressure", "node.kubernetes.io/disk-pressure"),
-    ("NetworkUnavailable", "node.kubernetes.io/network-unavailable"),
-    ("PIDPressure", "node.kubernetes.io/pid-pressure"),
+    ("MemoryPressure", well_known::MEMORY_PRESSURE_TAINT),
+    ("DiskPressure", well_known::DISK_PRESSURE_TAINT),
+    ("NetworkUnavailable", well_known::NETWORK_UNAVAILABLE_TAINT),
+    ("PIDPressure", well_known::PID_PRESSURE_TAINT),
 ];
 
 /// What to do with the NoExecute taints of this controller.
@@ -81,7 +81,7 @@ pub fn wanted(node: &Node, no_execute: NoExecuteTaint, now: SimTime) -> Option<V
 
 /// Whether this controller sets and removes the NoSchedule taint with this key.
 fn is_managed(key: &str) -> bool {
-    [NOT_READY, UNREACHABLE, UNSCHEDULABLE].contains(&key)
+    [NOT_READY, UNREACHABLE, well_known::UNSCHEDULABLE_TAINT].contains(&key)
         || PRESSURES.iter().any(|(_, taint)| *taint == key)
 }
 
@@ -110,7 +110,7 @@ fn no_schedule_keys(node: &Node) -> Vec<&'static str> {
         }
     }
     if node.is_unschedulable() {
-        keys.push(UNSCHEDULABLE);
+        keys.push(well_known::UNSCHEDULABLE_TAINT);
     }
     keys
 }

@@ -7,8 +7,8 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use podlab_engine::{SimDuration, SimTime, SortedMap};
-use podlab_model::Meta;
 use podlab_model::core::Node;
+use podlab_model::{Meta, well_known};
 
 /// The time between two nodes: `--node-eviction-rate` 0.1 per second.
 const NORMAL: SimDuration = SimDuration::from_secs(10);
@@ -204,8 +204,8 @@ pub fn handle_disruption(
 /// Region and zone of a node. Source: `component-helpers/node/topology`, `GetZoneKey`.
 #[must_use]
 pub fn zone_of(node: &Node) -> String {
-    let region = node.metadata.label("topology.kubernetes.io/region").unwrap_or_default();
-    let zone = node.metadata.label("topology.kubernetes.io/zone").unwrap_or_default();
+    let region = node.metadata.label(well_known::REGION_LABEL).unwrap_or_default();
+    let zone = node.metadata.label(well_known::ZONE_LABEL).unwrap_or_default();
     if region.is_empty() && zone.is_empty() { String::new() } else { format!("{region}:{zone}") }
 }
 

@@ -6,13 +6,11 @@ use podlab_model::apps::StatefulSet;
 use podlab_model::core::{
     PersistentVolumeClaim, PersistentVolumeClaimVolumeSource, PodTemplateSpec, Volume,
 };
-use podlab_model::{Kind, Meta, Pod};
+use podlab_model::{Kind, Meta, Pod, well_known};
 
 use crate::controller_history::REVISION_LABEL;
 use crate::pod_template::PodTemplate;
 
-/// Source: `apps.StatefulSetPodNameLabel`, `apps.PodIndexLabel`.
-const POD_NAME: &str = "statefulset.kubernetes.io/pod-name";
 const POD_INDEX: &str = "apps.kubernetes.io/pod-index";
 
 /// The ordinal of a Pod; `None` if the Pod does not belong to the set.
@@ -36,7 +34,7 @@ pub fn pod(set: &StatefulSet, ordinal: i32, template: &PodTemplateSpec, revision
     pod.metadata.name = Some(name.clone());
 
     let labels = pod.metadata.labels.get_or_insert_default();
-    labels.insert(POD_NAME.into(), name.clone());
+    labels.insert(well_known::STATEFUL_SET_POD_NAME_LABEL.into(), name.clone());
     labels.insert(POD_INDEX.into(), ordinal.to_string());
     labels.insert(REVISION_LABEL.into(), revision.to_owned());
 

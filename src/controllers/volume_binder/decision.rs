@@ -7,16 +7,14 @@ use std::sync::Arc;
 use podlab_client::{Caches, EventType};
 use podlab_model::core::{PersistentVolume, PersistentVolumeClaim};
 use podlab_model::storage::StorageClass;
-use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, csi_migration};
+use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, csi_migration, well_known};
 
 use super::matching::{claim_class, default_class, find, is_bound_to, mismatch, volume_phase};
 use super::step::{BIND_COMPLETED, BOUND_BY_CONTROLLER, Pair, Step};
 
 /// The annotation with the scheduler's choice of a node. Source:
 /// `component-helpers/storage/volume`.
-pub const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
-/// The annotation with the provisioner of a volume.
-const PROVISIONED_BY: &str = "pv.kubernetes.io/provisioned-by";
+pub const SELECTED_NODE: &str = well_known::SELECTED_NODE_ANNOTATION;
 
 #[derive(Clone, Debug, Default)]
 pub struct Decision {
@@ -245,8 +243,9 @@ pub fn for_volume(volume: &Arc<PersistentVolume>, caches: &Caches) -> Decision {
         decision.steps = vec![Step::VolumePhase("Bound", None)];
     } else if !name.is_empty() {
         // The claim is bound to another volume, so this one has lost a race.
-        let made_for_it = volume.metadata.annotation(PROVISIONED_BY).is_some()
-            && reclaim_policy(volume) == "Delete";
+        let made_for_it =
+            volume.metadata.annotation(well_known::PROVISIONED_BY_ANNOTATION).is_some()
+                && reclaim_policy(volume) == "Delete";
         let free = vec![Step::UnbindVolume, Step::VolumePhase("Available", None)];
         decision.steps = if made_for_it { release(volume) } else { free };
     }
@@ -272,7 +271,7 @@ fn release(volume: &PersistentVolume) -> Vec<Step> {
         "Delete"
             if volume
                 .metadata
-                .annotation(PROVISIONED_BY)
+                .annotation(well_known::PROVISIONED_BY_ANNOTATION)
                 .is_some_and(|by| !by.starts_with("kubernetes.io/")) => {}
         // A CSI volume is left to its driver, whether or not that runs.
         "Delete" if csi_migration::persistent_source(volume).is_some() => {}

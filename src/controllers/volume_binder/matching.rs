@@ -8,14 +8,14 @@ use std::sync::Arc;
 use podlab_engine::SortedMap;
 use podlab_model::core::{PersistentVolume, PersistentVolumeClaim};
 use podlab_model::storage::StorageClass;
-use podlab_model::{Meta, Quantity, Selector};
+use podlab_model::{Meta, Quantity, Selector, well_known};
 
 /// The annotation that preceded the field. Source: `core/v1/annotation_key_constants.go`.
 const BETA_CLASS: &str = "volume.beta.kubernetes.io/storage-class";
 /// The annotations of the default class.
 const IS_DEFAULT: [&str; 2] = [
-    "storageclass.kubernetes.io/is-default-class",
-    "storageclass.beta.kubernetes.io/is-default-class",
+    well_known::DEFAULT_STORAGE_CLASS_ANNOTATION,
+    well_known::BETA_DEFAULT_STORAGE_CLASS_ANNOTATION,
 ];
 
 #[must_use]

@@ -7,16 +7,16 @@ use std::sync::Arc;
 
 use podlab_client::{Ctx, EventType, Request, Verb, reference};
 use podlab_model::core::{ObjectReference, PersistentVolume, PersistentVolumeClaim};
-use podlab_model::{Kind, Meta, Object, time};
+use podlab_model::{Kind, Meta, Object, time, well_known};
 
 use super::matching::{is_bound_to, volume_phase};
 use crate::calls::status_update;
 
 /// The claim or volume was bound by this controller and not by a user. Source:
 /// `component-helpers/storage/volume`.
-pub const BOUND_BY_CONTROLLER: &str = "pv.kubernetes.io/bound-by-controller";
+pub const BOUND_BY_CONTROLLER: &str = well_known::BOUND_BY_CONTROLLER_ANNOTATION;
 /// The claim has been bound once.
-pub const BIND_COMPLETED: &str = "pv.kubernetes.io/bind-completed";
+pub const BIND_COMPLETED: &str = well_known::BIND_COMPLETED_ANNOTATION;
 /// The annotations with the provisioner of a claim.
 const PROVISIONER: [&str; 2] =
     ["volume.beta.kubernetes.io/storage-provisioner", "volume.kubernetes.io/storage-provisioner"];

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use podlab_apiserver::{Body, FieldValidation, PatchType, Reason, Request, Verb};
 use podlab_engine::SimDuration;
 use podlab_model::patch::{Schema, apply_strategic, merge_three_way, three_way};
-use podlab_model::{Kind, Meta, Object, ObjectKey, json_text};
+use podlab_model::{Kind, Meta, Object, ObjectKey, json_text, well_known};
 use podlab_printers::manifest as printed;
 
 use super::server_side_apply::{self, ServerSideFlags};
@@ -19,7 +19,7 @@ use crate::manifests::{FileFlags, Manifest, ValidateFlag};
 use crate::output::{self, DryRun, DryRunFlag, Format, OutputFlag};
 use crate::session::{Session, into_object};
 
-pub const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+pub const LAST_APPLIED: &str = well_known::LAST_APPLIED_ANNOTATION;
 pub(super) const FIELD_MANAGER: &str = "kubectl-client-side-apply";
 /// A patch is retried only after a conflict.
 const MAX_PATCH_ATTEMPTS: usize = 5;

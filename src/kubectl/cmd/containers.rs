@@ -2,12 +2,10 @@
 //!
 //! Source: `kubectl/pkg/cmd/util/podcmd/podcmd.go`.
 
-use podlab_model::{Meta, Pod};
+use podlab_model::{Meta, Pod, well_known};
 
 use crate::failure::Failure;
 use crate::session::Session;
-
-const DEFAULT_CONTAINER_ANNOTATION: &str = "kubectl.kubernetes.io/default-container";
 
 /// The names of all containers, as errors list them: `a, b, setup (init)`.
 fn all_names(pod: &Pod) -> String {
@@ -59,7 +57,7 @@ pub fn choose(
 
     if let Some(annotated) = pod
         .metadata
-        .annotation(DEFAULT_CONTAINER_ANNOTATION)
+        .annotation(well_known::DEFAULT_CONTAINER_ANNOTATION)
         .filter(|annotated| !annotated.is_empty())
     {
         if exists(pod, annotated) {

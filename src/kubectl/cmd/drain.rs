@@ -4,7 +4,7 @@
 
 use podlab_apiserver::{Body, DeleteOptions, Reason, Subresource, Verb};
 use podlab_engine::{SimDuration, SimTime, SortedMap};
-use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, time};
+use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, time, well_known};
 
 use super::cordon;
 use crate::failure::Failure;
@@ -17,8 +17,6 @@ use crate::session::Session;
 const RETRY_DELAY: SimDuration = SimDuration::from_secs(5);
 /// How often kubectl checks whether a Pod is gone.
 const POLL_INTERVAL: SimDuration = SimDuration::from_secs(1);
-/// Marks the mirror Pod of a static Pod.
-const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
 
 const STORAGE_FATAL: &str = "Pods with local storage (use --delete-emptydir-data to override)";
 const STORAGE_WARNING: &str = "deleting Pods with local storage";
@@ -204,7 +202,7 @@ fn format_groups(list: &PodsByReason) -> Vec<String> {
 
 fn drain_action(pod: &Pod, flags: &DrainFlags, now: SimTime) -> DrainAction {
     // The API server cannot delete a static Pod; the kubelet would only mirror it again.
-    if pod.metadata.annotation(MIRROR_ANNOTATION).is_some() {
+    if pod.metadata.annotation(well_known::MIRROR_POD_ANNOTATION).is_some() {
         return DrainAction::Skip;
     }
     if flags.skip_wait_for_delete_timeout.is_some_and(|limit| is_overdue(pod, limit, now)) {

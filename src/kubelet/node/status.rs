@@ -11,7 +11,7 @@ use podlab_model::core::{
     DaemonEndpoint, Node, NodeAddress, NodeCondition, NodeDaemonEndpoints, NodeSpec, NodeStatus,
 };
 use podlab_model::metav1::{Time, WireQuantity};
-use podlab_model::{Kind, Object, time};
+use podlab_model::{Kind, Object, time, well_known};
 
 use crate::node::conditions::{self, ObservedCondition};
 use crate::node::extended_resources::with_extended;
@@ -251,10 +251,10 @@ impl NodeStatusReporter {
         let config = &scope.shared.config;
         let mut labels: BTreeMap<String, String> = config.labels.clone();
         for (key, value) in [
-            ("beta.kubernetes.io/arch", config.info.architecture.as_str()),
-            ("beta.kubernetes.io/os", "linux"),
+            (well_known::BETA_ARCH_LABEL, config.info.architecture.as_str()),
+            (well_known::BETA_OS_LABEL, "linux"),
             ("kubernetes.io/arch", config.info.architecture.as_str()),
-            ("kubernetes.io/hostname", &config.node),
+            (well_known::HOSTNAME_LABEL, &config.node),
             ("kubernetes.io/os", "linux"),
         ] {
             labels.insert(key.to_owned(), value.to_owned());

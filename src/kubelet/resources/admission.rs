@@ -9,7 +9,7 @@ use podlab_model::core::{Node, Taint};
 use podlab_model::node_selector::NodeTerms;
 use podlab_model::resources::{QosClass, Resources, is_sidecar, qos_class};
 use podlab_model::toleration::is_tolerated;
-use podlab_model::{Meta, Pod, Quantity};
+use podlab_model::{Meta, Pod, Quantity, well_known};
 
 use crate::eviction::Pressure;
 use crate::node::extended_resources::with_extended;
@@ -151,7 +151,7 @@ fn check_pressure(worker: &PodWorker, scope: &Scope<'_, '_>) -> Result<(), Rejec
     // Memory pressure alone keeps out only BestEffort Pods that do not tolerate it.
     if !pressure.disk && !pressure.pids {
         let taint = Taint {
-            key: "node.kubernetes.io/memory-pressure".to_owned(),
+            key: well_known::MEMORY_PRESSURE_TAINT.to_owned(),
             effect: "NoSchedule".to_owned(),
             ..Taint::default()
         };

@@ -11,14 +11,14 @@ use podlab_client::{Body, DeleteOptions, Outcome, Verb};
 use podlab_engine::{SimDuration, fnv};
 use podlab_model::core::Toleration;
 use podlab_model::metav1::OwnerReference;
-use podlab_model::{Kind, Meta, Object, Pod, time};
+use podlab_model::{Kind, Meta, Object, Pod, time, well_known};
 
 use crate::pod::worker::{PodWorker, Source};
 use crate::shared::{Call, PodNumber, Scope};
 use crate::trace_path::TracePath;
 
 /// Annotations of static Pods and their mirrors. Source: `pkg/kubelet/types/constants.go`.
-pub const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
+pub const MIRROR_ANNOTATION: &str = well_known::MIRROR_POD_ANNOTATION;
 const HASH_ANNOTATION: &str = "kubernetes.io/config.hash";
 const SEEN_ANNOTATION: &str = "kubernetes.io/config.seen";
 const SOURCE_ANNOTATION: &str = "kubernetes.io/config.source";

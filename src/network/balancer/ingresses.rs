@@ -10,13 +10,10 @@ use podlab_model::networking::{
     HTTPIngressPath, Ingress, IngressBackend, IngressClass, IngressLoadBalancerIngress,
     IngressRule, IngressTLS, ServiceBackendPort,
 };
-use podlab_model::{Kind, Meta, Object, Resource};
+use podlab_model::{Kind, Meta, Object, Resource, well_known};
 
 use super::backends::{Backends, Port};
 use super::hosts;
-
-/// Names the class of an Ingress in clusters before 1.18.
-const LEGACY_CLASS_ANNOTATION: &str = "kubernetes.io/ingress.class";
 
 /// Informers for Ingresses and the objects that they reference.
 #[derive(Clone, Debug)]
@@ -100,7 +97,8 @@ impl Ingresses {
         // An Ingress without a class is nobody's. Admission fills in the default class, if there is
         // one.
         let named = ingress.spec.as_ref().and_then(|spec| spec.ingress_class_name.as_deref());
-        let Some(name) = named.or_else(|| ingress.metadata.annotation(LEGACY_CLASS_ANNOTATION))
+        let Some(name) =
+            named.or_else(|| ingress.metadata.annotation(well_known::INGRESS_CLASS_ANNOTATION))
         else {
             return false;
         };

@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use podlab_engine::Sort;
-use podlab_model::Meta;
 use podlab_model::apps::{Deployment, ReplicaSet};
 use podlab_model::core::PodTemplateSpec;
 use podlab_model::selector::format_typed;
+use podlab_model::{Meta, well_known};
 
 use super::container::int_or_string;
 use super::pod_template;
@@ -14,8 +14,6 @@ use super::related::Related;
 use super::writer::{BriefCondition, DescribeWriter, or_none};
 use crate::date::rfc1123;
 use crate::field::{NIL, NONE, OptionalField, shown_or};
-
-const TEMPLATE_HASH: &str = "pod-template-hash";
 
 pub(super) fn describe(text: &mut DescribeWriter, deployment: &Deployment, related: &Related<'_>) {
     let meta = &deployment.metadata;
@@ -104,7 +102,7 @@ fn template_of(set: &ReplicaSet) -> Option<PodTemplateSpec> {
 fn without_hash(template: &PodTemplateSpec) -> PodTemplateSpec {
     let mut template = template.clone();
     if let Some(labels) = template.metadata.as_mut().and_then(|meta| meta.labels.as_mut()) {
-        labels.remove(TEMPLATE_HASH);
+        labels.remove(well_known::POD_TEMPLATE_HASH_LABEL);
     }
     template
 }

@@ -8,7 +8,7 @@ use podlab_model::core::{Event, PersistentVolumeClaim};
 use podlab_model::discovery::EndpointSlice;
 use podlab_model::metav1::{LabelSelector, ObjectMeta};
 use podlab_model::selector::Selector;
-use podlab_model::{Kind, Meta, Object, Pod, Resource};
+use podlab_model::{Kind, Meta, Object, Pod, Resource, well_known};
 
 use crate::field::OptionalField;
 
@@ -209,4 +209,4 @@ fn selector_text(selector: Option<&LabelSelector>) -> String {
 
 pub(super) const NODE_LEASE_NAMESPACE: &str = "kube-node-lease";
 
-pub(super) const SERVICE_NAME_LABEL: &str = "kubernetes.io/service-name";
+pub(super) const SERVICE_NAME_LABEL: &str = well_known::SERVICE_NAME_LABEL;

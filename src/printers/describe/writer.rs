@@ -5,7 +5,7 @@ use std::fmt::{Display, Write};
 
 use podlab_engine::{SimTime, Sort};
 use podlab_model::core::{Taint, Toleration};
-use podlab_model::{Meta, Object, metav1};
+use podlab_model::{Meta, Object, metav1, well_known};
 
 use super::event::event_line;
 use super::related::Related;
@@ -15,8 +15,6 @@ use crate::tabwriter::{Spacing, align, escape_terminal};
 
 /// Longer annotations start on a new line (`maxAnnotationLen`).
 const ANNOTATION_LENGTH_MAX: usize = 140;
-/// The annotation that describe hides.
-const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
 pub(super) struct DescribeWriter {
     pub(super) now: SimTime,
@@ -109,8 +107,10 @@ impl DescribeWriter {
         annotations: Option<&BTreeMap<String, String>>,
     ) {
         let mut lines = Vec::new();
-        for (key, value) in
-            annotations.into_iter().flatten().filter(|(key, _)| *key != LAST_APPLIED)
+        for (key, value) in annotations
+            .into_iter()
+            .flatten()
+            .filter(|(key, _)| *key != well_known::LAST_APPLIED_ANNOTATION)
         {
             let value = value.strip_suffix('\n').unwrap_or(value);
             // A long value, or one of several lines, goes below its key.

@@ -1,8 +1,8 @@
 //! Rows of StorageClasses.
 
 use podlab_engine::SimTime;
-use podlab_model::Meta;
 use podlab_model::storage::StorageClass;
+use podlab_model::{Meta, well_known};
 
 use super::{Column, age, column, text_or};
 
@@ -14,8 +14,6 @@ pub(super) const COLUMNS: &[Column] = &[
     column("AllowVolumeExpansion"),
     column("Age"),
 ];
-
-const DEFAULT_CLASS_ANNOTATION: &str = "storageclass.kubernetes.io/is-default-class";
 
 pub(super) fn cells(class: &StorageClass, now: SimTime) -> Vec<String> {
     let name = class.metadata.name();
@@ -30,5 +28,5 @@ pub(super) fn cells(class: &StorageClass, now: SimTime) -> Vec<String> {
 }
 
 pub(crate) fn is_default_class(class: &StorageClass) -> bool {
-    class.metadata.annotation(DEFAULT_CLASS_ANNOTATION) == Some("true")
+    class.metadata.annotation(well_known::DEFAULT_STORAGE_CLASS_ANNOTATION) == Some("true")
 }

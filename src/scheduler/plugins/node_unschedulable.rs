@@ -9,10 +9,11 @@ use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 use podlab_model::core::Taint;
 use podlab_model::toleration::is_tolerated;
+use podlab_model::well_known;
 
 pub const REASON: &str = "node(s) were unschedulable";
 /// Every cordoned node has this taint.
-pub const TAINT_KEY: &str = "node.kubernetes.io/unschedulable";
+pub const TAINT_KEY: &str = well_known::UNSCHEDULABLE_TAINT;
 
 #[derive(Clone, Copy, Debug)]
 pub struct NodeUnschedulable;

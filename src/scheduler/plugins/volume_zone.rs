@@ -9,16 +9,16 @@ use crate::framework::{
 use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
-use podlab_model::{Kind, Meta};
+use podlab_model::{Kind, Meta, well_known};
 
 pub const REASON: &str = "node(s) had no available volume zone";
 
 /// The zone labels of volumes, each with the current name of the label.
 const LABELS: [(&str, &str); 4] = [
-    ("failure-domain.beta.kubernetes.io/zone", "topology.kubernetes.io/zone"),
-    ("failure-domain.beta.kubernetes.io/region", "topology.kubernetes.io/region"),
-    ("topology.kubernetes.io/zone", "topology.kubernetes.io/zone"),
-    ("topology.kubernetes.io/region", "topology.kubernetes.io/region"),
+    (well_known::BETA_ZONE_LABEL, well_known::ZONE_LABEL),
+    (well_known::BETA_REGION_LABEL, well_known::REGION_LABEL),
+    (well_known::ZONE_LABEL, well_known::ZONE_LABEL),
+    (well_known::REGION_LABEL, well_known::REGION_LABEL),
 ];
 
 #[derive(Clone, Copy, Debug)]

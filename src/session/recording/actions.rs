@@ -11,7 +11,7 @@ use podlab_engine::{SimTime, SortedMap, SortedSet};
 use podlab_kubectl::commands::is_read_only;
 use podlab_kubectl::words::{self, quoted};
 use podlab_model::patch::{Schema, merge_two_way, two_way};
-use podlab_model::{Kind, Meta, ObjectKey, Pod, yaml};
+use podlab_model::{Kind, Meta, ObjectKey, Pod, well_known, yaml};
 use podlab_scenario::{Command, LessonAction, fault_syntax};
 
 use crate::session::Session;
@@ -246,7 +246,7 @@ fn selector_of(pod: &Pod) -> Option<String> {
     let labels = pod.metadata.label_map();
     // A StatefulSet's Pods have a `generateName` too, but their names are stable.
     let is_random = pod.metadata.common().generate_name.is_some()
-        && !labels.contains_key("statefulset.kubernetes.io/pod-name");
+        && !labels.contains_key(well_known::STATEFUL_SET_POD_NAME_LABEL);
     let stable = labels
         .iter()
         .filter(|(key, _)| !["-hash", "-uid", "-generation"].iter().any(|end| key.ends_with(end)));

@@ -8,7 +8,7 @@ use podlab_client::{Caches, Ctx, Recorder, Request, Verb};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::core::{AttachedVolume, Node};
 use podlab_model::storage::{VolumeAttachment, VolumeError};
-use podlab_model::{Kind, Meta};
+use podlab_model::{Kind, Meta, well_known};
 
 use super::desired::DesiredVolume;
 use crate::volume_spec::attachment_name;
@@ -18,8 +18,6 @@ use crate::volume_spec::attachment_name;
 const FORCE_DETACH_AFTER: SimDuration = SimDuration::from_secs(360);
 /// Source: `csiTimeout` in `pkg/volume/csi/csi_plugin.go`.
 const ATTACH_TIMEOUT: SimDuration = SimDuration::from_secs(120);
-/// This taint force-detaches a node's unneeded disks at once. Source: `pkg/apis/core/taints.go`.
-const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
 
 #[derive(Clone, Debug)]
 pub(super) struct Attachment {
@@ -218,5 +216,5 @@ fn is_out_of_service(node: &Node) -> bool {
     node.spec
         .iter()
         .flat_map(|spec| spec.taints.iter().flatten())
-        .any(|taint| taint.key == OUT_OF_SERVICE)
+        .any(|taint| taint.key == well_known::OUT_OF_SERVICE_TAINT)
 }

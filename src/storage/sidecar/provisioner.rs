@@ -16,18 +16,14 @@ use podlab_model::core::{
 };
 use podlab_model::csi_migration::{ZONE_LABEL, disk_name, driver_of};
 use podlab_model::storage::StorageClass;
-use podlab_model::{Kind, Meta, Object};
+use podlab_model::{Kind, Meta, Object, well_known};
 
 use super::{Scope, data_source};
 use crate::disks::{Disk, bytes};
 use crate::driver::Driver;
 use crate::volume_spec::VolumeSpec;
 
-/// Source: `pkg/controller/volume/persistentvolume/volume_helpers.go` and the external provisioner.
-const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
-const PROVISIONED_BY: &str = "pv.kubernetes.io/provisioned-by";
 const MIGRATED_TO: &str = "pv.kubernetes.io/migrated-to";
-const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
 
 pub(super) fn is_bound(claim: &PersistentVolumeClaim) -> bool {
     claim
@@ -45,9 +41,9 @@ fn class_of<'a>(
         Some(name) => caches.get::<StorageClass>("", name),
         // The API fills the default class in; a claim that was made before there was one gets it
         // here.
-        None => caches
-            .all::<StorageClass>()
-            .find(|class| class.metadata.annotation(DEFAULT_CLASS) == Some("true")),
+        None => caches.all::<StorageClass>().find(|class| {
+            class.metadata.annotation(well_known::DEFAULT_STORAGE_CLASS_ANNOTATION) == Some("true")
+        }),
     }
 }
 
@@ -55,7 +51,10 @@ pub(super) fn provision(scope: &mut Scope<'_, '_>) -> Option<Plan> {
     let claim = scope.caches.get::<PersistentVolumeClaim>(&scope.key.namespace, &scope.key.name)?;
     let class = class_of(claim, scope.caches)
         .filter(|class| driver_of(&class.provisioner) == scope.driver.name())?;
-    let node = claim.metadata.annotation(SELECTED_NODE).filter(|node| !node.is_empty());
+    let node = claim
+        .metadata
+        .annotation(well_known::SELECTED_NODE_ANNOTATION)
+        .filter(|node| !node.is_empty());
     let waits =
         node.is_none() && class.volume_binding_mode.as_deref() == Some("WaitForFirstConsumer");
     // The name follows from the claim's UID, so a retry cannot create a second disk.
@@ -195,7 +194,10 @@ fn create_volume(
 
 /// A class with an in-tree provisioner still gets volumes of the in-tree type.
 fn with_source(driver: Driver, provisioner: &str, handle: String) -> PersistentVolume {
-    let mut annotations = BTreeMap::from([(PROVISIONED_BY.to_owned(), provisioner.to_owned())]);
+    let mut annotations = BTreeMap::from([(
+        well_known::PROVISIONED_BY_ANNOTATION.to_owned(),
+        provisioner.to_owned(),
+    )]);
     let mut spec = PersistentVolumeSpec::default();
     let fs_type = Some("ext4".to_owned());
     if provisioner == driver.name() {
@@ -239,7 +241,8 @@ pub(super) fn delete_released(scope: &mut Scope<'_, '_>) -> Option<Plan> {
     let volume = scope.caches.get::<PersistentVolume>("", &scope.key.name)?;
     let phase = volume.status.as_ref()?.phase.as_deref()?;
     let policy = volume.spec.as_ref()?.persistent_volume_reclaim_policy.as_deref()?;
-    let is_ours = driver_of(volume.metadata.annotation(PROVISIONED_BY)?) == scope.driver.name();
+    let is_ours = driver_of(volume.metadata.annotation(well_known::PROVISIONED_BY_ANNOTATION)?)
+        == scope.driver.name();
     if phase != "Released" || policy != "Delete" || !is_ours {
         return None;
     }

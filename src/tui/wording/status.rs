@@ -3,7 +3,7 @@
 
 use podlab_model::core::{Event, Node};
 use podlab_model::node::NodeExt;
-use podlab_model::{Meta, Pod};
+use podlab_model::{Meta, Pod, well_known};
 use podlab_printers::PodSummary;
 
 use crate::theme::Meaning;
@@ -111,15 +111,11 @@ pub fn is_terminating(pod: &Pod) -> bool {
     pod.metadata.is_terminating()
 }
 
-/// The annotation of mirror Pods of static Pods. Source: `pkg/kubelet/types/pod_update.go`,
-/// `ConfigMirrorAnnotationKey`.
-const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
-
 /// Whether a Pod is the mirror Pod of a static Pod. Those of the control plane have rows of their
 /// own in the topology.
 #[must_use]
 pub fn is_static_pod(pod: &Pod) -> bool {
-    pod.metadata.annotation(MIRROR_ANNOTATION).is_some()
+    pod.metadata.annotation(well_known::MIRROR_POD_ANNOTATION).is_some()
 }
 
 #[cfg(test)]

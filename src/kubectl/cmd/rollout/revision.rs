@@ -5,7 +5,7 @@ use std::sync::Arc;
 use podlab_engine::SortedMap;
 use podlab_model::apps::{DaemonSet, Deployment, ReplicaSet, StatefulSet};
 use podlab_model::core::PodTemplateSpec;
-use podlab_model::{Kind, Meta, Object, Selector};
+use podlab_model::{Kind, Meta, Object, Selector, well_known};
 
 use crate::failure::Failure;
 use crate::flags::{Args, Text, flags};
@@ -14,9 +14,7 @@ use crate::resources::{FetchResult, Query};
 use crate::session::Session;
 
 /// The annotation with the revision number, on ReplicaSets and Deployments.
-pub(super) const REVISION: &str = "deployment.kubernetes.io/revision";
-/// The label that tells ReplicaSets apart.
-const TEMPLATE_HASH: &str = "pod-template-hash";
+pub(super) const REVISION: &str = well_known::REVISION_ANNOTATION;
 
 flags! {
     /// What selects the workloads of every rollout command.
@@ -99,7 +97,7 @@ pub(super) fn template_of(set: &ReplicaSet) -> PodTemplateSpec {
 
 pub(super) fn without_hash(mut template: PodTemplateSpec) -> PodTemplateSpec {
     if let Some(labels) = template.metadata.as_mut().and_then(|meta| meta.labels.as_mut()) {
-        labels.remove(TEMPLATE_HASH);
+        labels.remove(well_known::POD_TEMPLATE_HASH_LABEL);
     }
     template
 }

@@ -8,8 +8,8 @@ use std::sync::Arc;
 use serde_json::json;
 
 use podlab_apiserver::PatchType;
-use podlab_model::Meta;
 use podlab_model::apps::{Deployment, ReplicaSet};
+use podlab_model::{Meta, well_known};
 use podlab_printers::describe::pod_template;
 use podlab_printers::manifest as printed;
 
@@ -29,9 +29,9 @@ use crate::session::Session;
 const DEPLOYMENT_ANNOTATIONS: [&str; 6] = [
     LAST_APPLIED,
     REVISION,
-    "deployment.kubernetes.io/revision-history",
-    "deployment.kubernetes.io/desired-replicas",
-    "deployment.kubernetes.io/max-replicas",
+    well_known::REVISION_HISTORY_ANNOTATION,
+    well_known::DESIRED_REPLICAS_ANNOTATION,
+    well_known::MAX_REPLICAS_ANNOTATION,
     "deprecated.deployment.rollback.to",
 ];
 

@@ -17,7 +17,7 @@ use crate::framework::{Bulk, ClusterEvent, Enqueue, Filter, Hint, Plugin, PreFil
 use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
-use podlab_model::Meta;
+use podlab_model::{Meta, well_known};
 
 use super::{node_affinity, taint_toleration};
 
@@ -26,8 +26,7 @@ pub const REASON: &str = "node(s) didn't match pod topology spread constraints";
 pub const REASON_LABEL: &str =
     "node(s) didn't match pod topology spread constraints (missing required label)";
 
-const HOSTNAME: &str = "kubernetes.io/hostname";
-const ZONE: &str = "topology.kubernetes.io/zone";
+const HOSTNAME: &str = well_known::HOSTNAME_LABEL;
 
 /// The constraints for Pods without any.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -86,7 +85,7 @@ impl PodTopologySpread {
 
         let listed: Vec<(&str, i64)> = match &self.defaults {
             Defaults::System if is_hard => Vec::new(),
-            Defaults::System => vec![(HOSTNAME, 3), (ZONE, 5)],
+            Defaults::System => vec![(HOSTNAME, 3), (well_known::ZONE_LABEL, 5)],
             Defaults::List(list) => list
                 .iter()
                 .filter(|(_, _, hard)| *hard == is_hard)

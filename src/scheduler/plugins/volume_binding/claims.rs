@@ -5,15 +5,12 @@ use std::sync::Arc;
 use crate::framework::Rejection;
 use crate::pod_info::PodInfo;
 use crate::volumes::Volumes;
-use podlab_model::Meta;
 use podlab_model::claim::name_for;
 use podlab_model::core::{PersistentVolume, PersistentVolumeClaim, Volume};
 use podlab_model::storage::StorageClass;
+use podlab_model::{Meta, well_known};
 
 use super::REASON_UNBOUND;
-
-/// Set when both the claim and the volume refer to each other.
-const BIND_COMPLETED: &str = "pv.kubernetes.io/bind-completed";
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct ClaimSet {
@@ -77,7 +74,8 @@ pub(super) fn names(pod: &PodInfo) -> impl Iterator<Item = String> {
 
 /// Whether both the claim and the volume refer to each other.
 pub(super) fn is_bound(claim: &PersistentVolumeClaim) -> bool {
-    !volume_name(claim).is_empty() && claim.metadata.annotation(BIND_COMPLETED).is_some()
+    !volume_name(claim).is_empty()
+        && claim.metadata.annotation(well_known::BIND_COMPLETED_ANNOTATION).is_some()
 }
 
 fn volume_name(claim: &PersistentVolumeClaim) -> &str {

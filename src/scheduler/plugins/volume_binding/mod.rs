@@ -19,7 +19,7 @@ use crate::snapshot::Snapshot;
 use crate::volumes::Volumes;
 use podlab_model::core::{ObjectReference, PersistentVolume, PersistentVolumeClaim};
 use podlab_model::node_selector::NodeTerms;
-use podlab_model::{Kind, Meta, Object};
+use podlab_model::{Kind, Meta, Object, well_known};
 
 use claims::{ClaimSet, is_bound};
 use matching::{Found, find};
@@ -35,9 +35,7 @@ pub const REASON_NO_SUCH_VOLUME: &str =
 pub const REASON_UNBOUND: &str = "pod has unbound immediate PersistentVolumeClaims";
 
 /// The node for which a volume is provisioned.
-const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
-/// The binding was not made by a user.
-const BOUND_BY_CONTROLLER: &str = "pv.kubernetes.io/bound-by-controller";
+const SELECTED_NODE: &str = well_known::SELECTED_NODE_ANNOTATION;
 
 #[derive(Clone, Copy, Debug)]
 pub struct VolumeBinding;
@@ -186,7 +184,7 @@ fn bound_to(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> Persist
         .metadata
         .annotations
         .get_or_insert_default()
-        .insert(BOUND_BY_CONTROLLER.into(), "yes".into());
+        .insert(well_known::BOUND_BY_CONTROLLER_ANNOTATION.into(), "yes".into());
     volume
 }
 

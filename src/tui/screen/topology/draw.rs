@@ -9,7 +9,7 @@ use ratatui::text::{Line, Span};
 
 use podlab_model::core::Node;
 use podlab_model::resources::pod_requests;
-use podlab_model::{Kind, Meta, ObjectKey, Pod, Resource, Resources};
+use podlab_model::{Kind, Meta, ObjectKey, Pod, Resource, Resources, well_known};
 use podlab_session::{Cluster, ComponentName, ComponentState};
 
 use super::layout::{
@@ -291,8 +291,10 @@ fn draw_pod(
     // Healthy Pods are shown without their status, so that there is more space for the name.
     let word = if meaning == Meaning::Good { String::new() } else { status };
     // Only the hash in the name gives way to the status.
-    let hash =
-        pod.metadata.label("pod-template-hash").map_or(0, |hash| hash.len().saturating_sub(1));
+    let hash = pod
+        .metadata
+        .label(well_known::POD_TEMPLATE_HASH_LABEL)
+        .map_or(0, |hash| hash.len().saturating_sub(1));
     let least = pod.metadata.name().len().saturating_sub(hash).min(available);
     let name_room = if word.is_empty() {
         available
