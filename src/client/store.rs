@@ -150,7 +150,7 @@ mod tests {
                 let name = format!("pod-{}", random.below(50));
                 let node = format!("node-{}", random.below(3));
                 let mut pod = Pod::default();
-                pod.metadata.name = Some(name.clone());
+                pod.metadata.make_mut().name = Some(name.clone());
                 pod.set_node_name(node.as_str());
                 store.insert(pod.into());
                 model.insert(name, node);

@@ -98,7 +98,8 @@ fn new_claim(
 ) -> PersistentVolumeClaim {
     let mut metadata = template.metadata.clone().unwrap_or_default();
     metadata.name = Some(name);
-    metadata.namespace.clone_from(&pod.metadata.namespace);
-    metadata.owner_references = Some(vec![controller_reference(Kind::Pod, &pod.metadata)]);
+    metadata.namespace.clone_from(&pod.metadata.common().namespace);
+    metadata.owner_references =
+        Some(vec![controller_reference(Kind::Pod, pod.metadata.expanded())]);
     PersistentVolumeClaim { metadata, spec: Some(template.spec.clone()), status: None }
 }

@@ -77,7 +77,7 @@ impl Controller for PodGarbageCollector {
 
         if has_terminated {
             let terminated = Terminated {
-                was_evicted: pod.status.reason.as_deref() == Some("Evicted"),
+                was_evicted: pod.status.expanded().reason.as_deref() == Some("Evicted"),
                 created_at: pod.metadata.created_at(),
             };
             self.terminated.insert(delta.object().key(), terminated);

@@ -76,8 +76,13 @@ fn reason(pod: &Pod) -> String {
     }
 
     // The earliest obstacle is the one to show: scheduling, then a container, then readiness.
-    let mut statuses =
-        pod.status.init_container_statuses.iter().flatten().chain(pod.container_statuses());
+    let mut statuses = pod
+        .status
+        .expanded()
+        .init_container_statuses
+        .iter()
+        .flatten()
+        .chain(pod.container_statuses());
     let waiting =
         statuses.find_map(|status| status.state.as_ref()?.waiting.as_ref()?.reason.as_deref());
     let reason = false_condition_reason(pod, "PodScheduled")

@@ -249,8 +249,10 @@ mod tests {
     fn claim_of(pod: &Pod) -> PersistentVolumeClaim {
         let mut claim = PersistentVolumeClaim::default();
         claim.metadata.name = Some("web-scratch".into());
-        claim.metadata.owner_references =
-            Some(vec![podlab_model::meta::controller_reference(Kind::Pod, &pod.metadata)]);
+        claim.metadata.owner_references = Some(vec![podlab_model::meta::controller_reference(
+            Kind::Pod,
+            pod.metadata.expanded(),
+        )]);
         claim
     }
 
@@ -260,11 +262,11 @@ mod tests {
         let claim = claim_of(&pod);
         assert!(uses(&pod, &claim));
 
-        pod.metadata.deletion_timestamp =
+        pod.metadata.make_mut().deletion_timestamp =
             Some(podlab_model::time::time(podlab_engine::SimTime::ZERO));
-        pod.metadata.deletion_grace_period_seconds = Some(30);
+        pod.metadata.make_mut().deletion_grace_period_seconds = Some(30);
         assert!(uses(&pod, &claim));
-        pod.metadata.deletion_grace_period_seconds = Some(0);
+        pod.metadata.make_mut().deletion_grace_period_seconds = Some(0);
         assert!(!uses(&pod, &claim));
     }
 

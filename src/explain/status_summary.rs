@@ -92,10 +92,10 @@ fn pod_summary(cluster: &Cluster, pod: &Pod) -> String {
     {
         return condition.message.clone().unwrap_or_default();
     }
-    if let Some(message) = pod.status.message.as_ref().filter(|_| pod.is_terminal()) {
+    if let Some(message) = pod.status.expanded().message.as_ref().filter(|_| pod.is_terminal()) {
         return format!(
             "{}: {message}",
-            pod.status.reason.as_deref().unwrap_or_else(|| pod.phase())
+            pod.status.expanded().reason.as_deref().unwrap_or_else(|| pod.phase())
         );
     }
     if let Some(condition) =
@@ -139,7 +139,7 @@ fn pod_summary(cluster: &Cluster, pod: &Pod) -> String {
 
 /// Those of the init containers first.
 fn statuses(pod: &Pod) -> impl Iterator<Item = &ContainerStatus> {
-    pod.status.init_container_statuses.iter().flatten().chain(pod.container_statuses())
+    pod.status.expanded().init_container_statuses.iter().flatten().chain(pod.container_statuses())
 }
 
 fn waiting_summary(status: &ContainerStatus) -> Option<String> {

@@ -91,7 +91,7 @@ impl VolumeChain<'_> {
         let pod = self
             .user
             .filter(|(pod, _)| pod.has_phase(PodPhase::Pending))
-            .map(|(pod, _)| &*pod.metadata);
+            .map(|(pod, _)| pod.metadata.expanded());
         // An unbound claim explains more than the Pod that waits for it.
         let uid = &claim.or(pod)?.uid;
 

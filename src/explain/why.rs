@@ -96,8 +96,8 @@ pub fn why(cluster: &Cluster, key: &ObjectKey) -> Why {
         if pod.node_name().is_empty() {
             why.counterfactuals = cluster.counterfactuals(pod);
         }
-        let is_about_preemption =
-            pod.condition("DisruptionTarget").is_some() || pod.status.nominated_node_name.is_some();
+        let is_about_preemption = pod.condition("DisruptionTarget").is_some()
+            || pod.status.expanded().nominated_node_name.is_some();
         why.room = if is_about_preemption { cluster.recent_preemption(key) } else { None };
         why.signals = signals(cluster, key);
     }

@@ -27,6 +27,7 @@ pub struct PerPodSpec {
 
 impl PerPodSpec {
     /// Moves the per-Pod fields out of `spec`.
+    #[expect(clippy::disallowed_fields, reason = "this is where the node leaves the spec")]
     pub(super) fn extract(spec: &mut Arc<PodSpec>) -> Self {
         let node = spec.node_name.as_deref().map(Arc::from);
         if node.is_some() {
@@ -41,6 +42,7 @@ impl PerPodSpec {
     }
 
     /// `spec` with the per-Pod fields restored.
+    #[expect(clippy::disallowed_fields, reason = "this is where the node returns")]
     pub(super) fn full_spec<'a>(&self, spec: &'a PodSpec) -> Cow<'a, PodSpec> {
         if self.node.is_none() && self.token_volume.is_none() {
             return Cow::Borrowed(spec);

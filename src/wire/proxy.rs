@@ -267,7 +267,7 @@ fn container_ports(pod: &Pod) -> impl Iterator<Item = &ContainerPort> {
 
 /// `None` until the Pod has an address.
 fn pod_backend(pod: &Pod, port: u16) -> Option<Backend> {
-    let address = pod.status.pod_ip.clone()?;
+    let address = pod.status.expanded().pod_ip.clone()?;
     Some(Backend {
         namespace: pod.metadata.namespace().to_owned(),
         pod: pod.metadata.name().to_owned(),

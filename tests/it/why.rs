@@ -31,7 +31,7 @@ fn pods(cluster: &Cluster) -> Vec<String> {
         .objects(Kind::Pod)
         .iter()
         .filter_map(Pod::of)
-        .filter_map(|pod| pod.metadata.name.clone())
+        .filter_map(|pod| pod.metadata.expanded().name.clone())
         .collect()
 }
 

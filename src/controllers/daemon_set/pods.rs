@@ -59,7 +59,7 @@ pub fn pod(set: &DaemonSet, node: &str, hash: &str) -> Pod {
     let template = set.spec.as_ref().map(|spec| spec.template.clone()).unwrap_or_default();
     let mut pod = PodTemplate::new(&template, Kind::DaemonSet, &set.metadata).pod();
 
-    let labels = pod.metadata.labels.get_or_insert_default();
+    let labels = pod.metadata.make_mut().labels.get_or_insert_default();
     labels.insert(REVISION_LABEL.into(), hash.to_owned());
     if let Some(generation) = set.metadata.annotation(GENERATION) {
         labels.insert(GENERATION_LABEL.into(), generation.to_owned());

@@ -93,8 +93,8 @@ mod tests {
     #[test]
     fn the_wait_after_a_deletion_does_not_include_the_grace_period() {
         let mut pod = Pod::default();
-        pod.metadata.deletion_timestamp = Some(time::time(SimTime::from_secs(130)));
-        pod.metadata.deletion_grace_period_seconds = Some(30);
+        pod.metadata.make_mut().deletion_timestamp = Some(time::time(SimTime::from_secs(130)));
+        pod.metadata.make_mut().deletion_grace_period_seconds = Some(30);
         assert_eq!(next_try(&[Arc::new(pod)]), Some(SimTime::from_secs(110)));
     }
 }

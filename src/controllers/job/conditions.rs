@@ -144,7 +144,7 @@ fn is_past_limit_on_failure(job: &Job, counts: &PodCounts, limit: i32) -> bool {
 
     let mut total = 0_i32;
     for pod in &counts.active {
-        let init = pod.status.init_container_statuses.iter().flatten();
+        let init = pod.status.expanded().init_container_statuses.iter().flatten();
         for status in pod.container_statuses().iter().chain(init) {
             total = total.wrapping_add(status.restart_count);
         }

@@ -23,21 +23,21 @@ pub(super) fn pod(
 ) -> Pod {
     let mut pod = template.pod();
     // The Pod is born with the finalizer, so it cannot disappear before it is counted.
-    pod.metadata.finalizers.get_or_insert_default().push(FINALIZER.to_owned());
+    pod.metadata.make_mut().finalizers.get_or_insert_default().push(FINALIZER.to_owned());
     if let Some(index) = index {
         set_index(job, &mut pod, index);
     }
     for (key, value) in carried {
-        pod.metadata.annotations.get_or_insert_default().insert(key.into(), value);
+        pod.metadata.make_mut().annotations.get_or_insert_default().insert(key.into(), value);
     }
     pod
 }
 
 fn set_index(job: &Job, pod: &mut Pod, index: i32) {
     let text = index.to_string();
-    pod.metadata.annotations.get_or_insert_default().insert(INDEX.into(), text.clone());
-    pod.metadata.labels.get_or_insert_default().insert(INDEX.into(), text);
-    pod.metadata.generate_name = Some(format!("{}-{index}-", job.metadata.name()));
+    pod.metadata.make_mut().annotations.get_or_insert_default().insert(INDEX.into(), text.clone());
+    pod.metadata.make_mut().labels.get_or_insert_default().insert(INDEX.into(), text);
+    pod.metadata.make_mut().generate_name = Some(format!("{}-{index}-", job.metadata.name()));
 
     // With a headless Service, the predictable host name lets the Pods of a Job find each other.
     let spec = pod.spec_mut();

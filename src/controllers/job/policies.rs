@@ -73,7 +73,7 @@ fn by_exit_code<'p>(
     pod: &'p Pod,
     wanted: &PodFailurePolicyOnExitCodesRequirement,
 ) -> Option<(&'p str, i32)> {
-    let init = pod.status.init_container_statuses.iter().flatten();
+    let init = pod.status.expanded().init_container_statuses.iter().flatten();
     pod.container_statuses()
         .iter()
         .chain(init)
@@ -95,7 +95,7 @@ fn matching_exit_code(
 
 /// The type of the first condition of the rule that the Pod has.
 fn by_condition(pod: &Pod, rule: &PodFailurePolicyRule) -> Option<String> {
-    let held = pod.status.conditions.as_deref().unwrap_or_default();
+    let held = pod.status.expanded().conditions.as_deref().unwrap_or_default();
     let pattern = rule.on_pod_conditions.iter().flatten().find(|pattern| {
         let wanted = pattern.status.as_deref().unwrap_or("True");
         held.iter().any(|condition| condition.type_ == pattern.type_ && condition.status == wanted)
@@ -224,8 +224,8 @@ mod tests {
 
     fn failed(code: i32) -> Pod {
         let mut pod = Pod::default();
-        pod.metadata.name = Some("p".into());
-        pod.metadata.namespace = Some("n".into());
+        pod.metadata.make_mut().name = Some("p".into());
+        pod.metadata.make_mut().namespace = Some("n".into());
         let status = json!({"phase": "Failed", "containerStatuses": [{
             "name": "c", "image": "i", "imageID": "", "ready": false, "restartCount": 0,
             "state": {"terminated": {"exitCode": code}}}]});
@@ -257,7 +257,7 @@ mod tests {
         failures.add(&job, 0, &pod);
         assert!(failures.failed.is_empty());
         assert_eq!(failures.annotations(0), [(FAILURES, "1".to_owned())]);
-        pod.metadata.annotations = Some([(FAILURES.to_owned(), "1".to_owned())].into());
+        pod.metadata.make_mut().annotations = Some([(FAILURES.to_owned(), "1".to_owned())].into());
         failures.add(&job, 0, &pod);
         assert_eq!(failures.failed.to_string(), "0");
     }

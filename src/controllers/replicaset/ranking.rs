@@ -226,7 +226,7 @@ fn restarts(pod: &Pod, sidecars: bool) -> i32 {
     if pod.status.has_no_exits() {
         return 0;
     }
-    let init = pod.status.init_container_statuses.as_deref().unwrap_or_default();
+    let init = pod.status.expanded().init_container_statuses.as_deref().unwrap_or_default();
     let statuses = if sidecars { init } else { pod.container_statuses() };
     statuses.iter().map(|status| status.restart_count).max().unwrap_or(0)
 }
@@ -277,9 +277,9 @@ mod tests {
 
     fn pod(name: &str, node: &str, ready_at: Option<u64>) -> Pod {
         let mut pod = Pod::default();
-        pod.metadata.name = Some(name.into());
-        pod.metadata.uid = Some(name.into());
-        pod.metadata.creation_timestamp = Some(time::time(SimTime::ZERO));
+        pod.metadata.make_mut().name = Some(name.into());
+        pod.metadata.make_mut().uid = Some(name.into());
+        pod.metadata.make_mut().creation_timestamp = Some(time::time(SimTime::ZERO));
         pod.set_node_name(node);
         pod.status_mut().phase = Some("Running".into());
         if let Some(at) = ready_at {
@@ -300,7 +300,7 @@ mod tests {
             let similar = |index: usize| {
                 let mut pod =
                     pod(&random.uuid(), "node-1", (index % 10 != 9).then(|| 10 + random.below(2)));
-                pod.metadata.creation_timestamp =
+                pod.metadata.make_mut().creation_timestamp =
                     Some(time::time(SimTime::from_secs(random.below(2))));
                 Arc::new(pod)
             };
@@ -336,7 +336,8 @@ mod tests {
     #[test]
     fn ready_pods_are_ranked_by_cost_colocation_age_and_restarts() {
         let mut cheap = pod("cheap", "n9", Some(10));
-        cheap.metadata.annotations = Some([(DELETION_COST.to_owned(), "-1".to_owned())].into());
+        cheap.metadata.make_mut().annotations =
+            Some([(DELETION_COST.to_owned(), "-1".to_owned())].into());
         let mut restarted = pod("restarted", "n3", Some(10));
         let status = ContainerStatus { restart_count: 3, ..ContainerStatus::default() };
         restarted.status_mut().container_statuses = Some(vec![status]);
@@ -353,7 +354,8 @@ mod tests {
     #[test]
     fn each_pod_has_the_criterion_that_ranked_it() {
         let mut dear = pod("dear", "n4", Some(10));
-        dear.metadata.annotations = Some([(DELETION_COST.to_owned(), "7".to_owned())].into());
+        dear.metadata.make_mut().annotations =
+            Some([(DELETION_COST.to_owned(), "7".to_owned())].into());
         let pods = [
             pod("fresh", "n1", Some(9_990)),
             dear,

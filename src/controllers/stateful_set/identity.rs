@@ -30,10 +30,10 @@ pub fn pod_name(set: &StatefulSet, ordinal: i32) -> String {
 pub fn pod(set: &StatefulSet, ordinal: i32, template: &PodTemplateSpec, revision: &str) -> Pod {
     let mut pod = PodTemplate::new(template, Kind::StatefulSet, &set.metadata).pod();
     let name = pod_name(set, ordinal);
-    pod.metadata.generate_name = Some(format!("{}-", set.metadata.name()));
-    pod.metadata.name = Some(name.clone());
+    pod.metadata.make_mut().generate_name = Some(format!("{}-", set.metadata.name()));
+    pod.metadata.make_mut().name = Some(name.clone());
 
-    let labels = pod.metadata.labels.get_or_insert_default();
+    let labels = pod.metadata.make_mut().labels.get_or_insert_default();
     labels.insert(well_known::STATEFUL_SET_POD_NAME_LABEL.into(), name.clone());
     labels.insert(POD_INDEX.into(), ordinal.to_string());
     labels.insert(REVISION_LABEL.into(), revision.to_owned());

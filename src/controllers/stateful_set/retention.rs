@@ -33,11 +33,11 @@ pub fn with_owners(
     let mut owners = claim.metadata.owners().to_vec();
     owners.retain(|owner| {
         !is_about(owner, Kind::StatefulSet, &set.metadata)
-            && !is_about(owner, Kind::Pod, &pod.metadata)
+            && !is_about(owner, Kind::Pod, pod.metadata.expanded())
     });
     if !has_another {
         if when_scaled && is_surplus {
-            owners.push(controller_reference(Kind::Pod, &pod.metadata));
+            owners.push(controller_reference(Kind::Pod, pod.metadata.expanded()));
         } else if when_deleted {
             owners.push(controller_reference(Kind::StatefulSet, &set.metadata));
         }
@@ -67,8 +67,8 @@ mod tests {
             "spec": {"selector": {}, "template": {}, "persistentVolumeClaimRetentionPolicy": policy}}))
         .unwrap();
         let mut pod = Pod::default();
-        pod.metadata.name = Some("db-1".into());
-        pod.metadata.uid = Some("p".into());
+        pod.metadata.make_mut().name = Some("db-1".into());
+        pod.metadata.make_mut().uid = Some("p".into());
         let claim = PersistentVolumeClaim::default();
         let claim = with_owners(&claim, &set, &pod, is_surplus).unwrap_or(claim);
         claim

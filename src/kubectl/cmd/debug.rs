@@ -413,7 +413,10 @@ pub(super) fn attach_when_ready(
 }
 
 fn container_status<'p>(pod: &'p Pod, name: &str) -> Option<&'p ContainerStatus> {
-    let lists = [&pod.status.container_statuses, &pod.status.ephemeral_container_statuses];
+    let lists = [
+        &pod.status.expanded().container_statuses,
+        &pod.status.expanded().ephemeral_container_statuses,
+    ];
     lists.into_iter().flatten().flatten().find(|status| status.name == name)
 }
 

@@ -160,7 +160,7 @@ fn wait_for_exit(session: &mut Session<'_>, key: &ObjectKey) -> Result<(), Failu
             continue;
         }
 
-        let statuses = pod.status.container_statuses.iter().flatten();
+        let statuses = pod.status.expanded().container_statuses.iter().flatten();
         let terminated = statuses
             .filter_map(|status| status.state.as_ref()?.terminated.as_ref())
             .find(|terminated| terminated.exit_code != 0);

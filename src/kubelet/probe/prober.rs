@@ -287,8 +287,9 @@ impl<'a> Prober<'a> {
 
         // After a restart of the kubelet, the status is the one that it has read from the API.
         let name = &self.slot.spec(self.pod).name;
-        let inits = self.reported.init_container_statuses.iter().flatten();
-        let mut statuses = self.reported.container_statuses.iter().flatten().chain(inits);
+        let inits = self.reported.expanded().init_container_statuses.iter().flatten();
+        let mut statuses =
+            self.reported.expanded().container_statuses.iter().flatten().chain(inits);
         let state =
             statuses.find(|status| status.name == *name).and_then(|status| status.state.as_ref());
         state.is_some_and(|state| state.running.is_some())

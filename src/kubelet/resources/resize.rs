@@ -133,7 +133,7 @@ pub(crate) fn restore_allocated(pod: Arc<Pod>) -> (Arc<Pod>, Resize) {
 
 /// The resources that the last status shows as allocated to a container.
 fn reported_resources(pod: &Pod, name: &str) -> Option<ResourceRequirements> {
-    let inits = pod.status.init_container_statuses.iter().flatten();
+    let inits = pod.status.expanded().init_container_statuses.iter().flatten();
     let status = inits.chain(pod.container_statuses()).find(|status| status.name == name)?;
     let requests = status.allocated_resources.clone()?;
     Some(ResourceRequirements {

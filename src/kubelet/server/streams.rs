@@ -149,7 +149,7 @@ fn find_container<'a>(
     worker: &'a PodWorker,
     name: Option<&str>,
 ) -> Result<(usize, &'a ContainerSlot), String> {
-    let pod = worker.pod.metadata.name.as_deref().unwrap_or_default();
+    let pod = worker.pod.metadata.expanded().name.as_deref().unwrap_or_default();
     let Some(name) = name.filter(|name| !name.is_empty()) else {
         let mut apps = worker.slots.iter().enumerate().filter(|(_, slot)| slot.role == Role::App);
         return match (apps.next(), apps.next()) {
@@ -186,7 +186,7 @@ fn log_container(
 ) -> Result<ContainerId, String> {
     let (_, slot) = find_container(worker, options.container.as_deref())?;
     let name = &slot.spec(&worker.pod).name;
-    let pod = worker.pod.metadata.name.as_deref().unwrap_or_default();
+    let pod = worker.pod.metadata.expanded().name.as_deref().unwrap_or_default();
 
     if options.previous {
         // While a container waits for its restart, its last instance is the previous one.
@@ -222,9 +222,9 @@ fn log_container(
 fn waiting_reason<'a>(worker: &'a PodWorker, name: &str) -> Option<&'a str> {
     let status = &worker.report.status;
     let lists = [
-        &status.container_statuses,
-        &status.init_container_statuses,
-        &status.ephemeral_container_statuses,
+        &status.expanded().container_statuses,
+        &status.expanded().init_container_statuses,
+        &status.expanded().ephemeral_container_statuses,
     ];
     let status = lists.into_iter().flatten().flatten().find(|status| status.name == name)?;
     status.state.as_ref()?.waiting.as_ref()?.reason.as_deref()

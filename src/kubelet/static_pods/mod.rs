@@ -37,11 +37,11 @@ pub fn from_manifest(manifest: &Pod, scope: &Scope<'_, '_>) -> Arc<Pod> {
         .unwrap_or("default");
     // The hash covers the spec, so a changed manifest is a new Pod.
     let hash = hash(&format!("{node}/{namespace}/{name}/{:?}", pod.spec));
-    pod.metadata.namespace = Some(namespace.to_owned());
-    pod.metadata.name = Some(format!("{name}-{node}"));
-    pod.metadata.uid = Some(hash.clone());
+    pod.metadata.make_mut().namespace = Some(namespace.to_owned());
+    pod.metadata.make_mut().name = Some(format!("{name}-{node}"));
+    pod.metadata.make_mut().uid = Some(hash.clone());
 
-    let annotations = pod.metadata.annotations.get_or_insert_with(BTreeMap::new);
+    let annotations = pod.metadata.make_mut().annotations.get_or_insert_with(BTreeMap::new);
     annotations.insert(HASH_ANNOTATION.to_owned(), hash);
     annotations.insert(SEEN_ANNOTATION.to_owned(), time::timestamp(scope.ctx.now).to_string());
     annotations.insert(SOURCE_ANNOTATION.to_owned(), "file".to_owned());
@@ -67,16 +67,17 @@ fn hash(text: &str) -> String {
 pub fn create_mirror(number: PodNumber, pod: &Arc<Pod>, scope: &mut Scope<'_, '_>) {
     let mut mirror = Pod::clone(pod);
     // The API server gives the mirror a UID of its own. The annotation ties it to this manifest.
-    mirror.metadata.uid = None;
+    mirror.metadata.make_mut().uid = None;
     let hash = pod.metadata.annotation(HASH_ANNOTATION).unwrap_or_default().to_owned();
     mirror
         .metadata
+        .make_mut()
         .annotations
         .get_or_insert_with(BTreeMap::new)
         .insert(MIRROR_ANNOTATION.to_owned(), hash);
 
     if let Some(node) = scope.node() {
-        mirror.metadata.owner_references = Some(vec![OwnerReference {
+        mirror.metadata.make_mut().owner_references = Some(vec![OwnerReference {
             api_version: "v1".to_owned(),
             kind: "Node".to_owned(),
             name: node.metadata.name().to_owned(),

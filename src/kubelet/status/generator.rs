@@ -114,7 +114,7 @@ impl<'a> StatusGenerator<'a> {
             message: Some(termination.message.to_string()),
             qos_class: Some(qos_class(&self.pod.spec).as_str().to_owned()),
             start_time: Some(time::time(self.worker.seen_at)),
-            conditions: self.pod.status.conditions.clone(),
+            conditions: self.pod.status.expanded().conditions.clone(),
             observed_generation: self.pod.metadata.common().generation,
             ..PodStatus::default()
         }

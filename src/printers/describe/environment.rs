@@ -83,8 +83,8 @@ fn pod_field(pod: &Pod, path: &str) -> String {
         "metadata.name" => meta.name().to_owned(),
         "metadata.namespace" => meta.namespace().to_owned(),
         "metadata.uid" => meta.uid().to_owned(),
-        "metadata.labels" => format_map(meta.labels.as_ref()),
-        "metadata.annotations" => format_map(meta.annotations.as_ref()),
+        "metadata.labels" => format_map(meta.common().labels.as_ref()),
+        "metadata.annotations" => format_map(meta.common().annotations.as_ref()),
         _ => {
             let value = match path.strip_suffix("']").and_then(|rest| rest.split_once("['")) {
                 Some(("metadata.labels", key)) => meta.label(key),

@@ -48,7 +48,7 @@ pub(super) fn describe(text: &mut DescribeWriter, status: &NodeStatus, pods: &[&
             )
         });
 
-        let age = since(pod.metadata.creation_timestamp.as_ref(), text.now);
+        let age = since(pod.metadata.expanded().creation_timestamp.as_ref(), text.now);
         let namespace = pod.metadata.namespace();
         let name = pod.metadata.name();
         text.line(1, format_args!("{namespace}\t{name}\t\t{}\t{age}", cells.join("\t")));

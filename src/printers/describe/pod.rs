@@ -22,22 +22,22 @@ pub(super) fn describe(text: &mut DescribeWriter, pod: &Pod) {
 
     let status = &pod.status;
     if let Some(containers) = spec.init_containers.non_empty() {
-        let statuses = status.init_container_statuses.as_deref();
+        let statuses = status.expanded().init_container_statuses.as_deref();
         container::describe(text, "Init Containers", containers, statuses, Some(pod));
     }
 
-    let statuses = status.container_statuses.as_deref();
+    let statuses = status.expanded().container_statuses.as_deref();
     container::describe(text, "Containers", &spec.containers, statuses, Some(pod));
 
     if let Some(containers) = spec.ephemeral_containers.non_empty() {
         let containers: Vec<Container> = containers.iter().map(to_container).collect();
-        let statuses = status.ephemeral_container_statuses.as_deref();
+        let statuses = status.expanded().ephemeral_container_statuses.as_deref();
         container::describe(text, "Ephemeral Containers", &containers, statuses, Some(pod));
     }
 
     write_conditions(text, pod);
     volume::describe(text, spec.volumes.as_deref(), "");
-    text.field(0, "QoS Class", status.qos_class.or_empty());
+    text.field(0, "QoS Class", status.expanded().qos_class.or_empty());
     text.labels("Node-Selectors", spec.node_selector.as_ref());
     text.tolerations("Tolerations", spec.tolerations.as_deref());
     write_topology_spread(text, &spec, "");
@@ -55,13 +55,17 @@ fn write_header(text: &mut DescribeWriter, pod: &Pod) {
 
     match pod.node_name() {
         "" => text.field(0, "Node", NONE),
-        node => text.field(0, "Node", format_args!("{node}/{}", pod.status.host_ip.or_empty())),
+        node => text.field(
+            0,
+            "Node",
+            format_args!("{node}/{}", pod.status.expanded().host_ip.or_empty()),
+        ),
     }
 
-    if let Some(at) = &pod.status.start_time {
+    if let Some(at) = &pod.status.expanded().start_time {
         text.field(0, "Start Time", rfc1123(Some(at)));
     }
-    text.labels("Labels", pod.metadata.labels.as_ref());
+    text.labels("Labels", pod.metadata.common().labels.as_ref());
     text.annotations("Annotations", pod.metadata.common().annotations.as_ref());
 }
 
@@ -70,14 +74,14 @@ fn write_status(text: &mut DescribeWriter, pod: &Pod) {
     if pod.is_terminal() {
         text.field(0, "Status", pod.phase());
     } else {
-        text.status(&pod.metadata, pod.phase());
+        text.status(pod.metadata.expanded(), pod.phase());
         if pod.metadata.is_terminating() {
             let grace = pod.metadata.common().deletion_grace_period_seconds.unwrap_or(0);
             text.field(0, "Termination Grace Period", format_args!("{grace}s"));
         }
     }
-    text.optional(0, "Reason", pod.status.reason.as_deref());
-    text.optional(0, "Message", pod.status.message.as_deref());
+    text.optional(0, "Reason", pod.status.expanded().reason.as_deref());
+    text.optional(0, "Message", pod.status.expanded().message.as_deref());
 
     let profile =
         pod.spec.security_context.as_ref().and_then(|context| context.seccomp_profile.as_ref());
@@ -87,7 +91,7 @@ fn write_status(text: &mut DescribeWriter, pod: &Pod) {
     }
 
     text.field(0, "IP", pod.ip());
-    match pod.status.pod_ips.non_empty() {
+    match pod.status.expanded().pod_ips.non_empty() {
         None => text.field(0, "IPs", NONE),
         Some(ips) => {
             text.line(0, "IPs:");
@@ -97,8 +101,8 @@ fn write_status(text: &mut DescribeWriter, pod: &Pod) {
         }
     }
 
-    write_controlled_by(text, &pod.metadata);
-    text.optional(0, "NominatedNodeName", pod.status.nominated_node_name.as_deref());
+    write_controlled_by(text, pod.metadata.expanded());
+    text.optional(0, "NominatedNodeName", pod.status.expanded().nominated_node_name.as_deref());
 }
 
 pub(super) fn write_controlled_by(text: &mut DescribeWriter, meta: &metav1::ObjectMeta) {
@@ -120,7 +124,7 @@ fn write_conditions(text: &mut DescribeWriter, pod: &Pod) {
         }
     }
 
-    let conditions = pod.status.conditions.or_empty();
+    let conditions = pod.status.expanded().conditions.or_empty();
     if !conditions.is_empty() {
         text.line(0, "Conditions:");
         text.line(1, "Type\tStatus");

@@ -67,7 +67,7 @@ impl PodSummary {
         }
 
         if pod.metadata.is_terminating() {
-            if pod.status.reason.as_deref() == Some("NodeLost") {
+            if pod.status.expanded().reason.as_deref() == Some("NodeLost") {
                 summary.status = "Unknown".into();
             } else if !pod.is_terminal() {
                 summary.status = "Terminating".into();
@@ -90,7 +90,7 @@ impl PodSummary {
     /// Returns whether the Pod is still initializing.
     fn read_init_containers(&mut self, pod: &Pod) -> bool {
         let specs = pod.spec.init_containers.or_empty();
-        let statuses = pod.status.init_container_statuses.or_empty();
+        let statuses = pod.status.expanded().init_container_statuses.or_empty();
         for (index, status) in statuses.iter().enumerate() {
             self.count_restarts(status);
 
@@ -123,7 +123,7 @@ impl PodSummary {
     fn read_containers(&mut self, pod: &Pod) {
         self.restarts = 0;
         self.last_restart = None;
-        for status in pod.status.init_container_statuses.iter().flatten() {
+        for status in pod.status.expanded().init_container_statuses.iter().flatten() {
             if is_of_sidecar(status, pod) {
                 self.count_restarts(status);
             }
@@ -195,7 +195,7 @@ fn base_status(pod: &Pod) -> String {
     if gated == Some("SchedulingGated") {
         return "SchedulingGated".into();
     }
-    let reason = pod.status.reason.non_empty();
+    let reason = pod.status.expanded().reason.non_empty();
     reason.unwrap_or_else(|| pod.phase()).to_owned()
 }
 

@@ -111,7 +111,7 @@ impl ContainerExits {
             namespace: meta.namespace().into(),
             pod: meta.name().into(),
             container: container.into(),
-            labels: Arc::new(meta.labels.clone().unwrap_or_default()),
+            labels: Arc::new(meta.common().labels.clone().unwrap_or_default()),
             code: ended.exit_code,
             reason: ended.reason.as_deref().unwrap_or_default().into(),
             at,

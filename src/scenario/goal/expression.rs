@@ -101,7 +101,8 @@ impl Expression {
         self.dependencies.pods.iter().any(|(namespace, pods)| {
             let is_in_namespace = namespace.is_empty() || *namespace == meta.namespace();
             is_in_namespace
-                && pods.matches(meta.name(), meta.labels.as_ref().unwrap_or(&BTreeMap::new()))
+                && pods
+                    .matches(meta.name(), meta.common().labels.as_ref().unwrap_or(&BTreeMap::new()))
         })
     }
 

@@ -42,9 +42,9 @@ fn mistakes_are_told_with_a_suggestion() {
 fn a_goal_knows_whom_it_asks_about() {
     let pod = |name: &str, app: &str| {
         let mut pod = Pod::default();
-        pod.metadata.name = Some(name.into());
-        pod.metadata.namespace = Some("default".into());
-        pod.metadata.labels = Some([("app".to_owned(), app.to_owned())].into());
+        pod.metadata.make_mut().name = Some(name.into());
+        pod.metadata.make_mut().namespace = Some("default".into());
+        pod.metadata.make_mut().labels = Some([("app".to_owned(), app.to_owned())].into());
         pod
     };
     let about = |source: &str, pod: &Pod| Expression::compile(source).unwrap().is_about(pod);

@@ -16,7 +16,7 @@ pub fn pod_status(pod: &Pod) -> (String, Meaning) {
         "Running" if summary.ready < summary.containers => Meaning::Busy,
         "Pending" if pod.node_name().is_empty() => Meaning::Warning,
         // All containers exited with 0, but the Pod has failed: it was evicted.
-        "Completed" if pod.status.phase.as_deref() == Some("Failed") => Meaning::Warning,
+        "Completed" if pod.status.expanded().phase.as_deref() == Some("Failed") => Meaning::Warning,
         other => word_meaning(other),
     };
     (summary.status, meaning)

@@ -67,7 +67,8 @@ fn what_was_played_becomes_a_solution_for_any_seed() {
         enter(session, line);
     }
     session.run_for(SimDuration::from_secs(15));
-    let pod = session.cluster().find_pod("app=web").unwrap().metadata.name.clone().unwrap();
+    let pod =
+        session.cluster().find_pod("app=web").unwrap().metadata.expanded().name.clone().unwrap();
     let shell = enter(session, &format!("exec -it {pod} -- sh"));
     session.type_at_terminal(shell, b"touch /tmp/b\x7fa\rexit\r".to_vec());
     let ssh = enter(session, "ssh node-1");

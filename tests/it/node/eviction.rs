@@ -54,9 +54,9 @@ fn a_full_disk_costs_unused_images_first_and_then_pods() {
     world.apply(Kind::Pod, sleeper("late", "true"));
     world.run_for(1);
     let status = &world.pod("late").status;
-    assert_eq!(status.reason.as_deref(), Some("Evicted"));
+    assert_eq!(status.expanded().reason.as_deref(), Some("Evicted"));
     assert_eq!(
-        status.message.as_deref(),
+        status.expanded().message.as_deref(),
         Some("Pod was rejected: The node had condition: [DiskPressure]. ")
     );
 }
@@ -83,8 +83,8 @@ fn a_disk_without_inodes_is_full_although_there_is_room() {
     assert_eq!((output.trim_end(), code), ("touch: /tmp/one-more: No space left on device", 1));
     world.run_for(11);
     let status = &world.pod("web").status;
-    assert_eq!(status.reason.as_deref(), Some("Evicted"));
-    insta::assert_snapshot!(status.message.as_deref().unwrap(), @"The node was low on resource: inodes. Threshold quantity: 128Ki, available: 0.");
+    assert_eq!(status.expanded().reason.as_deref(), Some("Evicted"));
+    insta::assert_snapshot!(status.expanded().message.as_deref().unwrap(), @"The node was low on resource: inodes. Threshold quantity: 128Ki, available: 0.");
 }
 
 #[test]
@@ -159,8 +159,8 @@ fn memory_that_runs_short_costs_the_pod_that_is_furthest_above_its_request() {
     world.run_for(25);
     let status = &world.pod("greedy").status;
     assert_eq!(
-        (status.reason.as_deref(), world.pod("modest").phase()),
+        (status.expanded().reason.as_deref(), world.pod("modest").phase()),
         (Some("Evicted"), "Running")
     );
-    insta::assert_snapshot!(status.message.as_deref().unwrap(), @"The node was low on resource: memory. Threshold quantity: 1Gi, available: 896Mi. Container app was using 2000Mi, request is 100Mi, has larger consumption of memory.");
+    insta::assert_snapshot!(status.expanded().message.as_deref().unwrap(), @"The node was low on resource: memory. Threshold quantity: 1Gi, available: 896Mi. Container app was using 2000Mi, request is 100Mi, has larger consumption of memory.");
 }

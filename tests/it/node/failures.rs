@@ -162,6 +162,7 @@ fn an_init_container_that_fails_for_good() {
     let conditions: Vec<String> = world
         .pod("never")
         .status
+        .expanded()
         .conditions
         .iter()
         .flatten()
@@ -242,7 +243,7 @@ fn a_process_beyond_its_memory_limit() {
     7.447 status Pending app-OOMKilled(137)#0
     8.697 status Failed app-OOMKilled(137)#0
     "#);
-    assert_eq!(world.pod("greedy").status.qos_class.as_deref(), Some("Burstable"));
+    assert_eq!(world.pod("greedy").status.expanded().qos_class.as_deref(), Some("Burstable"));
 }
 
 #[test]
@@ -258,7 +259,7 @@ fn a_pod_that_does_not_fit_is_refused() {
     6.005 Warning OutOfcpu Node didn't have enough resource: cpu, requested: 3000, used: 0, capacity: 2000
     6.005 status Failed 
     ");
-    assert_eq!(world.pod("large").status.reason.as_deref(), Some("OutOfcpu"));
+    assert_eq!(world.pod("large").status.expanded().reason.as_deref(), Some("OutOfcpu"));
 }
 
 #[test]

@@ -47,7 +47,7 @@ fn ordinary_pods_end_first_and_critical_ones_get_what_is_kept_for_them() {
         ("False", Some("node is shutting down"))
     );
     let late = &world.pod("late").status;
-    assert_eq!(late.reason.as_deref(), Some("NodeShutdown"));
+    assert_eq!(late.expanded().reason.as_deref(), Some("NodeShutdown"));
 }
 
 #[test]

@@ -68,6 +68,9 @@ fn a_static_pod_that_does_not_fit_makes_others_leave() {
     assert_eq!(world.pod("web-node-1").phase(), "Running");
     assert_eq!(world.pod("small").phase(), "Running", "its going would not have helped");
     let large = &world.pod("large").status;
-    assert_eq!(large.reason.as_deref(), Some("Preempting"));
-    assert_eq!(large.message.as_deref(), Some("Preempted in order to admit critical pod"));
+    assert_eq!(large.expanded().reason.as_deref(), Some("Preempting"));
+    assert_eq!(
+        large.expanded().message.as_deref(),
+        Some("Preempted in order to admit critical pod")
+    );
 }

@@ -96,6 +96,7 @@ fn validate_gates(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
 }
 
 /// Validates `serviceAccountName`, `nodeName`, `activeDeadlineSeconds`, `hostname` and `subdomain`.
+#[expect(clippy::disallowed_fields, reason = "the spec is a template or complete")]
 fn validate_names(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
     for (name, value) in
         [("serviceAccountName", &spec.service_account_name), ("nodeName", &spec.node_name)]

@@ -195,8 +195,11 @@ impl Calculation<'_> {
     /// Whether the CPU usage of a Pod must be ignored, because it is starting or has never been
     /// ready.
     fn is_unready(&self, pod: &Pod, sample: &Sample) -> bool {
-        let condition = pod.status.conditions.iter().flatten().find(|one| one.type_ == "Ready");
-        let (Some(condition), Some(started)) = (condition, pod.status.start_time.as_ref()) else {
+        let condition =
+            pod.status.expanded().conditions.iter().flatten().find(|one| one.type_ == "Ready");
+        let (Some(condition), Some(started)) =
+            (condition, pod.status.expanded().start_time.as_ref())
+        else {
             return true;
         };
 

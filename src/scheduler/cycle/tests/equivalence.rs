@@ -302,7 +302,7 @@ impl World {
                 let nth = self.random.below(self.placed.len().max(1) as u64) as usize;
                 if let Some((node, known)) = self.placed.values_mut().nth(nth) {
                     let mut leaving = (*known.pod).clone();
-                    leaving.metadata.deletion_timestamp =
+                    leaving.metadata.make_mut().deletion_timestamp =
                         Some(podlab_model::time::time(podlab_engine::SimTime::ZERO));
                     let renewed = Arc::new(self.demands.renewed(known, Arc::new(leaving)));
                     self.snapshot.replace_pod(node, known, Arc::clone(&renewed));

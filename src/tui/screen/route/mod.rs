@@ -51,7 +51,7 @@ impl RouteScreen {
     /// All possible senders: running Pods, nodes, and outside the cluster.
     fn senders(context: &ScreenContext<'_>) -> Vec<TraceSource> {
         let pods = context.objects(Kind::Pod).iter().filter_map(Pod::of);
-        let running = pods.filter(|pod| pod.status.phase.as_deref() == Some("Running"));
+        let running = pods.filter(|pod| pod.status.expanded().phase.as_deref() == Some("Running"));
         // The Pods of the system would only be in the way when tab goes through the senders.
         let of_learner = running.filter(|pod| pod.metadata.namespace() != "kube-system");
         let pods = of_learner.map(|pod| {

@@ -46,9 +46,9 @@ impl World {
         }
         let mut pod = Pod::clone(self.objects[&key].get::<Pod>().unwrap());
         let grace = grace.or(pod.spec.termination_grace_period_seconds).unwrap_or(30);
-        pod.metadata.deletion_grace_period_seconds = Some(grace);
+        pod.metadata.make_mut().deletion_grace_period_seconds = Some(grace);
         let at = self.now + SimDuration::from_secs(grace as u64);
-        pod.metadata.deletion_timestamp = Some(time::time(at));
+        pod.metadata.make_mut().deletion_timestamp = Some(time::time(at));
         self.store(Object::Pod(Arc::new(pod)));
     }
 

@@ -139,9 +139,10 @@ impl World {
         };
         let all = pod
             .status
+            .expanded()
             .init_container_statuses
             .iter()
-            .chain(&pod.status.container_statuses)
+            .chain(&pod.status.expanded().container_statuses)
             .flatten();
         let states: Vec<_> = all.map(state).collect();
         self.log_line(&format!("status {} {}", pod.phase(), states.join(" ")));
