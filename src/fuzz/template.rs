@@ -63,7 +63,6 @@ fn fill(template: &str, cluster: &Cluster, random: &mut Stream) -> Option<String
 }
 
 /// A placeholder lists choices with `|`. Each is a literal, or with `$` something to draw.
-
 fn value(placeholder: &str, cluster: &Cluster, random: &mut Stream) -> Option<String> {
     let choices: Vec<&str> = placeholder.split('|').collect();
     let choice = *random.pick(&choices);

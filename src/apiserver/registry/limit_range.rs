@@ -73,12 +73,13 @@ fn validate_item(item: &LimitRangeItem, field: &str, errors: &mut Errors) {
         }
     }
 
-    if item.type_ == "PersistentVolumeClaim" {
-        if amount(&item.min, "storage").is_none() && amount(&item.max, "storage").is_none() {
-            let detail =
-                "either minimum or maximum storage value is required, but neither was provided";
-            errors.required(format_args!("{field}.limits"), detail);
-        }
+    if item.type_ == "PersistentVolumeClaim"
+        && amount(&item.min, "storage").is_none()
+        && amount(&item.max, "storage").is_none()
+    {
+        let detail =
+            "either minimum or maximum storage value is required, but neither was provided";
+        errors.required(format_args!("{field}.limits"), detail);
     }
 
     let all =

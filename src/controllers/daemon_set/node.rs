@@ -22,6 +22,7 @@ pub enum NodeFit {
 
 /// Whether a Pod of `set` should run on `node`.
 #[must_use]
+#[expect(clippy::disallowed_fields, reason = "a template keeps its node name")]
 pub fn fit(set: &DaemonSet, node: &Node) -> NodeFit {
     let Some(spec) = set.spec.as_ref().and_then(|spec| spec.template.spec.as_ref()) else {
         return NodeFit::ShouldNotRun;

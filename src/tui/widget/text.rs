@@ -111,7 +111,6 @@ pub fn pod_name(name: &str, columns: usize, ellipsis: &str) -> String {
 }
 
 /// Writes a line into a row of an area. What does not fit is cut off.
-
 pub fn put(buffer: &mut Buffer, area: Rect, row: u16, line: &Line<'_>) {
     let area = area.intersection(buffer.area);
     if row < area.height && area.width > 0 {
