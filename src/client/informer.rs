@@ -28,6 +28,7 @@ pub struct Informer {
     store: Store,
     revision: u64,
     has_synced: bool,
+    /// The number of failures in a row, which sets the length of the back-off.
     failures: u32,
 }
 
@@ -161,9 +162,12 @@ impl Informer {
         match incoming {
             Incoming::Response { outcome: Ok(response), .. } => match response.payload {
                 Payload::List(list) => return self.replace(list, ctx),
+                // Any other success is the server accepting the watch.
                 _ => self.failures = 0,
             },
             Incoming::Response { outcome: Err(status), .. } => {
+                // A watch resumes from its last revision, unless the server has dropped that
+                // history.
                 let was_listing = matches!(self.state, State::Listing(_));
                 self.wait(was_listing || is_expired(&status), ctx);
             }
@@ -185,6 +189,7 @@ impl Informer {
         Vec::new()
     }
 
+    /// Lists and watches have no cause in the trace: each change brings its own.
     fn list(&mut self, ctx: &mut Ctx<'_>) {
         let mut request = ctx.request(Verb::List, self.kind, &self.namespace);
         // The first list is served from the watch cache, whatever its age.
@@ -198,6 +203,7 @@ impl Informer {
         let mut request = ctx.request(Verb::Watch, self.kind, &self.namespace);
         request.options.resource_version = Some(self.revision);
         request.options.field_selector.clone_from(&self.field_selector);
+        // Bookmarks keep the revision recent while nothing changes, so that a watch can resume.
         request.options.bookmarks = true;
         ctx.cause = CauseId::NONE;
         self.state = State::Watching(ctx.send(request));
@@ -228,6 +234,7 @@ impl Informer {
             deltas.push(Delta { old, new: None, cause: CauseId::NONE });
         }
 
+        // Objects that have not changed are not reported again.
         for object in listed.into_values() {
             let old = self.store.insert(object.clone());
             let unchanged = old.as_ref().is_some_and(|old| old.revision() == object.revision());
@@ -261,6 +268,7 @@ impl Informer {
     }
 }
 
+/// Whether the requested revision is too old, so that only a new list helps.
 fn is_expired(status: &Status) -> bool {
     status.is(Reason::Expired) || status.is(Reason::Gone)
 }

@@ -32,9 +32,11 @@ pub struct LeaderElector {
     pending: Option<PendingRequest>,
     /// The lease as last seen, and when this instance saw it change.
     observed: Option<(Arc<Lease>, SimTime)>,
+    /// When this instance last wrote the lease successfully.
     renewed_at: SimTime,
 }
 
+/// The one request whose answer the election waits for.
 #[derive(Clone, Copy, Debug)]
 enum PendingRequest {
     Get(CallId),
@@ -96,6 +98,7 @@ impl LeaderElector {
 
     /// Handles a message that it [`expects`](Self::expects).
     pub fn handle(&mut self, incoming: Incoming, ctx: &mut Ctx<'_>) -> Election {
+        // An election runs on its own clock, so it has no cause in the trace.
         ctx.cause = CauseId::NONE;
         match (incoming, self.pending.take()) {
             (Incoming::Response { outcome, .. }, Some(PendingRequest::Get(_))) => {
@@ -110,6 +113,7 @@ impl LeaderElector {
         }
     }
 
+    /// Begins a round: reads the lease, and sets the timer for the next round.
     fn request_lease(&mut self, ctx: &mut Ctx<'_>) {
         ctx.cause = CauseId::NONE;
         let request = ctx.request(Verb::Get, Kind::Lease, NAMESPACE).named(self.lease);
@@ -121,6 +125,8 @@ impl LeaderElector {
     }
 
     fn on_timer(&mut self, ctx: &mut Ctx<'_>) -> Election {
+        // The deadline is shorter than the lease, so a leader gives up before another can take
+        // over.
         if self.leads && ctx.now.since(self.renewed_at) > RENEW_DEADLINE {
             self.leads = false;
             return Election::Lost;
@@ -140,6 +146,7 @@ impl LeaderElector {
                     self.try_acquire_or_renew(&Arc::clone(lease), ctx);
                 }
             }
+            // The first instance ever creates the lease. If two try, one gets `AlreadyExists`.
             Err(status) if status.is(Reason::NotFound) => {
                 let mut lease = Lease::default();
                 lease.metadata.name = Some(self.lease.to_owned());
@@ -147,11 +154,13 @@ impl LeaderElector {
                 lease.spec = Some(self.new_record(None, ctx.now));
                 self.write(Verb::Create, lease.into(), ctx);
             }
+            // The timer is set already, and tries again.
             Err(_) => {}
         }
         Election::Unchanged
     }
 
+    /// Notes when the lease changed. Reading the same record again does not extend it.
     fn observe(&mut self, lease: &Arc<Lease>, now: SimTime) {
         if self.observed.as_ref().is_none_or(|(seen, _)| seen.spec != lease.spec) {
             self.observed = Some((Arc::clone(lease), now));
@@ -171,11 +180,13 @@ impl LeaderElector {
             return;
         }
 
+        // The copy keeps its resource version, so of two candidates only one can win.
         let mut lease = lease.clone();
         lease.spec = Some(self.new_record(Some(&spec), ctx.now));
         self.write(Verb::Update, lease.into(), ctx);
     }
 
+    /// The record that names this instance. A change of the holder counts as a transition.
     fn new_record(&self, before: Option<&LeaseSpec>, now: SimTime) -> LeaseSpec {
         let holds =
             before.is_some_and(|spec| spec.holder_identity.as_deref() == Some(&*self.identity));

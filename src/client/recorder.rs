@@ -54,12 +54,15 @@ pub struct Recorder {
     last_name: i64,
 }
 
+/// Equal events of `events.k8s.io/v1` that share one Event object.
 #[derive(Clone, Debug)]
 struct Series {
     /// The nanosecond in its name.
     name: i64,
     count: i32,
+    /// When the event last occurred.
     last_at: SimTime,
+    /// When the API server last got the count.
     written_at: SimTime,
 }
 
@@ -114,6 +117,7 @@ impl Recorder {
         }
     }
 
+    /// Records an event about an object.
     pub fn event(
         &mut self,
         ctx: &mut Ctx<'_>,
@@ -202,6 +206,7 @@ impl Recorder {
             return;
         }
 
+        // The limit follows the size, so that this sweep takes constant time per event on average.
         if self.series.len() >= self.series_limit {
             self.series.retain(|_, series| is_running(series));
             self.series_limit = SERIES_LIMIT_MIN.max(2 * self.series.len());
@@ -234,6 +239,7 @@ impl Recorder {
 
         let [_, name, uid, field_path] = subject.parts();
         let occurrence = Occurrence { uid, name, field_path, event_type, reason, message };
+        // The spam filter drops events about an object that has had too many.
         let Some(Verdict { log, is_combined }) = self.correlator.correlate(&occurrence, ctx.now)
         else {
             return;
@@ -241,6 +247,7 @@ impl Recorder {
 
         let combined = is_combined.then(|| format!("(combined from similar events): {message}"));
         let message = combined.as_deref().unwrap_or(message);
+        // The same event was written before, so its Event is patched.
         if let Some(name) = log.name {
             let patch = json!({"count": log.count, "lastTimestamp": time::time(ctx.now), "message": message});
             return patch_event(ctx, subject, name, patch);
@@ -266,6 +273,7 @@ impl Recorder {
         let report =
             Report { source, host, nanos: self.last_name, at: ctx.now, is_warning, api, text };
 
+        // An Event about a compact Pod is sent in a compact form too.
         let request = if let Subject::Pod(pod, _) = subject
             && let Some(pod) = pod.metadata.compact()
         {

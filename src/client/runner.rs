@@ -29,6 +29,7 @@ pub struct Runner {
     collected: Enqueue,
     recorder: Recorder,
     running: SortedMap<ObjectKey, Running>,
+    /// The calls that wait for their answers, each with the key of its plan.
     calls: SortedMap<CallId, Box<(ObjectKey, Call)>>,
     /// When the next timer for delayed keys runs out.
     wake_at: Option<SimTime>,
@@ -44,6 +45,7 @@ struct Running {
     stages: VecDeque<Vec<Call>>,
     requeue_after: Option<SimDuration>,
     cause: CauseId,
+    /// The calls of the current stage that have no answer yet.
     outstanding: usize,
     /// The verdict of the stages since the last call of `next_plan`.
     verdict: Verdict,
@@ -78,6 +80,7 @@ impl Runner {
     #[must_use]
     pub fn with_account(mut self) -> Self {
         let user = match self.controller.account() {
+            // A controller without an account of its own has all permissions.
             "" => User::new("system:apiserver", &[User::MASTERS]),
             account => {
                 User::new(&format!("system:serviceaccount:kube-system:{account}"), &ACCOUNT_GROUPS)
@@ -126,6 +129,7 @@ impl Runner {
         }
     }
 
+    /// Shows a change to the controller, if it watches that kind.
     pub fn on_delta(&mut self, delta: &Delta, caches: &Caches, now: SimTime) {
         let kind = delta.object().kind();
         let is_custom = matches!(kind, Kind::Custom(_)) && self.controller.watches_custom();
@@ -154,6 +158,8 @@ impl Runner {
         timer.purpose == Timer::QUEUE && timer.number >> 1 == self.number
     }
 
+    /// Runs the periodic check. The timer for delayed keys only wakes the process, and `work` then
+    /// releases them.
     pub fn on_timer(&mut self, timer: Timer, caches: &Caches, ctx: &mut Ctx<'_>) {
         if timer != self.tick_timer() {
             // Only a timer that is due clears `wake_at`; otherwise each late timer would set
@@ -175,6 +181,7 @@ impl Runner {
         self.calls.contains_key(&id)
     }
 
+    /// Hands an answer to the controller. The last one of a stage starts the next stage.
     pub fn on_outcome(&mut self, id: CallId, outcome: &Outcome, ctx: &mut Ctx<'_>) {
         let (key, call) =
             *self.calls.remove(&id).expect("the answer is to a call of this controller");
@@ -245,6 +252,7 @@ impl Runner {
     fn advance(&mut self, key: &ObjectKey, ctx: &mut Ctx<'_>) {
         while let Some(running) = self.running.get_mut(key) {
             ctx.cause = running.cause;
+            // After a failure the remaining stages are skipped.
             if running.verdict == Verdict::Continue
                 && let Some(stage) = running.stages.pop_front()
             {
@@ -253,6 +261,8 @@ impl Runner {
                 return;
             }
 
+            // The controller is asked after a failure too, so that it can write a status and drop
+            // the state of its sync.
             if running.worst == Verdict::Continue {
                 running.worst = running.verdict;
             }
@@ -292,6 +302,7 @@ impl Runner {
         }
     }
 
+    /// Ends a plan. A failure is retried with a back-off, and any other end resets the back-off.
     fn finish(&mut self, key: &ObjectKey, ended: &Running, ctx: &mut Ctx<'_>) {
         if ended.worst == Verdict::Retry {
             self.queue.add_rate_limited(key.clone(), ended.cause, ctx.now);
@@ -302,6 +313,7 @@ impl Runner {
             }
         }
 
+        // If the key was added again meanwhile, it becomes ready only now: no key has two workers.
         self.queue.done(key);
     }
 

@@ -10,6 +10,7 @@ use super::Position;
 pub struct Iter<'a, K, V> {
     chunks: &'a [Vec<(K, V)>],
     next: Position,
+    /// The position after the last entry that is left.
     end: Position,
 }
 
@@ -45,6 +46,7 @@ impl<'a, K, V> Iterator for Iter<'a, K, V> {
         Some((key, value))
     }
 
+    /// The default would walk through all entries.
     fn last(mut self) -> Option<Self::Item> {
         self.next_back()
     }
@@ -56,6 +58,7 @@ impl<K, V> DoubleEndedIterator for Iter<'_, K, V> {
             return None;
         }
 
+        // No chunk is empty, so the one before has a last entry.
         if self.end.index == 0 {
             self.end.chunk -= 1;
             self.end.index = self.chunks[self.end.chunk].len();

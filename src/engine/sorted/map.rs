@@ -112,6 +112,7 @@ impl<K, V> SortedMap<K, V> {
         let mut chunks_kept = 0;
         self.len = 0;
 
+        // What is kept moves to the front: the entries within their chunk, and then the chunks.
         for at in 0..self.chunks.len() {
             let chunk = &mut self.chunks[at];
             let mut kept = 0;
@@ -160,6 +161,8 @@ impl<K, V> SortedMap<K, V> {
                 None => self.chunks = vec![Vec::new()],
             }
         } else if self.chunks[at.chunk].len() == CHUNK_LEN_MAX {
+            // Only full chunks are split. Small ones are never merged, only removed when they are
+            // empty.
             let half = CHUNK_LEN_MAX / 2;
             let upper = self.chunks[at.chunk].split_off(half);
             self.chunks.insert(at.chunk + 1, upper);
@@ -204,6 +207,7 @@ impl<K: Ord, V> SortedMap<K, V> {
                 Ordering::Greater => beyond = middle,
             }
         }
+        // The map is empty.
         if beyond == 0 {
             return Err(Position::FIRST);
         }
@@ -220,6 +224,8 @@ impl<K: Ord, V> SortedMap<K, V> {
             }
         }
 
+        // A position never points behind the last entry of a chunk, so that each place has only
+        // one.
         if low == entries.len() {
             return Err(Position::start_of(chunk + 1));
         }
