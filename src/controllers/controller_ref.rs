@@ -59,6 +59,7 @@ impl Orphans {
         let names = self.0.get(namespace).into_iter().flatten();
         names
             .filter_map(move |name| caches.get::<R>(namespace, name))
+            // The cache may be ahead of the changes that were observed here.
             .filter(|one| one.common_meta().controller().is_none())
     }
 }
@@ -88,6 +89,7 @@ pub fn claim_objects<'a, R: Resource>(
     orphans: impl Iterator<Item = &'a Arc<R>>,
 ) -> ClaimedObjects<R> {
     let mut claim = ClaimedObjects::default();
+    // An owner reference is valid only within the namespace of the dependent.
     for object in owned.filter(|object| object.common_meta().namespace() == owner.namespace()) {
         if selector.matches(object.common_meta().label_map()) {
             claim.claimed.push(Arc::clone(object));
@@ -153,6 +155,7 @@ pub(crate) fn claim_plan(check: Option<Request>, patches: Vec<Request>) -> Plan 
     Plan::none().stage(check.collect()).stage(patches.collect())
 }
 
+/// The patch that makes `owner` the controller of `object`.
 fn adoption(
     kind: Kind,
     object: &ObjectMeta,
@@ -168,6 +171,7 @@ fn adoption(
     strategic_patch(kind, object, body, ctx)
 }
 
+/// The patch that removes the reference to `owner`, and leaves all others.
 fn release(
     kind: Kind,
     object: &ObjectMeta,

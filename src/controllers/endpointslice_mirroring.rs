@@ -69,6 +69,8 @@ impl Controller for EndpointSliceMirroringController {
         let object = delta.object();
         match object.kind() {
             Kind::EndpointSlice => self.on_slice(delta, enqueue),
+            // Endpoints that have just stopped being mirrored still need a sync, to delete their
+            // slices.
             Kind::Endpoints
                 if !is_mirrored(object.meta())
                     && delta.old.as_ref().is_none_or(|old| !is_mirrored(old.meta())) => {}
@@ -89,6 +91,7 @@ impl Controller for EndpointSliceMirroringController {
             .cloned()
             .collect();
 
+        // What is not mirrored must have no mirrored slices.
         let Some(endpoints) = endpoints_to_mirror(key, caches) else {
             self.tracker.forget(key);
             return delete_all(Plan::none(), existing.iter(), ctx);
@@ -110,6 +113,8 @@ impl Controller for EndpointSliceMirroringController {
         _: &mut Recorder,
         _: &mut Ctx<'_>,
     ) -> Verdict {
+        // The tracker learns of each write, so that its watch event is not taken for somebody
+        // else's.
         match (outcome, &call.request.body) {
             (Ok(_), Body::Delete(options)) => {
                 self.tracker.record_deletion(key, options.uid.as_deref().unwrap_or_default());
@@ -150,6 +155,7 @@ fn is_mirror_of(slice: &EndpointSlice, service: &str) -> bool {
         && slice.metadata.label(MANAGED_BY) == Some(MANAGER)
 }
 
+/// `None` if the Service or its Endpoints are missing, or are not to be mirrored.
 fn endpoints_to_mirror<'c>(key: &ObjectKey, caches: &'c Caches) -> Option<&'c Arc<Endpoints>> {
     // A Service with a selector gets its slices from the EndpointSlice controller.
     let service = caches.get::<Service>(&key.namespace, &key.name)?;
@@ -187,6 +193,7 @@ fn wanted(
                 (_, Err(_)) => invalid += 1,
                 (_, Ok(ip)) => {
                     remaining -= 1;
+                    // A slice holds addresses of one family only.
                     let family = if ip.is_ipv4() { "IPv4" } else { "IPv6" };
                     let entry = wanted.entry((family, port_key(&ports))).or_insert_with(|| {
                         SliceContent { ports: ports.clone(), members: Vec::new() }
@@ -267,6 +274,7 @@ fn plan(
         // The address type of a slice is immutable, so only one of the same type can be reused.
         match spare.iter().position(|old| old.address_type == slice.address_type) {
             Some(index) => update.push(renamed(slice, spare.remove(index))),
+            // The garbage collector would delete a new slice with its owner.
             None if endpoints.metadata.is_terminating() => {}
             None => plan = plan.then(ctx.request_with(Verb::Create, slice)),
         }
@@ -311,6 +319,7 @@ fn slice(
     }
 }
 
+/// Whether a write would change nothing. The order of the endpoints does not count.
 fn is_equal(old: &EndpointSlice, new: &EndpointSlice) -> bool {
     old.metadata.labels == new.metadata.labels
         && old.metadata.annotations.iter().flatten().eq(new.metadata.annotations.iter().flatten())

@@ -61,6 +61,7 @@ impl Controller for PodGarbageCollector {
         &[Kind::Pod, Kind::Node]
     }
 
+    /// Only keeps the lists up to date. Pods are deleted at the periodic check.
     fn on_change(&mut self, delta: &Delta, _: &Caches, _: &mut Enqueue) {
         let Some(pod) = delta.object().get::<Pod>() else { return };
         let exists = !delta.is_removal();
@@ -100,6 +101,7 @@ impl Controller for PodGarbageCollector {
             to_delete.extend(oldest.into_iter().take(surplus).map(|(key, _)| key.clone()));
         }
 
+        // No kubelet will ever confirm the deletion of these Pods.
         to_delete.extend(self.unscheduled.iter().cloned());
         to_delete.extend(out_of_service(caches));
 
@@ -154,6 +156,7 @@ impl Controller for PodGarbageCollector {
         _: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Plan {
+        // Pods are still listed here only if the API server does not know their node either.
         let pods = self.orphans.remove(key).unwrap_or_default();
         if pods.is_empty() {
             return Plan::none();
@@ -172,6 +175,7 @@ impl Controller for PodGarbageCollector {
 }
 
 impl PodGarbageCollector {
+    /// Enqueues the nodes that Pods name, and that have been missing for the whole quarantine.
     fn look_for_missing_nodes(&mut self, caches: &Caches, enqueue: &mut Enqueue) {
         let names = caches.store(Kind::Pod).into_iter().flat_map(|pods| pods.node_names());
         let missing: SortedSet<Arc<str>> =

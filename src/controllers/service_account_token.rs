@@ -31,6 +31,7 @@ pub struct TokensController {
     lookups: SortedMap<ObjectKey, Lookup>,
 }
 
+/// A token Secret, and what the API server has answered about its ServiceAccount.
 #[derive(Clone, Debug)]
 struct Lookup {
     secret: Arc<Secret>,
@@ -47,8 +48,8 @@ impl TokensController {
         }
     }
 
-    /// The cache may not have a new ServiceAccount yet, so only the API server can say that there is
-    /// none. Source: `getServiceAccount`.
+    /// The cache may not have a new ServiceAccount yet, so only the API server can say that there
+    /// is none. Source: `getServiceAccount`.
     fn look_up(&mut self, secret: &Arc<Secret>, account: &str, ctx: &Ctx<'_>) -> Plan {
         let lookup = Lookup { secret: Arc::clone(secret), account: None };
         self.lookups.insert(key_of(Kind::Secret, &secret.metadata), lookup);
@@ -81,6 +82,7 @@ impl TokensController {
         (filled != *secret).then_some(filled)
     }
 
+    /// A legacy token: it has no expiry and no audience.
     fn token(&self, secret: &Secret, account: &ServiceAccount) -> String {
         let namespace = account.metadata.namespace();
         let name = account.metadata.name();
@@ -94,6 +96,7 @@ impl TokensController {
     }
 }
 
+/// Sets a key that is missing or empty.
 fn fill(data: &mut BTreeMap<String, ByteString>, key: &str, value: impl FnOnce() -> String) {
     if data.get(key).is_none_or(|present| present.0.is_empty()) {
         data.insert(key.to_owned(), ByteString(value().into_bytes()));
@@ -120,6 +123,7 @@ impl Controller for TokensController {
         "serviceaccount-token-controller"
     }
 
+    /// It has none: upstream runs it with the credentials of the controller manager itself.
     fn account(&self) -> &'static str {
         ""
     }
@@ -169,10 +173,13 @@ impl Controller for TokensController {
         _: &mut Recorder,
         _: &mut Ctx<'_>,
     ) -> Verdict {
+        // Without a lookup, this answers the update or the deletion of the Secret.
         let Some(lookup) = self.lookups.get_mut(key) else {
             return Verdict::from_outcome(outcome, Verdict::Drop);
         };
 
+        // `NotFound` leaves the account empty, and `next_plan` deletes the Secret. Any other error
+        // is retried.
         let object = outcome.as_ref().ok().and_then(|response| response.object());
         lookup.account = object.and_then(|object| object.get::<ServiceAccount>()).cloned();
         Verdict::from_outcome(outcome, Verdict::Continue)

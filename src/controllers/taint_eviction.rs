@@ -45,6 +45,7 @@ pub fn toleration_time<'a>(
         let Some(toleration) = tolerations.iter().find(|one| tolerates(one, taint)) else {
             return TolerationTime::For(SimDuration::ZERO);
         };
+        // A toleration without `tolerationSeconds` lasts forever, and a negative one not at all.
         if let Some(seconds) = toleration.toleration_seconds {
             let seconds = u64::try_from(seconds).unwrap_or(0);
             shortest = Some(shortest.map_or(seconds, |least: u64| least.min(seconds)));
@@ -91,6 +92,7 @@ impl Controller for TaintEvictionController {
         let tolerated = pod.zip(node).map(|(pod, node)| {
             (pod, node, toleration_time(no_execute_taints(node), tolerations(pod)))
         });
+        // The Pod or its node is gone, or the Pod may stay.
         let Some((pod, node, TolerationTime::For(span))) = tolerated else {
             self.cancel(key, recorder, ctx);
             return Plan::none();
@@ -151,6 +153,7 @@ impl TaintEvictionController {
 
     fn on_pod(&self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
         let Some(pod) = delta.object().get::<Pod>() else { return };
+        // The sync of a deleted Pod drops its entry.
         if delta.is_removal() {
             let key = key_of(Kind::Pod, &pod.metadata);
             if self.scheduled.contains_key(&key) {
@@ -178,6 +181,7 @@ impl TaintEvictionController {
         at
     }
 
+    /// Forgets a Pod. Only an eviction that was still to come gets an Event.
     fn cancel(&mut self, key: &ObjectKey, recorder: &mut Recorder, ctx: &mut Ctx<'_>) {
         if let Some(Some(_)) = self.scheduled.remove(key) {
             let text = format!("Cancelling deletion of Pod {}", key.namespaced_name());
@@ -222,6 +226,7 @@ fn evict(pod: &Arc<Pod>, key: &ObjectKey, recorder: &mut Recorder, ctx: &mut Ctx
         ctx.record("evict", key.path(), "a taint of its node is not tolerated any longer");
     }
 
+    // The condition goes first, so that the Pod's owner can tell why it has ended.
     let mut plan = Plan::none();
     let message = "Taint manager: deleting due to NoExecute taint";
     if let Some(pod) = with_disruption_target(pod, "DeletionByTaintManager", message, ctx.now) {

@@ -55,6 +55,7 @@ impl Controller for ClaimProtection {
             {
                 enqueue.add(delta.object().key());
             }
+            // Only a Pod that ends or goes away can set a claim free.
             Object::Pod(pod)
                 if delta.is_removal() || pod.is_terminal() || releases_ephemeral_claims(pod) =>
             {
@@ -82,6 +83,7 @@ impl Controller for ClaimProtection {
         if !needs_update(&claim.metadata, CLAIM_FINALIZER) {
             return Plan::none();
         }
+        // Admission adds the finalizer to new claims; this puts back one that is missing.
         if !claim.metadata.is_terminating() {
             return Plan::call(
                 ctx.request_with(Verb::Update, with_finalizer(&**claim, CLAIM_FINALIZER)),
@@ -105,6 +107,7 @@ impl Controller for ClaimProtection {
         _: &mut Recorder,
         _: &mut Ctx<'_>,
     ) -> Verdict {
+        // If the API server knows a Pod that uses the claim, `next_plan` finds nothing to release.
         if call.tag == LIST
             && let Some(claim) = self.pending.get(key)
             && let Ok(response) = outcome
@@ -183,6 +186,7 @@ impl Controller for VolumeProtection {
 
 /// Whether the finalizer must be added or removed.
 fn needs_update(meta: &ObjectMeta, finalizer: &str) -> bool {
+    // A live object needs the finalizer, and one that is being deleted has to lose it.
     meta.is_terminating() == meta.has_finalizer(finalizer)
 }
 

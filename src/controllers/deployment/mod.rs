@@ -52,7 +52,9 @@ pub use rollout_status::rollout_status;
 
 #[derive(Clone, Debug, Default)]
 pub struct DeploymentController {
+    /// The ReplicaSets that a Deployment may adopt.
     orphans: Orphans,
+    /// Kept between syncs, so that an unchanged spec is not parsed again.
     specs: FastMap<ObjectKey, ParsedSpec>,
     syncs: SortedMap<ObjectKey, Sync>,
 }
@@ -111,6 +113,7 @@ impl Controller for DeploymentController {
         let old_pods = has_old_pods(&view, caches);
         let decision = decision::decide(&view, old_pods);
 
+        // The plan holds only adoptions and releases. `next_plan` adds the steps, one at a time.
         let mut sync = Sync::new(view, decision);
         sync.find_same_name(caches);
         self.syncs.insert(key.clone(), sync);
@@ -140,6 +143,7 @@ impl Controller for DeploymentController {
         _: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Plan {
+        // After a failure the remaining steps are dropped; the retry decides again from the cache.
         let Some(sync) = self.syncs.get_mut(key).filter(|_| verdict == Verdict::Continue) else {
             self.syncs.remove(key);
             return Plan::none();
@@ -163,6 +167,7 @@ fn selects_all(deployment: &Arc<Deployment>, recorder: &mut Recorder, ctx: &mut 
     let object = Object::from(Arc::clone(deployment));
     recorder.event(ctx, &object, EventType::Warning, "SelectingAll", text);
 
+    // `observedGeneration` still advances, so that clients see that the spec was read.
     let generation = deployment.metadata.generation;
     if deployment.status.as_ref().and_then(|status| status.observed_generation) >= generation {
         return Plan::none();
@@ -192,6 +197,7 @@ fn on_replica_set(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
     if let Some(deployment) = owner(rs, caches) {
         enqueue.add(key_of(Kind::Deployment, &deployment.metadata));
     } else {
+        // Every Deployment whose selector matches an orphan gets the chance to adopt it.
         let orphan = Object::from(Arc::clone(rs));
         enqueue_adopters::<Deployment>(
             &orphan,

@@ -22,6 +22,7 @@ use crate::rejection::is_namespace_terminating;
 pub(super) struct Sync {
     view: View,
     steps: VecDeque<Step>,
+    /// Which status to write after the steps; `None` once it is computed.
     finish: Option<Finish>,
     /// `None` for a write of the Deployment: holding on to the object would make the server copy
     /// it.
@@ -81,6 +82,8 @@ impl Sync {
                 Finish::Counts => status::counted(&self.view),
             };
             if status::same(self.view.deployment.status.as_ref(), &wanted) {
+                // Nothing else triggers a sync when the progress deadline of a stuck rollout
+                // passes.
                 let next_check =
                     status::next_check(&self.view, &wanted).filter(|_| finish == Finish::Rollout);
                 return Plan { requeue_after: next_check, ..Plan::none() };
@@ -98,6 +101,7 @@ impl Sync {
             Step::Write(deployment) => self.write(deployment, ctx),
             Step::Delete(rs) => ctx.deletion(Kind::ReplicaSet, &rs.metadata),
             Step::Scale { uid, to } => {
+                // An earlier step may have written this ReplicaSet, so it is taken from the view.
                 let rs = self.view.all().find(|rs| rs.metadata.uid() == uid)?;
                 before = replicas(rs);
                 let scaled = resized(&self.view.deployment, rs, *to)?;
@@ -200,6 +204,8 @@ impl Sync {
         }
     }
 
+    /// Where it returns `Continue`, the failure is first written to the Deployment. The sync fails
+    /// after that.
     fn on_not_created(
         &mut self,
         rs: &ReplicaSet,
@@ -235,6 +241,7 @@ impl Sync {
         Verdict::Continue
     }
 
+    /// Whether `same_name` is the ReplicaSet that an earlier sync has created for this template.
     fn is_own(&self, same_name: &ReplicaSet, rs: &ReplicaSet) -> bool {
         same_name.metadata.controller().is_some_and(|owner| owner.uid == self.uid())
             && hash::same_template(&template(same_name), &template(rs))

@@ -44,9 +44,11 @@ pub struct DisruptionController {
 #[derive(Clone, Debug)]
 struct Sync {
     budget: Arc<PodDisruptionBudget>,
+    /// The number of Pods that the selector matches.
     pods: usize,
     /// Includes those in `evicted`.
     healthy: usize,
+    /// Whether one of them has no controller.
     has_unmanaged: bool,
     /// The Pods of `status.disruptedPods` that are not yet being deleted, and whether each is
     /// ready.
@@ -109,6 +111,7 @@ impl Controller for DisruptionController {
         };
         let Some(selector) = selector(budget) else { return Plan::none() };
 
+        // Only the Pods that have changed since the last sync are counted again.
         let (selection, changed) = self.selected.sync(key, &selector, caches);
         let pods = &selection.pods;
         let counts = &mut selection.derived;
@@ -160,6 +163,8 @@ impl Controller for DisruptionController {
     ) -> Verdict {
         match self.syncs.get_mut(key) {
             Some(sync) if call.tag == SCALE => {
+                // A scale that cannot be read does not end the sync: `next_plan` writes a safe
+                // status.
                 sync.owners.on_scale(call.request.kind, &call.request.name, outcome);
                 Verdict::Continue
             }
@@ -217,6 +222,7 @@ impl Sync {
         status
     }
 
+    /// Warns of Pods without a controller, which add nothing to the expected number.
     fn report_unmanaged(&self, recorder: &mut Recorder, ctx: &mut Ctx<'_>) {
         if !needs_scale(&self.budget) || !self.has_unmanaged {
             return;
@@ -291,6 +297,7 @@ fn status(sync: &Sync, now: SimTime) -> (PodDisruptionBudgetStatus, Option<SimDu
     // The API server lists a Pod here when it grants the eviction. Until the deletion shows in the
     // cache, the Pod must not count as healthy, or the budget would be spent twice.
     let mut disrupted = old.disrupted_pods.clone().unwrap_or_default();
+    // If a granted eviction never happens, the Pod counts again after the timeout.
     let mut recheck = None;
     disrupted.retain(|name, granted| {
         let left = (time::sim_time(granted.0) + DELETION_TIMEOUT).since(now);
@@ -327,6 +334,7 @@ fn expected(budget: &PodDisruptionBudget, pods: usize, owners: &Owners) -> (i32,
     let Some(spec) = &budget.spec else { return (0, 0) };
     if let Some(max_unavailable) = &spec.max_unavailable {
         let expected = owners.scale();
+        // Percentages are rounded up, for `maxUnavailable` as well as for `minAvailable`.
         let unavailable = scaled(Some(max_unavailable), expected, true);
         return (expected, expected.wrapping_sub(unavailable).max(0));
     }

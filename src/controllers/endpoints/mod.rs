@@ -77,6 +77,8 @@ impl Controller for EndpointsController {
         match object.kind() {
             Kind::Service => enqueue.add(object.key()),
             Kind::Pod => super::endpointslice::on_pod(delta, caches, enqueue),
+            // Deleted Endpoints are made again. Other changes of them wait for the Service's next
+            // sync.
             Kind::Endpoints if delta.is_removal() => {
                 enqueue.add(ObjectKey::new(Kind::Service, object.namespace(), object.name()));
             }
@@ -127,6 +129,7 @@ impl Controller for EndpointsController {
             }
         }
 
+        // Nothing has changed since these very Endpoints were last compared.
         if let (Some(present), Some(verified)) = (present, &state.verified)
             && Arc::ptr_eq(present, verified)
         {
@@ -203,6 +206,7 @@ impl Controller for EndpointsController {
 }
 
 impl ServiceState {
+    /// Applies the changes of Pods that affect their endpoints.
     fn update(&mut self, service: &Service, changes: &[PodChange]) {
         for change in changes.iter().filter(|change| endpoint::is_affected(change)) {
             self.verified = None;
@@ -240,6 +244,7 @@ fn labels(service: &Service) -> BTreeMap<String, String> {
 
 /// Whether nothing has to be written.
 fn is_up_to_date(present: &Endpoints, service: &Service, wanted: &[EndpointSubset]) -> bool {
+    // Without the two labels that this controller adds, they must be those of the Service.
     let mut copied_labels = present.metadata.label_map().clone();
     copied_labels.remove(well_known::HEADLESS_LABEL);
     copied_labels.remove(MANAGED_BY);

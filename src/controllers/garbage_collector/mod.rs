@@ -47,6 +47,7 @@ struct Sync {
     phase: Phase,
     /// The object as read from the API server.
     item: Option<Object>,
+    /// By the index of the owner reference.
     owners: SortedMap<u64, OwnerState>,
     /// Whether dependents block the deletion.
     blocked: bool,
@@ -93,6 +94,7 @@ impl Controller for GarbageCollector {
             (Some(old), Some(new)) if old.has_same_uid(new) => {
                 self.on_update(old, new, caches, enqueue);
             }
+            // A new UID under the same name is a removal and an addition.
             (old, new) => {
                 if let Some(old) = old {
                     self.on_removal(old, caches, enqueue);
@@ -117,6 +119,7 @@ impl Controller for GarbageCollector {
     ) -> Plan {
         let Some(object) = cached(key, caches) else { return Plan::none() };
         let meta = object.meta();
+        // An object that is being deleted needs the collector only for these two finalizers.
         let waits = is_deleting_dependents(meta) || is_orphaning(meta);
         if !waits && (meta.is_terminating() || self.graph.is_settled(object, caches)) {
             return Plan::none();
@@ -160,6 +163,7 @@ impl Controller for GarbageCollector {
         let sync = self.syncs.get_mut(key).expect("calls are made by a sync");
         match (call.tag, outcome) {
             (ITEM, Ok(response)) => {
+                // Another object that has taken the name is left alone.
                 sync.item = response.object().filter(|item| item.uid() == sync.uid).cloned()
             }
             (ACT, Ok(_)) => {}
@@ -229,6 +233,7 @@ impl GarbageCollector {
         self.on_transition(Some(old), new, enqueue);
     }
 
+    /// Its dependents may have lost their last owner, and its owners their last blocker.
     fn on_removal(&mut self, object: &Object, caches: &Caches, enqueue: &mut Enqueue) {
         let meta = object.meta();
         for dependent in self.graph.dependents(meta.uid()) {
@@ -319,6 +324,7 @@ impl Sync {
             Phase::Item => {
                 self.phase = Phase::Owners;
                 let calls = self.owner_calls(&item, graph, ctx);
+                // If no owner has to be read, the next phase follows at once.
                 if calls.is_empty() { self.next(graph, ctx) } else { Plan::none().stage(calls) }
             }
             Phase::Owners => {
@@ -428,6 +434,8 @@ fn remove_owners(object: &Object, uids: &[String], ctx: &Ctx<'_>) -> Request {
     patch(object, PatchType::Strategic, body, ctx)
 }
 
+/// Lets the owners go without waiting for this object, which breaks a cycle of foreground
+/// deletions.
 fn unblock(object: &Object, ctx: &Ctx<'_>) -> Request {
     let mut owners = object.owners().to_vec();
     for owner in &mut owners {
@@ -443,6 +451,7 @@ fn unblock(object: &Object, ctx: &Ctx<'_>) -> Request {
 fn without_finalizer(object: &Object, finalizer: &str, ctx: &Ctx<'_>) -> Request {
     let meta = object.meta();
     let left: Vec<_> = meta.finalizers.iter().flatten().filter(|one| *one != finalizer).collect();
+    // A merge patch replaces the whole list, so it is valid only for this resource version.
     let body = json!({"metadata": {"finalizers": left, "resourceVersion": meta.resource_version}});
     patch(object, PatchType::Merge, body, ctx)
 }

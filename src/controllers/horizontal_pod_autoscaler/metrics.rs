@@ -116,6 +116,7 @@ impl Evaluation<'_> {
         Err(format!("unable to get metrics for resource {resource}: {why}"))
     }
 
+    /// The proposal for a resource of one container, or of whole Pods if `container` is empty.
     fn resource(
         &self,
         resource: &str,
@@ -226,6 +227,7 @@ fn external_failure(source: Option<&ExternalMetricSource>, namespace: &str) -> F
 const CUSTOM: &str = "unable to fetch metrics from custom metrics API: no custom metrics API \
     (custom.metrics.k8s.io) registered";
 
+/// The error of the client for external metrics, with the selector as Go prints it.
 fn external(metric: &MetricIdentifier, namespace: &str) -> String {
     let name = &metric.name;
     let labels = metric.selector.iter().flat_map(|selector| selector.match_labels.iter().flatten());

@@ -95,6 +95,7 @@ impl Controller for HorizontalPodAutoscalerController {
         let mut sync = Sync {
             shared: Arc::clone(hpa),
             hpa: (**hpa).clone(),
+            // A placeholder until the kind is looked up below.
             target: Kind::Pod,
             pods,
             selector: Arc::default(),
@@ -169,6 +170,7 @@ impl Controller for HorizontalPodAutoscalerController {
         ctx: &mut Ctx<'_>,
     ) -> Plan {
         let Some(sync) = self.syncs.get_mut(key) else { return Plan::none() };
+        // Each outcome says what comes next. If none does, the sync ends.
         let call = match std::mem::replace(&mut sync.next, Next::Nothing) {
             Next::Measure => Some(Call { request: sync.measure_request(ctx), tag: MEASURE }),
             Next::Rescale => {

@@ -31,6 +31,7 @@ pub(super) struct Sync {
     pub(super) selector: Arc<str>,
     /// The new size and the reason.
     pub(super) rescale: Option<(i32, String)>,
+    /// `spec.replicas` of the target.
     pub(super) current: i32,
     /// What each metric has measured, for the status.
     pub(super) measured: Vec<MetricStatus>,
@@ -83,6 +84,7 @@ impl Sync {
         self.condition("AbleToScale", false, "FailedGetScale", &message, ctx);
     }
 
+    /// The scale of the target was read. Decides whether the metrics are needed at all.
     pub(super) fn on_scale(
         &mut self,
         key: &ObjectKey,
@@ -104,6 +106,7 @@ impl Sync {
                 self.condition("ScalingActive", false, "ScalingDisabled", message, ctx);
                 self.set_status(0);
             }
+            // A size outside the bounds is corrected without a look at the metrics.
             current if current > max => {
                 self.plan_rescale(max, "Current number of replicas above Spec.MaxReplicas")
             }
@@ -313,6 +316,7 @@ impl Sync {
         Some(request.part(Subresource::Scale).body(Body::Scale(size)))
     }
 
+    /// The target has accepted its new size.
     pub(super) fn rescaled(
         &mut self,
         history: &mut ScaleHistory,
@@ -325,12 +329,15 @@ impl Sync {
 
         let text = format!("New size: {size}; reason: {reason}");
         recorder.event(ctx, &self.object(), EventType::Normal, "SuccessfulRescale", text);
+        // The policies of `spec.behavior` limit the change per period, so each change is
+        // remembered.
         history.record_scale(self.hpa.spec.behavior.as_ref(), (self.current, size), ctx.now);
 
         self.set_status(size);
         self.hpa.status.get_or_insert_default().last_scale_time = Some(time::time(ctx.now));
     }
 
+    /// The write of the new size has failed. The status keeps its former desired size.
     pub(super) fn not_rescaled(&mut self, why: &str, recorder: &mut Recorder, ctx: &mut Ctx<'_>) {
         let Some((size, reason)) = self.rescale.take() else { return };
         let text = format!("New size: {size}; reason: {reason}; error: {why}");

@@ -48,6 +48,7 @@ const CONDITIONS: [(&str, &str, &str); 5] = [
 ];
 
 impl RemainingContent {
+    /// Whether no content is left. `unserved` does not count.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.objects.is_empty() && self.finalizers.is_empty() && self.errors.is_empty()
@@ -73,6 +74,7 @@ impl RemainingContent {
             "NamespaceDeletionContentFailure" if !self.errors.is_empty() => {
                 let count = self.errors.len();
                 let errors = self.errors.join(", ");
+                // Go prints several errors as a list in brackets.
                 let errors = if count == 1 { errors } else { format!("[{errors}]") };
                 let text =
                     format!("Failed to delete all resource types, {count} remaining: {errors}");
@@ -125,6 +127,7 @@ pub fn with_conditions(
     let mut changed = false;
 
     for (kind, reason, message) in CONDITIONS {
+        // Each condition names a problem, so `True` is the bad state.
         let (status, reason, message) = match remaining.problem(kind) {
             Some((reason, message)) => ("True", reason, message),
             None => ("False", reason, message.to_owned()),

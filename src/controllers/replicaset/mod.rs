@@ -48,6 +48,7 @@ pub struct ReplicaSetController {
     syncs: SortedMap<ObjectKey, Sync>,
 }
 
+/// The state of one sync of one ReplicaSet.
 #[derive(Clone, Debug)]
 struct Sync {
     flavor: Flavor,
@@ -159,6 +160,7 @@ impl Controller for ReplicaSetController {
         ctx: &mut Ctx<'_>,
     ) -> Plan {
         let Some(sync) = self.syncs.get_mut(key) else { return Plan::none() };
+        // Creations that were skipped after a failure will never show in the watch.
         sync.pods.forget_skipped(&mut self.expectations);
 
         // The status is written even after a failure, which it reports as a condition.
@@ -234,6 +236,7 @@ impl ReplicaSetController {
                 }
                 match owner(flavor, pod, caches) {
                     Some(rs) => enqueue_owner(flavor, old, pod, &rs, enqueue),
+                    // An orphan is offered again only if it has just become one, or has new labels.
                     None if controller.is_none()
                         && (moved || !old.metadata.has_same_labels(&pod.metadata)) =>
                     {
@@ -271,6 +274,7 @@ fn owner_key(flavor: Flavor, pod: &Pod, caches: &Caches) -> Option<ObjectKey> {
 fn enqueue_owner(flavor: Flavor, old: &Pod, pod: &Pod, rs: &ReplicaSet, enqueue: &mut Enqueue) {
     let key = key_of(flavor, rs);
     let min_ready = rs.spec.as_ref().and_then(|spec| spec.min_ready_seconds).unwrap_or(0);
+    // No event marks the moment at which a ready Pod becomes available, so a sync is timed for it.
     if min_ready > 0 && !old.is_ready() && pod.is_ready() {
         enqueue.add_after(key.clone(), status::availability_delay(min_ready));
     }

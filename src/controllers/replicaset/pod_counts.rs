@@ -16,6 +16,7 @@ use crate::controller_ref::controller_uid;
 #[derive(Clone, Debug, Default)]
 pub struct PodCounters(FastMap<Arc<str>, Arc<PodCounter>>);
 
+/// The counts of one ReplicaSet, with what each Pod has added to them.
 #[derive(Clone, Debug)]
 struct PodCounter {
     namespace: Arc<str>,
@@ -32,6 +33,7 @@ struct PodCounter {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Entry {
     active: bool,
+    /// It has all labels of the template, as `fullyLabeledReplicas` counts.
     labeled: bool,
     ready: bool,
     terminating: bool,
@@ -48,6 +50,7 @@ pub struct PodCounts {
 }
 
 impl PodCounters {
+    /// Updates the counters that exist. A ReplicaSet gets its counter at its first sync.
     pub fn observe(&mut self, delta: &Delta) {
         if self.0.is_empty() {
             return;
@@ -58,6 +61,7 @@ impl PodCounters {
             return;
         }
 
+        // A Pod that stays with its owner needs no removal: `set` replaces its entry.
         if let Some(old) = old
             && new.is_none_or(|new| controller_uid(&new.metadata) != controller_uid(&old.metadata))
             && let Some(counter) = self.counter_of(old)
@@ -95,10 +99,12 @@ impl PodCounters {
 
     fn counter_of(&mut self, pod: &Pod) -> Option<&mut PodCounter> {
         let counter = self.0.get_mut(controller_uid(&pod.metadata)?)?;
+        // An owner reference is valid only within the namespace of the Pod.
         (*counter.namespace == *pod.metadata.namespace()).then(|| Arc::make_mut(counter))
     }
 }
 
+/// Whether a change leaves all counts as they are, as most writes of a status do.
 fn counts_the_same(old: &Pod, new: &Pod) -> bool {
     old.is_ready() == new.is_ready()
         && old.is_terminal() == new.is_terminal()
@@ -133,6 +139,8 @@ impl PodCounter {
         Some(counter)
     }
 
+    /// A change of `replicas` keeps the counter; one of the selector or the template's labels does
+    /// not.
     fn is_valid_for(&self, rs: &ReplicaSet) -> bool {
         self.spec.as_ref().zip(rs.spec.as_ref()).is_some_and(|(own, other)| {
             Arc::ptr_eq(own, other)
@@ -176,6 +184,7 @@ impl Entry {
 }
 
 impl PodCounts {
+    /// Adds a Pod with a `sign` of 1, and takes it away with -1.
     fn add(&mut self, entry: Entry, sign: i32) {
         let counts = &mut self.counts;
         counts.active += sign * i32::from(entry.active);

@@ -48,6 +48,7 @@ pub struct StatefulSetController {
     syncs: SortedMap<ObjectKey, Sync>,
 }
 
+/// The state of one sync of one StatefulSet.
 #[derive(Clone, Debug)]
 struct Sync {
     set: Arc<StatefulSet>,
@@ -70,6 +71,7 @@ impl Controller for StatefulSetController {
         let object = delta.object();
         match object.kind() {
             Kind::StatefulSet => enqueue.add(object.key()),
+            // Claims are watched only to have them in the cache.
             Kind::PersistentVolumeClaim => {}
             _ => self.on_dependent(delta, caches, enqueue),
         }
@@ -135,6 +137,7 @@ impl Controller for StatefulSetController {
             }
         }
 
+        // A revision that is still in use is kept, whatever the history limit.
         let is_live = |name: &str| sync.state.uses(name);
         plan = plan.stage(history.prune(spec.revision_history_limit, is_live, PRUNE, ctx));
         self.syncs.insert(key.clone(), sync);
@@ -170,6 +173,7 @@ impl Controller for StatefulSetController {
         ctx: &mut Ctx<'_>,
     ) -> Plan {
         let Some(sync) = self.syncs.get_mut(key) else { return Plan::none() };
+        // The status is written even if creating or deleting a Pod has failed.
         if !sync.status_written {
             sync.status_written = true;
             let wanted = status::status(&sync.set, &sync.state);
@@ -207,6 +211,8 @@ impl StatefulSetController {
         let Some(set) = controller_of::<StatefulSet>(object, caches) else { return };
         let key = key_of(Kind::StatefulSet, &set.metadata);
 
+        // No event marks the moment at which a ready Pod becomes available, so a sync is timed for
+        // it.
         let min_ready = set.spec.as_ref().and_then(|spec| spec.min_ready_seconds).unwrap_or(0);
         if min_ready > 0 && Pod::of(object).is_some_and(|pod| pod.is_ready()) {
             enqueue.add_after(key.clone(), availability_delay(min_ready));
@@ -216,6 +222,7 @@ impl StatefulSetController {
 }
 
 impl Sync {
+    /// Adds the calls of a step to `plan`, as stages of their own so that they run in order.
     fn add_step(
         &mut self,
         step: &Step,
@@ -284,6 +291,7 @@ impl Sync {
         ordinals.into_iter().flat_map(|ordinal| self.missing_claims(ordinal, caches, ctx)).collect()
     }
 
+    /// The calls that create the claims that the Pod with this ordinal lacks.
     fn missing_claims(&mut self, ordinal: i32, caches: &Caches, ctx: &Ctx<'_>) -> Vec<Call> {
         let pod = identity::pod_name(&self.set, ordinal);
         let mut calls = Vec::new();

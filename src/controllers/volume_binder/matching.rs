@@ -18,12 +18,14 @@ const IS_DEFAULT: [&str; 2] = [
     well_known::BETA_DEFAULT_STORAGE_CLASS_ANNOTATION,
 ];
 
+/// The name of the claim's class, or an empty one. The old annotation wins over the field.
 #[must_use]
 pub fn claim_class(claim: &PersistentVolumeClaim) -> &str {
     let field = claim.spec.as_ref().and_then(|spec| spec.storage_class_name.as_deref());
     claim.metadata.annotation(BETA_CLASS).or(field).unwrap_or_default()
 }
 
+/// The name of the volume's class, or an empty one. The old annotation wins over the field.
 #[must_use]
 pub fn volume_class(volume: &PersistentVolume) -> &str {
     let field = volume.spec.as_ref().and_then(|spec| spec.storage_class_name.as_deref());
@@ -65,6 +67,7 @@ pub fn is_bound_to(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> 
         && (uid.is_empty() || uid == claim.metadata.uid())
 }
 
+/// Whether both are `Filesystem` or both are `Block`.
 fn same_mode(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> bool {
     let of_volume =
         volume.spec.as_ref().and_then(|spec| spec.volume_mode.as_deref()).unwrap_or("Filesystem");
@@ -77,6 +80,7 @@ fn access_modes(volume: &PersistentVolume) -> &[String] {
     volume.spec.as_ref().and_then(|spec| spec.access_modes.as_deref()).unwrap_or_default()
 }
 
+/// Whether the volume offers every access mode that the claim asks for.
 fn has_modes(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> bool {
     let requested_modes =
         claim.spec.as_ref().and_then(|spec| spec.access_modes.as_deref()).unwrap_or_default();
@@ -101,6 +105,8 @@ pub fn find<'a>(
     volumes: impl Iterator<Item = &'a Arc<PersistentVolume>>,
     delayed: bool,
 ) -> Option<&'a Arc<PersistentVolume>> {
+    // Volumes with fewer access modes are tried first, which saves the versatile ones for other
+    // claims.
     let mut by_modes: SortedMap<(usize, &[String]), Vec<&Arc<PersistentVolume>>> = SortedMap::new();
     for volume in volumes.filter(|volume| has_modes(volume, claim)) {
         let modes = access_modes(volume);
@@ -110,6 +116,7 @@ pub fn find<'a>(
     by_modes.into_values().find_map(|group| find_among(claim, group, delayed))
 }
 
+/// The best volume of a group with the same access modes.
 fn find_among<'a>(
     claim: &PersistentVolumeClaim,
     volumes: Vec<&'a Arc<PersistentVolume>>,
@@ -132,6 +139,7 @@ fn find_among<'a>(
         return None;
     }
 
+    // A claim without a selector accepts any labels.
     let labels = claim.spec.as_ref().and_then(|spec| spec.selector.as_ref());
     let selector =
         labels.map(|labels| Selector::from_typed(Some(labels)).unwrap_or(Selector::nothing()));

@@ -35,11 +35,14 @@ pub struct VolumeBinder {
     syncs: SortedMap<ObjectKey, Sync>,
 }
 
+/// The state of one sync of one claim or volume.
 #[derive(Clone, Debug)]
 struct Sync {
     pair: Pair,
     steps: VecDeque<Step>,
+    /// The step whose call has no answer yet.
     running: Option<Step>,
+    /// The sync is retried after its last step.
     fails: bool,
 }
 
@@ -66,6 +69,7 @@ impl Controller for VolumeBinder {
                 if let Some(claim) = decision::claim_to_finish(volume, caches) {
                     enqueue.add(claim);
                 }
+                // A claim whose volume is gone becomes Lost.
                 if delta.is_removal()
                     && let Some(claim) = claim_of(volume)
                 {
@@ -75,6 +79,7 @@ impl Controller for VolumeBinder {
             }
             Object::PersistentVolumeClaim(claim) => {
                 let volume = claim.spec.as_ref().and_then(|spec| spec.volume_name.as_deref());
+                // A volume whose claim is gone is released.
                 if delta.is_removal()
                     && let Some(volume) = volume
                 {
@@ -90,6 +95,7 @@ impl Controller for VolumeBinder {
         Some(RESYNC)
     }
 
+    /// A new, unreserved volume does not wake the claims that wait. They find it at this resync.
     fn on_tick(&mut self, caches: &Caches, enqueue: &mut Enqueue, _: &mut Ctx<'_>) {
         for kind in [Kind::PersistentVolume, Kind::PersistentVolumeClaim] {
             for object in caches.store(kind).into_iter().flat_map(|store| store.iter()) {
@@ -133,6 +139,7 @@ impl Controller for VolumeBinder {
         self.syncs.insert(key.clone(), Sync { pair, steps, running: None, fails: decision.fails });
         match claim_to_check {
             Some(claim) => tagged_call(live_get(&claim, ctx), CHECK),
+            // `next_plan` sends the steps, each on the result of the one before.
             None => Plan::none(),
         }
     }
@@ -213,6 +220,8 @@ impl Sync {
             .and_then(|volume| volume.spec.as_ref()?.claim_ref.as_ref()?.uid.clone());
         match outcome {
             Ok(response) => {
+                // A claim of the same name with another UID is not the one that the volume was
+                // bound to.
                 if response.object().is_some_and(|claim| claim.meta().uid == uid) {
                     self.steps.clear();
                 }
@@ -223,6 +232,7 @@ impl Sync {
         }
     }
 
+    /// The call of the next step that changes anything.
     fn next(&mut self, ctx: &Ctx<'_>) -> Option<Request> {
         while let Some(step) = self.steps.pop_front() {
             if let Some(request) = self.pair.request(&step, ctx) {

@@ -75,6 +75,7 @@ impl Pair {
             }
             Step::BindClaim => Some(update(bind_claim(claim?, volume?)?.into())),
             Step::ClaimPhase(phase, _) => {
+                // Only a bound claim shows the capacity and the access modes of a volume.
                 let volume = volume.filter(|_| *phase == "Bound");
                 Some(status_update(claim_status(claim?, phase, volume)?, ctx))
             }
@@ -105,6 +106,7 @@ fn bind_volume(
         .claim_ref
         .as_ref()
         .is_some_and(|named| named.uid.as_deref() == Some(claim.metadata.uid()));
+    // A reservation by name gets the claim's UID now.
     if !named || by_controller {
         spec.claim_ref = Some(claim_reference(claim));
     }
@@ -129,6 +131,7 @@ fn unbind_volume(volume: &PersistentVolume) -> Option<PersistentVolume> {
     if by_controller {
         spec.claim_ref = None;
     } else if let Some(reference) = &mut spec.claim_ref {
+        // The user's reservation stays, for the next claim of that name.
         reference.uid = None;
     }
     (free != *volume).then_some(free)
@@ -165,6 +168,7 @@ fn bind_claim(
         }
     }
 
+    // From now on the claim counts as bound, and is never given another volume.
     if claim.metadata.annotation(BIND_COMPLETED).is_none() {
         mark(&mut bound.metadata.annotations, BIND_COMPLETED);
     }
