@@ -52,15 +52,18 @@ impl Kubelet {
         }
     }
 
+    /// The purpose of a timer says what its number means: a Pod, a probe or a stream.
     pub(crate) fn on_timer(&mut self, timer: Timer, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
         match timer.purpose {
             purpose::POD => {
                 self.with_worker(timer.number, host, ctx, |worker, scope| {
+                    // What a worker does after a wait belongs, in the trace, to what made it wait.
                     scope.ctx.cause = worker.cause;
                     worker.on_wake(scope);
                 });
             }
             purpose::PLEG => {
+                // Each Pod whose containers have changed since the last relist is synced.
                 for (number, cause) in self.shared.pleg.relist() {
                     ctx.cause = cause;
                     self.with_worker(number, host, ctx, |worker, scope| worker.sync(scope));
@@ -74,6 +77,7 @@ impl Kubelet {
             purpose::FIRST_STATUS => self.publish_held_back(host, ctx),
             purpose::PROBE => {
                 if let Some((number, slot, kind)) = probe::parse_timer_number(timer.number) {
+                    // A probe runs on its own clock, so it has no cause in the trace.
                     ctx.cause = CauseId::NONE;
                     self.with_worker(number, host, ctx, |worker, scope| {
                         worker.on_probe_timer(slot, kind, scope)
@@ -112,6 +116,7 @@ impl Kubelet {
         }
     }
 
+    /// Sends the first status of Pods that still have no container when their wait is over.
     fn publish_held_back(&mut self, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
         for number in first_status::take_due(&mut self.shared, ctx.now) {
             self.with_worker(number, host, ctx, |worker, scope| {
@@ -163,6 +168,8 @@ impl Kubelet {
                 });
             }
             MachineEventKind::ExecOutput { exec, .. } => {
+                // Only a user's session needs output as it comes. Probes and hooks get it at the
+                // end.
                 if let Some(Requester::Session(stream)) = owners.execs.get(exec).copied() {
                     self.shared.streams.on_exec(stream, event);
                 }

@@ -49,6 +49,7 @@ pub struct Kubelet {
     pub(crate) shared: Shared,
     pub(crate) pods: Informer,
     pub(crate) workers: Workers,
+    /// By the UID of the Pod.
     pub(crate) numbers: FastMap<Arc<str>, PodNumber>,
     next_number: PodNumber,
     pub(crate) node_status: NodeStatusReporter,
@@ -145,8 +146,10 @@ impl Kubelet {
         self.check_manifests(host, ctx);
     }
 
+    /// Handles a message from the API server, or a timer.
     pub fn handle(&mut self, incoming: Incoming, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
         self.dispatch(incoming, host, ctx);
+        // Any message can have ended a Pod, whose name or resources another one waits for.
         self.start_waiting_manifests(host, ctx);
         self.try_resizes(host, ctx);
     }
@@ -164,6 +167,7 @@ impl Kubelet {
             _ => {}
         }
 
+        // What is left belongs to one of the informers.
         if self.pods.expects(&incoming) {
             for delta in self.pods.handle(incoming, ctx) {
                 ctx.cause = delta.cause;
@@ -189,6 +193,7 @@ impl Kubelet {
         }
     }
 
+    /// Handles what has happened on the machine, such as exits of containers and ends of pulls.
     pub fn on_machine(
         &mut self,
         events: Vec<MachineEvent>,
@@ -291,6 +296,7 @@ impl Kubelet {
         }
     }
 
+    /// Gives a Pod its worker, and admits or rejects it.
     pub(crate) fn add_pod(
         &mut self,
         pod: Arc<Pod>,
@@ -375,6 +381,7 @@ impl Kubelet {
         }
     }
 
+    /// Wakes the workers that use an object which has been read or has changed.
     fn on_objects(&mut self, incoming: Incoming, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
         let (deltas, numbers) = self.shared.objects.handle(incoming, ctx);
         ctx.cause = deltas.first().map_or(CauseId::NONE, |delta| delta.cause);
@@ -383,6 +390,7 @@ impl Kubelet {
         }
     }
 
+    /// Decides on the pending resizes.
     fn try_resizes(&mut self, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
         if self.shared.resizes.is_empty() {
             return;

@@ -56,6 +56,7 @@ pub enum Call {
 /// Who started a command or connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Requester {
+    /// With the index of the container's slot, as for a hook.
     Probe(PodNumber, usize, ProbeKind),
     Hook(PodNumber, usize),
     /// A user, with `kubectl exec`.
@@ -88,6 +89,7 @@ pub struct Shared {
     pub last_dns: Option<Arc<DnsConfig>>,
     /// Secrets, claims, volumes and other objects that its Pods refer to.
     pub objects: ObjectCache,
+    /// The requests that wait for their answers.
     pub calls: VecMap<CallId, Call>,
     pub owners: Owners,
     pub pleg: Pleg,
@@ -190,6 +192,7 @@ impl Scope<'_, '_> {
 
     /// An event about the Node. The kubelet uses the name of the Node as its UID.
     pub fn node_event(&mut self, event_type: EventType, reason: &str, message: impl AsRef<str>) {
+        // Checked early, to save building the reference.
         if !self.ctx.writes_events(event_type) {
             return;
         }

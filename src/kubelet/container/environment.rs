@@ -19,6 +19,7 @@ use crate::shared::{PodNumber, Scope};
 pub struct Variables {
     /// Those of the spec, which take precedence.
     pub own: Vec<(String, String)>,
+    /// Those that name the address and the ports of Services.
     pub services: ServiceVariables,
 }
 
@@ -29,6 +30,7 @@ impl Variables {
         own.or_else(|| self.services.get(name)).map(String::as_str)
     }
 
+    /// A name that is set again keeps its place, and takes the later value.
     fn set(&mut self, name: String, value: String) {
         match self.own.iter_mut().find(|(known, _)| *known == name) {
             Some((_, known)) => *known = value,
@@ -113,10 +115,12 @@ impl Environment<'_> {
                 let text = variable.value.as_deref().unwrap_or_default();
                 Ok(Some(expand(text, earlier)))
             }
+            // A value from a source is taken as it is, without expanding `$(VAR)`.
             Some(source) => self.read_source(source, scope),
         }
     }
 
+    /// `optional` covers both a missing object and a missing key.
     fn read_source(
         &self,
         source: &EnvVarSource,
@@ -156,6 +160,7 @@ impl Environment<'_> {
         }
 
         if let Some(resource) = &source.resource_field_ref {
+            // A limit that is not set reads as what the node can allocate.
             let allocatable = &scope.shared.config.allocatable;
             let container = resource
                 .container_name
@@ -206,6 +211,7 @@ impl Environment<'_> {
         let namespace = self.pod.metadata.namespace();
         match scope.shared.objects.lookup(self.number, kind, namespace, name, scope.ctx) {
             Lookup::Found(object) => Ok(Some(object)),
+            // The first lookup only starts the watch of the object.
             Lookup::Unknown => Err(ConfigError::NotRead),
             Lookup::Missing if is_optional => Ok(None),
             Lookup::Missing => {
@@ -240,6 +246,7 @@ pub fn expand(text: &str, variables: &Variables) -> String {
             }
             rest = after;
         } else {
+            // Any other `$`, such as that of `$HOME`, is left for a shell.
             result.push('$');
         }
     }

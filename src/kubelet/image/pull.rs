@@ -21,6 +21,7 @@ use crate::image::pull_secrets;
 use crate::shared::{PodNumber, Scope};
 use crate::volume::manager::PodVolumes;
 
+/// Whether the image of a container is on the machine.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ImageState {
     Present,
@@ -75,6 +76,7 @@ impl ImagePuller<'_> {
                     format!("Container image \"{image}\" is not present with pull policy of Never");
                 self.refuse("ErrImageNeverPull", "ErrImageNeverPull", &message, scope)
             }
+            // `Always` asks the registry even if the machine has the image.
             ("Always", _) | (_, false) => self.pull(&image, scope),
             (_, true) => {
                 let message = format!(
@@ -100,6 +102,7 @@ impl ImagePuller<'_> {
         Pull::Failed
     }
 
+    /// Starts a pull, unless the back-off of an earlier failure is still running.
     fn pull(&mut self, image: &str, scope: &mut Scope<'_, '_>) -> Pull {
         let now = scope.now();
         if self.slot.pull_backoff.remaining(self.slot.pull_failed_at, now).is_some() {
@@ -143,6 +146,7 @@ impl ImagePuller<'_> {
         }
     }
 
+    /// Reports `ImagePullBackOff` instead of trying again.
     fn back_off(&mut self, image: &str, scope: &mut Scope<'_, '_>) {
         let message = format!("Back-off pulling image \"{image}\"");
         self.event(EventType::Normal, "BackOff", &message, scope);
@@ -175,6 +179,7 @@ impl ImagePuller<'_> {
         self.slot.pull_backoff = Backoff::default();
     }
 
+    /// Reports `ErrImagePull`, and makes the next back-off longer.
     pub(crate) fn on_failed(&mut self, error: &str, scope: &mut Scope<'_, '_>) {
         let (image, _) = self.next_image();
         let message = format!("Failed to pull image \"{image}\": {error}");

@@ -44,6 +44,7 @@ impl PodSandbox {
             .and_then(|host| host.parse::<IpAddr>().ok())
             .filter(|ip| !ip.is_loopback() && *ip != self.ip);
 
+        // Another address is reached through the network, and the Pod's own directly.
         match (other.map(|ip| SocketAddr::new(ip, port)), request) {
             (Some(to), Some(request)) => {
                 scope.machine.dial(now, self.id, Outgoing::Http { to, request }, cause)
@@ -61,6 +62,7 @@ pub(crate) struct Sandboxes<'a> {
     pub(super) pod: &'a Pod,
     pub(super) current: &'a mut Option<PodSandbox>,
     pub(super) stopped: &'a mut Vec<SandboxId>,
+    /// Outlives the sandbox that had it.
     pub(super) last_ip: &'a mut Option<IpAddr>,
 }
 
@@ -120,6 +122,7 @@ impl Sandboxes<'_> {
     }
 }
 
+/// `None` for a port without `hostPort`.
 fn port_mapping(port: &ContainerPort) -> Option<PortMapping> {
     Some(PortMapping {
         host_port: port.host_port.filter(|number| *number > 0)?.try_into().ok()?,
@@ -171,6 +174,7 @@ impl<'a> SandboxBuilder<'a> {
         }
     }
 
+    /// The node's own address with `hostNetwork`, or else a new one from its Pod CIDR.
     fn address(&self, scope: &mut Scope<'_, '_>) -> Result<IpAddr, String> {
         if self.is_host_network {
             return Ok(scope.shared.config.address);
@@ -194,6 +198,7 @@ impl<'a> SandboxBuilder<'a> {
         SandboxConfig {
             namespace: meta.namespace().into(),
             uid: meta.shared_uid(),
+            // Usually the host name is the Pod's name, and the two share one allocation.
             hostname: if hostname == name { Arc::clone(&name) } else { hostname },
             name,
             domain: if domain.is_empty() { Arc::default() } else { domain.into() },
@@ -202,6 +207,7 @@ impl<'a> SandboxBuilder<'a> {
             share_processes: spec.share_process_namespace == Some(true),
             host_pid: spec.host_pid == Some(true),
             pids_limit: scope.shared.config.settings.pids_limit,
+            // The parts of a sysctl's name may be separated by `/` or by `.`.
             sysctls: spec
                 .security_context
                 .iter()

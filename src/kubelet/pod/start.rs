@@ -20,6 +20,7 @@ impl PodWorker {
     /// Starts the next container of this sync, or ends the sync.
     pub fn start_next(&mut self, scope: &mut Scope<'_, '_>) {
         while let Some(slot) = self.to_start.pop_front() {
+            // A container in back-off does not hold up the others of this sync.
             if let Some(remaining) = self.launcher(slot).back_off(scope) {
                 self.timers().retry_within(remaining);
                 // Upstream shows `CrashLoopBackOff` at the next sync, whatever triggers it. Here
@@ -80,6 +81,7 @@ impl PodWorker {
             {
                 self.activity = Activity::Idle;
                 self.puller(slot).on_pulled(image.size, *took, *took_with_waiting, scope);
+                // After the image of a volume, the container needs at least its own.
                 if !self.puller(slot).mount_next_image(scope) {
                     self.begin_create(slot, scope);
                 } else if !self.begin_container(slot, scope) {
@@ -96,6 +98,7 @@ impl PodWorker {
         }
     }
 
+    /// Waits for the time that creating takes. `create_container` follows.
     pub fn begin_create(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
         self.activity = Activity::Container(slot, Step::Creating);
         let takes = scope.shared.config.delays.create;
@@ -135,6 +138,7 @@ impl PodWorker {
         }
     }
 
+    /// Starts a container that was created, then its probes and its postStart hook.
     pub fn start_process(&mut self, slot: usize, id: ContainerId, scope: &mut Scope<'_, '_>) {
         if let Err(failure) = self.launcher(slot).start(id, scope) {
             return self.start_failed(slot, failure, scope);
@@ -155,6 +159,7 @@ impl PodWorker {
             return self.post_start_failed(slot, String::new(), scope);
         };
 
+        // The next container does not start until this hook has ended.
         self.activity = Activity::Container(slot, Step::Hook(run));
         if let (HookRun::Sleep, Some(seconds)) = (run, hook.sleep_seconds()) {
             self.timers().step_after(SimDuration::from_secs(seconds), scope);

@@ -20,6 +20,7 @@ use crate::status::manager::SYNC_PERIOD;
 impl PodWorker {
     /// Ends a Pod that nobody deleted: an eviction, a deadline, a rejection.
     pub fn kill_pod(&mut self, termination: Termination, scope: &mut Scope<'_, '_>) {
+        // The first reason to end a Pod stands.
         if self.stage != Stage::Sync || self.termination.is_some() {
             return;
         }
@@ -72,6 +73,7 @@ impl PodWorker {
                 self.termination.as_ref().is_some_and(|termination| termination.is_rejection);
             self.activity =
                 if is_at_rest || is_rejected { Activity::Idle } else { Activity::AwaitingRelist };
+            // Whatever the worker was about to start or retry is given up.
             self.to_start.clear();
             self.step_at = None;
             self.sync_at = None;
@@ -98,6 +100,7 @@ impl PodWorker {
 
         let grace = self.grace.unwrap_or(1);
         for slot in 0..self.slots.len() {
+            // This runs several times, and a container that is being stopped must not begin again.
             if self.slots[slot].kill.is_none() && self.slots[slot].is_running(scope.machine) {
                 let message =
                     format!("Stopping container {}", self.slots[slot].spec(&self.pod).name);
@@ -105,6 +108,7 @@ impl PodWorker {
             }
         }
 
+        // The exit of the last container, or the end of the current step, goes on from here.
         if self.has_running(scope.machine) || self.step_at.is_some() {
             return;
         }
@@ -145,6 +149,7 @@ impl PodWorker {
 
         scope.shared.cpus.release(self.pod.metadata.uid(), scope.machine);
         self.publish(scope);
+        // The Pod leaves the API only after its volumes are unmounted.
         if self.volumes.mounted.is_empty() {
             self.unmount_and_delete(scope);
         } else if self.step_at.is_none() {
@@ -174,13 +179,16 @@ impl PodWorker {
         }
     }
 
+    /// A deletion that has failed is tried again by a later sync.
     pub fn on_delete_outcome(&mut self, outcome: &Outcome, scope: &mut Scope<'_, '_>) {
         if self.status_manager().on_delete_outcome(outcome) {
             self.timers().sync_after(SYNC_PERIOD, scope);
         }
     }
 
+    /// A container has exited. Goes on with whatever was waiting for that.
     pub fn on_exit(&mut self, id: ContainerId, scope: &mut Scope<'_, '_>) {
+        // The exit of an earlier instance changes nothing.
         let Some(slot) = self.slots.iter().position(|slot| slot.current == Some(id)) else {
             return;
         };
@@ -196,11 +204,13 @@ impl PodWorker {
         scope.shared.pleg.mark(self.number, scope.ctx);
 
         match self.stage {
+            // It was killed because its postStart hook had failed.
             Stage::Sync if self.activity == Activity::Container(slot, Step::StoppingAfterHook) => {
                 self.container_failed(scope)
             }
             Stage::Sync => self.on_outdated_stopped(scope),
             Stage::Terminating => {
+                // Sidecars are stopped after the containers that they serve.
                 self.killer().signal_waiting_sidecars(scope);
                 if !self.has_running(scope.machine) {
                     self.sync_terminating(scope);

@@ -45,6 +45,7 @@ impl Resize {
         self.is_in_progress
     }
 
+    /// Those of the two resize conditions that the Pod has now.
     #[must_use]
     pub(crate) fn conditions(&self) -> Vec<(&'static str, ConditionValue)> {
         let pending = self
@@ -176,6 +177,7 @@ impl Resizer<'_> {
             && !pod.metadata.is_terminating()
             && containers(&pod).any(|container| is_resized(&before, container));
         if !is_wanted {
+            // The user may have taken back a pending resize, whose condition then has to go.
             let was_pending = self.state.pending.take().is_some();
             self.state.wanted = None;
             if was_pending {
@@ -184,6 +186,8 @@ impl Resizer<'_> {
             return pod;
         }
 
+        // The worker sees every change of the Pod but the new resources, which wait to be
+        // allocated.
         scope.shared.resizes.insert(self.number);
         let mut allocated = Pod::clone(&pod);
         let spec = allocated.spec_mut();
@@ -228,6 +232,7 @@ impl Resizer<'_> {
         for slot in self.slots.iter_mut() {
             let old = slot.spec(&before).resources.as_ref();
             let new = slot.spec(self.pod).resources.as_ref();
+            // If an earlier resize is not applied yet, the container still has what came before.
             let has = slot.actual_resources.as_deref().or(old);
             let must_resize = slot.is_resizable(scope.machine) && !is_same(has, new);
             slot.actual_resources = must_resize.then(|| Box::new(has.cloned().unwrap_or_default()));
@@ -257,6 +262,7 @@ impl Resizer<'_> {
             }
         }
 
+        // A container that restarts for its new resources is not done until it has stopped.
         let restarts = self.slots.iter().any(|slot| slot.kill.is_some());
         if !self.state.is_in_progress || self.is_resizing() || restarts {
             return false;
@@ -310,6 +316,7 @@ impl Resizer<'_> {
             let spec = slot.spec(self.pod);
             let Some(new) = memory_limit(spec.resources.as_ref()) else { continue };
             let used = memory_used(slot, machine);
+            // To set a limit where there was none counts as lowering it.
             let is_lower =
                 memory_limit(slot.actual_resources.as_deref()).is_none_or(|old| new < old);
             lowered |= is_lower;
@@ -356,6 +363,7 @@ fn resources_json(pod: &Pod, error: &str) -> String {
         None | Some([]) => String::new(),
         Some(inits) => format!("\"initContainers\":[{}],", containers_json(inits)),
     };
+    // The kubelet has appended the ephemeral containers to `containers`.
     let apps = &pod.spec.containers[..pod.spec.containers.len() - ephemeral::count(pod)];
     let error = if error.is_empty() {
         String::new()

@@ -104,6 +104,7 @@ impl Kubelet {
         now: SimTime,
     ) -> Option<(&'static str, String)> {
         const TEXT: &str = "text/plain; version=0.0.4; charset=utf-8";
+        // The CPU counters are brought up to this instant before they are read.
         machine.settle_cpu(now);
         match path.split('?').next().unwrap_or_default().trim_end_matches('/') {
             "/stats/summary" => {
@@ -116,6 +117,7 @@ impl Kubelet {
         }
     }
 
+    /// `/stats/summary`: the usage of the node, its Pods and their containers.
     fn summary(&self, machine: &Machine, now: SimTime) -> Value {
         let config = machine.config();
         let at = rfc3339(now);
@@ -152,6 +154,7 @@ impl Kubelet {
                 total.processes += usage.processes;
 
                 let limit = memory_limit(machine, id);
+                // The disk usage of a container includes its log, which the summary shows apart.
                 let logs = machine.container(id).map_or(0, |container| container.log.bytes);
                 containers.push(json!({
                     "name": name,
@@ -163,6 +166,7 @@ impl Kubelet {
                 }));
             }
 
+            // A Pod in which nothing runs is left out.
             if containers.is_empty() {
                 continue;
             }
@@ -179,6 +183,7 @@ impl Kubelet {
         pods
     }
 
+    /// `/metrics/resource`, which is what the real metrics-server reads.
     fn resource_text(&self, machine: &mut Machine, now: SimTime) -> String {
         let metrics = self.resource_metrics(machine, now);
         let millis = timestamp(now).as_millisecond();
@@ -210,6 +215,7 @@ impl Kubelet {
         text
     }
 
+    /// `/metrics/cadvisor`. The text format needs all samples of a metric in one group.
     fn cadvisor_text(&self, machine: &Machine, now: SimTime) -> String {
         let millis = timestamp(now).as_millisecond();
 
@@ -276,6 +282,7 @@ fn cpu(at: &str, milli: u64, micros: u64) -> Value {
     json!({"time": at, "usageNanoCores": milli * 1_000_000, "usageCoreNanoSeconds": micros * 1_000})
 }
 
+/// Usage, working set and RSS are one number here. Only a limit gives `availableBytes`.
 fn memory(at: &str, bytes: u64, limit: Option<u64>) -> Value {
     let mut stats =
         json!({"time": at, "usageBytes": bytes, "workingSetBytes": bytes, "rssBytes": bytes});

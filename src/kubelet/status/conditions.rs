@@ -28,6 +28,7 @@ pub fn pod_conditions(
     extras: &mut Extras,
     scope: &Scope<'_, '_>,
 ) -> [CompactCondition; 5] {
+    // `first` goes before the standard conditions in the status, and `last` after them.
     let disruption = worker.termination.as_ref().filter(|termination| termination.is_disruption);
     let disruption = disruption.map(|ending| {
         (DISRUPTION_TARGET, (true, "TerminationByKubelet", ending.message.to_string()))
@@ -60,6 +61,7 @@ pub fn pod_conditions(
     let ready = if containers.is_true {
         condition(worker, "Ready", gates_ready(worker), scope)
     } else {
+        // It repeats the reason of `ContainersReady`, with a transition time of its own.
         CompactCondition { since: since(worker, "Ready", false, scope), ..containers.clone() }
     };
 
@@ -68,6 +70,7 @@ pub fn pod_conditions(
         condition(worker, "Initialized", initialized(worker, phase, scope.machine), scope),
         ready,
         containers,
+        // A Pod that has reached a kubelet is scheduled, even if no scheduler has seen it.
         condition(worker, "PodScheduled", (true, "", String::new()), scope),
     ]
 }
@@ -85,6 +88,7 @@ fn condition(
 
 /// `lastTransitionTime`.
 fn since(worker: &PodWorker, type_: &str, is_true: bool, scope: &Scope<'_, '_>) -> Time {
+    // The kubelet's own last status is newer than the one in the API, but a restart loses it.
     let before = worker
         .report
         .status
@@ -146,6 +150,7 @@ fn container_names(worker: &PodWorker, is_listed: impl Fn(&ContainerSlot) -> boo
     listed.map(|slot| slot.spec(&worker.pod).name.as_str()).collect()
 }
 
+/// A readiness gate is open when somebody has set its condition to `True`.
 fn gates_ready(worker: &PodWorker) -> ConditionValue {
     let mut problems = Vec::new();
     for gate in worker.pod.spec.readiness_gates.as_deref().unwrap_or_default() {

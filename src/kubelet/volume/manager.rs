@@ -88,6 +88,7 @@ impl VolumeManager<'_> {
     /// The indexes of volumes that are used by a container and not mounted.
     fn missing_volumes(&self) -> Vec<usize> {
         let volumes = self.pod.spec.volumes.as_deref().unwrap_or_default();
+        // The usual case, which needs no look at the containers.
         if volumes.iter().all(|volume| self.volumes.mounted.contains_key(volume.name.as_str())) {
             return Vec::new();
         }
@@ -135,6 +136,7 @@ impl VolumeManager<'_> {
                     );
                     scope.shared.disks_changed |= mounted.device.is_some();
                     self.volumes.mounted.insert(name, mounted);
+                    // The disk may have grown while it was not mounted.
                     self.expand_volume(index, scope);
                 }
                 // The plugin waits for an object or for the attachment, whose arrival tries again.
@@ -221,6 +223,7 @@ impl VolumeManager<'_> {
         scope.pod_event(self.pod, EventType::Warning, "FailedMount", message);
     }
 
+    /// Reports the error, and doubles the wait before this volume is tried again.
     fn mount_failed(&mut self, name: Arc<str>, error: &VolumeError, scope: &mut Scope<'_, '_>) {
         match error {
             VolumeError::Operation(operation, volume, error) => {
@@ -278,6 +281,7 @@ impl VolumeManager<'_> {
         }
     }
 
+    /// Rewrites the files of live volumes, and grows the file systems of the others.
     fn refresh_now(&mut self, scope: &mut Scope<'_, '_>) {
         let pod = self.pod;
         let volumes = pod.spec.volumes.as_deref().unwrap_or_default();
