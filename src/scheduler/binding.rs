@@ -100,6 +100,8 @@ impl Scheduler {
         outcome: &Outcome,
         ctx: &mut Ctx<'_>,
     ) -> bool {
+        // A successful write of a volume or claim ends nothing: the Pod waits until the claim is
+        // bound.
         if let Some(uid) = self.bindings.writes.remove(&call) {
             if let Err(status) = outcome
                 && let Some(binding) = self.bindings.waiting.remove(&uid)
@@ -144,6 +146,7 @@ impl Scheduler {
 
     /// The volumes of a Pod were not bound in time.
     pub(super) fn on_binding_deadline(&mut self, number: u64, ctx: &mut Ctx<'_>) {
+        // The timer cannot be cancelled, so its binding may be long over.
         let late = self.bindings.waiting.iter().find(|(_, binding)| binding.number == number);
         let Some(uid) = late.map(|(uid, _)| Arc::clone(uid)) else { return };
         if let Some(binding) = self.bindings.waiting.remove(&uid) {
@@ -181,6 +184,7 @@ impl Scheduler {
         }
     }
 
+    /// What all Reserve plugins have reserved for the Pod on this node.
     fn reserve(&mut self, queued: &QueuedPod, node: &str) -> VolumeReservation {
         let mut all = VolumeReservation::default();
         let Some(node) = self.cache.snapshot.node(node).cloned() else { return all };

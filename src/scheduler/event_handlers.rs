@@ -96,6 +96,7 @@ impl Scheduler {
         self.queue.update(info, ctx.cause, &self.algorithm.profiles, ctx.now);
     }
 
+    /// A Pod with a node counts there, whichever scheduler has put it there.
     fn bound_pod_changed(&mut self, old: Option<&Arc<Pod>>, pod: Arc<Pod>, ctx: &mut Ctx<'_>) {
         let counted = self.cache.get(pod.metadata.uid());
         let known = counted
@@ -110,6 +111,7 @@ impl Scheduler {
             Some((before, _)) => self.demands.renewed(before, pod),
             None => self.demands.info(pod),
         });
+        // A Pod that has its node needs no nomination any more.
         self.cache.snapshot.withdraw(&info.uid);
         self.cache.confirm(Arc::clone(&info));
 
@@ -177,6 +179,8 @@ impl Scheduler {
         self.requeue_pods(&event, ctx);
     }
 
+    /// A claim, volume or other storage object has changed. That may help Pods in the queue, and
+    /// those that wait for their volumes.
     fn on_storage(&mut self, kind: Kind, delta: Delta, ctx: &mut Ctx<'_>) {
         match delta.new {
             Some(object) => {

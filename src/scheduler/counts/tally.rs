@@ -74,7 +74,9 @@ pub struct Tallies {
     tallies: Vec<Tally>,
     /// Indexed by the number of the demand.
     known: Vec<Option<KnownWeights>>,
+    /// How far the snapshot's log of changes has been applied.
     position: u64,
+    /// The epochs of topology, namespaces and taints for which the counts hold.
     epochs: Option<[u64; 3]>,
 }
 
@@ -194,6 +196,7 @@ impl Tallies {
             .is_none_or(|weights| !weights.is_empty())
     }
 
+    /// Adds a Pod with a `sign` of 1, and takes it away with -1.
     fn count(
         &mut self,
         node_index: usize,
@@ -233,6 +236,7 @@ impl Tallies {
         }
     }
 
+    /// Gives each entry that the counter has added meanwhile an empty tally.
     fn add_tallies(
         &mut self,
         snapshot: &Snapshot,

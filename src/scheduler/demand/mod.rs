@@ -126,6 +126,7 @@ fn volumes(spec: &PodSpec) -> impl Iterator<Item = &Volume> {
     spec.volumes.iter().flatten().filter(|volume| limits_nodes(volume) || volume.image.is_some())
 }
 
+/// Whether a volume can rule out nodes for its Pod.
 fn limits_nodes(volume: &Volume) -> bool {
     volume.persistent_volume_claim.is_some()
         || volume.ephemeral.is_some()
@@ -138,8 +139,11 @@ fn limits_nodes(volume: &Volume) -> bool {
 /// Shares demands between Pods of the same template.
 #[derive(Clone, Debug, Default)]
 pub struct Demands {
+    /// The hash covers only a part of a demand, so each one of a list is still compared.
     by_hash: SortedMap<u64, Vec<Arc<Demand>>>,
+    /// Hash and number of each demand, oldest first.
     order: VecDeque<(u64, u32)>,
+    /// The number of the newest demand.
     last: u32,
 }
 
@@ -152,6 +156,7 @@ impl Demands {
 
     /// An updated Pod, with the same demand if nothing relevant has changed.
     pub fn renewed(&mut self, known: &PodInfo, pod: Arc<Pod>) -> PodInfo {
+        // The status counts too, because it holds the requests during a resize.
         let is_unchanged = Arc::ptr_eq(&known.pod.spec, &pod.spec)
             && Arc::ptr_eq(&known.pod.status, &pod.status)
             && known.pod.metadata.has_same_labels(&pod.metadata);

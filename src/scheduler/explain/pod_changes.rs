@@ -52,6 +52,7 @@ impl FitCheck<'_> {
         let mut reduction = 0;
         let demand = Arc::make_mut(&mut smaller.demand);
         for shortage in shortages(self.pod, node) {
+            // With nothing left of a resource, only a request of 0 would fit, which is no advice.
             if shortage.free <= 0 {
                 return None;
             }
@@ -62,6 +63,7 @@ impl FitCheck<'_> {
             amounts.push((shortage.resource.to_owned(), shortage.free));
         }
 
+        // The smaller Pod must pass the other plugins too.
         (!amounts.is_empty() && self.fits_changed_pod(&smaller, node)).then(|| Offer {
             reduction,
             node: Arc::clone(&node.name),
@@ -95,6 +97,7 @@ impl FitCheck<'_> {
         (!nodes.is_empty()).then_some(Counterfactual::Tolerating { taints, nodes })
     }
 
+    /// Drops `nodeSelector` and the node affinity together.
     pub(super) fn without_selector(&self) -> Option<Counterfactual> {
         let spec = &self.pod.pod.spec;
         let has_affinity =
@@ -209,6 +212,7 @@ impl FitCheck<'_> {
                 node,
                 self.snapshot,
             );
+            // A node without Pods has no victims.
             if let Err((plugin, rejection)) = answer
                 && tried < MAX_TRIED
                 && !node.pods.is_empty()

@@ -76,6 +76,7 @@ pub struct Profile {
     plugins: Vec<(Arc<dyn Plugin>, i64)>,
 }
 
+/// Which nodes the PreFilter plugins leave for the Filter plugins.
 pub enum PreFilterResult {
     All,
     /// Only these nodes are possible. With the names of the plugins that selected them.
@@ -315,6 +316,7 @@ impl Profile {
     /// Whether `event` may help a Pod that was rejected by the plugins in `rejected_by`.
     #[must_use]
     pub fn may_help(&self, event: &ClusterEvent, pod: &PodInfo, rejected_by: PluginSet) -> bool {
+        // Only the plugins that have rejected the Pod are asked, and one of them is enough.
         let concerned = self.plugins().filter(|(index, _)| rejected_by.contains(*index));
         concerned
             .filter_map(|(_, plugin)| plugin.as_enqueue())

@@ -89,10 +89,12 @@ impl Filter for NodeAffinity {
         let terms_match = match state.read::<Required>() {
             Some(Required(Some(terms))) => terms.matches(&node.name, node.labels()),
             Some(Required(None)) => true,
+            // PreFilter has not stored them, so they are parsed here.
             None => {
                 required_terms(pod).is_none_or(|terms| terms.matches(&node.name, node.labels()))
             }
         };
+        // A Pod with both `nodeSelector` and required affinity must satisfy both.
         if terms_match && selector_matches(pod, node) {
             Ok(())
         } else {
@@ -139,6 +141,7 @@ impl Enqueue for NodeAffinity {
     fn hint(&self, event: &ClusterEvent, pod: &PodInfo) -> Hint {
         match event {
             ClusterEvent::NodeAdded(node) => fits(pod, node).into(),
+            // Only a change that makes the node match is worth another attempt.
             ClusterEvent::NodeUpdated(old, new) => (!fits(pod, old) && fits(pod, new)).into(),
             _ => Hint::Skip,
         }

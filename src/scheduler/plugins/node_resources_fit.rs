@@ -84,7 +84,9 @@ impl Enqueue for NodeResourcesFit {
             ClusterEvent::NodeUpdated(old, new) => {
                 (offers_more(pod, old, new) && fits_when_empty(pod, new)).into()
             }
+            // Any deleted Pod frees at least its place in the node's count of Pods.
             ClusterEvent::PodDeleted(_) => Hint::Queue,
+            // Requests can shrink by an in-place resize.
             ClusterEvent::PodUpdated(old, new) => asks_for_less(old, new).into(),
             ClusterEvent::UnscheduledPodUpdated(old, new) => asks_for_less(old, new).into(),
             _ => Hint::Skip,
@@ -162,6 +164,7 @@ fn fits_when_empty(pod: &PodInfo, node: &NodeInfo) -> bool {
             .all(|(resource, wanted)| wanted <= node.allocatable.amount(resource))
 }
 
+/// Whether the node has gained room for Pods, or any resource that the Pod requests.
 fn offers_more(pod: &PodInfo, old: &NodeInfo, new: &NodeInfo) -> bool {
     let requested = pod.demand.requests.iter().map(|(resource, _)| resource);
     requested

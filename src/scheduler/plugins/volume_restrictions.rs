@@ -80,6 +80,7 @@ impl PreFilter for VolumeRestrictions {
         PreFilterOutcome::Run
     }
 
+    /// Preemption adds and removes Pods on trial, and evicting the claim's user sets it free.
     fn add_pod(&self, state: &mut CycleState, pod: &PodInfo, added: &PodInfo, _: &NodeInfo) {
         recount(state, pod, added, 1);
     }
@@ -132,6 +133,7 @@ impl Enqueue for VolumeRestrictions {
 }
 
 impl Restricted {
+    /// How many of these claims `other` uses.
     fn shared_with(&self, pod: &PodInfo, other: &PodInfo) -> i64 {
         if other.namespace() != pod.namespace() || !other.demand.has_volumes {
             return 0;
@@ -147,6 +149,7 @@ fn recount(state: &mut CycleState, pod: &PodInfo, other: &PodInfo, change: i64) 
     }
 }
 
+/// Whether it is one of the in-tree disks that `conflicts` has a rule for.
 fn is_exclusive(volume: &Volume) -> bool {
     volume.gce_persistent_disk.is_some()
         || volume.aws_elastic_block_store.is_some()

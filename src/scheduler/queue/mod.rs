@@ -40,6 +40,7 @@ type BackoffKey = (SimTime, Key);
 /// Pods with number 0 differ.
 type Group = (u32, PluginSet);
 
+/// Each Pod is in `pods`, and in the one set that its subqueue names.
 #[derive(Clone, Debug, Default)]
 pub struct SchedulingQueue {
     /// By UID.
@@ -47,6 +48,7 @@ pub struct SchedulingQueue {
     active: SortedSet<Key>,
     backoff: SortedSet<BackoffKey>,
     unschedulable: SortedMap<Group, SortedSet<Arc<str>>>,
+    /// Pods that a PreEnqueue plugin holds back, as for `schedulingGates`.
     gated: SortedSet<Arc<str>>,
     sequence: u64,
     backoff_config: Backoff,
@@ -73,6 +75,7 @@ impl SchedulingQueue {
         profiles: &Profiles,
         now: SimTime,
     ) {
+        // The sets are ordered by fields of the Pod, so it is taken out before it changes.
         let Some(mut pod) = self.remove(&info.uid) else {
             self.add(info, cause, profiles, now);
             return;
@@ -144,6 +147,7 @@ impl SchedulingQueue {
     pub fn add_unschedulable(&mut self, mut pod: QueuedPod, rejected_by: PluginSet, now: SimTime) {
         pod.queued_at = now;
         pod.rejected_by = rejected_by;
+        // Errors and rejections each have their own count for the back-off.
         if rejected_by.is_empty() {
             pod.error_count += 1;
             pod.backoff_until = align_to_second(now + self.backoff_config.after(pod.error_count));
@@ -239,6 +243,7 @@ impl SchedulingQueue {
         self.pods.is_empty()
     }
 
+    /// The UID of the Pod that `pop` takes.
     fn next(&self) -> Option<Arc<str>> {
         if let Some((_, _, uid)) = self.active.first() {
             return Some(Arc::clone(uid));
@@ -269,6 +274,7 @@ impl SchedulingQueue {
         self.insert(pod);
     }
 
+    /// Puts a Pod into the set that its subqueue names.
     fn insert(&mut self, pod: QueuedPod) {
         match pod.subqueue {
             Subqueue::Active => self.active.insert(pod.key()),

@@ -33,6 +33,7 @@ use nominations::Nominations;
 /// The cluster as the scheduler knows it.
 #[derive(Clone, Debug, Default)]
 pub struct Snapshot {
+    /// One for each node, and for each name of a node that only Pods mention.
     slots: Vec<Slot>,
     by_name: FastMap<Arc<str>, usize>,
     free_slots: Vec<usize>,
@@ -40,12 +41,15 @@ pub struct Snapshot {
     order: Vec<usize>,
     /// In search order.
     names: Arc<[Arc<str>]>,
+    /// A node was added or has changed its zone since the last `refresh`.
     is_order_stale: bool,
     next_sequence: u64,
     order_epoch: u64,
     topology_epoch: u64,
     taint_epoch: u64,
     nominated: Nominations,
+    /// What has happened to each slot, so that cached results need not be computed again for all
+    /// nodes.
     changes: Changes,
     /// The number of Pods with any affinity or anti-affinity terms.
     pods_with_affinity: usize,
@@ -147,6 +151,7 @@ impl Snapshot {
         &self.names
     }
 
+    /// Adds or updates a node. A new one is searched only after the next `refresh`.
     pub fn set_node(&mut self, node: Arc<Node>) {
         let slot = self.slot(node.meta().name());
         let has = self.images.names_of(&node);
@@ -155,6 +160,7 @@ impl Snapshot {
         self.images.change(slot, &had, &info.images);
 
         let is_new = info.node.is_none();
+        // Any label can be the topology key of a constraint.
         let is_moved =
             info.node.as_ref().is_none_or(|old| !old.metadata.has_same_labels(&node.metadata));
         self.taint_epoch += u64::from(info.taints() != node.taints());
@@ -281,6 +287,7 @@ impl Snapshot {
             zones[number].push(slot);
         }
 
+        // One node of each zone in turn.
         let longest = zones.iter().map(Vec::len).max().unwrap_or(0);
         self.order = (0..longest)
             .flat_map(|turn| zones.iter().filter_map(move |zone| zone.get(turn).copied()))
@@ -376,6 +383,7 @@ impl Snapshot {
         slot
     }
 
+    /// A slot lives until both its node and its Pods are gone.
     fn release_slot_if_unused(&mut self, slot: usize) {
         let info = &self.slots[slot].info;
         if info.node.is_none() && info.pods.is_empty() {

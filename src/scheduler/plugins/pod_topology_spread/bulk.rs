@@ -32,6 +32,7 @@ struct Buffers {
     raw: Vec<i64>,
 }
 
+/// The matching Pods in each domain, for the hard or the soft constraints of one kind of Pod.
 #[derive(Default)]
 struct Counts {
     constraints: Vec<Constraint>,
@@ -45,6 +46,7 @@ struct Counts {
 struct Spread<'a> {
     pod: &'a PodInfo,
     constraints: &'a [Constraint],
+    /// Whether a node counts only if it has the labels of all constraints.
     requires_all: bool,
     /// Whether the hostname domain of ineligible nodes counts, too.
     counts_hosts_everywhere: bool,
@@ -129,10 +131,13 @@ impl Counts {
 
 impl Bulk for PodTopologySpread {
     fn masks(&self, context: &mut BulkContext<'_>) -> Vec<Mask> {
+        // The built-in default constraints are all soft.
         if context.pod.demand.spread.is_empty() && self.defaults == super::Defaults::System {
             return Vec::new();
         }
 
+        // The counts are taken out of the cache meanwhile, because `update` needs the whole
+        // context.
         let mut counts = std::mem::take(&mut context.cache.of::<HardCounts>().0);
         let mut masks = Vec::new();
         if counts.update(self, true, context) {
@@ -207,6 +212,7 @@ fn score_by_host(
     };
     let weights = [feasible.len(), present().count()].map(normalizing_weight);
     let raw = |(zone, held): (usize, usize)| {
+        // A node without the zone label has the last number, and no part for its zone.
         let of_zone = (zone < zones.domains.len)
             .then(|| part(zones.counts[zone].into(), by_zone, weights[1]));
         rounded(part(held as i64, by_host, weights[0]) + of_zone.unwrap_or(0.0))
@@ -244,7 +250,9 @@ fn mask(constraint: &Constraint, tally: &Tally, present: &[bool]) -> Mask {
         (held.clone().count(), held.map(|(count, _)| *count).min())
     };
 
+    // With fewer domains than `minDomains`, the missing ones count as empty.
     let least = if number < constraint.min_domains { 0 } else { i64::from(least.unwrap_or(0)) };
+    // A domain may hold this many Pods before the new one, which counts if it matches the selector.
     let most = constraint.max_skew + least - i64::from(constraint.counts_itself);
     let mut verdicts: Vec<u8> =
         counts.iter().map(|count| u8::from(i64::from(*count) > most)).collect();

@@ -116,6 +116,7 @@ impl Reserve for VolumeBinding {
             reservation.awaited.push(Object::from((*claim).clone()).key());
             match found {
                 Found::Volume(volume) => {
+                    // Until the watch shows the binding, no other Pod may be given this volume.
                     volumes.assume(volume.metadata.name(), &claim);
                     reservation.assumed.push(volume.metadata.name().into());
                     reservation.updates.push(bound_to(&volume, &claim).into());
@@ -153,6 +154,7 @@ impl Enqueue for VolumeBinding {
                     && claims::names(pod).any(|name| name == claim.name());
                 is_ours.into()
             }
+            // Any other change of storage might bring the volume that was missing.
             ClusterEvent::Storage(..) => Hint::Queue,
             _ => Hint::Skip,
         }
@@ -168,6 +170,7 @@ fn reaches(volume: &PersistentVolume, node: &NodeInfo) -> bool {
     })
 }
 
+/// The volume with a reference to the claim, from which the volume binder completes the binding.
 fn bound_to(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> PersistentVolume {
     let mut volume = volume.clone();
     let reference = ObjectReference {
@@ -188,6 +191,7 @@ fn bound_to(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> Persist
     volume
 }
 
+/// The claim with the annotation that tells its provisioner where to create the volume.
 fn provisioned_on(claim: &PersistentVolumeClaim, node: &str) -> PersistentVolumeClaim {
     let mut claim = claim.clone();
     claim.metadata.annotations.get_or_insert_default().insert(SELECTED_NODE.into(), node.into());
