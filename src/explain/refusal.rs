@@ -55,6 +55,7 @@ fn all<R: Resource>(cluster: &Cluster, namespace: &str) -> Vec<std::sync::Arc<R>
     objects.filter_map(|object| R::of(&object).cloned()).collect()
 }
 
+/// The quota that a message names, with its use of the resources that the message lists.
 fn quota(cluster: &Cluster, namespace: &str, message: &str) -> Option<Refusal> {
     let (name, resources) = match between(message, "exceeded quota: ", ",") {
         Some(name) => (name, between(message, "requested: ", ", used:")?),
@@ -87,6 +88,7 @@ fn limit_ranges(cluster: &Cluster, namespace: &str, message: &str) -> Vec<Refusa
     let mut found = Vec::new();
     for range in all::<LimitRange>(cluster, namespace) {
         for item in range.spec.iter().flat_map(|spec| &spec.limits) {
+            // Each bound has its field, and the wording that the LimitRanger uses for it.
             let bounds = [
                 ("min", "minimum {} usage per", &item.min),
                 ("max", "maximum {} usage per", &item.max),
@@ -115,7 +117,9 @@ fn limit_ranges(cluster: &Cluster, namespace: &str, message: &str) -> Vec<Refusa
     found
 }
 
+/// The labels by which the namespace enforces a Pod Security level.
 fn pod_security(cluster: &Cluster, namespace: &str, message: &str) -> Option<Refusal> {
+    // The message has level and version, as in `restricted:latest`.
     let level = between(message, "violates PodSecurity \"", "\"")?.split(':').next()?;
     let object = ObjectKey::new(Kind::Namespace, "", namespace);
     let found = cluster.object(&object)?;
@@ -129,6 +133,7 @@ fn pod_security(cluster: &Cluster, namespace: &str, message: &str) -> Option<Ref
 }
 
 fn webhooks(cluster: &Cluster, message: &str) -> Vec<Refusal> {
+    // The first wording is that of a denial, the second that of a call that failed.
     let name = between(message, "admission webhook \"", "\"").or(between(
         message,
         "calling webhook \"",
@@ -201,6 +206,7 @@ fn webhook_location(cluster: &Cluster, client: &WebhookClientConfig) -> String {
     format!("served by services/{}/{}, {ready} ready endpoints", service.namespace, service.name)
 }
 
+/// A ValidatingAdmissionPolicy with its expressions, and the binding that applies it.
 fn policy(cluster: &Cluster, message: &str) -> Vec<Refusal> {
     let Some(name) = between(message, "ValidatingAdmissionPolicy '", "'") else {
         return Vec::new();

@@ -160,12 +160,14 @@ fn exit_summary(status: &ContainerStatus, state: &ContainerState) -> Option<Stri
     ))
 }
 
+/// Why the node is not ready; `None` if it is.
 fn node_summary(node: &Node) -> Option<String> {
     let conditions = node.status.as_ref()?.conditions.as_ref()?;
     let ready = conditions.iter().find(|condition| condition.type_ == "Ready")?;
     ready.message.clone().filter(|_| ready.status != "True")
 }
 
+/// What holds up its deletion. For the conditions of a namespace, `True` is the bad state.
 fn namespace_summary(namespace: &Namespace) -> Option<String> {
     let conditions = namespace.status.as_ref()?.conditions.as_ref()?;
     let holding = conditions.iter().filter(|condition| condition.status == "True");
@@ -201,6 +203,7 @@ fn budget_summary(budget: &PodDisruptionBudget) -> Option<String> {
     ))
 }
 
+/// A claim does not say in its status why it is unbound, so its last Event speaks for it.
 fn claim_summary(
     cluster: &Cluster,
     key: &ObjectKey,

@@ -23,6 +23,7 @@ pub enum ChainStart {
     Volume(Arc<PersistentVolume>),
 }
 
+/// The links of a chain, from the Pod to the node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stage {
     Pod,
@@ -36,11 +37,13 @@ impl Stage {
     pub const ALL: [Self; 5] = [Self::Pod, Self::Claim, Self::Volume, Self::Disk, Self::Node];
 }
 
+/// What the storage view shows for one stage.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Link {
     pub name: String,
     /// In the words of the API: `Bound`, `1Gi`, `ReadWriteOnce`.
     pub facts: Vec<String>,
+    /// `None` for what is no API object, such as a disk.
     pub object: Option<ObjectKey>,
 }
 
@@ -50,9 +53,11 @@ pub struct VolumeChain<'a> {
     pub(crate) nodes: &'a [Object],
     /// The Pod, and the entry of its `spec.volumes`.
     pub(crate) user: Option<(&'a Pod, &'a Volume)>,
+    /// The claim that the Pod names, which need not exist.
     pub(crate) claim_name: Option<String>,
     pub(crate) claim: Option<Arc<PersistentVolumeClaim>>,
     pub(crate) persistent: Option<Arc<PersistentVolume>>,
+    /// What is mounted: the PersistentVolume, or else a source in the Pod itself.
     pub(crate) spec: Option<VolumeSpec>,
 }
 
@@ -137,6 +142,7 @@ impl<'a> VolumeChain<'a> {
     pub fn link(&self, stage: Stage) -> Option<Link> {
         match stage {
             Stage::Pod => self.pod_link(),
+            // A claim that does not exist is shown by its name alone.
             Stage::Claim => self.claim_link().or_else(|| Some(link(self.claim_name.as_ref()?, []))),
             Stage::Volume => self.persistent_link().or_else(|| self.inline_link()),
             Stage::Disk => self.disk_link(),
@@ -207,6 +213,7 @@ impl<'a> VolumeChain<'a> {
         ))
     }
 
+    /// A volume without a claim is shown by its type, such as `emptyDir`.
     fn inline_link(&self) -> Option<Link> {
         let (_, volume) = self.user.filter(|_| self.claim_name.is_none())?;
         let fields = serde_json::to_value(volume).ok()?;
@@ -227,6 +234,8 @@ impl<'a> VolumeChain<'a> {
             .as_ref()
             .map(|source| &*source.path)
             .or(spec.local.as_ref().map(|source| &*source.path));
+        // The name of the disk if there is one, or else the CSI handle, or else the path on the
+        // node.
         let name = id
             .as_ref()
             .map(|id| &*id.name)

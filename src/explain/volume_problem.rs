@@ -11,6 +11,7 @@ pub use podlab_storage::plugin::removed::{RemovedType, Successor};
 
 use crate::volume_chain::{Stage, VolumeChain, phase_of, read};
 
+/// Why a volume cannot be used, or not yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum VolumeProblem {
     Unscheduled,
@@ -18,11 +19,16 @@ pub enum VolumeProblem {
     ClaimTerminating,
     /// The claim has no class that provisions, and no volume matches it.
     NoVolume,
+    /// The claim names this StorageClass, which does not exist.
     ClassMissing(String),
+    /// The class waits for a first consumer, and no Pod uses the claim.
     AwaitsConsumer,
+    /// This driver has yet to create the volume.
     Provisioning(String),
     Resizing,
+    /// The volume is Released or Failed: its claim is gone.
     Released,
+    /// Kubernetes no longer has this type of volume.
     Removed(RemovedType),
     DriverMissing(String),
     DiskMissing,
@@ -31,13 +37,16 @@ pub enum VolumeProblem {
     Pinned(Vec<String>),
     /// The disk is in this zone, and the Pod in another.
     OtherZone(String),
+    /// The disk is still attached to this other node.
     HeldBy(String),
+    /// The same, and that node is not ready.
     HeldByUnhealthy(String),
     Attaching,
     Mounting,
 }
 
 impl VolumeProblem {
+    /// The link of the chain at which the problem is shown.
     #[must_use]
     pub fn stage(&self) -> Stage {
         match self {
@@ -72,6 +81,7 @@ impl VolumeProblem {
 }
 
 impl VolumeChain<'_> {
+    /// The first problem on the way from the claim to the node, and then one of space.
     #[must_use]
     pub fn problem(&self) -> Option<VolumeProblem> {
         let waiting_pod =
@@ -97,6 +107,7 @@ impl VolumeChain<'_> {
 
         let own =
             events.iter().filter_map(Event::of).filter(|event| event.involved_object.uid == *uid);
+        // The normal Events of a Pod say nothing about its volumes; those of a claim do.
         let relevant = own.filter(|event| claim.is_some() || is_warning(event));
         let last = relevant.max_by_key(|event| (is_warning(event), event.metadata.revision()))?;
         Some(format!("{}: {}", last.reason.as_ref()?, last.message.as_ref()?))
@@ -169,6 +180,7 @@ impl VolumeChain<'_> {
         let holder = self.holder();
         let is_attached =
             holder.as_ref().is_some_and(|holder| holder.metadata.name == node.metadata.name);
+        // A volume that needs no attachment, or has it already, can only wait for its mount.
         let Some(volume) =
             self.spec.as_ref().filter(|volume| volume.device().is_some() && !is_attached)
         else {
@@ -193,6 +205,7 @@ impl VolumeChain<'_> {
         })
     }
 
+    /// The nodes that the node affinity of the volume allows. `None` if it has no such affinity.
     fn pinned(&self) -> Option<VolumeProblem> {
         let affinity = self.spec.as_ref()?.spec.node_affinity.as_ref()?;
         let terms = NodeTerms::new(&affinity.required.as_ref()?.node_selector_terms);
@@ -202,6 +215,7 @@ impl VolumeChain<'_> {
         Some(VolumeProblem::Pinned(nodes.map(|node| node.name().to_owned()).collect()))
     }
 
+    /// Whether the kubelet has not mounted the volume yet, or does not know the Pod.
     fn awaits_mount(&self, pod: &Pod) -> bool {
         let mut workers =
             self.cluster.node(pod.node_name()).into_iter().flat_map(|node| node.kubelet.workers());

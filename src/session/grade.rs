@@ -104,6 +104,7 @@ impl Grade {
             lesson: session.scenario().name().to_owned(),
             sha256: scenario_hash(&session.scenario().text),
             seed: header.seed,
+            // A lesson without goals is never solved.
             solved: !goals.is_empty()
                 && goals.iter().all(|goal| goal.result == GoalResult::Reached),
             finished: lesson.is_finished(),
@@ -167,6 +168,7 @@ fn goal_grades(
 
 /// Steps after the last goal count for that one.
 fn goal_of_step(goals: &mut [GoalGrade], index: usize) -> Option<&mut GoalGrade> {
+    // `step` counts from 1, so this finds the first goal at or after the index.
     let position =
         goals.partition_point(|goal| goal.step <= index).min(goals.len().checked_sub(1)?);
     Some(&mut goals[position])

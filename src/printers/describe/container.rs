@@ -66,6 +66,7 @@ fn write_basic_info(
     container: &Container,
     status: Option<&ContainerStatus>,
 ) {
+    // The two IDs come from the status, which a template does not have.
     if let Some(status) = status {
         text.field(2, "Container ID", status.container_id.or_empty());
     }
@@ -112,6 +113,7 @@ fn write_command(text: &mut DescribeWriter, container: &Container) {
     for (title, args) in [("Command", &container.command), ("Args", &container.args)] {
         if let Some(args) = args.non_empty() {
             text.line(2, format_args!("{title}:"));
+            // Each argument gets a line, and a script one for each of its lines.
             for line in args.iter().flat_map(|arg| arg.split('\n')) {
                 text.line(3, line);
             }
@@ -159,6 +161,7 @@ pub(super) fn write_resources(
     }
 }
 
+/// `http-get http://:80/healthz delay=0s timeout=1s period=10s #success=1 #failure=3`.
 fn probe_text(probe: &Probe) -> String {
     let timing = format!(
         "delay={}s timeout={}s period={}s #success={} #failure={}",

@@ -63,6 +63,7 @@ pub(super) fn describe(text: &mut DescribeWriter, scaler: &HorizontalPodAutoscal
     }
 }
 
+/// One line of `Metrics`. Each type of metric has its own wording.
 fn format_metric(spec: &MetricSpec, current: Option<&MetricStatus>) -> String {
     if let Some(source) = &spec.resource {
         let current = current.and_then(|status| Some(&status.resource.as_ref()?.current));
@@ -110,6 +111,7 @@ fn format_metric(spec: &MetricSpec, current: Option<&MetricStatus>) -> String {
     format!("<unknown metric type {:?}>", spec.type_)
 }
 
+/// The target of a resource is an average amount, or else a percentage of the requests.
 fn format_resource_metric(
     label: &str,
     target: &MetricTarget,
@@ -129,6 +131,7 @@ fn format_resource_metric(
     format!("{label}  (as a percentage of request):\t{actual} / {desired}")
 }
 
+/// `current / target`, as an average per Pod.
 fn format_average(target: &MetricTarget, current: Option<&MetricValueStatus>) -> String {
     let actual = current
         .and_then(|current| current.average_value.as_ref())

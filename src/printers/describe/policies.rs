@@ -58,6 +58,7 @@ pub(super) fn write_limit_rows(text: &mut DescribeWriter, range: &LimitRange, in
     }
 }
 
+/// One row for each resource that any column of the item names.
 fn write_item_rows(text: &mut DescribeWriter, item: &LimitRangeItem, indent: &str) {
     let columns =
         [&item.min, &item.max, &item.default_request, &item.default, &item.max_limit_request_ratio];
@@ -78,6 +79,7 @@ pub(super) fn describe_network_policy(text: &mut DescribeWriter, policy: &Networ
 
     text.field(0, "Name", meta.name());
     text.field(0, "Namespace", meta.namespace());
+    // Unlike other descriptions, this one prints the time in Go's default format.
     let created = meta
         .creation_timestamp
         .as_ref()
@@ -92,6 +94,7 @@ pub(super) fn describe_network_policy(text: &mut DescribeWriter, policy: &Networ
     let selector = selector.map_or_else(|| all.to_owned(), |selector| format_typed(Some(selector)));
     text.line(1, format_args!("PodSelector:     {selector}"));
 
+    // Rules of a direction that `policyTypes` does not list have no effect, and are not shown.
     let types = spec.policy_types.or_empty();
     if types.iter().any(|type_| type_ == "Ingress") {
         text.line(1, "Allowing ingress traffic:");
@@ -143,6 +146,7 @@ struct Rule<'r> {
 
 fn write_rules(text: &mut DescribeWriter, rules: &[Rule<'_>], direction: &Direction) {
     let Direction { name, peer_label, peer_role } = direction;
+    // A direction without any rule allows nothing.
     if rules.is_empty() {
         return text
             .line(2, format_args!("<none> (Selected pods are isolated for {name} connectivity)"));

@@ -126,6 +126,7 @@ fn uses_claim(pod: &Pod, claim: &PersistentVolumeClaim) -> bool {
     is_named || claim.metadata.owners().iter().any(|owner| owner.uid == pod.metadata.uid())
 }
 
+/// An Event about an earlier object of the same name does not count.
 fn is_about(event: &Event, object: &Object) -> bool {
     let involved = &event.involved_object;
     let uid = involved.uid.or_empty();
@@ -188,6 +189,7 @@ pub fn related_queries(object: &Object) -> Vec<RelatedQuery> {
         _ => Vec::new(),
     };
 
+    // The UID is not in the selector; `is_about` compares it.
     if super::has_events(object.kind()) {
         let kind = object.kind().name();
         let name = object.name();

@@ -16,6 +16,7 @@ use crate::tabwriter::{Spacing, align, escape_terminal};
 /// Longer annotations start on a new line (`maxAnnotationLen`).
 const ANNOTATION_LENGTH_MAX: usize = 140;
 
+/// Collects the lines of one description. Columns are aligned only at the end.
 pub(super) struct DescribeWriter {
     pub(super) now: SimTime,
     raw: String,
@@ -89,6 +90,7 @@ impl DescribeWriter {
             self.line(0, format_args!("{prefix}\t{line}"));
             prefix.clear();
         }
+        // The title is still unused, so there was no line.
         if !prefix.is_empty() {
             self.line(0, format_args!("{prefix}\t<none>"));
         }
@@ -101,6 +103,7 @@ impl DescribeWriter {
         );
     }
 
+    /// Leaves out the annotation of `kubectl apply`, which repeats the whole object.
     pub(super) fn annotations(
         &mut self,
         title: &str,
@@ -211,6 +214,7 @@ fn toleration_line(toleration: &Toleration) -> String {
     line
 }
 
+/// Cuts after `length_max` bytes. A line is left whole if that would split a character.
 fn shorten(line: &str, length_max: usize) -> String {
     match line.get(..length_max) {
         Some(start) if line.len() > length_max => format!("{start}..."),
