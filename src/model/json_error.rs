@@ -50,8 +50,8 @@ pub fn describe_base64(message: &str) -> Option<String> {
     let at = match message.rsplit_once("offset ") {
         Some((_, at)) if is_base64 => at.trim_end_matches('.').parse().ok()?,
         _ => message
-            // Go names the start of the incomplete group of four.
             .strip_prefix("Invalid input length: ")
+            // Go names the start of the incomplete group of four.
             .map(|length| length.parse::<usize>().unwrap_or(0) / 4 * 4)?,
     };
     Some(format!("illegal base64 data at input byte {at}"))

@@ -97,8 +97,8 @@ impl<V: Value> Member<V> {
     /// Starts the member, for the first time or again after [`Member::crash`]. A group of one leads
     /// at once.
     pub fn start(&mut self, now: SimTime, out: &mut Vec<Effect<V>>) {
-        // Until a leader is known, watches that require one are on notice.
         self.raft.start(now, &mut self.outputs);
+        // Watches that require a leader are cancelled if none is known by then.
         self.cancel_watches_at =
             Some(now + self.raft.settings().election_timeout * raft_output::NO_LEADER_MAX);
         self.process_outputs(now, out);

@@ -150,8 +150,8 @@ impl RemoteContainer {
         });
         let packed: Vec<_> = packed.collect();
         let archive = archive::pack(packed.iter().map(|(name, bytes)| (name.as_str(), *bytes)));
-        // Standard input is text. Headers are ASCII and the files were checked above, so this
-        // holds.
+        // Standard input has to be text. The names are UTF-8 and the files were checked above, so
+        // only a path that is too long fails here.
         let archive = archive.and_then(|archive| String::from_utf8(archive).ok());
         let Some(archive) = archive else {
             return Err(Failure::client("a path is too long for an archive"));
