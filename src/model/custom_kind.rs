@@ -128,6 +128,7 @@ impl CustomKind {
         }
     }
 
+    /// The version is left out: all versions of a CRD are the same objects under the same keys.
     fn identity(self) -> (&'static str, &'static str) {
         (self.0.info.group, self.0.info.plural)
     }
@@ -179,6 +180,8 @@ pub fn kinds_of_spec(spec: &CustomResourceDefinitionSpec) -> Vec<Kind> {
     let content = serde_json::to_value(spec).expect("a spec is plain data").to_string();
     let mut known = INTERNED.lock().unwrap_or_else(PoisonError::into_inner);
     let infos =
+        // The descriptions are leaked so that `Kind` can be `Copy`. Interning bounds that to once
+        // for each spec.
         *known.entry(content).or_insert_with(|| Box::leak(build_infos(spec).into_boxed_slice()));
     infos.iter().map(|info| Kind::Custom(CustomKind(info))).collect()
 }
@@ -208,6 +211,7 @@ fn build_infos(spec: &CustomResourceDefinitionSpec) -> Vec<CustomInfo> {
         .collect()
 }
 
+/// Describes the version `name`; `all` holds the names of all served versions.
 fn build_info(
     spec: &CustomResourceDefinitionSpec,
     version: &CustomResourceDefinitionVersion,
@@ -256,6 +260,7 @@ fn build_info(
         schema: version.schema.as_ref().and_then(|schema| schema.open_api_v3_schema.clone()),
         has_status,
         scale,
+        // These two can be selected for every kind, without being declared.
         selectable_fields: ["metadata.name", "metadata.namespace"]
             .into_iter()
             .chain(selectable)
@@ -273,6 +278,7 @@ fn printer_columns(
     let mut cells = Vec::new();
     for one in definitions {
         columns.push(Column { name: leak_str(&one.name), wide: one.priority.unwrap_or(0) > 0 });
+        // A CRD gives its paths without the braces of a template.
         let path = Template::parse(&format!("{{{}}}", one.json_path)).ok();
         cells.push(CellSource { type_: one.type_.clone(), path });
     }

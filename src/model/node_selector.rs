@@ -56,6 +56,7 @@ impl NodeTerms {
                 .iter()
                 .filter(|requirement| requirement.operator == Operator::In)
                 .map(|requirement| &requirement.names);
+            // A term without such a list may match any node, and then there is no answer.
             let mut names = lists.next()?.clone();
             for other in lists {
                 names.retain(|name| other.contains(name));
@@ -88,6 +89,7 @@ impl Term {
             }
         }
 
+        // Otherwise an empty term would pass all of its zero requirements, and match every node.
         parsed.is_valid &= !(parsed.labels.is_empty() && parsed.names.is_empty());
         parsed
     }

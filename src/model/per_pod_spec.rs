@@ -30,6 +30,7 @@ impl PerPodSpec {
     #[expect(clippy::disallowed_fields, reason = "this is where the node leaves the spec")]
     pub(super) fn extract(spec: &mut Arc<PodSpec>) -> Self {
         let node = spec.node_name.as_deref().map(Arc::from);
+        // `make_mut` copies a shared spec, so it is called only if there is something to take out.
         if node.is_some() {
             Arc::make_mut(spec).node_name = None;
         }
@@ -81,6 +82,7 @@ fn token_volume(spec: &PodSpec) -> Option<&str> {
     };
     let projected = spec.volumes.iter().flatten().filter(|volume| volume.projected.is_some());
     let mut names = projected.map(|volume| volume.name.as_str()).filter(|name| is_token(name));
+    // One placeholder cannot stand for two names.
     names.next().filter(|_| names.next().is_none())
 }
 

@@ -91,6 +91,7 @@ struct Values<'v> {
     new: Vec<&'v Value>,
 }
 
+/// Collects the differences; `path` leads to the values that are being compared.
 struct Walker {
     path: Vec<PathElement>,
     found: Comparison,
@@ -149,6 +150,7 @@ impl Walker {
             );
         }
 
+        // The fields that both sides have were compared above.
         for (name, value) in new.into_iter().flatten() {
             if old.is_none_or(|old| !old.contains_key(name)) {
                 self.descend(PathElement::field(name), None, Some(value), schema.field(name));
@@ -162,6 +164,7 @@ impl Walker {
         new: Option<&Vec<Value>>,
         schema: MergeSchema<'_>,
     ) {
+        // Elements are paired by key, so a change of their order is no difference.
         let mut elements: SortedMap<PathElement, Values<'_>> = SortedMap::new();
         for item in old.into_iter().flatten() {
             if let Ok(element) = schema.path_element(item) {
@@ -189,6 +192,8 @@ impl Walker {
     ) {
         let before = old.first().copied();
         let after = new.first().copied();
+        // If only one side repeats the key, the other side's element is recorded with all its
+        // fields.
         match (old.len() > 1, new.len() > 1) {
             (false, false) => return self.descend(element, before, after, schema),
             (true, false) if after.is_some() => self.descend(element.clone(), None, after, schema),
@@ -198,6 +203,7 @@ impl Walker {
             _ => {}
         }
 
+        // The repeated elements count as one leaf.
         self.path.push(element);
         match (old.len() > 1, new.len() > 1) {
             (true, true) if old != new => self.found.modified.insert(&self.path),

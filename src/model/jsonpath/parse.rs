@@ -6,6 +6,7 @@ use super::{Part, Slice, Step};
 
 type ErrorMessage = String;
 
+/// Splits a template into plain text and the actions between braces.
 pub(super) fn template(text: &str) -> Result<Vec<Part>, ErrorMessage> {
     let mut parts = Vec::new();
     let mut rest = text;
@@ -68,6 +69,7 @@ impl<'t> ActionParser<'t> {
 
         let after = &self.rest[ch.len_utf8()..];
         match ch {
+            // An action starts at the current value anyway, so `@` and `$` add no step.
             ' ' | '@' | '$' => self.rest = after,
             '[' => {
                 self.rest = after;
@@ -106,6 +108,7 @@ impl<'t> ActionParser<'t> {
         });
     }
 
+    /// Continues after `..`, which a field name may follow without a dot of its own.
     fn recursive(&mut self) -> Result<(), ErrorMessage> {
         if self.steps.last() == Some(&Step::Recursive) {
             return Err("invalid multiple recursive descent".into());
@@ -129,6 +132,8 @@ impl<'t> ActionParser<'t> {
         self.steps.push(if name == "*" {
             Step::Wildcard
         } else {
+            // The backslashes only kept a dot from ending the name, as in
+            // `kubernetes\.io/hostname`.
             Step::Field(name.replace('\\', ""))
         });
     }
@@ -160,6 +165,7 @@ impl<'t> ActionParser<'t> {
         Ok(())
     }
 
+    /// Continues after `[`: a union, a quoted name, or an index or slice.
     fn brackets(&mut self) -> Result<(), ErrorMessage> {
         let end = self.rest.find([']', '\n']).filter(|&end| self.rest[end..].starts_with(']'));
         let text = self.take(end.ok_or("unterminated array")?);
@@ -172,6 +178,7 @@ impl<'t> ActionParser<'t> {
             self.steps.push(Step::Union(union.collect::<Result<_, _>>()?));
         } else if let Some(name) = text.strip_prefix('\'').and_then(|name| name.strip_suffix('\''))
         {
+            // As in client-go, `['a.b']` is read like `.a.b`, so a dot needs a backslash even here.
             self.steps.extend(parse_action(&format!(".{name}"))?);
         } else {
             self.steps.push(Step::Slice(slice(if text == "*" { ":" } else { text })?));
@@ -179,6 +186,7 @@ impl<'t> ActionParser<'t> {
         Ok(())
     }
 
+    /// Continues after `[?(`, up to and including `)]`.
     fn filter(&mut self) -> Result<(), ErrorMessage> {
         let end = filter_end(self.rest).ok_or("unterminated filter")?;
         let text = self.take(end);
@@ -194,6 +202,7 @@ impl<'t> ActionParser<'t> {
             Some((left, operator, right)) => {
                 Step::Filter(parse_action(left)?, operator.to_owned(), parse_action(right)?)
             }
+            // Without an operator, the filter asks whether the path exists.
             None => Step::Exists(parse_action(text)?),
         });
         Ok(())

@@ -41,6 +41,7 @@ impl Merge {
         mut patch: Object,
         schema: Schema,
     ) -> Result<Object, PatchError> {
+        // `$patch` is about this whole map, so nothing is merged.
         if let Some(directive) = patch.get(DIRECTIVE).cloned() {
             return match directive.as_str() {
                 Some("replace") => {
@@ -102,6 +103,7 @@ impl Merge {
             (Some(Value::Array(before)), Value::Array(after)) if rule.merges_lists() => {
                 Some(Value::Array(self.merge_lists(before, after, child, rule)?))
             }
+            // A list without a merge strategy is replaced as a whole.
             (Some(Value::Array(_)), after @ Value::Array(_)) => Some(after),
             (_, after) => self.strip_directives(after),
         };
@@ -113,12 +115,14 @@ impl Merge {
     /// Applies `$retainKeys`: removes the fields that it does not list.
     fn retain_keys(self, object: &mut Object, patch: &mut Object) -> Result<(), PatchError> {
         let Some(list) = patch.remove(RETAIN_KEYS) else { return Ok(()) };
+        // Two patches can be combined only if they retain the same fields.
         if self == Self::IntoPatch {
             let known = object.entry(RETAIN_KEYS).or_insert_with(|| list.clone());
             return if *known == list { Ok(()) } else { Err(PatchError::RetainKeys) };
         }
 
         let kept = list.as_array().ok_or(PatchError::RetainKeys)?;
+        // A patch may not set a field that its own `$retainKeys` would remove.
         for (key, value) in patch.iter() {
             let is_data = !value.is_null() && !is_list_directive(key);
             if is_data && !is_listed(kept, key) {
@@ -157,6 +161,7 @@ impl Merge {
             let before = into_list(object.remove(name))?;
             validate_order(after.as_deref().unwrap_or_default(), &order, merge_key)?;
 
+            // The old order is needed for the elements that `$setElementOrder` does not mention.
             let live = before.clone().unwrap_or_default();
             let merged = match (before, after) {
                 (None, None) => continue,
@@ -267,6 +272,7 @@ fn apply_list_directives(
         match element.get(DIRECTIVE).map(|directive| directive.as_str()) {
             None => plain.push(element),
             Some(Some("delete")) => {
+                // The live list may have the key more than once, and all of them go.
                 while let Some(at) = merge_key.position(&live, &element)? {
                     live.remove(at);
                 }
@@ -282,6 +288,7 @@ fn apply_list_directives(
         }
     }
 
+    // After a replacement, the patch's elements are the list, and nothing is left to merge.
     Ok(if replaces { (plain, Vec::new()) } else { (live, plain) })
 }
 
@@ -291,6 +298,7 @@ fn validate_order(patch: &[Value], order: &[Value], merge_key: MergeKey) -> Resu
         return Ok(());
     }
 
+    // The patch may skip elements of the order, but not swap them.
     let mut rest = order;
     for element in
         patch.iter().filter(|element| element.get(DIRECTIVE).is_none() && !is_deletion(element))

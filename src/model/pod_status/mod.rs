@@ -93,6 +93,7 @@ impl LazyPodStatus {
                 since: Some(&condition.since),
             });
         }
+        // For a compact status this finds the other conditions, and for a full one all of them.
         let found = self.other_conditions().find(|condition| condition.type_ == type_)?;
         Some(ConditionState { status: &found.status, since: found.last_transition_time.as_ref() })
     }
@@ -207,12 +208,14 @@ impl PartialEq for LazyPodStatus {
     fn eq(&self, other: &Self) -> bool {
         match (&self.compact, &other.compact) {
             _ if std::ptr::eq(self, other) => true,
+            // Compact forms over the same spec can be compared without expanding them.
             (Some(one), Some(other))
                 if Arc::ptr_eq(&one.spec, &other.spec)
                     && one.token_volume == other.token_volume =>
             {
                 one.has_same_values(other)
             }
+            // The start time is compared first because it needs no expansion.
             _ => self.start_time() == other.start_time() && self.to_api() == other.to_api(),
         }
     }

@@ -69,6 +69,7 @@ impl<'t, 'r> Builder<'t, 'r> {
 
         if let Some(indented) = leading_tab(text) {
             let place = start.plus(Place::at(text, indented));
+            // goyaml counts lines from the start of the document, and names none for the first.
             let line_prefix = if place.line == start.line {
                 String::new()
             } else {
@@ -206,6 +207,7 @@ impl<'t, 'r> Builder<'t, 'r> {
     }
 
     fn alias(&mut self, id: usize, span: Span) -> Result<Node, ReadError> {
+        // An anchor is stored when its value is complete, so a missing one is still being read.
         let Some(node) = self.anchors.get(&id) else {
             let name = self.source(span).trim_start_matches('*');
             return Err(ReadError::yaml(
@@ -296,6 +298,7 @@ impl<'t, 'r> Builder<'t, 'r> {
             let again = key.spans.value;
             let distinct_keys = written.len();
             let first = *written.entry(name.clone()).or_insert(again);
+            // The map did not grow, so the key was written before. The later value wins.
             if written.len() == distinct_keys {
                 let pointer = self.pointer_to(&name);
                 self.reader.budget.spend(Size::of_bytes(pointer.len()), again.start)?;
@@ -311,6 +314,7 @@ impl<'t, 'r> Builder<'t, 'r> {
     /// The JSON pointer of a key of the mapping that is being read.
     fn pointer_to(&self, key: &str) -> String {
         let steps = self.path.iter().map(String::as_str).chain([key]);
+        // A JSON pointer escapes `~` as `~0` and `/` as `~1`, in this order.
         steps.map(|step| format!("/{}", step.replace('~', "~0").replace('/', "~1"))).collect()
     }
 
@@ -321,6 +325,7 @@ impl<'t, 'r> Builder<'t, 'r> {
     }
 
     fn position(&self, marker: &Marker) -> Place {
+        // The parser counts lines from 1 and columns from 0; a `Place` counts both from 1.
         let relative = Place {
             line: marker.line().max(1),
             column: marker.col() + 1,
@@ -361,6 +366,8 @@ fn leading_tab(text: &str) -> Option<usize> {
     blanks.find('\t').map(|tab| at + tab)
 }
 
+/// Whether YAML forbids this control character. It allows tabs and line breaks, of which U+0085 is
+/// one.
 fn is_control(ch: char) -> bool {
     ch.is_control() && !matches!(ch, '\t' | '\n' | '\r' | '\u{85}')
 }
@@ -423,6 +430,7 @@ fn merge(
     let place = node.spans.value.start;
     let sources = match (node.value, node.spans.children) {
         (Value::Array(items), Children::Sequence(item_spans)) => {
+            // In reverse, so that the first source is applied last and wins.
             items.into_iter().zip(item_spans).rev().collect()
         }
         (value, children) => vec![(value, Spans::new(node.spans.value, children))],

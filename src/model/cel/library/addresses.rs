@@ -48,6 +48,7 @@ fn declare_cidr(env: &mut Env) -> Result<(), DeclarationError> {
 }
 
 fn parse_ip(text: &str) -> Result<Ip, String> {
+    // Rust parses no zone, as in `fe80::1%eth0`, but Kubernetes has a message of its own for one.
     if let Some((address, zone)) = text.split_once('%')
         && !zone.is_empty()
         && address.parse::<IpAddr>().is_ok()
@@ -90,6 +91,7 @@ fn is_ip(text: &CelString<'_>) -> CelBool {
     CelBool::from(parse_ip(text.inner()).is_ok())
 }
 
+/// Whether the address is written as it would be printed: in lower case and with zeros compressed.
 fn is_canonical(text: &CelString<'_>) -> Result<CelBool, ExecutionError> {
     ip(text).map(|ip| CelBool::from(ip.0.to_string() == text.inner()))
 }
@@ -111,6 +113,7 @@ fn is_loopback(ip: &Ip) -> CelBool {
 }
 
 fn is_link_local_multicast(ip: &Ip) -> CelBool {
+    // 224.0.0.0/24, and IPv6 multicast with the scope 2, whatever its flags.
     CelBool::from(match ip.0 {
         IpAddr::V4(ip) => ip.octets()[..3] == [224, 0, 0],
         IpAddr::V6(ip) => ip.segments()[0] & 0xff0f == 0xff02,
@@ -128,6 +131,7 @@ fn is_link_local_unicast(ip: &Ip) -> CelBool {
     CelBool::from(is_local_unicast(ip.0))
 }
 
+/// As in Go, private addresses such as 10.0.0.1 count as global.
 fn is_global_unicast(ip: &Ip) -> CelBool {
     let is_special = ip.0.is_unspecified()
         || ip.0.is_loopback()

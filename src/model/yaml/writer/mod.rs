@@ -48,6 +48,7 @@ pub fn general_number_text(number: &Number) -> String {
     }
 }
 
+/// Go's form of an exponent: always with a sign, and with at least `digits_min` digits.
 fn exponential(float: f64, digits_min: usize) -> String {
     let text = format!("{float:e}");
     let (mantissa, exponent) = text.split_once('e').unwrap_or((&text, "0"));
@@ -95,6 +96,7 @@ impl Writer {
 
     fn sequence(&mut self, items: &[Value], indent: usize) {
         for (index, item) in items.iter().enumerate() {
+            // The first item continues the line that the caller has begun, as after `- `.
             if index > 0 {
                 self.new_line(indent);
             }
@@ -125,6 +127,8 @@ impl Writer {
         }
     }
 
+    /// Writes what follows `key:`. A sequence starts at the key's own indentation, a mapping one
+    /// level deeper.
     fn pair_value(&mut self, value: &Value, indent: usize) {
         match value {
             Value::Array(items) if !items.is_empty() => {
