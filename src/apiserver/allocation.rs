@@ -41,6 +41,7 @@ pub(super) struct AllocationChanges {
 }
 
 impl AllocationChanges {
+    /// For the deletion of a Service: all that it holds.
     pub(super) fn released_by(service: &Service) -> Self {
         Self { released: allocated_keys(service).into_iter().collect(), ..Self::default() }
     }
@@ -51,6 +52,7 @@ impl AllocationChanges {
             return;
         }
 
+        // If another Service takes a key first, the whole transaction fails.
         let absent = Condition::ModRevision(Revision::NONE);
         txn.compare.extend(
             self.allocated.iter().map(|key| Compare { key: key.clone(), condition: absent }),
@@ -127,6 +129,7 @@ pub(super) fn allocate(
     })
 }
 
+/// The etcd keys of the address and the ports that a Service holds.
 fn allocated_keys(service: &Service) -> SortedSet<Key> {
     let Some(spec) = &service.spec else { return SortedSet::new() };
     let mut keys = SortedSet::new();
@@ -250,6 +253,7 @@ fn allocate_node_ports(
             let shared = !own_ports.insert((given, port.protocol.clone()));
             check_requested_port(given, shared, &field, is_free, errors);
         } else if needs_node_ports {
+            // The Service's earlier ports are not in the store yet, so they are checked separately.
             let free = |number: &i32| {
                 is_free(&storage_key::node_port(*number))
                     && !own_ports.iter().any(|(taken, _)| taken == number)
@@ -292,6 +296,7 @@ fn allocate_health_check_port(
     }
 }
 
+/// `shared` says that another port of the same Service has this number already.
 fn check_requested_port(
     given: i32,
     shared: bool,
@@ -323,6 +328,7 @@ fn choose_port(free: impl Fn(&i32) -> bool, random: &mut Stream) -> Option<i32> 
     chosen.or_else(|| (dynamic..=*PORTS.end()).chain(*PORTS.start()..dynamic).find(&free))
 }
 
+/// The first and the last address of the range are never given out.
 fn in_range(address: Ipv4Addr) -> bool {
     let offset = u64::from(u32::from(address)).wrapping_sub(u64::from(u32::from(NETWORK)));
     (1..ADDRESS_COUNT - 1).contains(&offset)

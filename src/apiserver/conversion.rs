@@ -52,6 +52,7 @@ pub(super) fn has_webhook(kind: Kind) -> bool {
 /// Whether `object` was written in another version than `kind`, or under an earlier definition.
 pub(super) fn is_needed(object: &Object, kind: Kind) -> bool {
     let (Object::Custom(object), Kind::Custom(kind)) = (object, kind) else { return false };
+    // Descriptions are interned, so another pointer means another version or definition.
     !std::ptr::eq(object.kind.definition(), kind.definition())
 }
 
@@ -65,6 +66,7 @@ pub(super) fn relabel(object: &mut Object, kind: Kind) {
     }
 }
 
+/// What a conversion needs to call a webhook, and to find the result of an earlier call.
 pub(super) struct Converter<'a> {
     pub(super) store: &'a Store<Stored>,
     pub(super) random: &'a mut Stream,
@@ -79,6 +81,7 @@ impl Converter<'_> {
             && let Some(webhook) = &to.definition().conversion
             && from.info().version != kind.info().version
         {
+            // The revision is part of the key, so that a result is never used for a newer object.
             let key = CallKey::Conversion {
                 object: object.key(),
                 revision: object.revision(),
@@ -145,6 +148,7 @@ fn review(webhook: &WebhookConversion, object: &Object, to: Kind) -> Value {
     json!({"kind": "ConversionReview", "apiVersion": api_version, "request": request})
 }
 
+/// The CRD API has its own copy of the type that admission webhooks use.
 fn client_config(webhook: &WebhookConversion) -> WebhookClientConfig {
     let client = webhook.client_config.clone().expect("validation requires a client configuration");
     let service = client.service.map(|service| ServiceReference {
@@ -191,6 +195,7 @@ fn converted_object(
 
     let mut object = CustomObject::from_value(to, value.clone(), &mut Vec::new())?;
     let before = original.meta();
+    // The original metadata is put back; the webhook's is only checked and picked from.
     let after = std::mem::replace(&mut object.metadata, original.meta().clone());
     for (name, before, after) in [
         ("name", before.name(), after.name()),

@@ -293,6 +293,7 @@ pub enum FieldValidation {
     Strict,
 }
 
+/// `metav1.DeleteOptions`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DeleteOptions {
     /// Seconds to wait before the process is killed; the object's own default when absent.
@@ -386,6 +387,7 @@ impl Request {
         self
     }
 
+    /// Addresses a subresource of the object.
     #[must_use]
     pub fn part(mut self, subresource: Subresource) -> Self {
         self.subresource = subresource;

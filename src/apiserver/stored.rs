@@ -24,6 +24,7 @@ const EVENT_SIZE: u64 = 500;
 #[derive(Clone, Debug)]
 pub struct Stored(Arc<Inner>);
 
+/// What a new value holds.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Record {
     Object(Object),
@@ -48,6 +49,7 @@ enum Content {
     Object(ObjectCell),
     Allocation(Box<ObjectKey>),
     Deletion(Box<ObjectKey>),
+    /// Written by another client of etcd; only its size is known.
     Opaque,
 }
 
@@ -76,6 +78,7 @@ impl Stored {
         Self(Arc::new(Inner { content, cause, ownership, size, held_bytes }))
     }
 
+    /// An Event about a Pod, which is stored in a compact form.
     pub(crate) fn of_event(event: StoredPodEvent, cause: CauseId, ownership: Ownership) -> Self {
         Self(Arc::new(Inner {
             content: Content::Object(ObjectCell::of_event(event)),

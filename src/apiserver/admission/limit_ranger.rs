@@ -64,6 +64,7 @@ pub(super) fn admit(pod: &mut Pod, ctx: &AdmissionCtx<'_>) {
     }
 }
 
+/// Adds to `notes` what was set, in the words of the annotation.
 fn apply_defaults(
     container: &mut Container,
     container_type: &str,
@@ -117,6 +118,7 @@ pub(super) fn validate(object: &Object, ctx: &AdmissionCtx<'_>) -> Result<(), Bo
     Ok(())
 }
 
+/// Items of type `Container` bind each container, and those of type `Pod` the Pod's totals.
 fn check_pod(spec: &PodSpec, range: &LimitRange, errors: &mut Vec<String>) {
     let all = spec.containers.iter().chain(spec.init_containers.iter().flatten());
     for container in all {
@@ -197,6 +199,7 @@ fn check_min(
 ) {
     let prefix = format!("minimum {name} usage per {type_} is {}", minimum.0);
     match (request, limit) {
+        // Without a request, nothing guarantees the minimum.
         (None, _) => errors.push(format!("{prefix}.  No request is specified")),
         (Some(request), _) if is_less(request, minimum) => {
             errors.push(format!("{prefix}, but request is {}", request.0))
@@ -218,6 +221,7 @@ fn check_max(
 ) {
     let prefix = format!("maximum {name} usage per {type_} is {}", maximum.0);
     match (request, limit) {
+        // Without a limit, nothing holds the usage below the maximum.
         (_, None) => errors.push(format!("{prefix}.  No limit is specified")),
         (_, Some(limit)) if is_less(maximum, limit) => {
             errors.push(format!("{prefix}, but limit is {}", limit.0))
@@ -262,6 +266,7 @@ fn milli_value(amount: &WireQuantity) -> i64 {
     Quantity::parse(&amount.0).map_or(0, Quantity::milli_value)
 }
 
+/// False for a malformed quantity, which validation reports.
 fn is_less(one: &WireQuantity, two: &WireQuantity) -> bool {
     match (Quantity::parse(&one.0), Quantity::parse(&two.0)) {
         (Ok(one), Ok(two)) => one < two,

@@ -80,6 +80,7 @@ impl Tokens {
             .as_mut()
             .map(|bound| BoundObject::resolve(bound, request, store))
             .transpose()?;
+        // A token for no particular audience is for the API server.
         if spec.audiences.as_ref().is_none_or(Vec::is_empty) {
             spec.audiences = Some(vec![ISSUER.to_owned()]);
         }
@@ -115,6 +116,7 @@ impl Tokens {
         token_request.metadata.namespace = Some(request.namespace.to_string());
         token_request.metadata.uid = Some(account.uid().to_owned());
         token_request.metadata.creation_timestamp = Some(time::time(now));
+        // The response states the lifetime that was asked for, even if the token was extended.
         let expiration = now + SimDuration::from_secs(ttl.unsigned_abs());
         token_request.status = Some(TokenRequestStatus {
             token: Some(self.key.sign(&claims)),
@@ -215,11 +217,13 @@ fn find(
 
 /// The object whose deletion invalidates a token.
 struct BoundObject {
+    /// The name of its claim: `pod`, `secret` or `node`.
     field: &'static str,
     object: Object,
 }
 
 impl BoundObject {
+    /// Looks the object up, and writes its UID into `reference` for the response.
     fn resolve(
         reference: &mut BoundObjectReference,
         request: &Request,
@@ -253,6 +257,7 @@ impl BoundObject {
         }
 
         let uid = object.uid();
+        // A UID in the reference is a precondition.
         if let Some(given) =
             reference.uid.as_deref().filter(|given| !given.is_empty() && *given != uid)
         {
@@ -269,6 +274,7 @@ impl BoundObject {
 
     fn add_claims(&self, private: &mut Value, store: &Store<Stored>) {
         private[self.field] = reference_claim(&self.object);
+        // The token of a bound Pod also says on which node the Pod runs.
         if let Some(pod) = Pod::of(&self.object)
             && let Ok(node) = find(Kind::Node, "", pod.node_name(), store)
         {

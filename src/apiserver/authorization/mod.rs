@@ -198,6 +198,8 @@ impl Authorizer {
 
     /// Whether this would be allowed in every namespace and for every name.
     fn is_unconditional(&self, attributes: &Attributes<'_>) -> bool {
+        // Without a namespace and a name, only a ClusterRoleBinding to a rule without
+        // `resourceNames` matches.
         let anywhere = Attributes { namespace: "", name: "", ..*attributes };
         self.has_rbac()
             && node::node_identity(attributes.user).is_none()
@@ -226,6 +228,7 @@ impl Authorizer {
         attributes: &Attributes<'_>,
         store: &Store<Stored>,
     ) -> (Decision, String) {
+        // `system:masters` comes before every mode, so not even a webhook can lock it out.
         if attributes.user.is_in(User::MASTERS) {
             return (Decision::Allow, String::new());
         }
@@ -236,6 +239,7 @@ impl Authorizer {
             if let Some(decision @ (Decision::Allow | Decision::Deny)) = decision {
                 return (decision, reason);
             }
+            // If no mode decides, the refusal lists the reasons of all of them.
             if !reason.is_empty() {
                 reasons.push(reason);
             }
@@ -295,10 +299,12 @@ impl Authorizer {
         }
 
         let answer = self.webhook_answers.get(attributes);
+        // An expired answer counts as missing, so the webhook is asked again.
         let is_missing = answer.is_none_or(|answer| answer.valid_until < now);
         is_missing.then(|| webhook::review_spec(attributes))
     }
 
+    /// Why the last call to the webhook about this action failed, if it did.
     pub(super) fn webhook_error(&self, attributes: &Attributes<'_>) -> Option<&str> {
         self.webhook_answers.get(attributes)?.error.as_deref()
     }
@@ -322,6 +328,7 @@ impl Authorizer {
                 | Object::RoleBinding(_)
                 | Object::ClusterRoleBinding(_)
         );
+        // `system:masters` holds every right already, and without RBAC a role grants nothing.
         if !is_rbac || request.user.is_in(User::MASTERS) || !self.has_rbac() {
             return Ok(());
         }

@@ -98,7 +98,9 @@ impl Answer {
     fn new(result: &CallResult, config: &Config, now: SimTime) -> Self {
         let status = result.as_ref().unwrap_or(&Value::Null);
         let (decision, ttl) = match result {
+            // A failure is not cached, so the next request calls the webhook again.
             Err(_) => (Decision::NoOpinion, SimDuration::ZERO),
+            // A response that sets both `denied` and `allowed` denies.
             _ if status["denied"] == true => (Decision::Deny, config.unauthorized_ttl),
             _ if status["allowed"] == true => (Decision::Allow, config.authorized_ttl),
             _ => (Decision::NoOpinion, config.unauthorized_ttl),
@@ -121,9 +123,11 @@ pub(crate) struct Answers(SortedMap<String, Answer>);
 
 impl Answers {
     pub(super) fn get(&self, attributes: &Attributes<'_>) -> Option<&Answer> {
+        // Most clusters have no webhook, and should not pay for building the key.
         if self.0.is_empty() { None } else { self.0.get(&review_spec(attributes).to_string()) }
     }
 
+    /// Stores the results of calls, each under the JSON of the `spec` that was sent.
     pub(crate) fn record<'a>(
         &mut self,
         results: impl Iterator<Item = (&'a String, &'a CallResult)>,

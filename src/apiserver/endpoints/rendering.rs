@@ -129,6 +129,7 @@ impl Rendering {
         value
     }
 
+    /// A Scale is no stored kind, so its columns and its row do not come from the printers.
     fn scale_table(&self, scale: &Scale, now: SimTime) -> Value {
         let mut table =
             self.table(&[], json!({"resourceVersion": scale.revision.to_string()}), false, now);
@@ -174,9 +175,12 @@ impl Rendering {
         json!({"type": event_type, "object": object})
     }
 
+    /// A bookmark carries a revision and no object, but must have the type that the client asked
+    /// for.
     fn bookmark(&self, event: &WatchEvent) -> Value {
         let mut meta =
             json!({"resourceVersion": event.revision.to_string(), "creationTimestamp": null});
+        // An annotation marks the bookmark that ends the initial events.
         if let Some(annotations) = &event.object.meta().annotations {
             meta["annotations"] = json!(annotations);
         }
@@ -229,6 +233,7 @@ fn column_definition(column: &table::Column) -> Value {
         "type": "string",
         "format": if column.name == "Name" { "name" } else { "" },
         "description": "",
+        // kubectl shows a column with a priority above 0 only with `-o wide`.
         "priority": i32::from(column.wide),
     })
 }

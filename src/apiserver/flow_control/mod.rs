@@ -34,6 +34,7 @@ pub use configuration::DEFAULT_OBJECTS;
 pub(crate) use configuration::is_configuration_key;
 pub use level::Level;
 
+/// The settings of one server that flow control depends on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
     /// `--max-requests-inflight`.
@@ -59,6 +60,7 @@ impl Default for Limits {
 }
 
 impl Limits {
+    /// With fairness, the two limits only add up to the seats that the levels share.
     pub(crate) fn total(self) -> u64 {
         u64::from(self.read_only) + u64::from(self.mutating)
     }
@@ -77,11 +79,13 @@ pub struct Usage {
     pub last_list: u64,
 }
 
+/// The priority levels of one server, with the requests that they hold.
 #[derive(Clone, Debug, Default)]
 pub struct FlowControl {
     limits: Limits,
     /// `None` while flow control is off.
     configuration: Option<Arc<Configuration>>,
+    /// False once the stored configuration may have changed; the next request then reloads it.
     is_current: bool,
     levels: BTreeMap<Arc<str>, Level>,
     usage: BTreeMap<Arc<str>, Usage>,

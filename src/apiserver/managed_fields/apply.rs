@@ -44,9 +44,11 @@ pub(crate) fn apply(
     request.validate_configuration()?;
 
     let shape = request.target().shape();
+    // `before` has Go's zero values and serves for comparing; `raw` is what is merged into.
     let before = live.map_or_else(|| zero_value(shape), |live| to_go_value(live, shape));
     let raw = live.map_or_else(|| Value::Object(serde_json::Map::new()), Object::to_value);
 
+    // Without managers, nobody would own the existing fields, and the apply could not conflict.
     let mut managers = managers;
     if managers.is_empty() && live.is_some() {
         managers = managers.after_update(
@@ -78,6 +80,7 @@ pub(crate) fn apply(
     };
 
     let (mut object, managers) = outcome.map_err(|conflicts| conflict_status(&conflicts))?;
+    // A later client-side apply then computes its patch from this configuration.
     if request.manager == KUBECTL {
         update_last_applied(&mut object, request.configuration);
     }
@@ -161,6 +164,7 @@ impl ApplyRequest<'_> {
         );
 
         let mut merged = merge(raw, self.configuration, shape);
+        // A field that the manager has dropped from its configuration is removed.
         if let Some(last) = last.filter(|last| !last.fields.is_empty()) {
             merged = prune(&merged, &managers, &last.fields, shape);
         }
@@ -191,6 +195,7 @@ impl ApplyRequest<'_> {
                 applier_entry.time = Some(entry_time(self.now));
             }
         }
+        // A manager that has lost all its fields is no longer listed.
         managers.0.retain(|_, owned| !owned.fields.is_empty());
 
         Ok((merged, managers))
@@ -237,6 +242,7 @@ fn client_side_applied_fields(
     let text =
         live.annotation(well_known::LAST_APPLIED_ANNOTATION).filter(|text| !text.is_empty())?;
     let applied: Value = serde_json::from_str(text).ok()?;
+    // The paths of another API version cannot be compared with these.
     if applied["apiVersion"].as_str() != Some(&kind.api_version()) {
         return None;
     }
@@ -292,6 +298,7 @@ fn value_at<'v>(value: &'v Value, path: &str) -> &'v Value {
     })
 }
 
+/// A step of a decoder's path such as `spec.containers[0].image`.
 enum Segment<'a> {
     Field(&'a str),
     Index(usize),
@@ -306,6 +313,7 @@ fn path_segments(path: &str) -> impl Iterator<Item = Segment<'_>> {
 
 /// The message of structured-merge-diff for a wrong type. Source: `typed/validate.go`.
 fn type_mismatch(message: &str, found: &Value) -> String {
+    // `message` is serde's, which ends in "expected" and the type that it wanted.
     let expected = message.rsplit("expected ").next().unwrap_or_default();
     let printed = format!("&{{{}}}", podlab_model::patch::go_print(found));
     if expected.starts_with("a map") || expected.starts_with("struct") {

@@ -14,6 +14,7 @@ use super::Strategy;
 
 fn default_match(resources: &mut MatchResources) {
     resources.match_policy.get_or_insert_with(|| "Equivalent".into());
+    // An empty selector matches everything.
     resources.namespace_selector.get_or_insert_default();
     resources.object_selector.get_or_insert_default();
     let included = resources.resource_rules.iter_mut().flatten();
@@ -86,8 +87,10 @@ impl Strategy for ValidatingAdmissionPolicy {
             Some(_) => {}
         }
 
+        // `params` exists only in a policy that has a `paramKind`.
         let mut declared =
             Declarations { has_params: spec.param_kind.is_some(), ..Declarations::default() };
+        // Match conditions come before the variables, which they may not use.
         for (index, one) in spec.match_conditions.iter().flatten().enumerate() {
             let field = format!("spec.matchConditions[{index}]");
             validate_expression_type(
@@ -106,6 +109,8 @@ impl Strategy for ValidatingAdmissionPolicy {
         for (index, one) in spec.variables.iter().flatten().enumerate() {
             let field = format_args!("spec.variables[{index}].expression");
             let actual = validate_expression_type(&one.expression, None, &declared, field, errors);
+            // A variable that does not compile is declared as `dyn`, so that its uses add no
+            // further errors.
             declared.variables.insert(one.name.as_str(), actual.unwrap_or_else(|| "dyn".into()));
         }
 

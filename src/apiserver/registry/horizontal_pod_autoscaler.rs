@@ -26,6 +26,7 @@ impl Strategy for HorizontalPodAutoscaler {
     fn set_defaults(&mut self) {
         let spec = &mut self.spec;
         spec.min_replicas.get_or_insert(1);
+        // An autoscaler without metrics aims at a CPU utilization.
         if spec.metrics.as_ref().is_none_or(Vec::is_empty) {
             let target = MetricTarget {
                 type_: "Utilization".into(),
@@ -47,6 +48,7 @@ impl Strategy for HorizontalPodAutoscaler {
         let up = behavior.scale_up.get_or_insert_default();
         up.stabilization_window_seconds.get_or_insert(0);
         default_rules(up, vec![default_policy("Pods", 4), default_policy("Percent", 100)]);
+        // The window for scaling down gets no default here: it is a flag of the controller manager.
         let down = behavior.scale_down.get_or_insert_default();
         default_rules(down, vec![default_policy("Percent", 100)]);
     }
@@ -201,6 +203,7 @@ fn validate_metric(metric: &MetricSpec, field: Path<'_>, errors: &mut Errors) {
     }
 
     errors.one_of(field.child("type"), Some(&metric.type_), &METRIC_TYPES);
+    // The type names the one field that must be filled in.
     let expected = lower_camel(&metric.type_);
     if METRIC_TYPES.contains(&metric.type_.as_str()) && !given.contains(&expected.as_str()) {
         errors.required(
@@ -258,6 +261,7 @@ fn validate_source(metric: &MetricSpec, name: &str, field: Path<'_>, errors: &mu
                 );
             }
         }
+        // `resource` and `containerResource` have the same rules.
         _ => {
             let of_pod = metric.resource.as_ref().map(|source| (&source.name, &source.target));
             let of_container =

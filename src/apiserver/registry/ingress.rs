@@ -62,6 +62,7 @@ impl Strategy for Ingress {
     }
 }
 
+/// A host may begin with a wildcard label, as in `*.example.com`.
 fn host_errors(host: &str) -> Vec<String> {
     if host.contains('*') {
         names::wildcard_dns1123_subdomain(host)
@@ -71,7 +72,9 @@ fn host_errors(host: &str) -> Vec<String> {
 }
 
 fn validate_rule(rule: &IngressRule, field: &str, errors: &mut Errors) {
+    // A rule without a host is for all hosts.
     if let Some(host) = rule.host.as_deref().filter(|host| !host.is_empty()) {
+        // An IPv4 address would pass as a DNS name, so it needs a check of its own.
         if host.parse::<IpAddr>().is_ok() {
             errors.invalid(
                 format_args!("{field}.host"),
@@ -109,6 +112,7 @@ fn validate_path(path: &HTTPIngressPath, field: &str, errors: &mut Errors) {
                 errors.invalid(&at, text, format_args!("cannot end with '{bad}'"));
             }
         }
+        // The controller gives such a path its meaning, so nothing more can be checked.
         "ImplementationSpecific" => {
             if !text.is_empty() && !text.starts_with('/') {
                 errors.invalid(&at, text, "must be an absolute path");
@@ -143,6 +147,7 @@ fn validate_backend(backend: &IngressBackend, field: &str, errors: &mut Errors) 
 }
 
 fn validate_port(port: Option<&ServiceBackendPort>, field: &str, errors: &mut Errors) {
+    // Zero and the empty name count as unset, as in Go.
     let number = port.and_then(|port| port.number).filter(|number| *number != 0);
     let name = port.and_then(|port| port.name.as_deref()).filter(|name| !name.is_empty());
     match (number, name) {

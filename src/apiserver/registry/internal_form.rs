@@ -262,6 +262,7 @@ fn move_to_security_context(mut spec: Value) -> Value {
     spec
 }
 
+/// Writes JSON line by line, because the diff compares lines.
 #[derive(Default)]
 struct JsonWriter {
     lines: Vec<String>,
@@ -310,6 +311,7 @@ impl JsonWriter {
         }
 
         self.depth -= 1;
+        // An empty map or list stays on one line.
         if !is_empty {
             self.start_line();
         }
@@ -329,6 +331,7 @@ impl JsonWriter {
         });
     }
 
+    /// Writes a field by its shape in `STRUCTS`. An unset one gets Go's zero value.
     fn write_field(&mut self, shape: &str, value: Option<&Value>) {
         match (shape, value) {
             ("s", None) => self.current_line.push_str("\"\""),
@@ -342,6 +345,8 @@ impl JsonWriter {
             }
             (_, Some(value)) => self.write_struct(shape.trim_start_matches('*'), value),
             (_, None) if shape.starts_with(['*', '[']) => self.current_line.push_str("null"),
+            // A struct that is not behind a pointer has no null; all its fields are written as
+            // zero.
             (_, None) => self.write_struct(shape, &Value::Null),
         }
     }
@@ -372,6 +377,7 @@ impl JsonWriter {
 
 /// `DNSPolicy` becomes `dnsPolicy`.
 fn json_name(go_name: &str) -> String {
+    // These JSON names do not follow the rule below.
     match go_name {
         "CephFS" => return "cephfs".into(),
         "StorageOS" => return "storageos".into(),

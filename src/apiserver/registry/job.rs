@@ -40,6 +40,7 @@ impl Strategy for Job {
         spec.completion_mode.get_or_insert_with(|| "NonIndexed".into());
         spec.suspend.get_or_insert(false);
         spec.manual_selector.get_or_insert(false);
+        // A failure policy allows no other value; see `validate_spec`.
         let replacement =
             if spec.pod_failure_policy.is_some() { "Failed" } else { "TerminatingOrFailed" };
         spec.pod_replacement_policy.get_or_insert_with(|| replacement.into());
@@ -56,6 +57,7 @@ impl Strategy for Job {
     fn prepare_for_create(&mut self, _now: SimTime) {
         self.status = Some(JobStatus::default());
 
+        // The selector needs the UID, so it is generated here and not among the defaults.
         let uid = self.metadata.uid().to_owned();
         let name = self.metadata.name().to_owned();
         let spec = self.spec.get_or_insert_default();
@@ -63,6 +65,7 @@ impl Strategy for Job {
             generate_selector(spec, &uid, &name);
         }
 
+        // Again, because the template may only now have got labels.
         default_labels(self);
     }
 
@@ -115,6 +118,8 @@ impl Strategy for Job {
         }
 
         if allows_template_update {
+            // With the allowed changes copied into the old template, any difference left is
+            // forbidden.
             if with_mutable_fields(&old.template, &new.template).spec != new.template.spec {
                 let rendered = internal_form::template_spec_json(&new.template);
                 errors.invalid_preformatted("spec.template.spec", &rendered, IMMUTABLE);
@@ -180,6 +185,7 @@ fn with_mutable_fields(old: &PodTemplateSpec, new: &PodTemplateSpec) -> PodTempl
         if new.affinity.is_some() || spec.affinity.is_some() {
             spec.affinity.get_or_insert_default().node_affinity = nodes;
         }
+        // An affinity that held nothing but the removed node affinity goes with it.
         spec.affinity
             .take_if(|affinity| new.affinity.is_none() && *affinity == Affinity::default());
 
@@ -196,6 +202,7 @@ fn with_mutable_fields(old: &PodTemplateSpec, new: &PodTemplateSpec) -> PodTempl
     template
 }
 
+/// Containers that were added, removed or renamed are left alone, so that they show as a change.
 fn copy_resources(old: &mut [Container], new: &[Container]) {
     if old.len() == new.len() {
         for (old, new) in old.iter_mut().zip(new).filter(|(old, new)| old.name == new.name) {
@@ -224,6 +231,7 @@ fn generate_selector(spec: &mut JobSpec, uid: &str, name: &str) {
         labels.insert(key.to_owned(), value.to_owned());
     }
 
+    // Only the UID is selected: a later Job of the same name must not adopt these Pods.
     let selector = spec.selector.get_or_insert_with(LabelSelector::default);
     selector
         .match_labels
@@ -334,10 +342,12 @@ fn validate_restart_policy(
     let policy =
         template.spec.as_ref().and_then(|spec| spec.restart_policy.as_deref()).unwrap_or_default();
     match policy {
+        // `Always` is the default of every template, so it is reported as a missing value.
         "" | "Always" => {
             let detail = "valid values: \"OnFailure\", \"Never\"";
             errors.required(format_args!("{field}.spec.restartPolicy"), detail);
         }
+        // A container that restarts in place never fails its Pod, so the policy would not see it.
         "OnFailure" if has_policy => {
             let detail = "only \"Never\" is supported when podFailurePolicy is specified";
             errors.invalid(format_args!("{field}.spec.restartPolicy"), policy, detail);

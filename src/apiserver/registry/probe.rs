@@ -106,11 +106,13 @@ fn validate(probe: &Probe, field: Path<'_>, is_readiness: bool, errors: &mut Err
         if seconds <= 0 {
             errors.invalid(grace, seconds, "must be greater than 0");
         }
+        // A failed readiness probe kills no container, so it has no use for a grace period.
         if is_readiness {
             errors.invalid(grace, seconds, "must not be set for readinessProbes");
         }
     }
 
+    // Only readiness can ask for several successes in a row.
     if !is_readiness
         && let Some(threshold) = probe.success_threshold
         && threshold != 1
@@ -186,6 +188,7 @@ fn validate_http(get: &HTTPGetAction, field: Path<'_>, errors: &mut Errors) {
     validate_port(&get.port, field.child("port"), errors);
     errors.one_of(field.child("scheme"), get.scheme.as_deref(), &["HTTP", "HTTPS"]);
     for header in get.http_headers.iter().flatten() {
+        // Upstream reports a header without its index.
         errors.all_invalid(
             field.child("httpHeaders"),
             &header.name,

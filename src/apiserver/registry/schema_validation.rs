@@ -60,6 +60,7 @@ fn check_object(
     }
 
     for (name, value) in fields {
+        // A field without a schema has been pruned, or is preserved unchecked.
         if let Some(schema) = field(schema, name) {
             check_at(value, schema, &child_path(path, name), errors);
         }
@@ -82,6 +83,7 @@ fn check_type(value: &Value, schema: &JSONSchemaProps, path: &str, errors: &mut 
         return false;
     }
 
+    // A schema without a type takes anything, and every integer is a number.
     let fits =
         expected.is_empty() || expected == actual || expected == "number" && actual == "integer";
     if !fits {
@@ -98,6 +100,7 @@ fn type_of(value: &Value) -> &'static str {
     match value {
         Value::Null => "null",
         Value::Bool(_) => "boolean",
+        // JSON has only one type of number, so `2.0` is an integer too.
         Value::Number(number) if number.as_f64().is_some_and(|number| number.fract() == 0.0) => {
             "integer"
         }
@@ -125,6 +128,7 @@ fn plain_text(value: &Value) -> String {
 }
 
 fn check_string(text: &str, schema: &JSONSchemaProps, path: &str, errors: &mut Errors) {
+    // Lengths count characters, not bytes.
     let length = i64::try_from(text.chars().count()).unwrap_or(i64::MAX);
     if let Some(max) = schema.max_length.filter(|max| length > *max) {
         errors.too_long(path, usize::try_from(max).unwrap_or(0));
@@ -246,6 +250,7 @@ fn identity(element: &Value, list: &JSONSchemaProps) -> Option<Value> {
     }
 }
 
+/// Tries a schema without reporting, as the alternatives of `anyOf` and `oneOf` need.
 fn errors_for(value: &Value, schema: &JSONSchemaProps, path: &str) -> Errors {
     let mut errors = Errors::default();
     check_at(value, schema, path, &mut errors);

@@ -134,6 +134,7 @@ fn validate_deployment(status: &DeploymentStatus, errors: &mut Errors) {
     validate_non_negative(&others, errors);
 
     validate_at_most_replicas(&parts, replicas, errors);
+    // A Pod is available only after it has been ready for `minReadySeconds`.
     validate_at_most_ready(available, ready, "readyReplicas", errors);
 }
 
@@ -276,6 +277,7 @@ fn has_condition(status: &JobStatus, type_: &str) -> bool {
     conditions.any(|condition| condition.type_ == type_ && condition.status == "True")
 }
 
+/// The QoS class is fixed when a Pod is created.
 fn validate_pod(new: &Pod, old: &Pod, errors: &mut Errors) {
     if new.status.qos_class() != old.status.qos_class() {
         let class = new.status.qos_class().unwrap_or_default();
@@ -283,6 +285,7 @@ fn validate_pod(new: &Pod, old: &Pod, errors: &mut Errors) {
     }
 }
 
+/// The phase has to agree with the deletion timestamp.
 fn validate_namespace(namespace: &Namespace, errors: &mut Errors) {
     let phase =
         namespace.status.as_ref().and_then(|status| status.phase.as_deref()).unwrap_or_default();
@@ -293,6 +296,7 @@ fn validate_namespace(namespace: &Namespace, errors: &mut Errors) {
     };
     if phase != expected {
         let detail = format!("may only be '{expected}' if `deletionTimestamp` {is} empty");
+        // The capital letter is upstream's.
         errors.invalid("status.Phase", phase, detail);
     }
 }

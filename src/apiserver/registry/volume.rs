@@ -35,6 +35,7 @@ const DOWNWARD_FIELDS: [&str; 5] = [
 ];
 
 pub(super) fn set_defaults(volume: &mut Volume) {
+    // A volume that has only a name is an `emptyDir`.
     if !has_source(volume) {
         volume.empty_dir = Some(podlab_model::core::EmptyDirVolumeSource::default());
     }
@@ -146,6 +147,7 @@ fn require(value: Option<&str>, field: Path<'_>, errors: &mut Errors) {
     }
 }
 
+/// Validates the source whose JSON field is `name`.
 fn validate_source_fields(volume: &Volume, name: &str, field: Path<'_>, errors: &mut Errors) {
     match name {
         "hostPath" => {
@@ -189,6 +191,7 @@ fn validate_source_fields(volume: &Volume, name: &str, field: Path<'_>, errors: 
         "downwardAPI" => {
             let Some(source) = &volume.downward_api else { return };
             validate_mode(source.default_mode, field.child("defaultMode"), errors);
+            // Upstream reports the errors of a file at the source, without `items[N]`.
             for file in source.items.iter().flatten() {
                 validate_downward(file, field, errors);
             }
@@ -244,6 +247,7 @@ fn validate_projected(volume: &Volume, field: Path<'_>, errors: &mut Errors) {
                 );
             }
 
+            // Upstream reports the token's path at the projected volume, not at its source.
             match token.path.as_str() {
                 "" => errors.required(field.child("path"), ""),
                 path => validate_non_reserved_path(path, field.child("path"), errors),
@@ -311,6 +315,7 @@ fn validate_mode(mode: Option<i32>, field: Path<'_>, errors: &mut Errors) {
 /// Source: `ValidateLocalNonReservedPath`.
 fn validate_non_reserved_path(path: &str, field: Path<'_>, errors: &mut Errors) {
     validate_descending_path(path, field, errors);
+    // A path that begins with `../` has been reported above.
     if path.starts_with("..") && !path.starts_with("../") {
         errors.invalid(field, path, "must not start with '..'");
     }

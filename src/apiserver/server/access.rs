@@ -108,12 +108,14 @@ impl ApiServer {
         let options = Arc::clone(&self.authorizer.options);
         let config =
             options.webhook.as_ref().expect("requests wait only for a webhook that is configured");
+        // The call that has just ended may have brought the answer that was missing.
         self.authorizer.webhook_answers.record(
             pending.calls.authorization_results(),
             config,
             ctx.now,
         );
 
+        // One review at a time: its answer decides which further checks the request gets to.
         let Some(spec) = self.first_missing_review(pending.inbound.request.clone(), ctx) else {
             return self.run_stage(Self::dispatch, pending.inbound, ctx);
         };
@@ -149,6 +151,7 @@ impl ApiServer {
         if self.authenticate_and_impersonate(&mut request, on_action, ctx).is_ok()
             && custom_resources::resolve_kind(&mut request, store).is_ok()
         {
+            // The checks of impersonation were seen above; this is the request's own.
             on_action(&Attributes::from_request(&request, &request.user));
             // A SubjectAccessReview makes checks of its own, which may need the webhook too.
             if !request.kind.is_stored() {

@@ -25,6 +25,7 @@ const REQUEST_TIMEOUT: SimDuration = SimDuration::from_secs(60);
 /// `cacher.blockTimeout`.
 const FRESHNESS_TIMEOUT: SimDuration = SimDuration::from_secs(3);
 
+/// A request that has been accepted and not yet answered.
 #[derive(Clone, Debug)]
 pub(super) struct Pending {
     pub(super) inbound: Box<Inbound>,
@@ -112,6 +113,7 @@ impl Pending {
         };
         let mut pending = Self::new(Box::new(inbound), SimTime::ZERO);
         pending.stage = stage;
+        // No client waits for it, so it never times out.
         pending.deadline = SimTime::MAX;
         pending
     }
@@ -140,8 +142,10 @@ impl ApiServer {
         self.suspend(Pending::internal(stage))
     }
 
+    /// Ends the wait of a request; `None` if it has ended already, as after a timeout.
     pub(super) fn take_pending(&mut self, id: RequestId) -> Option<Box<Pending>> {
         let pending = self.pending.remove(id.0)?;
+        // The condition is that of `suspend`: only such a request has a timer.
         if pending.deadline < self.next_tick {
             self.timers.remove(&(pending.deadline, Timer::RequestTimeout(id)));
         }
@@ -152,6 +156,7 @@ impl ApiServer {
         Some(pending)
     }
 
+    /// Takes all requests whose stage fits `predicate`.
     pub(super) fn take_pending_where(
         &mut self,
         predicate: impl Fn(&Stage) -> bool,
@@ -177,6 +182,7 @@ impl ApiServer {
         ctx.effects.push(Effect::ReadIndex { request });
     }
 
+    /// Waits until this server's store has reached `wanted`, for at most `FRESHNESS_TIMEOUT`.
     pub(super) fn wait_for_revision(
         &mut self,
         mut pending: Box<Pending>,
@@ -203,6 +209,7 @@ impl ApiServer {
 
     /// Resumes the reads and watches that waited for `revision` or an earlier one.
     pub(super) fn resume_revision_waiters(&mut self, revision: Revision, ctx: &mut Ctx<'_>) {
+        // Usually nothing waits, and the pending requests need not be searched.
         if self.awaiting_revision.is_empty() {
             return;
         }
@@ -222,6 +229,7 @@ impl ApiServer {
         let Inbound { caller, ticket: call_id, ref request, .. } = *pending.inbound;
         if caller != Caller::NOBODY {
             let kind = request.kind;
+            // An update or a patch that created its object says so, which HTTP turns into 201.
             let may_create = matches!(request.verb, Verb::Update | Verb::Patch);
             let outcome = payload.map(|mut payload| {
                 for object in payload.objects_mut() {
@@ -231,6 +239,7 @@ impl ApiServer {
                 let is_new = pending.is_new && may_create && matches!(payload, Payload::Object(_));
                 let deprecated = deprecation::warning(kind).map(Arc::from);
                 let mut warnings = std::mem::take(&mut pending.warnings);
+                // The warning about a deprecated API comes before all others.
                 warnings.splice(..0, deprecated);
                 Response { payload, warnings, is_new }
             });
@@ -239,6 +248,8 @@ impl ApiServer {
     }
 
     pub(super) fn reject(&mut self, pending: &Pending, mut status: Box<Status>, ctx: &mut Ctx<'_>) {
+        // A single deletion of a `deletecollection` has no caller; its error is that of the whole
+        // request.
         if let Some(collection) = pending.collection {
             return self.fail_collection_deletion(collection, status);
         }

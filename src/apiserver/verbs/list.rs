@@ -123,6 +123,7 @@ pub(crate) fn read(request: &Request, store: &Store<Stored>) -> Result<List, Box
 
     let paginator = Paginator { request, selection, store, limit };
     match from {
+        // The token carries the revision already.
         Some(_) if options.resource_version.is_some_and(|revision| revision != 0) => Err(Box::new(
             Status::bad_request("specifying resource version is not allowed when using continue"),
         )),
@@ -177,6 +178,7 @@ impl Paginator<'_> {
         let mut entries = self.store.iter(range);
         let mut last = "";
         for entry in entries.by_ref() {
+            // A token is made only once a further entry is known to exist.
             if self.limit == Some(list.items.len()) {
                 list.continue_token =
                     Some(token_after(self.store.revision(), self.request.kind, last));
@@ -272,6 +274,7 @@ fn parse_token(token: &str) -> Result<ContinueToken, TokenError> {
     }
 
     Ok(ContinueToken {
+        // A negative revision stands for the latest.
         revision: u64::try_from(revision).ok().map(Revision),
         last: start.trim_end_matches('\0').to_owned(),
     })

@@ -37,6 +37,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         return Err(strategic_merge_unsupported());
     }
 
+    // Unlike an apply, these patches never create an object.
     let (Some(entry), Some(old)) = (current.as_deref(), object_of(current)) else {
         return Err(ctx.not_found());
     };
@@ -72,6 +73,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         _ => {}
     }
 
+    // From here on the result is treated like the body of an update.
     update::check_names(&mut object, ctx)?;
     registry::apply_defaults(&mut object);
     update::replace(ctx, entry, &old, object)
@@ -81,6 +83,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
 /// leaves them alone.
 fn reduced_node(object: &Object, patch: &Value) -> Option<Object> {
     let node = object.get::<Node>()?;
+    // A JSON patch is a list, and always gets the whole Node.
     let leaves_status = patch.as_object()?.keys().all(|key| key == "metadata" || key == "spec");
     let mut metadata = leaves_status.then(|| node.metadata.clone())?;
     metadata.labels.take_if(|_| !may_touch_labels(patch));
@@ -90,11 +93,13 @@ fn reduced_node(object: &Object, patch: &Value) -> Option<Object> {
 fn may_touch_labels(patch: &Value) -> bool {
     let Some(metadata) = patch.get("metadata") else { return false };
     let Some(fields) = metadata.as_object() else { return true };
+    // Any other key may be `labels`, or a directive that affects them.
     fields.keys().any(|key| key != "annotations" && key != "resourceVersion")
 }
 
 fn apply_patch(type_: PatchType, old: &Object, patch: &Value) -> Result<Value, Box<Status>> {
     let before = old.to_value();
+    // The messages are those of Go's JSON decoder, which the real server passes on.
     if type_ != PatchType::Json && !patch.is_object() {
         let found = match patch {
             Value::String(_) => "string",
@@ -165,6 +170,8 @@ pub(super) fn unprocessable() -> Box<Status> {
     Box::new(status)
 }
 
+/// The error for a patch whose result is no valid object. For a strategic patch it quotes the
+/// patch, otherwise the patched object.
 fn decode_error(
     type_: PatchType,
     patch: &Value,
@@ -190,6 +197,8 @@ fn patched_json(type_: PatchType, patch: &Value, entry: &KeyValue<Stored>, old: 
     }
 
     let after = patch::apply_json(&before, patch).unwrap_or(before);
+    // `encode_patched` takes a merge patch, so one is built that leads to every map that an
+    // operation changes.
     let mut touched = Value::Object(Map::new());
     for path in
         patch.as_array().into_iter().flatten().filter_map(|operation| operation["path"].as_str())

@@ -39,6 +39,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         Body::Patch(type_, patch) => {
             let scale = from_object(&old).ok_or_else(|| ctx.not_found())?;
             let patched_scale = apply_patch(*type_, &scale, patch)?;
+            // A `resourceVersion` in the patch is a precondition.
             let revision =
                 patched_scale["metadata"]["resourceVersion"].as_str().unwrap_or_default();
             if !revision.is_empty() && revision != scale.revision.to_string() {
@@ -123,6 +124,7 @@ fn apply_patch(type_: PatchType, scale: &Scale, patch: &Value) -> Result<Value, 
 
 fn replicas_in(scale: &Value) -> Result<i32, Box<Status>> {
     match &scale["spec"]["replicas"] {
+        // Go omits zero replicas, so a Scale without them means zero.
         Value::Null => Ok(0),
         number => as_i32(number).ok_or_else(|| {
             let message = format!(
@@ -160,6 +162,7 @@ fn apply(
     };
     let path = path.ok_or_else(|| ctx.not_found())?;
 
+    // The Scale becomes a configuration of the workload that sets nothing but the replicas.
     let requested = &configuration["spec"]["replicas"];
     let mut parent = json!({"apiVersion": kind.api_version(), "kind": kind.name(), "metadata": {"name": old.name()}});
     if !requested.is_null() {
@@ -193,6 +196,7 @@ fn apply(
             status
         })?;
 
+    // If the apply has given the field up, it is pruned and returns to its default of 1.
     let replicas =
         path.split('.').filter(|step| !step.is_empty()).fold(&value, |place, step| &place[step]);
     let replicas = as_i32(replicas).unwrap_or(1);

@@ -110,6 +110,7 @@ fn app_armor(
         }
     }
 
+    // A profile can also be set by annotation, and one violation reports both forms.
     let annotations = forbidden_app_armor_annotations(meta);
     let mut offenders: Vec<String> =
         format_offenders(pod_level.is_some(), &bad).into_iter().collect();
@@ -144,6 +145,7 @@ fn forbidden_app_armor_annotations(meta: &ObjectMeta) -> Vec<String> {
     forbidden
 }
 
+/// Only additions count here; `restricted` also requires that `ALL` be dropped.
 fn capabilities(containers: &[ContainerView<'_>]) -> Option<Violation> {
     let mut bad = Vec::new();
     let mut values = SortedSet::new();
@@ -205,6 +207,7 @@ fn host_ports(containers: &[ContainerView<'_>]) -> Option<Violation> {
     let mut ports = SortedSet::new();
     for one in containers {
         let taken: Vec<_> =
+            // Port 0 means that no host port is taken.
             one.ports.iter().filter_map(|port| port.host_port.filter(|port| *port != 0)).collect();
         if !taken.is_empty() {
             bad.push(one.name);
@@ -224,6 +227,7 @@ fn host_ports(containers: &[ContainerView<'_>]) -> Option<Violation> {
     Some(Violation::new("hostPort", detail))
 }
 
+/// A probe or hook with a `host` makes the kubelet connect to any address that the Pod names.
 fn probe_and_lifecycle_hosts(containers: &[ContainerView<'_>]) -> Option<Violation> {
     fn action_hosts<'a>(
         http: Option<&'a HTTPGetAction>,
@@ -340,6 +344,7 @@ struct ForbiddenSeLinux<'a> {
     has_role: bool,
 }
 
+/// A Pod may choose only among the container types, and never its SELinux user or role.
 impl<'a> ForbiddenSeLinux<'a> {
     /// Returns whether any of these options is forbidden.
     fn add(&mut self, options: &'a SELinuxOptions, version: Version) -> bool {
@@ -384,6 +389,7 @@ fn seccomp(
         return None;
     }
 
+    // A missing profile passes at this level; only `restricted` requires one.
     let pod_level =
         spec.security_context.as_ref().and_then(|context| context.seccomp_profile.as_ref());
     let pod_level =

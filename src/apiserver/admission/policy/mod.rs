@@ -59,8 +59,10 @@ pub(super) fn validate(
         }
 
         let name = policy.metadata.name();
+        // A policy without a binding has no effect.
         for binding in bindings.iter().filter(|binding| binding.spec.policy_name == name) {
             let wanted = binding.spec.match_resources.as_ref();
+            // A binding can only narrow what its policy matches.
             if !wanted.is_none_or(|wanted| matching::matches_resources(wanted, attrs, ctx.store)) {
                 continue;
             }
@@ -115,6 +117,7 @@ fn apply_validation_actions(
 /// Source: `validating/dispatcher.go`, `reasonToCode`.
 fn denial_status(attrs: &Attributes<'_>, error: String, reason: Option<&str>) -> Box<Status> {
     let mut status = Status::forbidden(attrs.request.kind, attrs.display_name(), &error);
+    // The message says "forbidden", but the default reason is `Invalid`, with 422.
     status.reason = Reason::from_name(reason.unwrap_or("Invalid"));
     status.code = match status.reason {
         Reason::Forbidden => 403,
@@ -180,6 +183,7 @@ fn policy_scope(
     ctx: &AdmissionCtx<'_>,
     authorizer: &CelAuthorizer,
 ) -> Scope {
+    // `namespaceObject` is null for cluster-scoped objects, and a Namespace is one.
     let namespace = match attrs.request.kind {
         Kind::Namespace => None,
         _ => lookup::<Namespace>(ctx.store, "", &attrs.request.namespace),

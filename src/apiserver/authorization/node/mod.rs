@@ -35,6 +35,7 @@ type CheckResult = Result<(), String>;
 #[must_use]
 pub fn node_identity(user: &User) -> Option<&str> {
     let name = user.name.strip_prefix(USER_PREFIX)?;
+    // The name alone is not enough: the user must also be in the group of kubelets.
     user.is_in(GROUP).then_some(name)
 }
 
@@ -57,6 +58,7 @@ pub(super) fn decide(
     let authorizer = NodeAuthorizer { node, graph, store };
     match authorizer.authorize(attributes) {
         Ok(()) => (Decision::Allow, String::new()),
+        // This mode never denies, so RBAC can still give a kubelet more.
         Err(reason) => (Decision::NoOpinion, reason),
     }
 }
@@ -90,6 +92,7 @@ impl NodeAuthorizer<'_> {
             ("", "nodes") => self.authorize_node(attrs),
             ("", "pods") => self.authorize_pod(attrs),
             _ if is_allowed_for_all_nodes(attrs) => ALLOWED,
+            // An empty reason adds nothing to the message of a refusal.
             _ => Err(String::new()),
         }
     }
@@ -130,6 +133,7 @@ impl NodeAuthorizer<'_> {
         self.authorize_related(Kind::PersistentVolumeClaim, attrs)
     }
 
+    /// A kubelet requests the tokens that it mounts into its Pods.
     fn authorize_create_token(&self, attrs: &Attributes<'_>) -> CheckResult {
         if attrs.verb != "create" || attrs.name.is_empty() {
             return Err("can only create tokens for individual service accounts".into());
@@ -140,6 +144,7 @@ impl NodeAuthorizer<'_> {
         self.authorize_related(Kind::ServiceAccount, attrs)
     }
 
+    /// The Lease by which a kubelet shows that it is alive has the name of its node.
     fn authorize_lease(&self, attrs: &Attributes<'_>) -> CheckResult {
         if !matches!(attrs.verb, "get" | "create" | "update" | "patch" | "delete") {
             return Err("can only get, create, update, patch, or delete a node lease".into());
@@ -159,6 +164,7 @@ impl NodeAuthorizer<'_> {
         ALLOWED
     }
 
+    /// For a kind of which each node has one object, under the node's name.
     fn authorize_own_object(&self, attrs: &Attributes<'_>, kind: &str) -> CheckResult {
         if !matches!(attrs.verb, "get" | "create" | "update" | "patch" | "delete") {
             return Err(format!("can only get, create, update, patch, or delete a {kind}"));
@@ -179,6 +185,7 @@ impl NodeAuthorizer<'_> {
     fn authorize_node(&self, attrs: &Attributes<'_>) -> CheckResult {
         let node = self.node;
         match (attrs.subresource, attrs.verb) {
+            // Kubernetes leaves it to the NodeRestriction plug-in to check which Node is written.
             ("", "create" | "update" | "patch") | ("status", "update" | "patch") => ALLOWED,
             ("", "get" | "list" | "watch") => match attrs.name {
                 name if name == node => ALLOWED,
@@ -193,10 +200,12 @@ impl NodeAuthorizer<'_> {
 
     fn authorize_pod(&self, attrs: &Attributes<'_>) -> CheckResult {
         match (attrs.subresource, attrs.verb) {
+            // A kubelet creates mirror Pods, and deletes a terminating Pod once it has stopped.
             ("", "create" | "delete") | ("status", "update" | "patch") | ("eviction", "create") => {
                 ALLOWED
             }
             ("", "get") => self.authorize_related(Kind::Pod, attrs),
+            // A list has no name to check, so its field selector must restrict it to this node.
             ("", "list" | "watch") if attrs.required_field("spec.nodeName") == self.node => ALLOWED,
             ("", "list" | "watch") if !attrs.name.is_empty() => {
                 self.authorize_related(Kind::Pod, attrs)
@@ -215,6 +224,7 @@ impl NodeAuthorizer<'_> {
         }
 
         let found = match kind {
+            // An attachment names its node itself; no Pod leads to it.
             Kind::VolumeAttachment => self.owns_attachment(attrs.name),
             _ => self.graph.has_path(self.node, kind, attrs.namespace, attrs.name, self.store),
         };

@@ -53,6 +53,7 @@ struct EscalationCheck<'a> {
 }
 
 impl EscalationCheck<'_> {
+    /// Whether the user may use `verb` on this RBAC object, by any mode and not only by RBAC.
     fn is_allowed(&self, verb: &str, resource: &str, name: &str) -> bool {
         let attributes = Attributes::resource(&self.request.user, verb, GROUP, resource, name);
         let attributes = attributes.in_namespace(&self.request.namespace);
@@ -97,6 +98,7 @@ impl EscalationCheck<'_> {
             return Ok(());
         }
 
+        // Binding a role hands out its rules, so the user must hold them all.
         let rules = referenced_rules(role, &self.request.namespace, self.store)
             .ok_or_else(|| Box::new(Status::not_found(kind, &role.name)))?;
         self.confirm_no_escalation(&rules)
@@ -108,6 +110,7 @@ impl EscalationCheck<'_> {
         let user = &self.request.user;
         let index = self.authorizer.index(self.store);
         let (held, errors) = index.rules_for(user, &self.request.namespace);
+        // The rules are broken down because the user may hold them through several different roles.
         let missing: Vec<PolicyRule> = rules
             .iter()
             .flat_map(break_down_rule)
@@ -117,6 +120,7 @@ impl EscalationCheck<'_> {
             return Ok(());
         }
 
+        // The set sorts the lines of the message.
         let texts: SortedSet<String> = compact(missing).iter().map(compact_string).collect();
         let texts: Vec<String> = texts.into_iter().collect();
         let mut reason = format!(
@@ -126,6 +130,7 @@ impl EscalationCheck<'_> {
             quoted(&user.groups),
             texts.join("\n")
         );
+        // Roles that are bound to the user but missing may be why a right is not held.
         if !errors.is_empty() {
             reason.push_str(&format!("; resolution errors: [{}]", errors.join(" ")));
         }

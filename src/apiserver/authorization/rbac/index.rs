@@ -17,6 +17,7 @@ use podlab_model::{Kind, Meta};
 
 use super::rule;
 
+/// A snapshot of all bindings. It is built anew, not updated, when a role or binding changes.
 #[derive(Clone, Debug, Default)]
 pub struct Index {
     /// ClusterRoleBindings first, then RoleBindings, each in key order.
@@ -25,6 +26,7 @@ pub struct Index {
     by_subject: SortedMap<SubjectKey, Vec<usize>>,
 }
 
+/// A ServiceAccount is indexed as the user `system:serviceaccount:NAMESPACE:NAME`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum SubjectKey {
     User(Arc<str>),
@@ -47,6 +49,7 @@ struct ResolvedBinding {
 enum Rules {
     Role(Arc<Role>),
     ClusterRole(Arc<ClusterRole>),
+    /// A binding may name a role that does not exist; it then grants nothing.
     Missing,
 }
 
@@ -102,6 +105,7 @@ impl Index {
     pub fn decide(&self, attributes: &Attributes<'_>) -> (Decision, String) {
         match self.find(attributes) {
             Ok(position) => (Decision::Allow, self.explain(position, attributes.user)),
+            // RBAC only grants. It never denies, so a later mode may still allow.
             Err(errors) if errors.is_empty() => (Decision::NoOpinion, String::new()),
             Err(errors) => (Decision::NoOpinion, format!("RBAC: {}", aggregate(&errors))),
         }
@@ -124,6 +128,7 @@ impl Index {
                     return Ok(position);
                 }
                 Some(_) => {}
+                // A missing role does not end the search: another binding may allow the action.
                 None => errors.push(binding.missing_role_error()),
             }
         }
@@ -154,11 +159,13 @@ impl Index {
         let keys = std::iter::once(SubjectKey::User(Arc::clone(&user.name))).chain(groups);
         let mut positions: Vec<usize> =
             keys.filter_map(|key| self.by_subject.get(&key)).flatten().copied().collect();
+        // One binding may name both the user and one of the groups.
         positions.stable_sort();
         positions.dedup();
         positions
     }
 
+    /// The reason for an allowed action: the binding, its role and the first subject that fits.
     fn explain(&self, position: usize, user: &User) -> String {
         let binding = &self.bindings[position];
         let binding_namespace = binding.namespace.as_deref().unwrap_or_default();

@@ -77,10 +77,12 @@ fn time(bytes: &[u8], has_micros: bool) -> Result<Value, DecodeError> {
         }
     }
 
+    // A `Time` has whole seconds in JSON, and a `MicroTime` six decimals.
     let micros = if has_micros { nanos.rem_euclid(1_000_000_000) / 1000 } else { 0 };
     let time = Timestamp::from_second(seconds).map_err(|_| DecodeError::Year)?;
     let calendar =
         jiff::fmt::strtime::format("%Y-%m-%dT%H:%M:%S", time).map_err(|_| DecodeError::Year)?;
+    // RFC 3339 has no negative years.
     if calendar.starts_with('-') {
         return Err(DecodeError::Year);
     }
@@ -92,6 +94,7 @@ fn time(bytes: &[u8], has_micros: bool) -> Result<Value, DecodeError> {
     }))
 }
 
+/// A quantity travels as its text, in field 1.
 fn quantity(bytes: &[u8]) -> Result<Value, DecodeError> {
     let mut text = "0".to_owned();
     let mut reader = Reader::new(bytes);
@@ -110,6 +113,7 @@ fn int_or_string(bytes: &[u8]) -> Result<Value, DecodeError> {
     let mut reader = Reader::new(bytes);
     while let Some((field, payload)) = reader.next_field()? {
         match field {
+            // `intstr.Type` is 0 for a number and 1 for a string.
             1 => is_text = expect_varint(payload, "Type")? == 1,
             2 => int = expect_varint(payload, "IntVal")? as i32,
             3 => text = reader::text(expect_bytes(payload, "StrVal")?),
@@ -134,6 +138,7 @@ fn raw(bytes: &[u8]) -> Result<&[u8], DecodeError> {
 /// A `RawExtension` holds JSON or a nested protobuf envelope.
 fn extension(raw: &[u8], depth: usize) -> Result<Value, DecodeError> {
     if raw.starts_with(super::MAGIC) {
+        // Envelopes can nest without end, so each one uses up a level of the depth limit.
         return super::decode_at(raw, depth.checked_sub(1).ok_or(DecodeError::TooDeep)?);
     }
     json(raw)
@@ -151,6 +156,7 @@ fn string_list(bytes: &[u8]) -> Result<Value, DecodeError> {
     Ok(Value::Array(list))
 }
 
+/// A nested `JSONSchemaProps`, from the same package as the union `id`.
 fn schema(
     fields: &Fields,
     id: MessageId,

@@ -144,6 +144,7 @@ fn validate_group(group: &str, errors: &mut Errors) {
         return errors.required("spec.group", "");
     }
     errors.all_invalid("spec.group", group, names::dns1123_subdomain(group));
+    // Groups without a dot, such as `apps`, are left to Kubernetes itself.
     if !group.contains('.') {
         errors.invalid("spec.group", group, "should be a domain with at least one dot");
     }
@@ -227,6 +228,7 @@ fn validate_names(definition: &CustomResourceDefinition, errors: &mut Errors) {
     if names.kind.is_empty() {
         errors.required("spec.names.kind", "");
     } else {
+        // A kind has capitals, but must be a DNS label without them.
         let messages = names::dns1035_label(&names.kind.to_lowercase());
         errors.all_invalid("spec.names.kind", &names.kind, messages);
     }
@@ -251,6 +253,7 @@ fn validate_scale(version: &CustomResourceDefinitionVersion, field: &str, errors
         return;
     };
 
+    // Each path with the top-level fields below which it may point.
     let mut paths: Vec<(&str, &str, &[&str])> = vec![
         ("specReplicasPath", &scale.spec_replicas_path, &["spec"]),
         ("statusReplicasPath", &scale.status_replicas_path, &["status"]),
@@ -303,6 +306,7 @@ fn validate_columns(
     }
 }
 
+/// A selectable field must be a scalar that the schema declares.
 fn validate_selectable_fields(
     version: &CustomResourceDefinitionVersion,
     field: &str,

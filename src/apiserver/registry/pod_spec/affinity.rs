@@ -52,6 +52,7 @@ pub(in crate::registry) fn validate_node_selector(
     errors: &mut Errors,
 ) {
     let field = field.child("nodeSelectorTerms");
+    // Terms are alternatives, so a list without any would match no node.
     if selector.node_selector_terms.is_empty() {
         errors.required(field, "must have at least one node selector term");
     }
@@ -118,6 +119,7 @@ fn validate_expression(
     }
 }
 
+/// `matchFields` can select a node only by its name. DaemonSets use it to pin their Pods.
 fn validate_match_field(
     requirement: &NodeSelectorRequirement,
     field: Path<'_>,
@@ -181,6 +183,7 @@ fn validate_pod_term(term: &PodAffinityTerm, field: Path<'_>, errors: &mut Error
         errors,
     );
     for name in term.namespaces.iter().flatten() {
+        // Upstream reports `namespace`, in the singular and without an index.
         errors.all_invalid(field.child("namespace"), name, names::dns1123_label(name));
     }
 

@@ -69,6 +69,7 @@ pub(super) fn validate(container: &Container, field: Path<'_>, errors: &mut Erro
             }
         }
 
+        // Upstream reports these at the list, without the index of the entry.
         match given.iter().filter(|(_, name)| name.is_some()).count() {
             0 => errors.invalid(list, "", "must specify one of: `configMapRef` or `secretRef`"),
             1 => {}
@@ -98,6 +99,7 @@ fn validate_source(source: &EnvVarSource, has_value: bool, field: Path<'_>, erro
         }
     }
 
+    // Exactly one source must be given, and then no `value`.
     let others = [
         source.field_ref.is_some(),
         source.resource_field_ref.is_some(),
@@ -128,13 +130,17 @@ pub(in crate::registry) fn validate_field_ref(
         return errors.required(field.child("fieldPath"), "");
     }
 
+    // `metadata.labels['app']` selects one entry of a map.
     let subscript = path.strip_suffix("']").and_then(|path| path.split_once("['"));
     match subscript {
         Some(("metadata.annotations", key)) => {
+            // The key of an annotation is validated without regard to case.
             errors.all_invalid(field, key, names::label_key(&key.to_lowercase()))
         }
         Some(("metadata.labels", key)) => errors.all_invalid(field, key, names::label_key(key)),
         Some((path, _)) => errors.invalid(field, path, "does not support subscript"),
+        // A field that the downward API knows, but not in this place, gets another error than an
+        // unknown one.
         None if is_downward_api_field(path) => {
             errors.one_of(field.child("fieldPath"), Some(path), allowed)
         }
@@ -162,8 +168,10 @@ pub(in crate::registry) fn validate_resource_field_ref(
     errors: &mut Errors,
 ) {
     let resource = selector.resource.as_str();
+    // Huge pages have a resource name for each page size, so no list can hold them all.
     let is_huge =
         resource.starts_with("requests.hugepages-") || resource.starts_with("limits.hugepages-");
+    // A volume belongs to the whole Pod, so it has to name the container.
     if is_volume && selector.container_name.as_ref().is_none_or(String::is_empty) {
         errors.required(field.child("containerName"), "");
     } else if resource.is_empty() {

@@ -28,6 +28,7 @@ pub(super) fn validate(spec: &ServiceSpec, errors: &mut Errors) {
     }
 
     let ports = spec.ports.as_deref().unwrap_or_default();
+    // Headless and ExternalName Services are useful through DNS alone, so they need no ports.
     if ports.is_empty()
         && spec.cluster_ip.as_deref() != Some("None")
         && spec.kind() != "ExternalName"
@@ -61,6 +62,7 @@ pub(super) fn validate(spec: &ServiceSpec, errors: &mut Errors) {
 
 fn validate_type(spec: &ServiceSpec, errors: &mut Errors) {
     match spec.kind() {
+        // Node ports and load balancers lead to a cluster IP, so these types cannot be headless.
         "LoadBalancer" | "NodePort" if spec.cluster_ip.as_deref() == Some("None") => {
             let detail = format!("may not be set to 'None' for {} services", spec.kind());
             errors.invalid("spec.clusterIPs[0]", "None", detail);
@@ -80,6 +82,7 @@ fn validate_external_name(spec: &ServiceSpec, errors: &mut Errors) {
         errors.forbidden(field, "may not be set for ExternalName services");
     }
 
+    // The name may be fully qualified, with a dot at the end.
     match spec.external_name.as_deref().unwrap_or_default().trim_end_matches('.') {
         "" => errors.required("spec.externalName", ""),
         name => errors.all_invalid("spec.externalName", name, names::dns1123_subdomain(name)),
@@ -92,6 +95,8 @@ fn validate_ports(ports: &[ServicePort], errors: &mut Errors) {
     for (index, port) in ports.iter().enumerate() {
         let field = list.index(index);
         match port.name.as_deref().unwrap_or_default() {
+            // The ports of the endpoints are matched by name, so only a single port can do without
+            // one.
             "" if ports.len() > 1 => errors.required(field.child("name"), ""),
             "" => {}
             name => {
@@ -186,6 +191,8 @@ fn validate_unique_ports(ports: &[ServicePort], errors: &mut Errors) {
     let mut seen = SortedSet::new();
     for (index, port) in ports.iter().enumerate() {
         if !seen.insert((port.port, port.protocol.as_deref())) {
+            // The error quotes a whole ServicePort, in which only the number and the protocol are
+            // set.
             let key = ServicePort {
                 port: port.port,
                 protocol: port.protocol.clone(),

@@ -156,6 +156,7 @@ fn warn_node_term(path: &str, term: &NodeSelectorTerm, warnings: &mut Vec<String
     }
 }
 
+/// Warns of each item that repeats an earlier one; `text` gets its index and its value.
 fn warn_duplicates<'a>(
     items: impl Iterator<Item = &'a str>,
     text: impl Fn(usize, &str) -> String,
@@ -170,6 +171,7 @@ fn warn_duplicates<'a>(
     }
 }
 
+/// Catches `memory: 400m`, which is 0.4 bytes, where `400M` or `400Mi` was meant.
 fn warn_fractional_bytes(path: &str, container: &Container, warnings: &mut Vec<String>) {
     let Some(resources) = &container.resources else { return };
     for resource in ["memory", "ephemeral-storage"] {
@@ -193,6 +195,7 @@ fn warn_shadowed_env(path: &str, variables: &[EnvVar], warnings: &mut Vec<String
         let is_known = variables[..index].iter().any(|earlier| earlier.name == one.name);
         let reference = format!("$({})", one.name);
         let value = one.value.as_deref().unwrap_or_default();
+        // `PATH=$(PATH):/bin` extends the earlier value; a bare `$(PATH)` adds nothing to it.
         let hides = one.value_from.is_some() || value == reference || !value.contains(&reference);
         if is_known && hides {
             let name = &one.name;
@@ -217,6 +220,7 @@ fn warn_ports(containers: &[(String, &Container)], warnings: &mut Vec<String>) {
         }
     }
 
+    // Each port is compared with the earlier ones of its number and protocol, in any container.
     let mut by_number: SortedMap<(i32, &str), Vec<(&str, &ContainerPort)>> = SortedMap::new();
     for (path, port) in &ports {
         let protocol = port.protocol.as_deref().unwrap_or_default();
@@ -251,6 +255,7 @@ fn port_clash(one: &ContainerPort, other: &ContainerPort) -> Option<&'static str
         Some("duplicate")
     } else if host_port == 0 || other_host_port == 0 {
         Some("overlapping")
+    // An empty host IP stands for all addresses, and so includes the other one.
     } else if host_port == other_host_port && ip.is_empty() != other_ip.is_empty() {
         Some("dangerously ambiguous")
     } else {
@@ -299,6 +304,7 @@ fn warn_pod_terms(
     }
 }
 
+/// The warning for a volume whose plug-in Kubernetes has removed or disabled.
 fn removed_volume_type(volume: &podlab_model::core::Volume) -> Option<&'static str> {
     let types = [
         (
