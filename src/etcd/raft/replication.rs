@@ -18,6 +18,7 @@ impl<M: StateMachine> Raft<M> {
         }
 
         match (&self.leadership, self.leader) {
+            // A leader that is handing over appends nothing, so that its successor can catch up.
             (Some(leadership), _) if leadership.transferee.is_none() => {
                 let mut proposals = std::mem::take(&mut self.proposals);
                 for (number, proposed) in proposals.drain(..) {
@@ -31,6 +32,7 @@ impl<M: StateMachine> Raft<M> {
                 let proposals = std::mem::take(&mut self.proposals);
                 self.send(leader, Body::Propose(proposals.into()));
             }
+            // During a transfer, or without a leader, the proposals keep waiting.
             _ => {}
         }
     }
@@ -43,6 +45,7 @@ impl<M: StateMachine> Raft<M> {
     ) {
         for (number, proposed) in proposals {
             let Some(leadership) = &mut self.leadership else { return };
+            // The network may deliver a message twice.
             if leadership.seen.entry(from).or_default().insert(number) {
                 self.append_proposal(from, number, proposed);
             }
@@ -123,6 +126,7 @@ impl<M: StateMachine> Raft<M> {
         let last_new = previous.index + entries.len() as Index;
         for entry in entries {
             match self.log.term_at(entry.index) {
+                // The same index and term mean the same entry.
                 Some(term) if term == entry.term => continue,
                 Some(_) => {
                     // An earlier leader wrote this entry and never committed it.
@@ -143,6 +147,7 @@ impl<M: StateMachine> Raft<M> {
     pub(super) fn on_appended(&mut self, from: MemberId, index: Index) {
         if let Some(progress) = self.progress_mut(from) {
             progress.on_accepted(index);
+            // The member may be a transferee that has just caught up.
             self.maybe_send_timeout_now(from);
         }
     }

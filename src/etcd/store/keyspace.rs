@@ -55,6 +55,7 @@ impl<V> Keyspace<V> {
         make: impl FnOnce(Option<&KeyValue<V>>) -> Arc<KeyValue<V>>,
     ) -> Option<Arc<KeyValue<V>>> {
         let number = position.leaf;
+        // Only an empty keyspace has no leaf for the key.
         let Some(leaf) = self.leaves.get_mut(number) else {
             self.leaves.push(Leaf::new(vec![make(None)]));
             self.len += 1;
@@ -114,6 +115,7 @@ impl<V> Keyspace<V> {
             let (Ok(from) | Err(from)) = leaf.search(start);
             let to = leaf.partition_point(|key| key < start || !range.ends_before(key));
             count += to - from;
+            // The range ends inside this leaf.
             if to < leaf.len() {
                 break;
             }
@@ -125,6 +127,7 @@ impl<V> Keyspace<V> {
     fn leaf_index(&self, key: &str) -> usize {
         let head = Head::of(key);
         let after = self.leaves.partition_point(|leaf| leaf.starts_by(key, &head));
+        // A key before all others belongs to the first leaf.
         after.saturating_sub(1)
     }
 

@@ -121,6 +121,8 @@ impl<V> Txn<V> {
         Self::guarded(key.clone(), expected, Op::Delete(KeyRange::Key(key)))
     }
 
+    /// The failure branch reads the key, so that a caller that lost a race sees the current value
+    /// without another request.
     fn guarded(key: Key, expected: Revision, op: Op<V>) -> Self {
         let read = Op::Range { range: KeyRange::Key(key.clone()), limit: None };
         Self {

@@ -23,6 +23,7 @@ impl<V: Value> Store<V> {
         txn: &Txn<V>,
         events: &mut Vec<Event<V>>,
     ) -> Result<TxnResponse<V>, EtcdError> {
+        // Deletions are still allowed, since they are how space is freed.
         if self.is_read_only() && txn.has_put() {
             return Err(EtcdError::NoSpace);
         }
@@ -38,11 +39,13 @@ impl<V: Value> Store<V> {
         });
 
         let ops = if succeeded { &txn.success } else { &txn.failure };
+        // This is checked before any operation runs, because nothing can be rolled back.
         if ops.iter().any(|op| self.has_unknown_lease(op)) {
             return Err(EtcdError::LeaseNotFound);
         }
 
         let first = events.len();
+        // Only the first operation gets the position: any change may move the keys.
         let responses = ops.iter().map(|op| self.execute(op, compared.take(), events)).collect();
         self.commit_revision(&events[first..]);
         Ok(TxnResponse { revision: self.revision, succeeded, responses })
@@ -137,6 +140,8 @@ impl<V: Value> Store<V> {
         lease: Option<LeaseId>,
         events: &mut Vec<Event<V>>,
     ) -> OpResponse<V> {
+        // The store's revision rises only when the transaction ends, so all its writes get the
+        // same.
         let revision = self.revision.next();
         self.backend.write(key.len() as u64 + value.size());
         self.backend.held_bytes += value.held_bytes();
