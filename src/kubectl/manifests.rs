@@ -74,6 +74,7 @@ impl FileFlags {
         session: &mut Session<'_>,
         selector: Option<&str>,
     ) -> Result<(Arc<[Manifest]>, Vec<Failure>), Failure> {
+        // `once` keeps the result, so that a replay of the verb does not parse the files again.
         session.once(|session| {
             let documents = session.once(|session| documents(session, self))?;
             let mut failures = Vec::new();
@@ -117,6 +118,7 @@ fn documents(session: &mut Session<'_>, flags: &FileFlags) -> Result<Arc<[Docume
         )));
     }
 
+    // One reader for all files, so that its limits hold for the input as a whole.
     let mut reader = yaml::Reader::default();
     for (source, held) in files {
         match file_content::text(&source, &held)
@@ -125,6 +127,7 @@ fn documents(session: &mut Session<'_>, flags: &FileFlags) -> Result<Arc<[Docume
             Ok(objects) => {
                 all.extend(objects.into_iter().map(|object| Ok((source.clone(), object))))
             }
+            // A file that cannot be parsed does not stop the others.
             Err(error) => all.push(Err(Failure::client(error))),
         }
     }
@@ -206,6 +209,7 @@ fn resolve_path(
         return Err(Failure::not_modelled("reading manifests from the network"));
     }
 
+    // A file that is named is read whatever its extension; only those of a folder are filtered.
     if let Some(text) = workspace.file(path) {
         return Ok(vec![(path.to_owned(), Arc::clone(text))]);
     }
@@ -218,6 +222,7 @@ fn resolve_path(
     Ok(manifests.map(|(name, text)| (join(path, name), Arc::clone(text))).collect())
 }
 
+/// Replaces a `List`, `PodList` and so on by its items, at any depth.
 fn flatten(mut value: Value) -> Vec<Value> {
     let is_list = value["kind"].as_str().is_some_and(|kind| kind.ends_with("List"));
     match value.get_mut("items").and_then(Value::as_array_mut).filter(|_| is_list) {
@@ -226,6 +231,7 @@ fn flatten(mut value: Value) -> Vec<Value> {
     }
 }
 
+/// Finds the kind of a document and settles its namespace.
 fn parse_manifest(
     session: &mut Session<'_>,
     source: &str,
@@ -286,6 +292,7 @@ fn parse_manifest(
         });
     }
 
+    // The file's namespace wins over that of the context, but may not contradict `-n`.
     if session.is_namespace_explicit()
         && !given_namespace.is_empty()
         && *given_namespace != *session.namespace()
@@ -302,6 +309,7 @@ fn parse_manifest(
         if given_namespace.is_empty() { session.namespace() } else { given_namespace.into() };
     if let Some(fields) = value.as_object_mut() {
         let meta = fields.entry("metadata").or_insert_with(|| json!({}));
+        // Metadata that is no map is left as it is, to be reported later.
         if let Some(meta) = meta.as_object_mut() {
             meta.insert("namespace".into(), json!(&*namespace));
         }

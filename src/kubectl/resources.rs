@@ -61,6 +61,7 @@ pub struct FetchResult {
     pub is_single: bool,
 }
 
+/// Resolves a resource name without asking the server, and so knows no custom kinds.
 pub fn builtin_kind(word: &str) -> Result<Kind, Failure> {
     Kind::from_word(word).ok_or_else(|| {
         // The message omits version and group.
@@ -79,6 +80,7 @@ pub fn builtin_kind(word: &str) -> Result<Kind, Failure> {
 
 /// Resolves a resource name to a built-in or custom kind.
 pub fn resolve_kind(session: &mut Session<'_>, word: &str) -> Result<Kind, Failure> {
+    // Built-in kinds come first, because discovering the custom ones takes requests.
     builtin_kind(word).or_else(|missing| {
         let custom = session.custom_kinds()?;
         custom.into_iter().find(|kind| kind.info().matches_resource_arg(word)).ok_or(missing)
@@ -90,6 +92,7 @@ fn resolve_kinds(session: &mut Session<'_>, list: &str) -> Result<Vec<Kind>, Fai
     let mut kinds = Vec::new();
     for word in list.split(',').filter(|word| !word.is_empty()) {
         let found = if word == "all" { category_all() } else { vec![resolve_kind(session, word)?] };
+        // `all,pods` must not list the Pods twice.
         kinds.extend(found.into_iter().filter(|found| !kinds.contains(found)).collect::<Vec<_>>());
     }
     Ok(kinds)
@@ -187,6 +190,7 @@ impl<'f> Query<'f> {
             return Ok(Selection::Kinds(kinds));
         }
 
+        // `pods,svc web` means the Pod and the Service of that name.
         let mut keys = Vec::new();
         for kind in &kinds {
             for name in names {
@@ -299,6 +303,8 @@ impl<'f> Query<'f> {
                             all.revision = list.revision;
                             all.items.extend(list.items.into_iter().map(FetchedObject::from));
                         }
+                        // This is no failure: the verb waits for the response, and is then run
+                        // again.
                         Err(Failure::Suspended) => return Err(Failure::Suspended),
                         Err(failure) => all.failures.push(failure),
                     }

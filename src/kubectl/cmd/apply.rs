@@ -126,6 +126,7 @@ fn apply_one(
     options: &ApplyOptions,
     manifest: &Manifest,
 ) -> Result<Option<Value>, Failure> {
+    // Apply finds its object by name, so a generated one would be created anew each time.
     if manifest.name.is_empty() {
         let prefix = manifest.value.pointer("/metadata/generateName").and_then(Value::as_str);
         return Err(match prefix {
@@ -185,6 +186,7 @@ fn create(
     into_object(response).map(|object| session.printable(&object))
 }
 
+/// Returns the resulting object and the word to print: `configured` or `unchanged`.
 fn patch(
     session: &mut Session<'_>,
     options: &ApplyOptions,
@@ -206,6 +208,7 @@ fn patch(
     let schema = Schema::for_kind(key.kind.name());
     for attempt in 1.. {
         let current = printed::value(&object);
+        // Without the annotation, nothing is known to have been applied, so nothing is deleted.
         let original =
             object.annotation(LAST_APPLIED).and_then(|text| serde_json::from_str(text).ok());
         let original = original.unwrap_or_else(|| json!({}));

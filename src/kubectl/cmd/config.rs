@@ -163,6 +163,7 @@ pub(crate) fn set_context(
     session: &mut Session<'_>,
     flags: &SetContextFlags,
 ) -> Result<(), Failure> {
+    // `--namespace` is a global flag, so the session has it and not `flags`.
     let namespace = session.is_namespace_explicit().then(|| session.namespace());
     update(session, |config| {
         let name = match (&flags.args[..], flags.current) {
@@ -232,6 +233,7 @@ pub(crate) fn set_credentials(
             }
             (false, true) => {
                 user.token = None;
+                // A user name or password that is not given keeps its value.
                 user.username = username.or(user.username.take());
                 user.password = password.or(user.password.take());
             }
@@ -244,6 +246,7 @@ pub(crate) fn set_credentials(
 pub(crate) fn set(session: &mut Session<'_>, args: &Args) -> Result<(), Failure> {
     let [path, value] = &args[..] else { return Err(unexpected_args("set", args)) };
     update(session, |config| {
+        // An empty value unsets the property.
         *property(config, path)? = Some(value.clone()).filter(|value| !value.is_empty());
         Ok(format!("Property {path:?} set."))
     })
@@ -257,8 +260,10 @@ pub(crate) fn unset(session: &mut Session<'_>, args: &Args) -> Result<(), Failur
     })
 }
 
+/// The field at a path such as `users.NAME.token`. The user is created if it is missing.
 fn property<'c>(config: &'c mut Kubeconfig, path: &str) -> Result<&'c mut Option<String>, Failure> {
     let other = || Failure::not_modelled(&format!("the property {path:?}"));
+    // A user name may contain dots, so the field is split off from the right.
     let (name, field) =
         path.strip_prefix("users.").and_then(|rest| rest.rsplit_once('.')).ok_or_else(other)?;
     let user = config.users.entry(name.into()).or_default();

@@ -142,6 +142,7 @@ struct Debugger<'a> {
 }
 
 impl Debugger<'_> {
+    /// The value of `--container`, or else a generated name, which is printed.
     fn name(&self, session: &mut Session<'_>) -> String {
         let given = self.flags.container.or_empty();
         if !given.is_empty() {
@@ -213,6 +214,7 @@ impl Debugger<'_> {
             container["targetContainerName"] = target.into();
         }
 
+        // Ephemeral containers can be added only through their subresource.
         let patch = json!({"spec": {"ephemeralContainers": [container]}});
         let request = session
             .request(Verb::Patch, Kind::Pod, pod.metadata.namespace())
@@ -234,6 +236,7 @@ impl Debugger<'_> {
         let copy = self.flags.copy_to.or_empty();
         let mut spec = old["spec"].clone();
         if let Some(fields) = spec.as_object_mut() {
+            // A new Pod may not have ephemeral containers.
             fields.remove("ephemeralContainers");
             if !self.flags.same_node {
                 fields.remove("nodeName");
@@ -266,6 +269,7 @@ impl Debugger<'_> {
             }
             self.remove_probes(&mut spec);
         }
+        // The debugger is meant to see the processes of the other containers.
         if adds && self.flags.share_processes.unwrap_or(true) {
             spec["shareProcessNamespace"] = true.into();
         }
@@ -344,6 +348,8 @@ impl Debugger<'_> {
         }
 
         let namespace = session.namespace();
+        // `nodeName` bypasses the scheduler, and the toleration keeps any taint from evicting the
+        // Pod.
         let manifest = json!({
             "apiVersion": "v1", "kind": "Pod",
             "metadata": {
@@ -388,6 +394,8 @@ pub(super) fn attach_when_ready(
     pod: &ObjectKey,
     name: &str,
 ) -> Result<(), Failure> {
+    // A watch without a revision begins with the Pod as it is, so a container that runs already is
+    // seen too.
     let watch = session.watch_object(pod, None)?;
     loop {
         let (_, arrival) = session.next(&[watch])?;

@@ -73,6 +73,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<(), 
 
     let deletion = Deletion { flags, grace, propagation, dry_run, ignores_missing };
 
+    // Everything is deleted before anything is waited for, so the objects terminate side by side.
     let deleted: Arc<[_]> = session.once(|session| {
         let mut failures = failures.clone();
         let deleted = session.each(&targets, &mut failures, |session, target| {
@@ -227,6 +228,7 @@ fn validate(flags: &DeleteFlags) -> Result<(), Failure> {
     Ok(())
 }
 
+/// Combines `--grace-period`, `--now` and `--force`. `None` leaves each object its own period.
 fn grace_period(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<Option<i64>, Failure> {
     let mut grace = flags.grace_period.unwrap_or(-1);
     let is_forced = flags.force;
@@ -244,6 +246,7 @@ fn grace_period(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<Option
         grace = 1;
     }
 
+    // `--force` alone means no grace period at all.
     if is_forced && grace < 0 {
         grace = 0;
     }
@@ -263,6 +266,7 @@ fn grace_period(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<Option
 
 fn propagation(flags: &DeleteFlags) -> Result<Option<Propagation>, Failure> {
     match flags.cascade.get().unwrap_or("background") {
+        // `true` and `false` are deprecated spellings that kubectl still takes.
         "background" | "true" => Ok(Some(Propagation::Background)),
         "foreground" => Ok(Some(Propagation::Foreground)),
         "orphan" | "false" => Ok(Some(Propagation::Orphan)),
@@ -304,11 +308,13 @@ pub fn wait_deleted(
     loop {
         let object = match session.get(key) {
             Ok(object) if uid.is_empty() || object.uid() == uid => object,
+            // The name is taken by a new object, so the old one is gone.
             Ok(_) => return Ok(()),
             Err(failure) if failure.is(Reason::NotFound) => return Ok(()),
             Err(failure) => return Err(failure),
         };
 
+        // The watch starts at the revision that was read, so a deletion in between is not missed.
         let watch = session.watch_object(key, Some(object.revision()))?;
         let handles: Vec<Handle> = deadline.into_iter().chain([watch]).collect();
         loop {

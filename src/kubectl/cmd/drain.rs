@@ -48,6 +48,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DrainFlags) -> Result<(), F
 
     // All nodes are cordoned first, so that no Pod moves to one that is drained next.
     cordon::set_unschedulable(session, dry_run, &nodes, true)?;
+    // A node that cannot be drained does not stop the others.
     let failures = session.try_each(&nodes, |session, node| {
         let name = node.name();
         let failure = drain_node(session, flags, name, dry_run).err();
@@ -117,6 +118,7 @@ fn drain_node(
 
     let Err(failure) = evict_all(session, flags, &pods) else { return Ok(()) };
 
+    // The Pods are listed again to name those that are left; the warnings were printed above.
     let pending = pods_to_evict(session, flags, node, false)?;
     if !pending.is_empty() {
         let message = aggregate_message(&failure);
@@ -141,6 +143,7 @@ enum DrainAction {
 
 type PodsByReason = SortedMap<&'static str, Vec<String>>;
 
+/// Lists the node's Pods and applies the filters. Fails if any Pod needs a flag that is not given.
 fn pods_to_evict(
     session: &mut Session<'_>,
     flags: &DrainFlags,
@@ -213,6 +216,7 @@ fn drain_action(pod: &Pod, flags: &DrainFlags, now: SimTime) -> DrainAction {
         return DrainAction::Evict;
     }
     let controller = pod.metadata.controller();
+    // Such a Pod is never evicted: it tolerates the cordon, so it would come back at once.
     if controller.is_some_and(|owner| owner.kind == "DaemonSet") {
         return if flags.ignore_daemonsets {
             DrainAction::SkipWithWarning(DAEMON_WARNING)
@@ -221,10 +225,12 @@ fn drain_action(pod: &Pod, flags: &DrainFlags, now: SimTime) -> DrainAction {
         };
     }
 
+    // The data of an `emptyDir` is lost with its Pod.
     let has_storage = pod.spec.volumes.iter().flatten().any(|volume| volume.empty_dir.is_some());
     if has_storage && !flags.delete_emptydir_data {
         return DrainAction::Error(STORAGE_FATAL);
     }
+    // Nothing recreates a Pod that has no controller, so evicting it takes `--force`.
     match (controller.is_some(), flags.force) {
         (true, _) if has_storage => DrainAction::EvictWithWarning(STORAGE_WARNING),
         (true, _) => DrainAction::Evict,
@@ -267,10 +273,12 @@ fn evict_all(session: &mut Session<'_>, flags: &DrainFlags, pods: &[Pod]) -> Res
         return Ok(());
     }
 
+    // `--timeout=0` means no limit.
     let timeout = flags.timeout.filter(|duration| *duration != SimDuration::ZERO);
     let deadline = session.deadline(timeout);
     let mut is_timed_out = false;
 
+    // All evictions are sent before any is waited for, so one blocked Pod holds up no other.
     let mut evictions = Vec::new();
     for pod in pods {
         let key = ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name());
@@ -329,6 +337,7 @@ fn evict_all(session: &mut Session<'_>, flags: &DrainFlags, pods: &[Pod]) -> Res
 /// Prints `evicting pod` and sends the eviction.
 fn evict(session: &mut Session<'_>, flags: &DrainFlags, key: &ObjectKey) -> Handle {
     session.line(&format!("evicting pod {}/{}", key.namespace, key.name));
+    // A negative `--grace-period` leaves each Pod its own.
     let grace_period_seconds = flags.grace_period.filter(|&grace| grace >= 0);
     let options = DeleteOptions { grace_period_seconds, ..DeleteOptions::default() };
     let is_delete = flags.disable_eviction;

@@ -114,6 +114,7 @@ impl<'s> Explainer<'s> {
             return self.walk(field, rest, text);
         }
 
+        // A path steps through lists and maps without naming an index or a key.
         element_schema(resolved).is_some_and(|inner| self.walk(inner, path, text))
     }
 
@@ -169,6 +170,7 @@ impl<'s> Explainer<'s> {
         if let Some(inner) = element_schema(resolved) {
             self.write_fields(inner, level, seen, text);
         }
+        // Only the types on the current path count, so that a type can appear in several fields.
         if let Some(reference) = reference {
             seen.remove(reference);
         }
@@ -280,6 +282,7 @@ fn wrap_line(line: &str, width: usize) -> String {
     for part in line.split_inclusive(' ') {
         let word = part.trim_end_matches(' ');
         let is_blank = word.trim().is_empty();
+        // A word that is longer than the width stays whole, on a line of its own.
         if !is_blank && column > 0 && column + word.chars().count() > width {
             wrapped.truncate(wrapped.trim_end_matches(' ').len());
             wrapped.push('\n');

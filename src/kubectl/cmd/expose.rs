@@ -52,6 +52,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ExposeFlags) -> Result<(), 
     let mut failures = found.failures;
     for item in &found.items {
         let exposed = build_service(flags, item).and_then(|value| submit(session, flags, value));
+        // Waiting for the server also shows as an error, which must not be collected as a failure.
         session.check_suspended()?;
         failures.extend(exposed.err());
     }
@@ -97,6 +98,7 @@ fn build_service(flags: &ExposeFlags, item: &FetchedObject) -> Result<Value, Fai
         Some(text) => text.split(',').map(str::to_owned).collect(),
         None => declared_ports.keys().map(ToString::to_string).collect(),
     };
+    // Only a headless Service may have no ports.
     if numbers.is_empty() && cluster_ip != "None" {
         return Err(Failure::client("couldn't find port via --port flag or introspection"));
     }
@@ -128,6 +130,7 @@ fn build_service(flags: &ExposeFlags, item: &FetchedObject) -> Result<Value, Fai
     }
 
     let mut meta = json!({"name": flags.name.non_empty().unwrap_or(truncated_name(object))});
+    // Without `--labels`, the Service gets those of the exposed object.
     let service_labels = match flags.labels.non_empty() {
         Some(text) => parse_labels(text)?,
         None => object.meta().labels.clone().unwrap_or_default(),
@@ -143,6 +146,7 @@ fn build_service(flags: &ExposeFlags, item: &FetchedObject) -> Result<Value, Fai
     }
 }
 
+/// The name of a Pod or a Deployment may be longer than that of a Service.
 fn truncated_name(object: &Object) -> &str {
     object.name().get(..NAME_LENGTH_MAX).unwrap_or_else(|| object.name())
 }
@@ -166,6 +170,7 @@ fn selector_of(value: &Value, kind: Kind) -> Result<BTreeMap<String, String>, &'
     let labels = match kind {
         Kind::Pod => &value["metadata"]["labels"],
         Kind::ReplicationController | Kind::Service => selector,
+        // The selector of a Service is a plain map, which cannot hold expressions.
         _ if !items(&selector["matchExpressions"]).is_empty() => {
             return Err(
                 "couldn't convert expressions - \"matchExpressions\" to map-based selector format",
@@ -214,6 +219,7 @@ fn service_ports(
     for (index, text) in numbers.iter().enumerate() {
         let number = parse_int(text)?;
         let target = flags.target_port.non_empty().map_or(json!(number), int_or_string);
+        // A port that is declared for both TCP and UDP becomes two ports of the Service.
         let protocols = match flags.protocol.non_empty() {
             Some(protocol) => vec![protocol.to_owned()],
             None => declared_ports.get(&number).cloned().unwrap_or_else(|| vec!["TCP".into()]),

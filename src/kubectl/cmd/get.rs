@@ -104,6 +104,7 @@ impl TableOptions {
             .zip(columns(kind))
             .filter(|(_, column)| self.is_wide || !column.wide);
         row.extend(shown.map(|(cell, _)| cell));
+        // Not every table starts with a name: that of Events does not.
         if self.with_kind && columns(kind).first().is_some_and(|column| column.name == "Name") {
             row[name_at] = format!("{}/{}", kind.qualified_singular(), row[name_at]);
         }
@@ -178,6 +179,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &GetFlags) -> Result<(), Fai
     }
 }
 
+/// `--subresource=scale`: one more request for each object that was found.
 fn print_scales(
     session: &mut Session<'_>,
     flags: &GetFlags,
@@ -224,6 +226,7 @@ fn print_tables(
     let first = found.items.first().map(|item| item.object.kind());
     options.with_kind |=
         found.kinds.len() > 1 || found.items.iter().any(|item| Some(item.object.kind()) != first);
+    // The message for an empty result names the namespace only if everything was looked for in it.
     let is_namespaced = found.items.iter().all(|item| item.object.kind().is_namespaced())
         && found.kinds.iter().all(|kind| kind.is_namespaced())
         && !flags.all_namespaces;
@@ -262,6 +265,7 @@ fn print_objects(
     mut found: FetchResult,
 ) -> Result<(), Failure> {
     sort(flags, &mut found.items)?;
+    // A single object that is missing prints nothing, not an empty list.
     if found.is_single && found.items.is_empty() {
         return Failure::aggregate(found.failures);
     }
@@ -316,6 +320,7 @@ fn watch(
     let mut printer = WatchPrinter {
         options: TableOptions::from_flags(flags, format),
         table: TableWriter::new(),
+        // With `--no-headers`, the header counts as printed.
         has_header: flags.no_headers,
     };
     if !flags.watch_only {
@@ -339,6 +344,8 @@ fn watch(
     let labels = flags.selector.or_empty();
     let handle = session.watch(kind, &namespace, [labels, &fields], Some(revision))?;
 
+    // A watch may run for hours. The checkpoint lets a replay skip the events that are printed
+    // already.
     let mut printer = session.restore_checkpoint().unwrap_or(printer);
     loop {
         let (_, arrival) = session.next(&[handle])?;

@@ -55,6 +55,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &LogsFlags) -> Result<(), Fa
     validate(flags)?;
 
     let pods = select_pods(session, flags)?;
+    // The container may also be the second argument: `logs POD CONTAINER`.
     let container = flags.container.get().or_else(|| flags.args.get(1).map(String::as_str));
     let mut sources = Vec::new();
     for pod in pods {
@@ -153,6 +154,7 @@ fn select_pods(session: &mut Session<'_>, flags: &LogsFlags) -> Result<Vec<Arc<P
         return Ok(pods);
     }
 
+    // For a workload with several Pods, kubectl picks one and says which.
     let count = pods.len();
     let best = target_pods::best(pods);
     if let Some(best) = &best {

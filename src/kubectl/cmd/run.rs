@@ -49,6 +49,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &RunFlags) -> Result<(), Fai
     if !flags.image.is_given() {
         return Err(Failure::client("required flag(s) \"image\" not set"));
     }
+    // In `run -- sleep 1`, the first argument is the command and not a name.
     let Some(name) = flags.args.first().filter(|_| flags.args.dash != Some(0)) else {
         return Err(Failure::usage("run", "NAME is required for run"));
     };
@@ -71,6 +72,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &RunFlags) -> Result<(), Fai
         ));
     }
 
+    // `-i` implies `--attach`, unless that is given.
     let attaches = flags.attach.unwrap_or(flags.stdin);
     if flags.rm && !attaches {
         return Err(Failure::usage("run", "--rm should only be used for attached containers"));
@@ -121,10 +123,12 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &RunFlags) -> Result<(), Fai
 
 /// Creates the Pod and attaches to it; with `--rm`, deletes it afterwards.
 fn run_attached(session: &mut Session<'_>, flags: &RunFlags, pod: Value) -> Result<(), Failure> {
+    // A Pod that always restarts never ends, so there is no exit code to wait for.
     let ends = matches!(pod["spec"]["restartPolicy"].as_str(), Some("Never" | "OnFailure"));
     let container = text_at(&pod, "/spec/containers/0/name").to_owned();
     let namespace = session.namespace();
     let created = create::create_object(session, &flags.create, Kind::Pod, pod, None)?;
+    // The name is read from the response, since `--overrides` may have changed it.
     let key = ObjectKey::new(Kind::Pod, namespace.clone(), text_at(&created, "/metadata/name"));
 
     let terminal = TerminalFlags { stdin: flags.stdin, tty: flags.tty, quiet: flags.quiet };
@@ -153,6 +157,7 @@ fn wait_for_exit(session: &mut Session<'_>, key: &ObjectKey) -> Result<(), Failu
         let (_, arrival) = session.next(&[watch])?;
         let Arrival::Events(events) = &*arrival else { return Ok(()) };
 
+        // Of a batch of events, only the latest state matters.
         let Some(pod) = events.iter().rev().find_map(|event| event.object.get::<Pod>()) else {
             continue;
         };
@@ -175,6 +180,7 @@ fn build_pod(flags: &RunFlags, name: &str, image: &str) -> Result<Value, Failure
     let mut container = json!({"name": name, "image": image});
     if flags.stdin {
         container["stdin"] = true.into();
+        // With `stdinOnce`, the input closes when the first client detaches, which ends a shell.
         container["stdinOnce"] = (!flags.leave_stdin_open).into();
     }
     if flags.tty {
@@ -182,6 +188,7 @@ fn build_pod(flags: &RunFlags, name: &str, image: &str) -> Result<Value, Failure
     }
     let args = flags.args.get(1..).unwrap_or_default();
     if !args.is_empty() {
+        // Without `--command`, the words are arguments of the image's entry point.
         container[if flags.command { "command" } else { "args" }] = json!(args);
     }
     if let Some(port) = flags.port.non_empty() {
@@ -286,7 +293,7 @@ fn is_image_reference(image: &str) -> bool {
         None => (name, None),
     };
 
-    // The first of several components may be a host name, in which case does not matter.
+    // The first of several components may be a host name, which can have capitals.
     let has_valid_path = match path.split_once('/') {
         Some((host, rest)) => {
             is_path_component(&host.to_ascii_lowercase()) && rest.split('/').all(is_path_component)

@@ -74,6 +74,7 @@ pub(crate) fn nodes(session: &mut Session<'_>, flags: &NodeFlags) -> Result<(), 
         return Err(Failure::client("metrics not available yet"));
     }
 
+    // The metrics have only the usage; the percentages need the Nodes themselves.
     let objects = match flags.args.first() {
         Some(name) => vec![session.get(&ObjectKey::new(Kind::Node, "", name.as_str()))?],
         None => session.list(Kind::Node, "", flags.selector.or_empty(), "")?.items,
@@ -263,6 +264,7 @@ fn sort<T>(
     name: impl Fn(&T) -> (String, String),
     usage: impl Fn(&T) -> Usage,
 ) {
+    // The sorts are stable, so equal usages stay in the order of their names.
     items.stable_sort_by_key(name);
     match sort_by {
         "cpu" => items.stable_sort_by_key(|item| Reverse(usage(item).cpu.milli_value())),

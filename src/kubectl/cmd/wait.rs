@@ -91,6 +91,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &WaitFlags) -> Result<(), Fa
     let mut failures = found.failures;
     let waits_for_deletion =
         conditions.iter().all(|condition| matches!(condition, WaitFor::Delete));
+    // An object that is gone already has met `--for=delete`.
     if waits_for_deletion {
         failures.retain(|failure| !failure.is(Reason::NotFound));
     }
@@ -120,6 +121,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &WaitFlags) -> Result<(), Fa
 
 fn parse_condition(text: &str) -> Result<WaitFor, Failure> {
     if let Some(rest) = text.strip_prefix("condition=") {
+        // `condition=Ready` is short for `condition=Ready=true`.
         let (name, status) = rest.split_once('=').unwrap_or((rest, "true"));
         return Ok(WaitFor::Condition { name: name.to_owned(), status: status.to_owned() });
     }
@@ -177,6 +179,7 @@ fn wait_created(
         let selection: Selection = flags.query().select(session, &flags.args, false)?;
         let found = flags.query().fetch(session, selection)?;
         let is_missing = found.failures.iter().any(|failure| failure.is(Reason::NotFound));
+        // NotFound means "not yet"; any other error ends the wait.
         if !found.items.is_empty() || !found.failures.is_empty() && !is_missing {
             return Ok(found);
         }
@@ -226,6 +229,7 @@ fn wait_for_condition(
             return Ok(());
         }
 
+        // The watch starts at the revision that was read, so that no change is missed.
         let watch = session.watch_object(key, Some(object.revision()))?;
         loop {
             let (_, arrival) = session.next(&[watch, deadline])?;
@@ -256,6 +260,7 @@ fn is_met(condition: &WaitFor, object: &Object) -> bool {
         WaitFor::JsonPath { template, value: wanted } => {
             let found: Vec<Value> =
                 template.find(&value).unwrap_or_default().into_iter().flatten().collect();
+            // The path must find exactly one value. Without `=VALUE`, any value will do.
             match found.as_slice() {
                 [one] => wanted.is_empty() || format_value(one) == *wanted,
                 _ => false,

@@ -24,6 +24,7 @@ const HASH_DIGITS: &[u8; 16] = b"gh2k456789mbcdtf";
 /// The bytes of each key.
 type Data = SortedMap<String, Vec<u8>>;
 
+/// Adds the generated objects to `resources`, or merges them into those that a base has generated.
 pub(super) fn generate(
     file: &Kustomization,
     folder: Folder<'_>,
@@ -40,15 +41,19 @@ pub(super) fn generate(
                 generator.behavior.as_str(),
             ) {
                 (Some(old), behavior @ ("merge" | "replace")) => {
+                    // Only the data is replaced; the labels and annotations of the base are kept.
                     if behavior == "replace" {
                         old.value =
                             apply_merge(&old.value, &json!({"data": null, "binaryData": null}));
                     }
 
+                    // A base may have renamed or moved the object, and the merge must not undo
+                    // that.
                     for field in ["name", "namespace"] {
                         new.value["metadata"][field] = old.value["metadata"][field].clone();
                     }
                     old.value = apply_merge(&old.value, &new.value);
+                    // Either side can turn the hash suffix off.
                     old.needs_hash &= new.needs_hash;
                 }
                 (Some(_), _) => {
@@ -78,12 +83,14 @@ fn data(generator: &Generator, folder: Folder<'_>) -> Result<Data, String> {
         let (key, value) = literal
             .split_once('=')
             .ok_or(format!("invalid literal source {literal}, expected key=value"))?;
+        // One pair of quotes around the value is not part of it.
         let unquoted = ['"', '\'']
             .into_iter()
             .find_map(|quote| value.strip_prefix(quote)?.strip_suffix(quote));
         add_entry(&mut data, generator, key, unquoted.unwrap_or(value).as_bytes())?;
     }
     for source in &generator.files {
+        // `key=path`, or only a path, whose file name is then the key.
         let (key, path) =
             source.split_once('=').unwrap_or((source.rsplit('/').next().unwrap_or(source), source));
         add_entry(&mut data, generator, key, &file_content::bytes(folder.file(path)?))?;
@@ -129,6 +136,7 @@ fn resource(
         }
     }
 
+    // The generator's own options come last, so that its labels and annotations win.
     for options in [common, &generator.options] {
         add_pairs(&mut value, "/metadata/labels", &options.labels);
         add_pairs(&mut value, "/metadata/annotations", &options.annotations);

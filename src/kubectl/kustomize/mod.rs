@@ -36,6 +36,7 @@ const ORDER: &str = "Namespace ResourceQuota StorageClass CustomResourceDefiniti
     Service LimitRange PriorityClass PersistentVolume PersistentVolumeClaim Deployment StatefulSet \
     CronJob PodDisruptionBudget * MutatingWebhookConfiguration ValidatingWebhookConfiguration";
 
+/// An object with the names that it had in its bases, by which overlays may still refer to it.
 struct Resource {
     /// The object, which is known to have a kind and a name.
     value: Value,
@@ -77,6 +78,7 @@ impl Resource {
     }
 
     fn is_namespaced(&self) -> bool {
+        // A kind that podlab does not know counts as namespaced.
         Kind::from_gvk(text(&self.value["apiVersion"]), self.kind()).is_none_or(Kind::is_namespaced)
     }
 
@@ -110,6 +112,7 @@ impl Resource {
 
     fn sort_key(&self) -> (Option<usize>, String, String) {
         let (group, version) = self.group_version();
+        // `~` sorts after all letters, so the core group and objects without a namespace come last.
         let kind =
             format!("{}_{version}_{}", if group.is_empty() { "~" } else { group }, self.kind());
         let name = format!(
@@ -228,6 +231,7 @@ impl Builder<'_> {
         }
 
         generators::generate(&file, folder, &mut resources)?;
+        // Unlike a base, a component changes the resources that have been gathered so far.
         for component in &file.components {
             resources = self.build(&join(path, component), resources)?;
         }
@@ -238,6 +242,7 @@ impl Builder<'_> {
         Ok(resources)
     }
 
+    /// Reads one entry of `resources`: a file of objects, or the folder of a base.
     fn load(&mut self, folder: Folder<'_>, name: &str) -> Result<Vec<Resource>, String> {
         if name.contains("://") || name.starts_with("github.com/") {
             return Err("reading from the network is not modelled by podlab".to_owned());

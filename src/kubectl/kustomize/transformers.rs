@@ -19,6 +19,7 @@ pub(super) fn transform(
         patches::apply(patch, folder, resources)?;
     }
 
+    // `commonLabels` is like an entry of `labels` that also goes into selectors and templates.
     let common = Labels {
         pairs: file.common_labels.clone(),
         include_selectors: true,
@@ -28,12 +29,14 @@ pub(super) fn transform(
         if !file.namespace.is_empty() {
             set_namespace(resource, &file.namespace);
         }
+        // These kinds get no prefix or suffix; the name of a CRD or an APIService is prescribed.
         if !matches!(resource.kind(), "Namespace" | "CustomResourceDefinition" | "APIService") {
             resource.rename(format!("{}{}{}", file.name_prefix, resource.name(), file.name_suffix));
         }
         for labels in file.labels.iter().chain([&common]) {
             add_labels(resource, labels);
         }
+        // The empty pointer is the object itself.
         for parent in [""].iter().chain(templates(resource.kind())) {
             add_pairs(
                 &mut resource.value,
@@ -90,6 +93,7 @@ pub(super) fn add_pairs(value: &mut Value, pointer: &str, pairs: &Pairs) {
     }
 }
 
+/// The JSON pointers of the templates in a kind.
 fn templates(kind: &str) -> &'static [&'static str] {
     match kind {
         "Deployment"
@@ -111,6 +115,7 @@ fn set_namespace(resource: &mut Resource, namespace: &str) {
         resource.value["metadata"]["namespace"] = namespace.into();
     }
 
+    // Bindings of the ServiceAccount `default` move along, though no resource declares it.
     let subjects =
         resource.value.get_mut("subjects").and_then(Value::as_array_mut).into_iter().flatten();
     for subject in subjects.filter(|subject| subject["name"] == "default") {
@@ -126,6 +131,7 @@ fn add_labels(
     let value = &mut resource.value;
     add_pairs(value, "/metadata/labels", pairs);
 
+    // A selector must match the template, so labels that go into the one go into the other.
     if *include_selectors || *include_templates {
         for template in templates(&kind) {
             add_pairs(value, &format!("{template}/metadata/labels"), pairs);
@@ -190,6 +196,7 @@ fn set_image(image: &mut String, change: &Image) {
     let new: String = tag.chain(change.digest.iter().map(|digest| format!("@{digest}"))).collect();
 
     let name = change.new_name.as_ref().unwrap_or(&change.name);
+    // A change of the name alone keeps the tag or digest.
     let version = if new.is_empty() { old } else { &new };
     *image = format!("{name}{version}");
 }

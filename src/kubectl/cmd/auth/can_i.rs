@@ -62,6 +62,7 @@ pub(crate) fn can_i(session: &mut Session<'_>, flags: &CanIFlags) -> Result<(), 
     };
 
     let subresource = flags.subresource.or_empty();
+    // A target such as `/healthz` is a non-resource URL.
     let spec = if target.starts_with('/') {
         if !subresource.is_empty() {
             return Err(Failure::client("--subresource can not be used with NonResourceURL"));
@@ -73,9 +74,11 @@ pub(crate) fn can_i(session: &mut Session<'_>, flags: &CanIFlags) -> Result<(), 
             resource_attributes: None,
         }
     } else {
+        // In `pods/web`, the second part is a name. A subresource needs `--subresource`.
         let (word, name) = target.split_once('/').unwrap_or((target, ""));
         let (group, resource) = resource_of(session, flags, word);
         check_verb(session, verb, &VERBS);
+        // An empty namespace asks about all namespaces.
         let namespace = if flags.all_namespaces { Arc::default() } else { session.namespace() };
         let attributes = ResourceAttributes {
             namespace: non_empty(&namespace),
@@ -151,11 +154,13 @@ fn list_rules(session: &mut Session<'_>, flags: &CanIFlags) -> Result<(), Failur
     Ok(())
 }
 
+/// A review is created like an object, but is not stored: the response carries the answer.
 pub(super) fn create_review(session: &mut Session<'_>, review: Object) -> Result<Object, Failure> {
     let request = session.request(Verb::Create, review.kind(), "").body(Body::Object(review));
     into_object(session.call(request)?)
 }
 
+/// An unknown verb is only a warning, because a role may grant any word as a verb.
 fn check_verb(session: &mut Session<'_>, verb: &str, known: &[&str]) {
     if !known.contains(&verb) {
         session.warn(&format!("verb '{verb}' is not a known verb\n"));

@@ -44,6 +44,7 @@ pub(crate) fn ingress(session: &mut Session<'_>, flags: &IngressFlags) -> Result
         spec["defaultBackend"] = parse_backend(default).ok_or_else(|| Failure::client(message))?;
     }
 
+    // Rules for the same host are merged, in the order in which the hosts first appear.
     let mut hosts: Vec<(String, Vec<Value>)> = Vec::new();
     let mut tls = Vec::new();
     for rule in &rules {
@@ -114,6 +115,7 @@ struct Rule {
     secret: Option<String>,
 }
 
+/// Reads `host/path=service:port[,tls[=secret]]`.
 fn parse_rule(rule: &str) -> Option<Rule> {
     let (host_and_path, rest) = rule.split_once('=')?;
     let (service, tls) = match rest.split_once(',') {
@@ -123,6 +125,7 @@ fn parse_rule(rule: &str) -> Option<Rule> {
 
     let (host, path) = host_and_path.split_once('/')?;
     let path = format!("/{path}");
+    // A trailing `*` asks for a prefix match, and is not part of the path.
     let (path, type_) = match path.strip_suffix('*') {
         Some(prefix) => (prefix.to_owned(), "Prefix"),
         None => (path, "Exact"),
@@ -138,6 +141,7 @@ fn parse_rule(rule: &str) -> Option<Rule> {
     Some(Rule { host: host.to_owned(), path, secret })
 }
 
+/// Reads `service:port`, where the port is a number or a name.
 fn parse_backend(text: &str) -> Option<Value> {
     let (name, port) = text.split_once(':')?;
     let port = match port.parse::<i32>() {

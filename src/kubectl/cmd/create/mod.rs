@@ -216,6 +216,7 @@ pub(crate) fn create_object(
     flags.output.format_with(&flags.template)?;
 
     check_shape(&value)?;
+    // The namespace is written into the object only with `-n`, which shows in `--dry-run -o yaml`.
     if kind.is_namespaced() && session.is_namespace_explicit() {
         value["metadata"]["namespace"] = json!(&*session.namespace());
     }
@@ -224,6 +225,7 @@ pub(crate) fn create_object(
     }
 
     if dry_run == DryRun::Client {
+        // kubectl prints a Go struct here, with empty fields such as `status: {}`.
         printed::complete(kind, &mut value);
         return Ok(value);
     }

@@ -103,6 +103,7 @@ pub(crate) fn cluster_role(
     let urls = flags.non_resource_url.split();
     let aggregation = flags.aggregation_rule.split();
 
+    // A controller fills in the rules of an aggregated role, so it may have none of its own.
     if !aggregation.is_empty() {
         if !flags.rule.verb.split().is_empty()
             || !urls.is_empty()
@@ -130,6 +131,7 @@ pub(crate) fn cluster_role(
         return Err(Failure::client("one of resource or nonResourceURL must be specified"));
     }
     let mut rules = rules(session, &flags.rule, &verbs)?;
+    // One rule cannot be about both resources and URLs.
     if !urls.is_empty() {
         rules.push(json!({"verbs": verbs, "nonResourceURLs": urls}));
     }
@@ -171,6 +173,7 @@ fn rules(
             continue;
         }
 
+        // RBAC knows only plural names, so `po` and `deploy` have to be resolved here.
         let info = resources::resolve_kind(session, resource)?.info();
         let name = if subresource.is_empty() {
             info.plural.to_owned()
@@ -244,6 +247,7 @@ fn subjects(flags: &SubjectFlags) -> Result<Vec<Value>, Failure> {
         }
     }
 
+    // A ServiceAccount is in the core group, so unlike users and groups it has no `apiGroup`.
     for arg in flags.serviceaccount.split() {
         match arg.split_once(':') {
             Some((namespace, name))

@@ -198,6 +198,7 @@ impl Controller {
             current = Self::get(session, &name)?;
         }
 
+        // The last attempt, whose conflict goes to the caller.
         change(&mut current);
         current.update(session)
     }

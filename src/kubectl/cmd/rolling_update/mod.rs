@@ -92,6 +92,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &RollingUpdateFlags) -> Resu
     validate(flags)?;
 
     let old_name = flags.args[0].as_str();
+    // Without a second name, the new controller takes over the name of the old one at the end.
     let keeps_name = flags.args.len() == 1;
     let old = match Controller::get(session, old_name) {
         Err(failure) if failure.is(Reason::NotFound) && flags.image.is_given() && keeps_name => {
@@ -180,6 +181,7 @@ fn validate_pair(
     }
 
     let selector = new.selector();
+    // A label has one value, so two selectors that want different ones share no Pod.
     let are_disjoint = old
         .selector()
         .iter()

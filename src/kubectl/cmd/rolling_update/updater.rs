@@ -43,6 +43,7 @@ pub(super) fn update(
         old.replicas()
     ));
 
+    // The timeout is for a standstill, not for the whole update.
     let mut progress_at = session.now();
     while new.replicas() != desired || old.replicas() != 0 {
         let before = (new.replicas(), old.replicas());
@@ -66,6 +67,7 @@ fn get_or_create(
 ) -> Result<Controller, Failure> {
     let source = old.source_id();
     match new.refetch(session) {
+        // The annotations prove that it is from an interrupted run of this same update.
         Ok(found)
             if found.annotation(SOURCE_ID_ANNOTATION) == Some(&source)
                 && found.annotation(DESIRED_REPLICAS_ANNOTATION).is_some() =>
@@ -87,6 +89,7 @@ fn get_or_create(
                 )));
             }
 
+            // The state of the update is kept on the controller, so that another run can resume it.
             new.annotate(DESIRED_REPLICAS_ANNOTATION, &replicas.to_string());
             new.annotate(SOURCE_ID_ANNOTATION, &source);
             new.set_replicas(0);
@@ -124,6 +127,7 @@ fn scale_up(
         return Ok(new);
     }
 
+    // Once the old controller is empty, all remaining Pods may start at once.
     let increment = match old.replicas() {
         0 => desired - new.replicas(),
         old_replicas => desired + MAX_SURGE - (old_replicas + new.replicas()),
@@ -152,6 +156,7 @@ fn scale_down(
     let available = count_available(session, new)?;
     // With zero desired replicas, all old Pods may go at once.
     let floor = desired.max(0);
+    // New Pods that are not available yet do not count toward the floor.
     let surplus = old.replicas() + new.replicas() - floor - (new.replicas() - available);
     if surplus <= 0 {
         return Ok(old);

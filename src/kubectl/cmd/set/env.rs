@@ -41,6 +41,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &EnvFlags) -> Result<(), Fai
     for pair in pairs.iter().chain(flags.env.all()) {
         match pair.split_once('=') {
             Some((name, value)) => set.push(json!({"name": name, "value": value})),
+            // `NAME-` removes a variable.
             None => removed.push(pair.trim_end_matches('-').to_owned()),
         }
     }
@@ -116,6 +117,7 @@ fn update(
     removed: &[String],
     flags: &EnvFlags,
 ) -> Result<(), Failure> {
+    // The errors read from a copy, because the spec is borrowed for the change.
     let copy = value.clone();
     let spec = change::pod_spec(value).ok_or_else(|| change::no_pod_spec_error(&copy))?;
 
@@ -130,6 +132,7 @@ fn update(
         let mut variables = items(&container["env"]).to_vec();
         for variable in set {
             match variables.iter_mut().find(|known| known["name"] == variable["name"]) {
+                // A variable keeps its place, since later ones may refer to it as `$(NAME)`.
                 Some(known) if flags.overwrite.unwrap_or(true) => *known = variable.clone(),
                 Some(_) => {
                     let name = text_at(variable, "/name");
