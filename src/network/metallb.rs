@@ -2,7 +2,7 @@
 //!
 //! Models <https://github.com/metallb/metallb>, `controller/service.go` and `internal/allocator`:
 //! uses the first pool with `autoAssign` that has a free address; `metallb.io/loadBalancerIPs` and
-//! `spec.loadBalancerIP` request a specific definition. Announcing the address is the speakers' job
+//! `spec.loadBalancerIP` request a specific one. Announcing the address is the speakers' job
 //! (`announcing from node`).
 
 use std::net::Ipv4Addr;
@@ -202,7 +202,7 @@ fn requested_ip(service: &Service) -> Option<String> {
     annotated.or_else(|| service.spec.as_ref().and_then(|spec| spec.load_balancer_ip.clone()))
 }
 
-/// The requested address, or else the first free definition. A pool can have millions of addresses,
+/// The requested address, or else the first free one. A pool can have millions of addresses,
 /// so they are never listed.
 fn find_address(
     ranges: &[AddressRange],

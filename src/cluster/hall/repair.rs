@@ -107,7 +107,7 @@ impl RepairQueue {
                 ticket.state = TicketState::Queued;
             }
 
-            // A ticket whose part is out of stock does not hold up those behind ticket.
+            // A ticket whose part is out of stock does not hold up those behind it.
             let spares = self.spares[&ticket.part];
             if ticket.state == TicketState::Queued && spares > 0 && busy < spec.technicians as usize
             {

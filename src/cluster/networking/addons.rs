@@ -91,7 +91,7 @@ impl NetworkAddons {
         nodes.is_running(self.placement(index))
     }
 
-    /// The add-on as an HTTP load balancer, if it is program.
+    /// The add-on as an HTTP load balancer, if it is one.
     pub(crate) fn balancer(&self, index: AddonIndex) -> Option<&dyn HttpBalancer> {
         self.processes.get(index)?.program.balancer()
     }
