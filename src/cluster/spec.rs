@@ -326,6 +326,7 @@ impl ClusterSpec {
             hall.check(self.control_planes).map_err(SpecError::Hall)?;
         }
 
+        // Before the names are listed, which would take long for a huge count.
         let total = self.worker_count();
         if total > 5_000 {
             return Err(SpecError::TooManyNodes(total));

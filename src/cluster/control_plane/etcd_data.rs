@@ -48,6 +48,7 @@ pub(super) enum DataError {
 pub(crate) struct Disks {
     /// By revision and hash.
     snapshots: SortedMap<(u64, u32), Store<Stored>>,
+    /// Members whose data directory is not in use now, in case it is put back.
     replaced: SortedMap<MemberId, Member<Stored>>,
     /// The first members of each restored group.
     restores: Vec<(Restore, Vec<MemberId>)>,
@@ -85,6 +86,8 @@ impl Disks {
         }
     }
 
+    /// The first start after `etcdutl snapshot restore`. The member gets a new ID and group, so it
+    /// does not talk to the members of the old cluster.
     fn restored_member(
         &mut self,
         mut restore: Restore,
@@ -146,6 +149,8 @@ impl Disks {
     }
 }
 
+/// A member that starts without data. It needs a running peer that lists its address as added but
+/// not yet started.
 fn joining_member(
     host: ControlPlaneIndex,
     members: &Members<'_>,
@@ -179,6 +184,7 @@ pub(super) struct Flags {
 impl Flags {
     pub(super) fn parse(pod: &StaticPod, spec: &ClusterSpec) -> Result<Self, DataError> {
         let quota = match pod.flag("quota-backend-bytes") {
+            // As in etcd, 0 asks for the default quota.
             Some("0") => QUOTA_DEFAULT,
             Some(text) => text.parse().map_err(|_| DataError::InvalidQuota(text.to_owned()))?,
             None => spec.etcd_quota_bytes().expect("the spec was checked"),
@@ -195,6 +201,7 @@ impl Flags {
     ) -> Result<(), DataError> {
         let id = host.etcd.id();
         if self.force_new_cluster {
+            // The member keeps its data but leaves its peers behind, even if they had removed it.
             host.etcd_group = peers.new_group();
             let peer = peers.get_mut(id);
             peer.group = host.etcd_group;

@@ -19,6 +19,7 @@ pub(crate) struct Peers {
     last_group: u64,
 }
 
+/// What is known of a member apart from its data.
 #[derive(Clone, Debug)]
 pub(crate) struct Peer {
     pub(super) address: String,
@@ -29,6 +30,7 @@ pub(crate) struct Peer {
     pub(super) is_removed: bool,
 }
 
+/// The membership of etcd, and how much of it can work together.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EtcdSummary {
     pub configuration: Configuration,
@@ -61,6 +63,7 @@ impl Peers {
         MemberId(self.all.len() as u64)
     }
 
+    /// A group for a restore or for `--force-new-cluster`.
     pub(super) fn new_group(&mut self) -> u64 {
         self.last_group += 1;
         self.last_group
@@ -85,11 +88,13 @@ impl Peers {
         fabric: &Fabric,
         snapshots: usize,
     ) -> EtcdSummary {
+        // Members may lag, so the configuration is that of the one that has applied the most.
         let newest =
             hosts.iter().max_by_key(|host| (self.is_current(host), host.etcd.raft().applied()));
         let configuration =
             newest.expect("a cluster has a control plane").etcd.raft().configuration().clone();
 
+        // A quorum may also be on the side of a partition that the load balancer cannot reach.
         let voters = hosts
             .iter()
             .filter(|host| host.is_etcd_running() && configuration.is_voter(host.etcd.id()));
@@ -168,6 +173,7 @@ impl<'a> Members<'a> {
 
         Ok(Some(match call {
             Call::AddMember { address, is_learner, .. } => {
+                // Adding may raise the quorum, so every voter has to be reachable first.
                 if !configuration.voters.iter().copied().all(is_connected) {
                     return Err(EtcdError::UnhealthyCluster);
                 }

@@ -55,6 +55,7 @@ pub(super) enum Action {
     AskQuorum(ControlPlaneIndex, QuorumRequest),
 }
 
+/// A call that the member can answer only after it has heard from a majority.
 pub(super) struct QuorumRequest {
     id: RequestId,
     call: Call,
@@ -79,6 +80,7 @@ impl Etcdctl {
     ) -> Action {
         let member = &mut members.hosts[host].etcd;
         match call {
+            // Maintenance calls and serializable reads are answered without asking a quorum.
             Call::MoveLeader(to) if member.is_leader() => return Action::MoveLeader(MemberId(to)),
             Call::Defragment => {
                 member.defragment();
@@ -102,7 +104,7 @@ impl Etcdctl {
             Err(error) => return Action::Reply(error_response(error)),
         };
 
-        // Only the leader knows how far the others are.
+        // A change of membership goes to the leader, which alone knows how far the others are.
         if change.is_some()
             && let Some(leader) = members.hosts[host].etcd.leader()
         {
@@ -137,6 +139,7 @@ impl Etcdctl {
         let Pending { client, call, change, alarms } = self.pending.remove(&request.0)?;
         let response = match (result, change) {
             (Err(error), _) => error_response(error),
+            // `alarm disarm` prints the alarms that it has cleared, which are gone by now.
             (Ok(Some(AdminResponse::Alarms(_))), _) => EtcdResponse::Alarms(alarms),
             (Ok(Some(_)), Some(change)) => members.on_changed(host, change),
             (Ok(Some(_)), None) => EtcdResponse::Done,
@@ -159,6 +162,7 @@ impl QuorumRequest {
             (_, Some(change)) => member.change_membership(now, self.id, change, out),
             (Call::Compact(revision), _) => member.compact(now, self.id, Revision(revision), out),
             (Call::Disarm, _) => member.alarm_disarm(now, self.id, out),
+            // Everything else is a read, which first confirms that the member is up to date.
             _ => member.read_index(now, self.id, out),
         }
     }
@@ -207,6 +211,7 @@ fn local_response(host: ControlPlaneIndex, call: &Call, members: &Members<'_>) -
             }
             EtcdResponse::Status(MemberStatus {
                 id: member.id().0,
+                // The image tag has a build suffix that etcd's own version lacks.
                 version: ETCD_TAG.split('-').next().unwrap_or_default().to_owned(),
                 size: (status.db_size, status.db_in_use),
                 quota: status.quota,
@@ -228,6 +233,7 @@ fn local_response(host: ControlPlaneIndex, call: &Call, members: &Members<'_>) -
             } else {
                 KeyRange::key(key.as_str())
             };
+            // In etcd's API, a limit or a revision of 0 means that none is given.
             let limit = Some(*limit).filter(|limit| *limit > 0);
             match store.range(
                 &range,
@@ -260,6 +266,7 @@ fn local_response(host: ControlPlaneIndex, call: &Call, members: &Members<'_>) -
     }
 }
 
+/// The error with the name of its gRPC status code.
 pub(super) fn error_response(error: EtcdError) -> EtcdResponse {
     let code = match error {
         EtcdError::Compacted | EtcdError::FutureRevision => "OutOfRange",

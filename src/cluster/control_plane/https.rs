@@ -34,6 +34,7 @@ pub(crate) const CERTIFICATE_NAMES: [&str; 5] = [
 ];
 const TEXT: &str = "text/plain; charset=utf-8";
 
+/// The requests that programs in the cluster have sent to the API servers.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct HttpsClients {
     /// One actor beside each server stands for all the programs that connect to it.
@@ -107,10 +108,11 @@ impl HttpsClients {
 /// What an API server makes of an HTTP request.
 pub(super) enum Routed {
     Answered(OutgoingResult),
-    /// It concerns a resource, and goes the way of every API request.
+    /// It concerns a resource, and is handled like any other API request.
     Api(Box<Request>, Format),
 }
 
+/// Answers a request at once, or turns it into an API request that the caller has to send.
 pub(super) fn route(cluster: &Cluster, server: ControlPlaneIndex, request: &HttpRequest) -> Routed {
     if request.tls.is_none() {
         // Source: Go's `net/http/server.go`.
@@ -137,6 +139,7 @@ pub(super) fn route(cluster: &Cluster, server: ControlPlaneIndex, request: &Http
     Routed::Answered(over_tls(response, server, &cluster.pki, &cluster.control_plane.nodes))
 }
 
+/// Serves the paths that are no resources: health and discovery.
 fn serve_document(
     cluster: &Cluster,
     request: &HttpRequest,
@@ -147,7 +150,7 @@ fn serve_document(
         return Ok(response(200, TEXT, b"ok"));
     }
 
-    // Without a running API server nobody refuses; the connection would have failed before.
+    // `None` means that no API server runs, and then the connection would have failed earlier.
     let credentials = credentials(request);
     let verb = request.method.to_ascii_lowercase();
     cluster
@@ -230,6 +233,7 @@ fn header<'r>(request: &'r HttpRequest, name: &str) -> &'r str {
         .map_or("", |(_, value)| value.trim())
 }
 
+/// A token is only passed on here; the API server finds out whose it is.
 fn credentials(request: &HttpRequest) -> Credentials {
     let bearer = header(request, "authorization").strip_prefix("Bearer ").map(Arc::from);
     let user = if bearer.is_some() { User::default() } else { User::anonymous() };

@@ -21,6 +21,7 @@ use crate::state::Cluster;
 const FSYNC_WARNING: SimDuration = SimDuration::from_secs(1);
 
 impl Cluster {
+    /// Stops a component. Its manifest stays, so a later start uses it again.
     pub(crate) fn stop_process(
         &mut self,
         component: ComponentName,
@@ -136,6 +137,7 @@ impl Cluster {
         flags.apply(&mut self.control_plane.nodes[host], &mut self.control_plane.etcd_peers)
     }
 
+    /// Makes a failed start visible: the container logs the error and exits with code 1.
     fn fail_process(
         &mut self,
         component: ComponentName,
@@ -175,6 +177,7 @@ impl Cluster {
             }
         }
 
+        // A member that was removed while it ran exits, and cannot start again with its data.
         let entry = &self.control_plane[host];
         let fsync = entry.etcd.raft().settings().fsync;
         if entry.is_etcd_running() && self.control_plane.etcd_peers.get(entry.etcd.id()).is_removed
@@ -199,6 +202,7 @@ impl Cluster {
     ) {
         if let Some(host) = self.control_plane_of(node)
             && let Some(component) = self.nodes[node].component_in(container)
+            // After a failed start, the exit is the failure itself and no reason to try again.
             && !self.control_plane[host].static_pods.has_failed(component)
         {
             self.stop_process(component, host, cause);
@@ -208,6 +212,7 @@ impl Cluster {
 
     pub(crate) fn crash_server(&mut self, control_plane: ControlPlaneIndex) {
         self.control_plane[control_plane].server_is_up = false;
+        // Requests that are still on their way belong to the old process, and are dropped.
         self.control_plane[control_plane].server_incarnation += 1;
         self.with_server(control_plane, ApiServer::stop);
         self.transport().reset_connections(control_plane);
@@ -276,12 +281,14 @@ impl Cluster {
         }
     }
 
+    /// Makes the kubelet read its manifest directory now, if it runs.
     pub(crate) fn check_manifests(&mut self, node: NodeIndex) {
         if self.actors[self.nodes[node].actor].is_up {
             self.with_kubelet(node, CauseId::NONE, Kubelet::check_manifests);
         }
     }
 
+    /// `None` if the control plane machines are not registered as Nodes.
     pub(crate) fn machine_of(&self, host: ControlPlaneIndex) -> Option<NodeIndex> {
         self.nodes.find(&self.control_plane[host].name)
     }

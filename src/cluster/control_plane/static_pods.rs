@@ -49,6 +49,7 @@ pub(crate) struct StaticPods {
     versions: SortedMap<ComponentName, Version>,
 }
 
+/// How a manifest differs from the one that was last acted on.
 pub(super) enum ManifestChange {
     None,
     Added,
@@ -89,6 +90,7 @@ impl StaticPods {
         Some(manifests::read(&manifest_file(component), text.as_bytes()).map(StaticPod))
     }
 
+    /// Not for etcd, whose releases are not those of Kubernetes.
     pub(crate) fn version(&self, component: ComponentName) -> Version {
         self.versions[&component]
     }
@@ -134,6 +136,7 @@ impl StaticPods {
         if before.is_some() { ManifestChange::EditedOrRemoved } else { ManifestChange::Added }
     }
 
+    /// Sets the manifest aside, so that the component stays stopped.
     pub(super) fn park(&mut self, component: ComponentName) {
         self.parked.extend(self.applied.remove_entry(&component));
     }
@@ -165,6 +168,7 @@ impl StaticPod {
         }
     }
 
+    /// The command and its arguments.
     pub(crate) fn words(&self) -> impl DoubleEndedIterator<Item = &String> {
         let container = &self.0.spec.containers[0];
         container.command.iter().chain(&container.args).flatten()
@@ -173,6 +177,7 @@ impl StaticPod {
     /// The value of `--name=value`; empty for `--name`.
     pub(crate) fn flag(&self, name: &str) -> Option<&str> {
         let flags = self.words().filter_map(|word| word.strip_prefix("--"));
+        // If a flag is given twice, the last one counts.
         flags
             .map(|flag| flag.split_once('=').unwrap_or((flag, "")))
             .rfind(|(found, _)| *found == name)
@@ -182,6 +187,8 @@ impl StaticPod {
     /// etcd's `--data-dir` as a path of the machine.
     pub(crate) fn data_dir(&self) -> String {
         let directory = self.flag("data-dir").unwrap_or(DATA_DIR);
+        // The flag is a path in the container. A `hostPath` mount may put it elsewhere on the
+        // machine, which is how a restored directory is usually put to use.
         let mounted = self.0.spec.containers[0].volume_mounts.iter().flatten().find_map(|mount| {
             let volume =
                 self.0.spec.volumes.iter().flatten().find(|volume| volume.name == mount.name)?;

@@ -54,6 +54,7 @@ pub(crate) struct ExternalClients {
     agents: SortedMap<String, ActorId>,
     /// The client's number for each open request.
     calls: SortedMap<(ActorId, CallId), u64>,
+    /// The reverse of `calls`.
     call_ids: SortedMap<u64, (ActorId, CallId)>,
     /// Open streams, by the client's request number.
     streams: SortedMap<u64, StreamTarget>,
@@ -90,6 +91,7 @@ impl Cluster {
     /// Cancels a request whose client has disconnected.
     pub(crate) fn on_external_hangup(&mut self, call: u64) {
         let Some((actor, call_id)) = self.external.call_ids.remove(&call) else { return };
+        // The kubelet is told first, while the stream can still be found.
         self.on_stream_input(call, &StreamInput::Closed);
         if let Some(stream_target) = self.external.streams.remove(&call) {
             self.nodes[stream_target.node_index].streams.remove(&stream_target.stream);
@@ -157,6 +159,7 @@ impl Cluster {
         !self.external.call_ids.is_empty()
     }
 
+    /// The actor that stands for all clients with this user agent.
     fn external_actor(&mut self, agent: &str) -> ActorId {
         let known = &self.external.agents;
         let agent =
@@ -182,6 +185,7 @@ impl Cluster {
         let user = request.impersonate.as_ref().unwrap_or(&request.user);
         let text = if user.name.is_empty() { String::new() } else { format!("as {}", user.name) };
 
+        // The detail lets the trace screen hide heartbeats.
         if request.verb == Verb::Update && request.kind == Kind::Lease {
             let detail = CauseDetail::LeaseRenewed;
             return self.timeline().record_input(&actor_name, &object, &text, detail);

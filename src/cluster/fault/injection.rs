@@ -18,6 +18,7 @@ const NO_FREE_BYTES: u64 = 0;
 impl Nodes {
     /// The named registry, or all registries for `None`.
     fn find_registries(&self, name: Option<&str>) -> Result<Vec<Arc<str>>, FaultError> {
+        // All machines have the same catalogue, so the first one speaks for all.
         let known =
             self.first().map(|node| node.machine.catalogue().registries()).unwrap_or_default();
         let Some(name) = name else { return Ok(known.into_iter().collect()) };
@@ -31,6 +32,7 @@ impl Nodes {
         })
     }
 
+    /// Every machine has its own view of the registries, so each is changed.
     fn set_registries(
         &mut self,
         name: Option<&str>,
@@ -44,6 +46,7 @@ impl Nodes {
         Ok(())
     }
 
+    /// A running container of a Pod: the named one, or else the first.
     fn find_container(
         &self,
         namespace: &str,
@@ -185,6 +188,7 @@ impl Cluster {
                 self.kill_container(namespace, pod, container.as_deref(), cause)?;
             }
             Fault::DeletePod { namespace, pod } => {
+                // These go through the API like a user's command, so they fail while it is down.
                 self.run_for_fault(&format!("delete pod {pod} -n {namespace} --wait=false"));
             }
             Fault::Cordon { node } => self.run_for_fault(&format!("cordon {node}")),
@@ -297,6 +301,7 @@ impl Cluster {
         Ok(())
     }
 
+    /// Cuts the power: no process gets to terminate gracefully.
     pub(crate) fn power_off(&mut self, node: &str, cause: CauseId) {
         // A control plane machine may also be a Node, so both parts can apply.
         if let Ok(control_plane) = self.find_control_plane_node(node) {
@@ -321,6 +326,7 @@ impl Cluster {
         }
     }
 
+    /// Does nothing for a machine that is on.
     pub(crate) fn power_on(&mut self, node: &str) {
         if let Ok(control_plane) = self.find_control_plane_node(node)
             && !self.control_plane[control_plane].is_on
@@ -335,6 +341,7 @@ impl Cluster {
                 ComponentName::KubeScheduler,
                 ComponentName::KubeControllerManager,
             ] {
+                // A manifest that the user has deleted stays deleted.
                 self.restore_manifest(component, control_plane, false);
                 self.start_process(component, control_plane);
             }
@@ -351,6 +358,8 @@ impl Cluster {
         }
     }
 
+    /// Stops a component until it is started again. The kubelet and kube-proxy are services of the
+    /// machine; the others are static Pods.
     pub(crate) fn stop_component(&mut self, component: ComponentName, host: &str, cause: CauseId) {
         if let Some(node) = self.nodes.find(host) {
             Systemd::of(&mut self.nodes[node].machine).set_running(component, false, self.now);
@@ -366,6 +375,7 @@ impl Cluster {
             }
             (ComponentName::Kubelet | ComponentName::KubeProxy, ..) | (_, Err(_), _) => return,
             (_, Ok(control_plane), _) => {
+                // The kubelet would restart a static Pod, so its manifest is taken away too.
                 self.stop_process(component, control_plane, cause);
                 return self.park_manifest(component, control_plane);
             }
@@ -396,6 +406,7 @@ impl Cluster {
         }
     }
 
+    /// The machines that a fault applies to: the named one, or all that run the component.
     fn component_hosts(
         &self,
         component: ComponentName,
@@ -435,6 +446,7 @@ impl Cluster {
     fn unknown_node(&self, name: &str) -> FaultError {
         let control_plane_names =
             self.control_plane.nodes.iter().map(|control_plane| &*control_plane.name);
+        // A hall may have thousands of machines, so the message names only twenty.
         let known: Vec<&str> =
             control_plane_names.chain(self.nodes.iter().map(|node| &*node.name)).take(20).collect();
         FaultError::UnknownNode { name: name.to_owned(), known: known.join(", ") }

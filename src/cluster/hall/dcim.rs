@@ -31,6 +31,7 @@ pub(super) enum Command<'a> {
     Change(Change<'a>),
 }
 
+/// A command that only reads.
 #[derive(Clone, Copy)]
 pub(super) enum Report<'a> {
     Help,
@@ -40,6 +41,7 @@ pub(super) enum Report<'a> {
     Repairs,
 }
 
+/// A command that changes the hall.
 #[derive(Clone, Copy)]
 pub(super) enum Change<'a> {
     Repair(&'a str),
@@ -125,6 +127,7 @@ impl Hall {
             let server = &mut self.servers[*index];
             server.kernel = kernel.into();
             server.boots_at = Some(now + REBOOT_TIME);
+            // The kubelet reports this version in the status of its Node.
             let config = Arc::make_mut(&mut nodes[server.node].config);
             Arc::make_mut(&mut config.info).kernel = kernel.into();
         }
@@ -137,6 +140,7 @@ impl Hall {
         Ok(format!("servers rebooting into {kernel}: {}\n{skipped}", on.len()))
     }
 
+    /// The indexes of the servers that the targets name, each once.
     fn find_targets(&self, targets: &[&str]) -> Result<SortedSet<usize>, String> {
         let mut servers = SortedSet::new();
         for target in targets {
@@ -154,6 +158,7 @@ impl Hall {
         let ticket = self.repairs.tickets.iter_mut().find(|ticket| Some(ticket.server) == server);
         let ticket = ticket
             .ok_or_else(|| format!("{name} is not a broken server; `dcim repairs` lists them"))?;
+        // Asking again must not set back a repair that has begun.
         if ticket.state == TicketState::Unreported {
             ticket.state = TicketState::Queued;
         }

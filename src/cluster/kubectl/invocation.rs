@@ -148,6 +148,7 @@ impl RunningInvocation {
                 Reply::WatchClosed { id: *ids.get(&call_id)?, status }
             }
             Incoming::Stream { ticket: call_id, chunk } => {
+                // The command in the container has ended, so the keys are the prompt's again.
                 if chunk.exit_code.is_some() && self.foreground == Some(call_id) {
                     self.foreground = None;
                 }
@@ -194,6 +195,7 @@ impl RunningInvocation {
         }
     }
 
+    /// An `ssh` is no call to the API, so it goes by a fixed call ID.
     pub(super) fn track_ssh(&mut self, id: u64, request: &SshRequest) {
         self.request_ids.insert(ssh::CALL, id);
         self.foreground =

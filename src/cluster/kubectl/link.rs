@@ -43,6 +43,7 @@ impl Cluster {
         line: String,
         workspace: Workspace,
     ) {
+        // Each command is an actor of its own, so that its exit closes only its own requests.
         let role = Role::Kubectl(number);
         let actor = self.add_actor(
             role,
@@ -87,6 +88,8 @@ impl Cluster {
 
     fn apply_kubectl_steps(&mut self, number: u64, steps: Vec<Step>) {
         for step in steps {
+            // Looked up for each step, because a step needs the whole cluster and may call back
+            // into this command.
             let Some(running) = self.kubectl.invocations.get_mut(&number) else { return };
             let RunningInvocation { actor, cause, .. } = *running;
             match step {

@@ -23,6 +23,7 @@ struct NetworkAddon {
     request_count: usize,
 }
 
+/// The logic that podlab runs for an add-on's container.
 #[derive(Clone, Debug)]
 enum Program {
     MetalLb(Box<MetalLb>),
@@ -32,6 +33,8 @@ enum Program {
     NameServer(Box<NameServer>),
 }
 
+/// Every network add-on that was ever started. Entries stay, since actors and requests in flight
+/// refer to them by index.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct NetworkAddons {
     processes: IndexVec<AddonIndex, NetworkAddon>,
@@ -105,6 +108,7 @@ impl NetworkAddons {
             .filter_map(|(index, addon)| Some((index, addon.placement, addon.program.balancer()?)))
     }
 
+    /// The number that the next request would get; a trace reads it to predict the endpoint.
     pub(crate) fn request_count(&self, index: AddonIndex) -> usize {
         self.processes.get(index).map_or(0, |addon| addon.request_count)
     }
@@ -167,6 +171,7 @@ impl NetworkAddons {
             }
         }
 
+        // It is added even if it has failed, because its actor has been given this index.
         self.processes.push(NetworkAddon { placement, program, request_count: 0 });
     }
 

@@ -34,7 +34,9 @@ impl Default for Link {
 /// What a machine can still reach after a failure in the hall.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Isolation {
+    /// No other machine.
     Alone,
+    /// The other machines that are cut off in the same way, but nothing outside.
     WithinHall,
 }
 
@@ -53,6 +55,7 @@ pub struct MachineNetwork {
     pub link_mtu: u32,
 }
 
+/// The wires between the machines. Machines are known by name here.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Fabric {
     /// The plugin preinstalled on every machine, if any.
@@ -61,7 +64,9 @@ pub(crate) struct Fabric {
     plugins: SortedMap<Arc<str>, Plugin>,
     /// Overrides the plugin's default Pod MTU.
     mtu: Option<u32>,
+    /// The network segment of each worker, from its pool.
     segments: SortedMap<String, String>,
+    /// Only the links that a fault has changed.
     links: SortedMap<Arc<str>, Link>,
     /// What each machine's top-of-rack switch loses, in percent. `Heal` does not repair switches.
     switch_loss: SortedMap<Arc<str>, u32>,
@@ -69,7 +74,9 @@ pub(crate) struct Fabric {
     policies: Option<Policies>,
     /// The machines on one side of a partition. Empty if there is none.
     partitioned: SortedSet<Arc<str>>,
+    /// The machines that a failure in the hall has cut off. `Heal` does not bring them back.
     isolated: SortedMap<Arc<str>, Isolation>,
+    /// The one-way latency of the spec.
     base_micros: u64,
 }
 
@@ -113,6 +120,7 @@ impl Fabric {
         self.policies = Some(Policies::default());
     }
 
+    /// A machine's link. If its switch loses more than the link itself, that loss counts.
     pub(crate) fn link(&self, machine: &str) -> Link {
         let link = self.links.get(machine).copied().unwrap_or_default();
         self.switch_loss
@@ -157,6 +165,7 @@ impl Fabric {
     /// Whether two machines are on the same side of any partition. The empty name means outside the
     /// cluster, including the load balancer.
     pub(crate) fn can_reach(&self, from: &str, to: &str) -> bool {
+        // Isolation and partition are independent, and either of them separates two machines.
         let isolation = self.isolated.get(from);
         let is_linked = isolation == self.isolated.get(to)
             && (isolation != Some(&Isolation::Alone) || from == to);
@@ -209,6 +218,7 @@ impl Fabric {
         random: &mut Stream,
     ) -> Option<SimDuration> {
         let losses = [self.link(source).loss, self.link(target).loss];
+        // Between healthy links no random numbers are drawn.
         if source == target || losses == [0, 0] {
             return Some(SimDuration::ZERO);
         }

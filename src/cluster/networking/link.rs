@@ -98,6 +98,8 @@ impl Cluster {
         });
     }
 
+    /// Lends the network its parts for one call. What it leaves to other parts is passed on
+    /// afterwards, when those borrows have ended.
     fn with_network(&mut self, call: impl FnOnce(&mut Dispatcher<'_>)) {
         let timeline = Timeline::new(self.now, &mut self.agenda, &mut self.trace);
         let machines = Machines::new(&mut self.nodes, &mut self.limits, timeline);
@@ -137,6 +139,7 @@ impl Cluster {
         component: &str,
         cause: CauseId,
     ) {
+        // The role names the index that the add-on is about to get.
         let role = Role::NetworkAddon(self.networking.addons.next_index());
         let Some((actor, pod)) = self.add_pod_actor(placement, role, component) else { return };
 

@@ -43,6 +43,7 @@ struct ProxiedRequest {
     upstream: Box<Upstream>,
     /// The endpoints that have not been tried.
     remaining: Vec<SocketAddr>,
+    /// Counts from 1. Results and timeouts carry it, so that those of earlier attempts are ignored.
     attempt: u32,
     /// Whether the endpoint has accepted the connection. Cleared when the connect timer fires.
     is_connected: bool,
@@ -92,6 +93,7 @@ impl ReverseProxy {
                     cause,
                 };
                 self.requests.insert(id, proxied);
+                // The error matters only if there is no endpoint to try at all.
                 self.try_next_endpoint(id, UpstreamError::Refused, traffic)
             }
         }
@@ -169,6 +171,7 @@ impl ReverseProxy {
         traffic: &mut Traffic<'_>,
     ) -> Option<Answer> {
         let proxied = self.requests.get_mut(&id)?;
+        // With `tries` of 0, every endpoint is tried.
         if !proxied.remaining.is_empty() && proxied.attempt != proxied.upstream.tries {
             proxied.forward(id, traffic);
             return None;
@@ -223,6 +226,7 @@ impl Downstream {
         let balancer = traffic.networking.addons.balancer(addon)?;
         let placement = traffic.networking.addons.placement(addon);
         let node = placement.node;
+        // The balancer may have died while it waited for the endpoint.
         if !machines.nodes.is_running(placement) {
             return Some(Answer { node, origin, outcome: SocketOutcome::Reset });
         }

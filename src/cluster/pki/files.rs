@@ -18,8 +18,10 @@ pub(crate) const MANAGER_CONF: &str = "/etc/kubernetes/controller-manager.conf";
 pub(crate) const SCHEDULER_CONF: &str = "/etc/kubernetes/scheduler.conf";
 pub(crate) const KUBELET_CONF: &str = "/etc/kubernetes/kubelet.conf";
 pub(crate) const KUBELET_CURRENT: &str = "/var/lib/kubelet/pki/kubelet-client-current.pem";
+/// The key of a certificate inside a kubeconfig.
 const EMBEDDED: &str = "client-certificate-data:";
 
+/// A certificate authority that kubeadm creates.
 pub(crate) struct Authority {
     pub(crate) name: &'static str,
     pub(crate) file: &'static str,
@@ -127,6 +129,7 @@ pub(crate) const LEAVES: [Leaf; 11] = [
 ];
 
 impl Authority {
+    /// A certificate that is valid for a year from `from`, in Unix seconds.
     pub(crate) fn issue(&self, subject: &str, from: i64) -> Certificate {
         Certificate {
             subject: subject.to_owned(),
@@ -141,6 +144,7 @@ impl ClusterNode {
     pub(crate) fn install_control_plane_certificates(&mut self, now: SimTime) {
         let from = unix_seconds(now);
         for authority in AUTHORITIES {
+            // An authority signs itself, and lasts ten years.
             let certificate = Certificate {
                 valid: (from, from + 10 * YEAR),
                 ..authority.issue(authority.subject, from)
@@ -156,6 +160,7 @@ impl ClusterNode {
     pub(crate) fn install_kubelet_certificate(&mut self, now: SimTime) {
         let subject = format!("O=system:nodes, CN=system:node:{}", self.name);
         self.write_certificate(KUBELET_CURRENT, &CA.issue(&subject, unix_seconds(now)), now);
+        // Unlike the other kubeconfigs, the kubelet's points to a file, which rotation replaces.
         self.write_file(
             KUBELET_CONF,
             &kubeconfig("default-auth", &format!("client-certificate: {KUBELET_CURRENT}")),
@@ -166,6 +171,7 @@ impl ClusterNode {
     pub(crate) fn issue_certificate(&mut self, leaf: &Leaf, now: SimTime) {
         let mut certificate =
             leaf.authority.issue(&leaf.subject.replace("$HOST", &self.name), unix_seconds(now));
+        // Only the API server's certificate is checked against a host name.
         if leaf.file == SERVING {
             certificate.names =
                 CERTIFICATE_NAMES.into_iter().chain([&*self.name]).map(str::to_owned).collect();
@@ -186,6 +192,7 @@ impl ClusterNode {
             .max_by_key(|certificate| certificate.valid.1)
     }
 
+    /// Moves the validity of every certificate on the machine into the past.
     pub(super) fn backdate_certificates(&mut self, seconds: i64, now: SimTime) {
         let leaves = LEAVES.iter().map(|leaf| leaf.file);
         let authorities = AUTHORITIES.map(|authority| authority.file);
@@ -197,6 +204,7 @@ impl ClusterNode {
         }
     }
 
+    /// Writes a kubeconfig for a `.conf` file, and PEM for any other.
     pub(super) fn write_certificate(
         &mut self,
         file: &str,

@@ -66,6 +66,7 @@ impl Tracer<'_> {
         }
     }
 
+    /// Follows a packet from its sender's machine to the socket of the Pod that has the address.
     pub(super) fn trace_arrival(
         &self,
         client: &TraceClient<'_>,
@@ -99,6 +100,7 @@ impl Tracer<'_> {
         let ports = target.machine.listening_ports(sandbox.id);
         if ports.contains(&to.port()) {
             trace.add_hop("socket", &pod, format!("a process listens on {}", to.port()));
+            // An ingress controller is not the end: it routes the request on.
             if let Some(request) = &client.request
                 && let Some(addon_index) =
                     self.router.balancer_listening_on(node_index, sandbox.id, to.port())
@@ -114,6 +116,7 @@ impl Tracer<'_> {
             return;
         }
 
+        // No process takes connections from other Pods on this port; the rest says why.
         if sandbox.loopback_ports.contains(&to.port()) {
             let message =
                 format!("the process on {} listens on 127.0.0.1, to its own Pod only", to.port());
@@ -154,6 +157,7 @@ impl Tracer<'_> {
                 trace.arrives = true;
             }
             RoutingDecision::Forward(upstream) => {
+                // A retry would take the next endpoint; the trace shows only the first attempt.
                 let Some(to) = upstream.endpoints.first().copied() else { return };
                 let asks = upstream
                     .path
@@ -177,6 +181,7 @@ impl Tracer<'_> {
 
     /// Reports NetworkPolicies that select the Pod although the plugin does not enforce them.
     fn trace_policies(&self, ip: IpAddr, trace: &mut Trace) {
+        // A plugin that enforces policies has been asked earlier on the path.
         if self.router.networking.fabric.policies().is_some() {
             return;
         }

@@ -19,6 +19,7 @@ use crate::pki::{files, unix_seconds};
 const TIMEOUT: SimDuration = SimDuration::from_secs(300);
 const NO_KUBECONFIG: &str = "couldn't create a Kubernetes client from file \"/etc/kubernetes/admin.conf\": failed to load admin kubeconfig";
 
+/// Prints `text`, and has the command call again with this stage.
 fn next_stage(stage: u32, text: String) -> HostReply {
     HostReply { next_stage: Some(stage), ..HostReply::done(text) }
 }
@@ -33,6 +34,7 @@ impl Kubeadm<'_> {
         }
     }
 
+    /// The checks that `plan` and `apply` share. Returns the first lines of their output.
     fn preflight(&self) -> Result<String, String> {
         let admin =
             self.nodes[self.node].read_certificate(files::ADMIN_CONF).ok_or(NO_KUBECONFIG)?;
@@ -57,6 +59,7 @@ impl Kubeadm<'_> {
         ))
     }
 
+    /// The version of the cluster, while an upgrade has reached only some of its API servers.
     fn oldest_server(&self) -> Version {
         self.control_planes
             .iter()
@@ -76,6 +79,7 @@ impl Kubeadm<'_> {
         for node in self.nodes.iter().filter(|node| node.config.version != target) {
             kubelets += &format!("kubelet\t{}\t{}\t{target}\n", node.name, node.config.version);
         }
+        // The first component is etcd, which is not upgraded.
         for component in &COMPONENTS[1..] {
             for host in self.control_planes.iter() {
                 components += &format!(
@@ -122,6 +126,7 @@ impl Kubeadm<'_> {
         if let Some(reply) = self.upgrade_static_pod(target, call)? {
             return Ok(reply);
         }
+        // From now on, `kubeadm upgrade node` on the other machines upgrades to this version.
         *self.cluster_version = target;
         Ok(HostReply::done(format!(
             "\n[upgrade] SUCCESS! A control plane node of your cluster was upgraded to \"{target}\".\n\n\
@@ -141,13 +146,16 @@ impl Kubeadm<'_> {
             Some(_) if call.stage == 0 => {
                 Some(next_stage(1, self.renew_for_upgrade(options)?.to_owned()))
             }
+            // It takes no version: the target is what `upgrade apply` has set for the cluster.
             Some(_) => self.upgrade_static_pod(*self.cluster_version, call)?,
+            // A worker has no static Pods to replace.
             None => None,
         };
         let done = "[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!\n";
         Ok(reply.unwrap_or_else(|| HostReply::done(done)))
     }
 
+    /// An upgrade renews the certificates of the machine, unless it is told to keep them.
     fn renew_for_upgrade(&mut self, options: &Options<'_>) -> Result<&'static str, String> {
         if options.keeps_certificates {
             return Ok("");
