@@ -29,6 +29,7 @@ type AddressRange = RangeInclusive<Ipv4Addr>;
 pub struct MetalLb {
     services: Informer,
     definitions: Informer,
+    /// `None` until the definition of `IPAddressPool` is installed.
     pools: Option<Informer>,
     recorder: Recorder,
     /// Prevents assigning an address twice before the watch reports the first assignment.
@@ -82,17 +83,19 @@ impl MetalLb {
     }
 
     fn reconcile(&mut self, ctx: &mut Ctx<'_>) {
+        // Before the caches are complete, an address that is in use would look free.
         if !self.services.has_synced() || !self.pools.as_ref().is_some_and(Informer::has_synced) {
             return;
         }
 
         let services: Vec<Arc<Service>> =
             self.services.store().iter().filter_map(Service::of).cloned().collect();
+        // The address of a Service that is gone, or no longer a LoadBalancer, is free again.
         self.assigned.retain(|(namespace, name), _| {
             let service = self.services.store().get(namespace, name).and_then(Service::of);
             service.is_some_and(|service| needs_address(service))
         });
-        // The statuses are the only record of what was assigned, as after a restart.
+        // After a restart, the statuses are the only record of what was assigned.
         for service in &services {
             if let Some(ip) = address_of(service).filter(|_| needs_address(service)) {
                 self.assigned.insert(name_of(service), ip);
@@ -194,6 +197,7 @@ fn address_of(service: &Service) -> Option<Ipv4Addr> {
     load_balancer_ips(service).find_map(|ip| ip.parse().ok())
 }
 
+/// An annotation wins over the deprecated `spec.loadBalancerIP`.
 fn requested_ip(service: &Service) -> Option<String> {
     let annotated = REQUESTED_IP_ANNOTATIONS
         .iter()

@@ -25,6 +25,7 @@ pub const CLUSTER_DNS: IpAddr = IpAddr::V4(std::net::Ipv4Addr::new(10, 96, 0, 10
 /// The endpoints of a typical Service, as in the default of `podlab proxies`.
 const TYPICAL_ENDPOINTS: u64 = 10;
 
+/// One cache for the kube-proxies of all nodes. They differ only in how far they lag behind it.
 #[derive(Clone, Debug)]
 pub struct Network {
     services: Informer,
@@ -92,6 +93,7 @@ impl Network {
 
     /// Stops a node's kube-proxy. Its rules remain but are no longer updated.
     pub fn stop_proxy(&mut self, node: &Arc<str>, now: SimTime) {
+        // Stopping it again must not move the instant at which its rules froze.
         self.stopped.entry(Arc::clone(node)).or_insert(now);
     }
 
@@ -115,6 +117,7 @@ impl Network {
     /// What every kube-proxy has to program.
     #[must_use]
     pub fn rule_set_size(&self) -> RuleSetSize {
+        // `other_services` stands for Services that cost rules but do not exist as objects.
         let mut size = RuleSetSize::uniform(self.proxy.other_services.into(), TYPICAL_ENDPOINTS);
         size += self.table.size();
         size
@@ -157,6 +160,7 @@ impl Network {
     /// that.
     #[must_use]
     pub fn removal_programmed_at(&self, node: &str, removed: &RemovedEndpoint) -> Option<SimTime> {
+        // Only the times of a version decide when it is programmed, so an empty one will do.
         let service = None;
         let endpoints = Endpoints::default();
         let at = Version { at: removed.at, service, endpoints, sync: removed.sync }
@@ -238,6 +242,7 @@ impl Network {
         let endpoints = self.slice_index.endpoints(&name);
         let size = RuleSetSize::for_service(service.as_deref(), &endpoints);
         let sync = self.proxy.mode.sync_time(self.rule_set_size(), size);
+        // A stopped kube-proxy still routes by an old version, which the table has to keep.
         let oldest = self.stopped.values().min().copied();
         self.table.push(name, Version { at: now, service, endpoints, sync }, self.lag, oldest);
         sync

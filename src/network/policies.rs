@@ -29,6 +29,7 @@ impl Peer {
         let containers =
             pod.spec.containers.iter().chain(pod.spec.init_containers.iter().flatten());
         let ports = containers.flat_map(|container| container.ports.iter().flatten());
+        // Only named ports are kept: a policy that gives a number needs nothing from the Pod.
         let ports = ports.filter_map(|port| {
             let protocol = port.protocol.clone().unwrap_or_else(|| "TCP".to_owned());
             Some((port.name.clone()?, protocol, u16::try_from(port.container_port).ok()?))
@@ -66,6 +67,7 @@ impl Peer {
     }
 }
 
+/// What the agent needs to decide on a connection.
 #[derive(Clone, Debug)]
 pub struct Policies {
     policies: Informer,
@@ -73,6 +75,7 @@ pub struct Policies {
     namespaces: Informer,
     by_namespace: SortedMap<Arc<str>, SortedMap<Arc<str>, Arc<NetworkPolicy>>>,
     peers: SortedMap<IpAddr, Arc<Peer>>,
+    /// The labels of each Namespace.
     labels: SortedMap<Arc<str>, Labels>,
 }
 

@@ -49,6 +49,7 @@ impl VolumePlugins for VolumeBackend {
             return host_path::set_up(&volume.name, &source.path, source.type_.as_deref(), machine);
         }
 
+        // ConfigMaps, Secrets and the like are always mounted read-only, and follow their source.
         if payload::supports(volume) {
             let payload = payload::build(request, objects, &mut self.contents, &self.signing_key)?;
             let handle = empty_dir::handle(request);
@@ -103,6 +104,7 @@ impl VolumePlugins for VolumeBackend {
         let (claim, volume) =
             claim::resolve(request, &name_for(request.pod, request.volume)?, objects).ok()?;
         let expanded = finish_on_node(&claim, &volume, &mut self.disks)?;
+        // The machine learns the new size only by a sync.
         self.disks.sync(machine);
         Some(expanded)
     }
@@ -131,6 +133,7 @@ impl VolumePlugins for VolumeBackend {
             let handle = empty_dir::handle(request);
             let mut fresh = atomic_writer::directory(payload, request.now);
             fs_group::apply(request, &mut fresh, true);
+            // Unchanged files are left alone, so that they keep their times.
             let is_same = machine
                 .volume(&handle)
                 .is_some_and(|volume| atomic_writer::is_same(&volume.directory, &fresh));

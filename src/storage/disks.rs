@@ -33,6 +33,7 @@ pub enum DiskType {
     Nfs,
 }
 
+/// Disks of different types may have the same name.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct DiskId {
     pub type_: DiskType,
@@ -51,6 +52,7 @@ impl DiskId {
     }
 }
 
+/// The data of a disk, an export or a snapshot.
 #[derive(Clone, Debug)]
 pub struct Disk {
     /// As of the last sync with a node that mounts it.
@@ -74,6 +76,7 @@ impl Disk {
     }
 }
 
+/// A disk that the cloud has attached to a node, mounted or not.
 #[derive(Clone, Debug)]
 pub(crate) struct Attachment {
     pub(crate) disk: DiskId,
@@ -95,15 +98,18 @@ struct Mount {
     disk: DiskId,
     /// The volumes of Pods that use it.
     users: SortedSet<Arc<str>>,
+    /// The contents at the last sync. If the machine's copy differs from them, it has written.
     last_synced: Directory,
 }
 
+/// All storage outside the nodes, and who has it attached and mounted.
 #[derive(Clone, Debug, Default)]
 pub struct Disks {
     disks: SortedMap<DiskId, Disk>,
-    /// Of the other types, a disk exists as soon as it is named, so that manifests from elsewhere
-    /// work unchanged.
+    /// The types of which the scenario lists disks. Of any other type, a disk exists as soon as it
+    /// is named, so that manifests from elsewhere work unchanged.
     declared_types: SortedSet<DiskType>,
+    /// Deleted disks, which naming them does not bring back.
     destroyed: SortedSet<DiskId>,
     /// By the name of their VolumeAttachment.
     attachments: SortedMap<String, Attachment>,
@@ -121,7 +127,7 @@ impl Disks {
         self.create(id, disk);
     }
 
-    /// Keeps a disk that already exists.
+    /// If the disk exists already, it keeps its contents.
     pub(crate) fn create(&mut self, id: DiskId, disk: Disk) {
         self.disks.entry(id).or_insert(disk);
     }
@@ -186,6 +192,7 @@ impl Disks {
             if let Some(own) = disk.zone.as_deref().filter(|own| Some(*own) != zone) {
                 return Err(AttachError::OtherZone(own.to_owned()));
             }
+            // Only GCE attaches a disk to several nodes, and only if all of them just read.
             let can_share = new.disk.type_ == DiskType::GcePersistentDisk && new.is_read_only;
             let conflicts =
                 |other: &&Attachment| other.node != new.node && !(can_share && other.is_read_only);
@@ -250,6 +257,7 @@ impl Disks {
         user: &Arc<str>,
         machine: &mut Machine,
     ) {
+        // The last writes have to reach the disk before the volume is taken away.
         self.sync(machine);
         let Some(mounts) = self.mounts.get_mut(&machine.config().name) else { return };
         if let Some(mount) = mounts.get_mut(handle) {

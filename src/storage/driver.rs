@@ -69,6 +69,8 @@ impl Driver {
         machine: &Machine,
     ) -> Option<Self> {
         let driver = Self::named(machine.component_of(container)?)?;
+        // A driver serves both halves, unless an argument names the other one or switches this one
+        // off.
         let disabling = match service {
             Service::Controller => ["node", "--run-controller-service=false"],
             Service::Node => ["controller", "--run-node-service=false"],
@@ -77,6 +79,7 @@ impl Driver {
         arguments.iter().all(|argument| !disabling.contains(&argument.as_str())).then_some(driver)
     }
 
+    /// Whether the machine has the driver's node plugin, without which it cannot mount.
     pub(crate) fn runs_on(self, machine: &Machine) -> bool {
         let mut containers = machine.sandboxes().flat_map(|sandbox| sandbox.containers.values());
         self == Self::BuiltIn
@@ -84,6 +87,7 @@ impl Driver {
                 .any(|one| Self::in_container(one.id, Service::Node, machine) == Some(self))
     }
 
+    /// The disk behind a volume handle. A handle of GCE is a whole resource path.
     pub(crate) fn disk(self, handle: &str) -> DiskId {
         match self {
             Self::BuiltIn => DiskId::new(DiskType::Disk, handle),
@@ -137,6 +141,7 @@ impl Driver {
         }
     }
 
+    /// How long attaching or detaching takes.
     pub(crate) fn latency(self) -> SimDuration {
         if self == Self::BuiltIn { SimDuration::ZERO } else { CLOUD_LATENCY }
     }

@@ -49,6 +49,7 @@ const MAX_BODY_BYTES: u64 = 1 << 20;
 pub(super) struct Annotations<'a>(pub(super) &'a Ingress);
 
 impl<'a> Annotations<'a> {
+    /// An empty value counts as absent.
     fn text(self, name: &str) -> Option<&'a str> {
         self.0.metadata.annotation(&format!("{PREFIX}{name}")).filter(|text| !text.is_empty())
     }
@@ -81,6 +82,8 @@ impl<'a> Annotations<'a> {
         self.parsed("use-regex") == Some(true) || self.rewrite_target().is_some()
     }
 
+    /// A host with a certificate redirects unless that is switched off; one without, only if it is
+    /// forced.
     pub(super) fn redirects_to_https(self, has_certificate: bool) -> bool {
         self.parsed("force-ssl-redirect") == Some(true)
             || has_certificate && self.parsed("ssl-redirect") != Some(false)
@@ -103,14 +106,17 @@ impl<'a> Annotations<'a> {
         Some((self.redirect_code("permanent-redirect-code").unwrap_or(301), to.to_owned()))
     }
 
+    /// A code that is no redirect counts as absent.
     fn redirect_code(self, name: &str) -> Option<u16> {
         self.parsed(name).filter(|code| (300..=308).contains(code))
     }
 
     /// Checks the client IP against the allowlist and denylist.
     pub(super) fn allows_source(self, from: Option<IpAddr>) -> bool {
+        // `whitelist` is the older name of the same annotation.
         let allowlist =
             self.text("whitelist-source-range").or_else(|| self.text("allowlist-source-range"));
+        // The denylist wins. A client without an address passes it, but fails an allowlist.
         !self
             .text("denylist-source-range")
             .is_some_and(|list| from.is_some_and(|ip| is_listed(ip, list)))
@@ -159,6 +165,7 @@ impl<'a> Annotations<'a> {
         let header_value = self.text("canary-by-header").and_then(|name| header(request, name));
         match (header_value, self.text("canary-by-header-value")) {
             (Some(value), Some(wanted)) if value == wanted => return true,
+            // `always` and `never` apply only if no value of its own is configured.
             (Some("always"), None) => return true,
             (Some("never"), None) => return false,
             _ => {}

@@ -124,6 +124,7 @@ impl Chain {
 
 impl CacheRules {
     fn from_directive(directive: &Directive) -> Self {
+        // `cache 30` caps both TTLs; the lines of its block override that.
         let first = directive.args.first().and_then(|arg| parse_seconds(arg));
         let mut rules = Self {
             success: SimDuration::from_secs(first.unwrap_or(CACHE_SUCCESS)),
@@ -141,6 +142,7 @@ impl CacheRules {
                 ["disable", "denial", names @ ..] => {
                     rules.denial_disabled_zones = zones_or_root(names)
                 }
+                // The first argument is the capacity, which is not modelled.
                 ["success", _, ttl, ..] => {
                     rules.success = parse_seconds(ttl).map_or(rules.success, SimDuration::from_secs)
                 }
@@ -203,6 +205,8 @@ impl Forward {
                 continue;
             }
 
+            // A scheme and a port, as in `tls://9.9.9.9:853`, are dropped. The whole text is tried
+            // first, since an IPv6 address has colons too.
             let address = arg.split_once("://").map_or(arg.as_str(), |(_, rest)| rest);
             let address = address.parse().ok().or_else(|| address.split_once(':')?.0.parse().ok());
             let Some(address) = address else {
@@ -221,7 +225,7 @@ impl Forward {
     }
 }
 
-/// No zone stands for all names.
+/// An empty list stands for the root zone, and so for all names.
 fn zones_or_root(names: &[&str]) -> Vec<String> {
     if names.is_empty() {
         return vec![String::new()];

@@ -149,6 +149,7 @@ pub fn parse(text: &str) -> Result<Vec<Block>, CorefileError> {
     Ok(blocks)
 }
 
+/// Reads a directive and, if it opens a block, takes the lines of that block from `lines`.
 fn parse_directive(
     line: usize,
     mut tokens: Vec<String>,
@@ -192,6 +193,8 @@ fn parse_zone(token: &str) -> String {
     zone.trim_end_matches(',').trim_end_matches('.').to_ascii_lowercase()
 }
 
+/// Splits a line into words. Quotes hold a word together, and a word that begins with `#` ends the
+/// line.
 fn tokenize(line: &str) -> Vec<String> {
     let mut tokens = Vec::new();
     let mut rest = line.trim_start();
@@ -207,6 +210,7 @@ fn tokenize(line: &str) -> Vec<String> {
     tokens
 }
 
+/// Whether `name` is the zone or below it. The empty zone is the root, which has every name.
 #[must_use]
 pub(super) fn is_in_zone(name: &str, zone: &str) -> bool {
     zone.is_empty()

@@ -15,8 +15,10 @@ use podlab_model::{Kind, Meta, downward};
 use super::atomic_writer::{ContentCache, FileData, Payload};
 use super::service_account_token::Token;
 
+/// The API's default for `defaultMode`.
 const DEFAULT_MODE: i32 = 0o644;
 
+/// Whether the volume's files are made from API objects.
 #[must_use]
 pub fn supports(volume: &Volume) -> bool {
     volume.config_map.is_some()
@@ -95,11 +97,13 @@ impl PayloadBuilder<'_> {
 }
 
 enum PayloadError {
+    /// The kubelet has not fetched a source yet.
     Wait,
     Invalid(String),
     NotModelled(String),
 }
 
+/// Adds one source of a projected volume.
 fn project(
     source: &VolumeProjection,
     mode: i32,
@@ -181,6 +185,7 @@ fn secret(
     select(selection, &data, missing, payload)
 }
 
+/// `None` for an optional source that does not exist, which gives no files.
 fn lookup(
     kind: Kind,
     kind_name: &str,
@@ -204,6 +209,7 @@ fn select(
     missing: impl Fn(&str) -> String,
     payload: &mut PayloadBuilder<'_>,
 ) -> Result<(), PayloadError> {
+    // Without `items`, every key becomes a file of its name; with them, only the listed keys do.
     if selection.items.is_empty() {
         for (key, bytes) in data {
             payload.insert(key, bytes, mode_bits(selection.mode));
@@ -239,6 +245,8 @@ fn downward_api(
             let name = resource.container_name.as_deref().unwrap_or_default();
             match downward::container(request.pod, name) {
                 Some(container) => {
+                    // For a container without a limit, the downward API gives what the node can
+                    // allocate.
                     let allocatable =
                         request.node.and_then(|node| node.status.as_ref()?.allocatable.as_ref());
                     let allocatable = allocatable

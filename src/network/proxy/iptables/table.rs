@@ -4,10 +4,11 @@ use podlab_engine::SortedMap;
 
 const ANYWHERE: &str = "0.0.0.0/0";
 
+/// A rule, kept as text in the two spellings of iptables.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Rule {
     target: String,
-    /// With whether the match is inverted.
+    /// The range, and whether the match is inverted.
     source: Option<(String, bool)>,
     destination: Option<String>,
     protocol: Option<String>,
@@ -58,12 +59,14 @@ impl Rule {
         )
     }
 
+    /// Adds a match module, in its saved and its listed spelling.
     pub(super) fn matching(mut self, saved: &str, listed: &str) -> Self {
         self.matches += &format!(" -m {saved}");
         self.listed += &format!(" {listed}");
         self
     }
 
+    /// Adds an option of the target, in its saved and its listed spelling.
     pub(super) fn option(mut self, saved: &str, listed: &str) -> Self {
         self.options += &format!(" {saved}");
         self.listed += &format!(" {listed}");
@@ -85,6 +88,7 @@ impl Rule {
     fn listed(&self) -> String {
         let (source, not) =
             self.source.as_ref().map_or((ANYWHERE, false), |(range, not)| (range, *not));
+        // `-L` prints a single address without its prefix length.
         let [source, destination] = [source, self.destination.as_deref().unwrap_or(ANYWHERE)]
             .map(|range| range.trim_end_matches("/32"));
         let protocol = self.protocol.as_deref().unwrap_or("all");
@@ -113,6 +117,7 @@ impl Table {
 
     /// Also creates the chain, and the one that the rule jumps to.
     pub(super) fn append(&mut self, chain: &str, rule: Rule) {
+        // Other targets, such as `DNAT` and `REJECT`, are built in and have no chain.
         if rule.target.starts_with("KUBE-") {
             self.rules.entry(rule.target.clone()).or_default();
             *self.references.entry(rule.target.clone()).or_default() += 1;
