@@ -20,7 +20,9 @@ pub struct Lesson {
     pub(super) scenario: Arc<Scenario>,
     pub(super) observed: ObservedObjects,
     arrived_at: SimTime,
+    /// The step that is being worked on; the number of steps once the lesson is solved.
     pub(super) current: usize,
+    /// The step on the screen, which may lag behind `current`.
     pub(super) shown: usize,
     /// Whether nothing was done to the cluster since the last answer: the learner may still be
     /// reading the explanation.
@@ -235,6 +237,7 @@ impl Lesson {
     /// server of a class hands these out only when they are due.
     pub fn set_texts(&mut self, scenario: &Arc<Scenario>) {
         for (step, state) in scenario.spec().steps.iter().zip(&mut self.steps) {
+            // A hint keeps the wording that its condition chose when it was taken.
             let taken = step.hints.iter().zip(&state.hint_conditions_held);
             state.hints = taken.map(|(hint, held)| hint.text(*held).clone()).collect();
             if let (Some(answer), Some(question)) = (&mut state.answer, &step.predict) {
@@ -332,6 +335,7 @@ impl Lesson {
             return false;
         };
 
+        // The condition is not evaluated here: `observe` has done that, and has the cluster.
         let holds = state.hint_conditions.get(number).is_some_and(|when| {
             when.as_ref().is_some_and(|when| when.last() == Some(&Verdict::Holds))
         });
@@ -376,6 +380,7 @@ impl Lesson {
                 Verdict::Fails => Miss::Interrupted,
                 Verdict::Broken(why) => Miss::Broken(why.clone()),
             };
+            // The first reason for the loss stays.
             if !matches!(state.goal, GoalState::Missed { .. }) {
                 state.goal = GoalState::Missed { at: cluster.now(), why };
             }
@@ -398,6 +403,7 @@ impl Lesson {
         let Some(expr) = &mut state.expr else { return false };
 
         let verdict = expr.evaluate(cluster, &self.observed, self.arrived_at);
+        // A goal has to hold without a break: once it fails, its time starts again.
         let since = match (verdict, &state.goal) {
             (Verdict::Broken(why), _) => {
                 state.goal = GoalState::Missed { at: now, why: Miss::Broken(why.clone()) };
@@ -440,6 +446,7 @@ impl Lesson {
             let is_present =
                 *detect.evaluate(cluster, &self.observed, self.arrived_at) == Verdict::Holds;
             match mistake {
+                // A mistake stays on record after the learner has undone it.
                 Some(mistake) => mistake.is_present = is_present,
                 None if is_present => *mistake = Some(Mistake { at: cluster.now(), is_present }),
                 None => {}

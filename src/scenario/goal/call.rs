@@ -226,6 +226,7 @@ pub(super) enum Call {
     Amount(i64),
 }
 
+/// Which Pods `exits()` is about.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum PodFilter {
     All,
@@ -243,6 +244,7 @@ impl PodFilter {
     }
 }
 
+/// An argument of a call, before it is checked.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Argument {
     Text(String),
@@ -412,6 +414,7 @@ impl ArgumentReader<'_> {
         })
     }
 
+    /// The kind, namespace and name of `get()` and `exists()`.
     fn object(&self) -> Result<(Kind, String, String), String> {
         let kind = self.kind(0)?;
         if kind.is_namespaced() {
@@ -444,6 +447,7 @@ impl ArgumentReader<'_> {
     fn pods(&self, index: usize) -> Result<PodFilter, String> {
         Ok(match self.text(index) {
             Err(_) => PodFilter::All,
+            // No name of a Pod has these characters, so the text is a selector.
             Ok(text) if text.contains(['=', '!', ' ', ',']) => {
                 PodFilter::Labelled(self.selector(&text)?)
             }

@@ -86,6 +86,7 @@ impl MapSource for ObjectFields {
         other_entries(&self.0).into_iter().chain(shortcuts).collect()
     }
 
+    /// The helper fields that are cheap to compute without the JSON.
     fn shortcut(&self, key: &str) -> Option<Any> {
         let meta = &self.0;
         Some(match (&self.0, key) {
@@ -176,6 +177,7 @@ fn add_deployment(deployment: &apps::Deployment, add: &mut impl FnMut(&str, Any)
     let of = |pick: fn(&apps::DeploymentStatus) -> Option<i32>| {
         number(i64::from(status.and_then(pick).unwrap_or(0)))
     };
+    // `replicas` is the wanted number, from the spec; the others come from the status.
     let wanted = deployment.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(1);
     add("replicas", number(i64::from(wanted)));
     add("readyReplicas", of(|status| status.ready_replicas));
@@ -195,6 +197,7 @@ fn add_replica_set(set: &apps::ReplicaSet, add: &mut impl FnMut(&str, Any)) {
         "availableReplicas",
         number(i64::from(status.and_then(|status| status.available_replicas).unwrap_or(0))),
     );
+    // A ReplicaSet has no such field, so all its Pods count as updated.
     add("updatedReplicas", number(i64::from(status.map_or(0, |status| status.replicas))));
 }
 
@@ -227,6 +230,7 @@ fn add_event(event: &Event, add: &mut impl FnMut(&str, Any)) {
     let about = &event.involved_object;
     let kind = about.kind.as_deref().unwrap_or_default().to_lowercase();
     add("about", text(format!("{kind}/{}", about.name.as_deref().unwrap_or_default())));
+    // The two APIs of Events count repeats in different fields.
     let series = event.series.as_ref().and_then(|series| series.count);
     add("times", number(i64::from(series.or(event.count).unwrap_or(1))));
     // These fields are optional, but an expression that reads them must not fail.

@@ -103,6 +103,7 @@ impl Resolver<'_> {
         self.cluster.deciding_server().is_server_running().then(|| flag(is_allowed))
     }
 
+    /// Empty if the credentials are rejected.
     fn whoami(&self, context: Option<&str>) -> Any {
         let credentials = self
             .cluster
@@ -110,6 +111,7 @@ impl Resolver<'_> {
         text(&*self.cluster.identify(&credentials).unwrap_or_default().name)
     }
 
+    /// Each API server counts for itself, so this is the largest of their last lists.
     fn listed(&self, user: &str) -> Option<u64> {
         let nodes = self.cluster.control_plane_nodes().iter();
         nodes.filter_map(|node| Some(node.server.flow_control().usage().get(user)?.last_list)).max()
@@ -176,6 +178,7 @@ impl Resolver<'_> {
         Box::new(List::new(self.cluster.control_plane_problems().iter().map(problem_value)))
     }
 
+    /// The logs of one container or of all, including instances that have exited.
     fn logs(&self, namespace: &str, pod: &str, container: Option<&str>) -> Option<String> {
         let node = self.node_of(namespace, pod)?;
         let sandbox = sandbox_of(&node.machine, namespace, pod)?;

@@ -38,6 +38,7 @@ const LABELS: [&str; 3] = ["track", "level", "order"];
 /// The number of hints of a goal: a nudge, a direction, the answer.
 const HINTS: usize = 3;
 
+/// One run of the checks, with its findings so far.
 struct Lint<'s> {
     scenario: &'s Scenario,
     findings: Vec<Finding>,
@@ -75,6 +76,7 @@ pub fn lint(scenario: &Scenario) -> Vec<Finding> {
     lint.findings
 }
 
+/// Lower case letters, digits, and dashes that are not at either end.
 #[must_use]
 pub fn is_valid_name(name: &str) -> bool {
     let is_name_byte =
@@ -127,6 +129,7 @@ impl Lint<'_> {
         });
     }
 
+    /// The place of the value at `pointer`, or of the nearest one around it that the file has.
     fn place(&self, pointer: &str) -> Place {
         self.scenario.spans.nearest(pointer).value.start
     }
@@ -138,6 +141,7 @@ impl Lint<'_> {
             self.error("/metadata/name", format!("\"{name}\" is no name for a scenario"), hint);
         }
         for (key, value) in self.scenario.file.metadata.labels.clone() {
+            // In a JSON pointer, `~1` stands for a slash in a key.
             let pointer = format!("/metadata/labels/{}", key.replace('/', "~1"));
             if !LABELS.contains(&key.as_str()) && !key.contains('/') {
                 let close =

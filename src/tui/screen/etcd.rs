@@ -24,10 +24,12 @@ const TAIL: usize = 60;
 /// Members, API servers and leases, and the log of one member.
 #[derive(Default)]
 pub struct EtcdScreen {
+    /// Counts presses of the key that cycles; the member is this modulo their number.
     member: usize,
     top: usize,
 }
 
+/// The line about the quorum, and the table of members.
 fn members(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>> {
     let control_planes = cluster.control_plane_nodes();
     let summary = cluster.etcd_summary();
@@ -111,6 +113,7 @@ fn member(
         (context.theme.symbol(Meaning::Good), Meaning::Text, format!("{:?}", raft.role))
     };
 
+    // This marks a member that is behind a partition.
     let cut = if cluster.is_partitioned(&control_plane.name) {
         context.theme.pick(" ≠", " /")
     } else {
@@ -172,6 +175,7 @@ fn leases(context: &ScreenContext<'_>) -> Vec<Line<'static>> {
         let seconds = u64::try_from(spec.lease_duration_seconds.unwrap_or(0)).unwrap_or(0);
         let duration = SimDuration::from_secs(seconds);
         let age = renewed.unwrap_or(SimDuration::ZERO);
+        // A lease that was not renewed within its duration may be taken by another holder.
         let meaning = if age > duration { Meaning::Bad } else { Meaning::Good };
         let holder = spec.holder_identity.as_deref().unwrap_or("-");
         let ellipsis = context.theme.ellipsis();
@@ -213,6 +217,7 @@ impl EtcdScreen {
         text::put_lines(buffer, inside, &lines[top..]);
     }
 
+    /// The last entries of the selected member's Raft log, newest first.
     fn log(&self, context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>> {
         let Some(control_plane) = self.selected(cluster) else { return Vec::new() };
 

@@ -64,12 +64,14 @@ impl InspectScreen {
         }
     }
 
+    /// The area below the row of tabs.
     fn available(area: Rect) -> Rect {
         let inside = pane::inside(area);
         Rect { y: inside.y + 1, height: inside.height.saturating_sub(1), ..inside }
     }
 }
 
+/// A heading with its lines, or with a note that there are none.
 fn section(context: &ScreenContext<'_>, id: &str, lines: Vec<Line<'static>>) -> Vec<Line<'static>> {
     let mut all = vec![Line::default(), context.line(context.text(id), Meaning::Accent)];
     if lines.is_empty() {
@@ -135,6 +137,7 @@ fn gauge_line(
     let bar =
         limit.map_or_else(|| " ".repeat(10), |limit| gauge::bar(context.theme, used, limit, 10));
     let available = width.saturating_sub(LABEL + 10 + 20 + 3);
+    // The sparkline is scaled to the limit, so that it shows how close the container came.
     let most = limit.unwrap_or(0).max(values.iter().copied().max().unwrap_or(0));
     let line =
         sparkline::bars(context.theme, &values[values.len().saturating_sub(available)..], most)
@@ -220,6 +223,7 @@ fn process_line(
         format!("  {} {}", context.text("inside-traps"), handles.join(" "))
     };
 
+    // `ps` writes a zombie this way.
     let command = if process.is_zombie {
         format!("[{}] <defunct>", process.command)
     } else {
@@ -246,6 +250,7 @@ fn signals(
         let meaning = match record.outcome {
             SignalOutcome::Handled | SignalOutcome::NoEffect => Meaning::Text,
             SignalOutcome::Terminated => Meaning::Gone,
+            // The process lives on, although the signal was meant to end it.
             SignalOutcome::WaitsForCommand { .. }
             | SignalOutcome::Ignored
             | SignalOutcome::IgnoredByPidOne => Meaning::Warning,

@@ -23,6 +23,7 @@ const LIST_WIDTH: u16 = 30;
 #[derive(Default)]
 pub struct SchedulerScreen {
     cursor: usize,
+    /// If set, only this Pod is listed.
     pod: Option<ObjectKey>,
     /// Which attempt is shown, counted back from the last one.
     earlier: usize,
@@ -82,6 +83,7 @@ impl SchedulerScreen {
         lines.extend(matrix(context, attempt, columns));
 
         lines.extend(score_table(context, attempt, columns));
+        // What would have to change is of interest only while the Pod is still pending.
         if pod.node_name().is_empty() {
             lines.extend(remedies(context, &cluster.counterfactuals(pod), columns));
         }
@@ -109,11 +111,13 @@ fn score_table(
 
     for (index, node) in scores.nodes.iter().enumerate() {
         let total = scores.totals.get(index);
+        // Several nodes may share the best score.
         let is_best = scores.totals.iter().max() == total;
         let style = context.style(if is_best { Meaning::Good } else { Meaning::Text });
 
         let mut cells = vec![(text::fit(node, name_width, context.theme.ellipsis()), style)];
         for plugin in &scores.plugins {
+            // As in the scheduler, a plugin counts with its normalized score times its weight.
             let score = plugin.normalized.get(index).copied().unwrap_or(0) * plugin.weight;
             cells.push((format!("{score:>9}"), context.style(Meaning::Text)));
         }
@@ -144,6 +148,7 @@ fn remedies(
     lines
 }
 
+/// The head of an attempt: when it ran, how many nodes it examined, and how it ended.
 fn outcome(context: &ScreenContext<'_>, attempt: &Attempt, columns: usize) -> Vec<Line<'static>> {
     let (meaning, text) = match &attempt.outcome {
         AttemptOutcome::Assigned { node } => {
@@ -169,6 +174,7 @@ fn outcome(context: &ScreenContext<'_>, attempt: &Attempt, columns: usize) -> Ve
 
     let text = format!("{} {text}", context.theme.symbol(meaning));
     lines.extend(text::wrap(&text, columns).into_iter().map(|line| context.line(line, meaning)));
+    // A rejection before the filters holds for all nodes, so the table cannot show it.
     if let Some(answer) = &attempt.pre_filter {
         lines.push(context.line(reasons(answer), Meaning::Warning));
     }
@@ -203,6 +209,7 @@ fn name_width(columns: usize) -> usize {
     (columns / 4).clamp(10, 24)
 }
 
+/// The row of captions of a table whose first column has the names of nodes.
 fn head(
     context: &ScreenContext<'_>,
     name_width: usize,
@@ -245,6 +252,7 @@ fn shown(attempt: &Attempt, nodes: usize, available: usize) -> Vec<&'static str>
             spare -= 1;
         }
     }
+    // Even the plugins that rejected may be more than fit.
     shown.truncate(available.max(1));
     shown
 }

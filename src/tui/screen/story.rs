@@ -69,6 +69,7 @@ impl Story<'_> {
         let mut story = RenderedStory { lines: self.goals(), ..RenderedStory::default() };
         let steps = lesson.scenario().spec().steps.iter().zip(lesson.steps());
 
+        // Earlier steps stay in the story, so that the learner can scroll back to them.
         for (index, (step, state)) in steps.enumerate().take(lesson.shown() + 1) {
             story.begin_step(self.task(index, step, state));
             if let Some(predict) = &step.predict {
@@ -150,6 +151,7 @@ impl Story<'_> {
         }
     }
 
+    /// Adds a question with its options and, once it is answered or passed, its explanation.
     fn add_question(
         &self,
         predict: &Predict,
@@ -222,6 +224,7 @@ impl Story<'_> {
         lines
     }
 
+    /// The line above a step, with its number.
     fn rule(&self, index: usize, count: usize) -> Line<'static> {
         let context = self.context;
         let caption = format!(" {} {}/{count} ", context.text("lesson-step"), index + 1);
@@ -278,6 +281,7 @@ pub fn caption(context: &ScreenContext<'_>, lesson: &Lesson, columns: usize) -> 
 
     let symbols: String =
         lesson.goals().map(|(_, _, state)| format!(" {}", symbol(context, state).0)).collect();
+    // After the last step, `shown` is one past the end.
     let step = (lesson.shown() + 1).min(lesson.steps().len());
     let count = lesson.steps().len();
     let short = format!(

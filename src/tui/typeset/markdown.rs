@@ -15,6 +15,7 @@ use crate::theme::{Meaning, Theme};
 /// The indentation of a wrapped line of code.
 const CODE_HANG: &str = "    ";
 
+/// Renders `text` in lines of at most `columns` cells, but never narrower than 8.
 #[must_use]
 pub fn lines(text: &str, columns: usize, theme: Theme) -> Vec<Line<'static>> {
     let mut writer = Writer::new(columns.max(8), theme);
@@ -27,16 +28,20 @@ pub fn lines(text: &str, columns: usize, theme: Theme) -> Vec<Line<'static>> {
     writer.finish()
 }
 
+/// Turns the events of the parser into lines.
 struct Writer {
     columns: usize,
     theme: Theme,
     out: Vec<Line<'static>>,
+    /// The text of the block that is being read. It is wrapped when the block ends.
     pieces: Vec<Piece>,
+    /// The styles of the open tags; the innermost is last.
     styles: Vec<Style>,
     /// The next numbers of the open lists; `None` for bullets.
     lists: Vec<Option<u64>>,
     /// The bullet or number before the next paragraph.
     bullet: Option<String>,
+    /// How many block quotes are open.
     quotes: usize,
     code: Option<CodeBlock>,
     table: Option<MarkdownTable>,
@@ -142,6 +147,7 @@ impl Writer {
                 self.code = Some(CodeBlock { language, code: String::new() });
             }
             Tag::List(first) => {
+                // A nested list follows its item without a blank line.
                 if self.lists.is_empty() {
                     self.gap();
                 } else {
@@ -221,6 +227,7 @@ impl Writer {
         self.lists.len().saturating_sub(1) * 2
     }
 
+    /// Wraps the pending text and writes it behind its indentation, quote bars and bullet.
     fn flush(&mut self) {
         if self.pieces.is_empty() {
             return;
@@ -258,6 +265,7 @@ impl Writer {
 
         let available = self.columns.saturating_sub(indent.width() + 2).max(4);
         for line in painted {
+            // A line that has to wrap leaves room for the indentation of its continuations.
             let is_long = line.iter().map(|(text, _)| text.width()).sum::<usize>() > available;
             let available =
                 if is_long { available.saturating_sub(CODE_HANG.len()).max(4) } else { available };
@@ -314,6 +322,7 @@ pub fn paint_yaml(text: &str, theme: Theme) -> Vec<Vec<Piece>> {
         }
     }
 
+    // A final line break does not begin another line.
     if text.ends_with('\n') {
         lines.pop();
     }
