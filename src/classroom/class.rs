@@ -66,6 +66,7 @@ pub struct Class {
 #[derive(Default, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Teacher {
+    /// The last order that was carried out, so that a repeated one is ignored.
     pub last_serial: u64,
     pub watched: Option<SeatId>,
 }
@@ -76,10 +77,12 @@ pub(super) struct Teacher {
 pub struct Seat {
     pub name: String,
     pub secret: String,
+    /// From the request to join; a repeat of that request gets this seat again.
     pub nonce: String,
     pub seen_at: u64,
     /// Never empty.
     pub attempts: Vec<SeatAttempt>,
+    /// The app that has claimed the seat last.
     pub(super) client: Option<ClientId>,
     pub(super) taken_over_by: Option<ClientId>,
     pub(super) is_watched: bool,
@@ -87,6 +90,7 @@ pub struct Seat {
     #[serde(default)]
     pub(super) paused_at: u64,
     pub(super) hand_since: Option<u64>,
+    /// The teacher's last message, with the version at which it was written.
     pub(super) message: Option<(u64, String)>,
     pub(super) version: u64,
     /// Like `version`, but not raised by changes that the writer has made itself.
@@ -101,8 +105,10 @@ pub struct SeatAttempt {
     pub transcript: Transcript,
     pub status: Status,
     pub disclosed: Disclosed,
+    /// The client that wrote last.
     pub(super) author: Option<ClientId>,
     pub(super) instructions: Vec<Instruction>,
+    /// When the seat last finished a step, moved later by the pauses since then.
     pub(super) progress_at: u64,
     #[serde(default)]
     pub(super) written_at: u64,
@@ -191,12 +197,14 @@ impl Seat {
         match (was_paused, is_paused) {
             (false, true) => self.paused_at = now,
             (true, false) => {
+                // If a step was finished during the pause, only the rest of the pause is added.
                 attempt.progress_at += now.saturating_sub(self.paused_at.max(attempt.progress_at))
             }
             _ => {}
         }
     }
 
+    /// Starts a new attempt; the earlier ones are kept.
     pub(super) fn begin(&mut self, lesson: usize, now: u64) {
         self.attempts.push(SeatAttempt { lesson, progress_at: now, ..SeatAttempt::default() });
     }

@@ -9,7 +9,9 @@ use super::recovery::{Known, Stamp};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Channel {
+    /// Waits for news.
     Poll,
+    /// Carries what the user does, without waiting for the poll to return.
     Action,
 }
 
@@ -52,6 +54,7 @@ pub enum Problem {
     Refused(String),
 }
 
+/// The two channels to a server, each with one request at most under way.
 pub(super) struct Connection {
     transport: Box<dyn Transport>,
     path: &'static str,
@@ -61,6 +64,7 @@ pub(super) struct Connection {
     is_busy: [bool; 2],
     /// By channel: whether the request under way was made before the client heard of a loss.
     is_outdated: [bool; 2],
+    /// How many requests in a row have failed.
     failures: u32,
     refusal: Option<(Channel, String)>,
     /// Whether the server does not know the secret. Nothing is sent any more.
@@ -69,7 +73,7 @@ pub(super) struct Connection {
 
 /// What a reply means for the client.
 pub(super) enum Outcome<V> {
-    /// Without a stamp from a server that makes none.
+    /// The stamp is `None` if the server makes none.
     View(V, Option<Stamp>),
     /// The class has lost something that the client has seen. The view is whole, and the action was
     /// not done.
@@ -82,6 +86,7 @@ pub(super) enum Outcome<V> {
     Failed,
 }
 
+/// A request, together with what the client knows of the class's history.
 #[derive(Serialize)]
 struct WithKnown<'r, R> {
     #[serde(flatten)]
@@ -137,6 +142,7 @@ impl Connection {
                 let stamped = serde_json::from_str::<Stamped>(&body).ok();
                 self.order_by_stamp(view, stamped.map(|stamped| stamped.stamp))
             }
+            // These statuses would be the same on a retry. Others, like 429 and 503, may pass.
             (400 | 401 | 410 | 413, _) => {
                 self.is_rejected |= status == 401;
                 self.refusal = Some((channel, body));
@@ -160,6 +166,7 @@ impl Connection {
 
         self.known.mark = Some(stamp.mark);
         if stamp.has_fallen_back {
+            // The answer to a request that is still under way may refer to the lost history.
             self.is_outdated = self.is_busy;
             return Outcome::FellBack(view, stamp);
         }

@@ -67,12 +67,15 @@ pub struct AttemptId {
 pub enum SeatAction {
     /// This client writes from now on.
     Claim,
+    /// Raises or lowers the hand.
     Hand(bool),
     Upload(Upload),
 }
 
+/// A change to the transcript of an attempt.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Upload {
+    /// The attempt's number at its seat.
     pub number: usize,
     pub splice: Splice,
     pub status: Status,
@@ -139,6 +142,7 @@ pub type SharedScreen = Vec<Vec<StyledText>>;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StyledText(pub String, pub String, pub String, pub u16);
 
+/// What a client needs to bring its copy of an attempt up to date.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct AttemptView {
@@ -185,7 +189,7 @@ pub struct TeacherView {
     pub lessons: Option<Vec<String>>,
     /// The seats that have changed; `None` for one that was removed.
     pub seats: Vec<(SeatId, Option<SeatRow>)>,
-    /// Of the watched seat.
+    /// The attempt of the watched seat.
     pub attempt: Option<AttemptView>,
 }
 
@@ -200,6 +204,7 @@ pub struct ClassState {
     pub is_screen_shared: bool,
 }
 
+/// A seat as the teacher's list shows it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct SeatRow {

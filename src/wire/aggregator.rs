@@ -65,6 +65,7 @@ impl RemoteApi {
         let target = ResourcePath {
             resource: "services".to_owned(),
             namespace: reference.namespace.clone()?,
+            // The backend is found as for the Service proxy. 443 is the API's default port.
             name: format!("{}:{}", reference.name.as_ref()?, reference.port.unwrap_or(443)),
             ..ResourcePath::default()
         };
@@ -95,6 +96,7 @@ impl RemoteApi {
             };
             session.cluster().authorize(&credentials, &attributes)
         });
+        // Without a session or an API server nobody can authorize, which gives 503.
         decision.await.flatten().ok_or_else(unavailable)??;
 
         // A client must not tell the backend who it is through these headers.
@@ -106,6 +108,7 @@ impl RemoteApi {
         Ok(proxy::response(response, ""))
     }
 
+    /// `None` if there is no backend, or no HTTP response within `limit`.
     async fn send(
         &self,
         sender: &SessionSender,
@@ -174,6 +177,7 @@ pub(super) async fn discovery(
     local: Option<&[u8]>,
 ) -> Result<Option<Value>, Box<Status>> {
     let mut apis = remote_apis(sender).await.ok_or_else(session_gone)?;
+    // `chunk_by` needs the versions of a group next to each other.
     apis.stable_sort_by(|one, other| one.group.cmp(&other.group));
     let groups: Vec<&[RemoteApi]> = apis.chunk_by(|one, other| one.group == other.group).collect();
     let parts: Vec<&str> = path.trim_matches('/').split('/').collect();
@@ -186,6 +190,7 @@ pub(super) async fn discovery(
             }
             Some(list)
         }
+        // A group that the cluster serves itself has a local document, and is left alone.
         (["apis", name], None) => {
             groups.into_iter().find(|group| group[0].group == *name).map(api_group)
         }
@@ -217,6 +222,7 @@ async fn add_group(list: &mut Value, group: &[RemoteApi], sender: &SessionSender
     }
 }
 
+/// A group in the legacy form of discovery. Its first version counts as the preferred one.
 fn api_group(group: &[RemoteApi]) -> Value {
     let versions: Vec<_> = group
         .iter()

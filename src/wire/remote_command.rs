@@ -18,6 +18,7 @@ use super::session_channel::Call;
 const STDIN: u8 = 0;
 const STDOUT: u8 = 1;
 const STDERR: u8 = 2;
+/// Carries the final status; since protocol v4, that of a success too.
 const ERROR: u8 = 3;
 const RESIZE: u8 = 4;
 /// Protocol v5: the peer has closed the channel whose number follows.
@@ -128,6 +129,7 @@ async fn send_chunk(
     }
 }
 
+/// Returns `true`, since the command is over.
 async fn send_final_status(
     socket: &mut WebSocket,
     format: StatusFormat,
@@ -162,6 +164,7 @@ fn exit_status(code: i32) -> Value {
     })
 }
 
+/// The final status of a command that could not be run.
 fn failure(status: &Status) -> Value {
     json!({
         "metadata": {},

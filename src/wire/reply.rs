@@ -118,6 +118,7 @@ pub fn outcome(outcome: &Outcome, options: &ResponseOptions, at: SimTime) -> Res
     response
 }
 
+/// Adds `Warning` headers with the code 299 and no agent, as kube-apiserver sends them.
 fn add_warnings(response: &mut Response<Body>, warnings: &[Arc<str>]) {
     for warning in warnings {
         let quoted = warning.replace('\\', "\\\\").replace('"', "\\\"");
@@ -158,6 +159,7 @@ pub fn watch(call: Call, options: ResponseOptions) -> Response<Body> {
     response
 }
 
+/// Written by hand, so that `type` comes before `object`.
 fn write_event_line(bytes: &mut Vec<u8>, value: &Value) {
     let object = ordered_json::encode(&value["object"]);
     bytes.extend(

@@ -34,6 +34,7 @@ impl Action {
         }
     }
 
+    /// The verb with which an `operationId` begins.
     const fn id_prefix(self) -> &'static str {
         match self {
             Self::List => "list",
@@ -115,6 +116,7 @@ impl Target<'_> {
 
     /// The definition name of the request and response.
     fn type_name(&self) -> Option<String> {
+        // A subresource without a kind of its own, like `status`, carries the whole object.
         if self.subresource.is_none_or(|subresource| subresource.kind.is_none()) {
             return Some(self.type_.to_owned());
         }
@@ -132,6 +134,7 @@ pub(super) fn operation(target: Target<'_>, action: Action, scope: &str) -> Valu
     let group_name = camel_case_group(&resource.group);
     let subresource: String =
         target.subresource.map(|subresource| capitalize(subresource.name)).unwrap_or_default();
+    // For example `readAppsV1NamespacedDeploymentScale`.
     let id = format!(
         "{}{}{}{scope}{}{subresource}",
         action.id_prefix(),
@@ -186,6 +189,7 @@ fn describe(target: &Target<'_>) -> String {
     }
 }
 
+/// The request body; `None` for an action that takes none.
 fn body(target: &Target<'_>, action: Action) -> Option<Value> {
     Some(match action {
         Action::Create | Action::Update => {
