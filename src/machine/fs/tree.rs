@@ -54,6 +54,7 @@ impl Node {
         }
     }
 
+    /// The inodes that it takes: its own, and those of everything below it.
     #[must_use]
     pub fn inode_count(&self) -> u64 {
         match self {
@@ -267,6 +268,7 @@ impl Directory {
         self.put(&super::path::parts("/", path), node).expect("only folders are above it");
     }
 
+    /// Removes an entry with all that is below it. Links are not followed.
     pub fn remove<S: AsRef<str>>(&mut self, parts: &[S]) -> Option<Node> {
         let (first, rest) = parts.split_first()?;
         let entries = self.entries.make_mut();

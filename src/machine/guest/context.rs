@@ -82,6 +82,7 @@ impl<'k, 'm> GuestContext<'k, 'm> {
         pid
     }
 
+    /// Writes a line to standard output at once. If it cannot be written, it is lost.
     pub fn println(&mut self, line: &str) {
         write_line(self.host, 1, line, self.kernel);
     }
@@ -106,6 +107,7 @@ impl<'k, 'm> GuestContext<'k, 'm> {
         }
     }
 
+    /// Opens a UDP port. If another process has it, that one keeps it.
     pub fn listen_udp(&mut self, port: u16) {
         self.kernel.sandbox.udp_listeners.get_or_insert_with(port, || self.host);
     }
@@ -136,6 +138,7 @@ impl<'k, 'm> GuestContext<'k, 'm> {
         Ok(())
     }
 
+    /// The files as the process sees them, with its user and umask.
     pub fn view(&mut self) -> Result<View<'_>, Errno> {
         let process = self.process().ok_or(Errno::NoProcess)?;
         let container = process.container.ok_or(Errno::NotFound)?;

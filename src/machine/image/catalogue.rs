@@ -58,6 +58,7 @@ pub struct Catalogue {
     node_programs: Directory,
 }
 
+/// All tags of one image name.
 #[derive(Clone, Debug, Default)]
 struct Repository {
     listed: SortedMap<String, Lazy<Arc<Image>>>,
@@ -70,6 +71,7 @@ struct Repository {
 struct Source {
     spec: Arc<ImageSpec>,
     root: Lazy<Result<Directory, String>>,
+    /// The same image on Alpine, for tags that ask for it; `None` if it has no such variant.
     alpine: Lazy<Option<Source>>,
 }
 
@@ -90,6 +92,7 @@ impl Source {
         Self { spec, root, alpine }
     }
 
+    /// Builds the files now, so that a mistake in them is an error here and no panic later.
     fn check_files(&self) -> Result<(), String> {
         self.alpine.iter().try_for_each(Self::check_files)?;
         self.root.as_ref().map(drop).map_err(String::clone)
@@ -200,6 +203,7 @@ impl Catalogue {
                 Reference::parse(name).map_err(|error| format!("image `{name}`: {error}"))?;
             let repository = Arc::make_mut(&mut self.repositories).entry(name.name()).or_default();
 
+            // An image that lists no tags has only `latest`.
             let tags =
                 if spec.tags.is_empty() { vec!["latest".to_owned()] } else { spec.tags.clone() };
             repository.sources.push(Arc::clone(&source));
@@ -224,6 +228,7 @@ impl Catalogue {
             };
         }
 
+        // Only an unknown repository gets a stand-in. A wrong tag of a known one fails to pull.
         let source = self.stand_in.as_ref()?;
         if !stand_in::is_plausible(reference, self.repositories.keys()) {
             return None;
@@ -289,6 +294,7 @@ fn build_image(reference: Reference, spec: Arc<ImageSpec>, root: Directory) -> I
         user: spec.user.as_str().into(),
         stop_signal: spec.stop_signal.unwrap_or(Signal::Term),
     };
+    // The image's own list of users comes before the usual numbers.
     let user = spec.users.get(&spec.user).copied().unwrap_or_else(|| user_id(&spec.user));
     Image { reference, info, spec, root, user }
 }

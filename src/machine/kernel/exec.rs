@@ -27,6 +27,7 @@ pub enum SessionIo {
         /// Whether what is typed reaches the container.
         takes_input: bool,
     },
+    /// The client has gone. What the command still prints is dropped.
     Disconnected,
 }
 
@@ -130,6 +131,7 @@ impl Kernel<'_> {
         attached
     }
 
+    /// Connects a client to the streams of a running container. No process is started.
     pub fn start_attach(
         &mut self,
         exec: ExecId,
@@ -141,6 +143,7 @@ impl Kernel<'_> {
         self.sandbox.execs.insert(exec, Session::new(container, None, io, cause));
     }
 
+    /// Where a session's input goes: an exec has its own, and an attach shares the container's.
     fn stdin_sink(&self, exec: ExecId) -> Option<StdinSink> {
         let session = self.sandbox.execs.get(&exec)?;
         match session.io {
@@ -174,6 +177,7 @@ impl Kernel<'_> {
             }
             SessionIo::Attached { takes_input } if *takes_input => {
                 *takes_input = false;
+                // The container sees the end of its input only if it has `stdinOnce`.
                 let container = session.container;
                 self.close_container_input(container, true);
             }
@@ -199,6 +203,7 @@ impl Kernel<'_> {
         let Some(session) = self.sandbox.execs.get_mut(&exec) else { return };
         match std::mem::replace(&mut session.io, SessionIo::Disconnected) {
             SessionIo::Streaming(Some(StdinSink::Terminal(id))) => self.hang_up_terminal(id, cause),
+            // An attach has no process of its own whose exit would end the session.
             SessionIo::Attached { .. } => drop(self.sandbox.execs.remove(&exec)),
             _ => {}
         }

@@ -102,12 +102,14 @@ impl Log {
         self.bytes += length + LINE_BYTES_ON_DISK;
         self.file_bytes += length + LINE_BYTES_ON_DISK;
         self.held_bytes += length + LINE_BYTES_HELD;
+        // The file grows beyond its limit until the kubelet looks next.
         if self.file_bytes >= FILE_BYTES_MAX && self.rotates_at.is_none() {
             let next_look = (line.at.as_secs() / MONITOR_SECONDS + 1) * MONITOR_SECONDS;
             self.rotates_at = Some(SimTime::from_secs(next_look));
         }
 
         match self.chunks.last_mut() {
+            // Only the last chunk is ever copied, so a checkpoint shares all others.
             Some(chunk) if chunk.len() < CHUNK_LINES => Arc::make_mut(chunk).push(line),
             _ => self.chunks.push(Arc::new(vec![line])),
         }
@@ -145,6 +147,7 @@ impl Log {
 
         // However young they are, the lines of the file before this one go.
         let of_older_files = self.file_start.saturating_sub(self.first_held) as usize / CHUNK_LINES;
+        // Whole chunks go, so that a line's number still tells in which chunk it is.
         let old = self
             .chunks
             .partition_point(|chunk| chunk.last().is_some_and(|line| line.at < held_since));

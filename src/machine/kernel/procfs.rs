@@ -52,6 +52,7 @@ impl Kernel<'_> {
             .ok_or(Errno::NotFound)
     }
 
+    /// All of `/proc` and `/sys` as `reader` sees them at this moment.
     fn generate_tree(&self, reader: &Process) -> Directory {
         let mut paths = Vec::from(SYSTEM_FILES.map(|name| format!("/proc/{name}")));
         paths.extend(CGROUP_FILES.map(|name| format!("/sys/fs/cgroup/{name}")));
@@ -88,6 +89,7 @@ impl Kernel<'_> {
         tree
     }
 
+    /// The processes in the PID namespace of `reader`.
     fn visible_processes(&self, reader: &Process) -> impl Iterator<Item = &Process> {
         self.sandbox.processes.values().filter(|process| process.namespace == reader.namespace)
     }
@@ -134,6 +136,7 @@ impl Kernel<'_> {
         if config.host_network {
             all.insert(PORT_START_SYSCTL, HOST_PORT_START);
         }
+        // The Pod's own `securityContext.sysctls` come last, so they win.
         all.extend(config.sysctls.iter().map(|(name, value)| (name.as_str(), value.as_str())));
         all
     }
@@ -156,6 +159,7 @@ impl Kernel<'_> {
                 .get(name.replace('/', ".").as_str())
                 .map(|value| format!("{value}\n"));
         }
+        // `/proc/mounts` is a link to `/proc/self/mounts`.
         if path == "mounts" {
             return self.process_file(process, path);
         }
@@ -173,7 +177,9 @@ impl Kernel<'_> {
         if pid == "self" { Some(own) } else { self.sandbox.find(own.namespace, pid.parse().ok()?) }
     }
 
+    /// A file directly in `/proc`.
     fn system_file(&self, name: &str) -> Option<String> {
+        // These are the machine's figures: a container's limits do not show in `/proc`.
         let total = self.shared.memory_capacity >> 10;
         let used = self.shared.memory_used >> 10;
         let free = total.saturating_sub(used);
@@ -188,6 +194,7 @@ impl Kernel<'_> {
             }
             "uptime" => format!("{}.{:02} 0.00\n", centiseconds / 100, centiseconds % 100),
             "loadavg" => {
+                // No history is kept, so all three averages are the number of busy processes.
                 let busy =
                     self.sandbox.processes.values().filter(|process| process.cpu.is_busy()).count();
                 let count = self.sandbox.processes.len();
@@ -198,6 +205,7 @@ impl Kernel<'_> {
         })
     }
 
+    /// A file in `/proc/<pid>`.
     fn process_file(&self, process: &Process, name: &str) -> Option<String> {
         let comm = process.name();
         Some(match name {

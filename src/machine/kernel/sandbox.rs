@@ -122,6 +122,7 @@ impl Sandbox {
     }
 }
 
+/// The tree that every container of the Pod sees at `/dev/shm` and in `/etc`.
 fn pod_files(config: &SandboxConfig) -> Directory {
     let mut root = Directory::default();
     root.insert("/dev/shm", Node::Directory(Directory::with_mode(0o1777)));
@@ -151,12 +152,14 @@ fn hosts(config: &SandboxConfig) -> String {
     if let Some(ip) = config.ip {
         let host = &config.hostname;
         let domain = &config.domain;
+        // With a subdomain, the fully qualified name comes before the short one.
         let full = if domain.is_empty() { String::new() } else { format!("{host}.{domain}\t") };
         text += &format!("{ip}\t{full}{host}\n");
     }
     text + &aliases(config)
 }
 
+/// The lines of the Pod's `hostAliases`, which end the file.
 fn aliases(config: &SandboxConfig) -> String {
     let aliases = config.host_aliases.iter();
     let lines: String =

@@ -35,6 +35,7 @@ pub struct PendingRequest {
 }
 
 impl Kernel<'_> {
+    /// Opens a TCP port for a process. Opening one that it already has is no error.
     pub fn listen(&mut self, host: HostPid, port: u16) -> Result<(), Errno> {
         self.check_listen(host, port)?;
         let id = self.sandbox.id;
@@ -59,6 +60,7 @@ impl Kernel<'_> {
         Ok(())
     }
 
+    /// Closes a TCP port. Connections that were accepted before are still answered.
     pub fn stop_listening(&mut self, port: u16, cause: CauseId) {
         let id = self.sandbox.id;
         if self.sandbox.listeners.remove(&port).is_some() {
@@ -84,6 +86,7 @@ impl Kernel<'_> {
             self.finish_socket(socket, SocketOutcome::Reset, Some(cause));
         }
 
+        // Answers to its own requests have nobody left to take them.
         self.sandbox.pending_requests.retain(|_, pending| pending.process != host);
     }
 
@@ -137,12 +140,14 @@ impl Kernel<'_> {
         let reply = body
             .guest_mut()
             .and_then(|guest| guest.serve(socket, &request, &mut GuestContext::new(server, self)));
+        // The process may have exited while it served the request, and then gets no guest back.
         if let Some(process) = self.sandbox.processes.get_mut(&server)
             && matches!(process.body, Body::Running)
         {
             process.body = body;
         }
 
+        // A guest that does not reply now may do so later, or let the client wait for ever.
         if let Some((response, after)) = reply {
             self.respond(socket, response, after);
         }
@@ -237,6 +242,7 @@ impl Kernel<'_> {
         match outgoing {
             Outgoing::Http { to, request: http } if self.is_local_connection(to) => {
                 let socket = SocketId(self.shared.allocate_id());
+                // The client's address is the one that it dialled: loopback, or the Pod's own.
                 let http = HttpRequest { port: to.port(), from: Some(to.ip()), ..http };
                 self.accept_request(socket, http, Some(request), cause);
             }
@@ -250,6 +256,7 @@ impl Kernel<'_> {
             Outgoing::Echo { to } if self.is_local_address(to) => {
                 self.complete_request(request, OutgoingResult::Echo { routers: 0 })
             }
+            // All else is for the cluster's network, which answers through `complete_request`.
             outgoing => self.emit(
                 cause,
                 MachineEventKind::Outgoing { request, sandbox: self.sandbox.id, what: outgoing },
@@ -286,6 +293,7 @@ impl Kernel<'_> {
         Some(result)
     }
 
+    /// Forgets an outbound request. An answer that still arrives is dropped.
     pub fn cancel_request(&mut self, request: OutgoingId) {
         self.sandbox.pending_requests.remove(&request);
     }

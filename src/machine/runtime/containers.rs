@@ -38,6 +38,7 @@ impl Machine {
         if !self.is_on {
             return Err(RuntimeError::Down);
         }
+        // The runtime never pulls by itself; the kubelet has to do that first.
         let image = self.images.get(&config.image).map(Arc::clone);
         let image = image.ok_or_else(|| RuntimeError::ImageMissing(config.image.to_string()))?;
         self.create_from_image(now, sandbox, config, image)
@@ -132,6 +133,7 @@ impl Machine {
     ) -> Result<(), RuntimeError> {
         self.catch_up(now);
         let sandbox = self.sandbox_id_of(id)?;
+        // This comes first, because the command may read its own cgroup through a `hostPath`.
         self.update_host_cgroups(Some(id));
         let mut result = Ok(());
         self.with_kernel(now, sandbox, |kernel| result = kernel.start(id, cause));
@@ -189,6 +191,7 @@ impl Machine {
     pub fn remove_container(&mut self, now: SimTime, id: ContainerId, cause: CauseId) {
         self.catch_up(now);
         let Ok(sandbox) = self.sandbox_id_of(id) else { return };
+        // A record stays, so that its end can still be explained when it is gone.
         if let Some(home) = self.sandboxes.get(&sandbox)
             && let Some(container) = home.containers.get(&id)
         {
@@ -294,6 +297,7 @@ impl Machine {
         exec
     }
 
+    /// The sandbox of a container. It also fails while the machine is off.
     pub(super) fn sandbox_id_of(&self, id: ContainerId) -> Result<SandboxId, RuntimeError> {
         if !self.is_on {
             return Err(RuntimeError::Down);

@@ -29,6 +29,7 @@ pub(super) struct CpuAccounts {
     throttled_percent: u64,
 }
 
+/// The totals of one container since it started.
 #[derive(Clone, Copy, Debug, Default)]
 struct Account {
     settled_at: SimTime,
@@ -36,6 +37,7 @@ struct Account {
     granted: u64,
 }
 
+/// What a container wants for the time since the last settlement.
 struct Demand {
     id: ContainerId,
     micros: u64,
@@ -67,6 +69,7 @@ impl Machine {
                     micros = micros.min(cpu_time(elapsed, limit));
                 }
 
+                // What it does not get now is lost, and is not demanded again.
                 account.demanded = account.demanded.max(demanded);
                 account.settled_at = now;
                 demands.push(Demand {
@@ -136,6 +139,7 @@ fn grant(mut demands: Vec<Demand>, mut left: u64) -> Vec<(ContainerId, u64)> {
         one_side.cmp(&two_side).then(one.id.cmp(&two.id))
     });
 
+    // Each takes at most its share of what is left, so its surplus raises the shares of the rest.
     let mut weights: u64 = demands.iter().map(|demand| demand.weight).sum();
     let mut granted = Vec::with_capacity(demands.len());
     for demand in demands {

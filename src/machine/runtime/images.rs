@@ -30,6 +30,7 @@ impl Machine {
         let reference = parse(image)?;
         let id = PullId(self.allocate_id());
         let pull = Pull { id, reference, credentials, requested_at: now, started_at: now, cause };
+        // The kubelet's `serializeImagePulls`: one slow pull holds up all others on the node.
         if self.config.serialize_pulls && !self.images.running.is_empty() {
             self.images.waiting.push_back(pull);
         } else {
@@ -83,10 +84,12 @@ impl Machine {
         self.images.running.push(pull);
     }
 
+    /// Reports the result of a pull whose time is over, and starts the next that waits.
     pub(super) fn finish_pull(&mut self, now: SimTime, id: PullId) {
         let Some(index) = self.images.running.iter().position(|pull| pull.id == id) else { return };
         let pull = self.images.running.remove(index);
 
+        // The result is decided only now, so a registry or a disk that has failed meanwhile counts.
         let what = match self.images.pull_result(&pull, &self.catalogue, &self.registries) {
             Ok(image) if image.info.size > self.shared.disk.free() => {
                 let full = pull.reference.to_string();
@@ -126,6 +129,7 @@ impl Machine {
         if let Some(image) = self.images.get(image) {
             return Ok(Some(image.info.clone()));
         }
+        // A name that is not valid is an error, and not just a missing image.
         parse(image).map(|_| None)
     }
 

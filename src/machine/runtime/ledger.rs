@@ -34,6 +34,7 @@ pub struct Ledger {
     detached_bytes: u64,
 }
 
+/// What one machine holds, or all of them.
 #[derive(Clone, Copy, Debug, Default)]
 struct Footprint {
     file_bytes: u64,
@@ -67,10 +68,13 @@ impl Ledger {
         }
 
         let activity = machine.shared.activity;
+        // Together, the machines can store only about a quarter of the limit without being
+        // measured.
         let share = Limit::FileBytes.for_nodes(self.nodes) / self.nodes.max(1) / 4;
         if activity < share.clamp(INTERVAL_MIN, INTERVAL_MAX) {
             return false;
         }
+        // Measuring walks through all files, so its cost has to be earned first.
         let entries = self.machines.get(&machine.config.name).map_or(0, |known| known.entries);
         activity >= entries * INTERVAL_PER_ENTRY
     }
@@ -115,6 +119,7 @@ impl Ledger {
         exceeded
     }
 
+    /// Replaces the machine's share of the total by what it holds now.
     fn update(&mut self, machine: &Machine) {
         let new = machine.footprint();
         let old = self.machines.insert(Arc::clone(&machine.config.name), new).unwrap_or_default();
@@ -146,6 +151,7 @@ impl Machine {
                 files.add(pod_files, None);
             }
             for container in sandbox.containers.values() {
+                // What a container still shares with its image is not its own.
                 files.add(&container.root, Some(&container.image.root));
                 footprint.file_bytes += container.log.held_bytes();
                 footprint.memory_bytes += sandbox.held_bytes(container.id);

@@ -102,6 +102,7 @@ impl Machine {
         self.update_host_cgroups(None);
     }
 
+    /// Resets the connections into a sandbox that were still waiting for an answer.
     fn drop_sockets_of(&mut self, now: SimTime, id: SandboxId) {
         let own = self.sockets.iter().filter(|(_, sandbox)| **sandbox == id);
         let lost: Vec<SocketId> = own.map(|(socket, _)| *socket).collect();
@@ -123,6 +124,7 @@ impl Machine {
 
     /// The sandboxes of the Pod with this UID, oldest first.
     pub fn sandboxes_of(&self, uid: &str) -> impl Iterator<Item = &Sandbox> {
+        // The hashes spare a look into every sandbox of the machine. Two UIDs may share one.
         let hash = fnv::hash_64a(uid.as_bytes());
         let candidates = self.pod_hashes.iter().filter(move |(_, other)| **other == hash);
         candidates
@@ -181,6 +183,7 @@ impl Machine {
         self.dialled.clear();
         self.sockets.clear();
 
+        // No timer survives: neither a pull nor a sleeping process may wake up after the boot.
         self.shared.agenda = Agenda::new();
         self.shared.memory_used = 0;
         self.shared.host_ports.clear();
@@ -204,6 +207,7 @@ impl Machine {
     }
 }
 
+/// Starts PID 1 of a Pod that shares its PID namespace.
 fn start_pause(kernel: &mut Kernel<'_>, cause: CauseId) {
     let command = described_command(pause(), Arc::new(["/pause".to_owned()]));
     let process = FirstProcess {

@@ -22,6 +22,7 @@ impl Machine {
         if self.is_unreachable(sandbox) {
             self.emit_unreachable(now, socket, cause);
         } else {
+            // Noted first, because a refusal comes during the call below.
             self.sockets.insert(socket, sandbox);
             self.with_kernel(now, sandbox, |kernel| {
                 kernel.accept_request(socket, request, None, cause)
@@ -101,6 +102,7 @@ impl Machine {
     /// Cancels a connection; no event follows.
     pub fn close_socket(&mut self, now: SimTime, socket: SocketId) {
         self.catch_up(now);
+        // The socket may come from `dial`, and then has the number of its request.
         self.dialled.remove(&OutgoingId(socket.0));
         if let Some(sandbox) = self.sockets.remove(&socket) {
             self.with_kernel(now, sandbox, |kernel| kernel.abort_connection(socket));
@@ -128,6 +130,7 @@ impl Machine {
         if let Some(sandbox) = self.outgoing_requests.remove(&request) {
             self.with_kernel(now, sandbox, |kernel| kernel.complete_request(request, result));
         } else if let Some(since) = self.dialled.remove(&request) {
+            // No process waits for it, so the caller of `dial` is told by an event.
             let outcome = match result {
                 OutgoingResult::Http(response) => SocketOutcome::Answered(response),
                 OutgoingResult::Connected => SocketOutcome::Connected,
@@ -144,6 +147,7 @@ impl Machine {
         }
     }
 
+    /// Whether the machine is off, or the sandbox is gone or has lost its network.
     fn is_unreachable(&self, sandbox: SandboxId) -> bool {
         !self.is_on || !self.sandboxes.get(&sandbox).is_some_and(|sandbox| sandbox.is_ready)
     }
