@@ -149,9 +149,11 @@ impl SampleApiServer {
         Ok((201, stored))
     }
 
+    /// Stores an object. `old_meta` has the fields that an update must keep.
     fn store(&mut self, key: Key, object: Value, old_meta: &Value) -> Result<Answer, Answer> {
         let meta: ObjectMeta =
             serde_json::from_value(object["metadata"].clone()).map_err(bad_request)?;
+        // A write without a `resourceVersion` is unconditional.
         if meta.resource_version.is_some_and(|version| old_meta["resourceVersion"] != version) {
             return Err(key.failure(409, "Conflict", "has been modified"));
         }
@@ -176,6 +178,7 @@ impl SampleApiServer {
 }
 
 impl Key {
+    /// Reads what follows the version in a URL. Flunders are namespaced, and Fischers are not.
     fn parse(path: &[&str]) -> Option<Self> {
         let (kind, namespace, name) = match *path {
             ["flunders"] => ("Flunder", "", ""),

@@ -19,8 +19,10 @@ const CONNECT_TIMEOUT: SimDuration = SimDuration::from_secs(127);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Received {
     Bytes(Vec<u8>),
+    /// The name did not resolve.
     UnknownHost,
     Refused,
+    /// The server closed or reset the connection without an answer.
     Closed,
     NoRoute,
     TimedOut,
@@ -74,7 +76,9 @@ pub struct Connection {
 #[derive(Clone, Debug)]
 enum State {
     Idle,
+    /// The request waits for the address; without one, the client only connects.
     Resolving(Box<Resolver>, Option<Box<HttpRequest>>),
+    /// With the time at which the client gives up.
     AwaitingReply(OutgoingId, SimTime),
 }
 
@@ -108,6 +112,7 @@ impl Connection {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) {
+        // An address or a name in `/etc/hosts` needs no DNS query.
         match self.address.or_else(|| resolve_locally(&self.name, kernel)) {
             Some(address) => self.send_to(address, request, host, kernel),
             None => {
@@ -130,6 +135,7 @@ impl Connection {
             Some(request) => Outgoing::Http { to, request },
             None => Outgoing::Tcp { to },
         };
+        // The timeout starts here, so the time of the DNS lookup does not count towards it.
         self.state =
             State::AwaitingReply(kernel.send_request(host, outgoing), kernel.now + self.timeout);
     }
@@ -175,6 +181,7 @@ impl Connection {
             self.send_to(address, unsent, host, kernel);
         }
 
+        // Nothing was sent, so no answer can come.
         let State::AwaitingReply(request, deadline) = self.state else {
             return Ok(Err(Received::Closed));
         };

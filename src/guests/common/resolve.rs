@@ -16,6 +16,7 @@ const TIMEOUT: SimDuration = SimDuration::from_secs(5);
 /// A DNS lookup in progress.
 #[derive(Clone, Debug)]
 pub struct Resolver {
+    /// The full names to query, in the order of the search list.
     candidates: Vec<String>,
     next: usize,
     record: RecordType,
@@ -26,6 +27,7 @@ pub struct Resolver {
     timeout: SimDuration,
     /// The name as given. The C library still queries it when a search list candidate times out.
     bare_name: Option<String>,
+    /// A server has failed for some candidate, so "not found" would not be certain.
     has_failed: bool,
     pending: Option<(OutgoingId, SimTime)>,
     /// The source port, if it is fixed.
@@ -126,6 +128,7 @@ impl Resolver {
                     }
                     self.move_to(self.next + 1);
                 }
+                // A refusal counts as a failed try, without the wait for the timeout.
                 Some(_) if self.is_last_try() => return Resolution::Refused,
                 Some(_) => self.failed_attempts += 1,
                 None if kernel.now >= deadline => {

@@ -85,6 +85,7 @@ impl Program {
         });
         let (outcome, latency) = match outcome {
             Ok(decided) => decided,
+            // A broken rules file makes a failing webhook, so its `failurePolicy` decides.
             Err(error) => {
                 write_line(host, 2, &format!("webhook: {error}"), kernel);
                 return Some((json_response(500, &error), DEFAULT_LATENCY));
@@ -119,6 +120,7 @@ fn read_rules(path: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Vec<
 
     let text = String::from_utf8_lossy(&bytes);
     let documents = yaml::read(path, &text).map_err(|error| error.to_string())?;
+    // An empty file has no rules.
     let value = documents.into_iter().next().map_or(Value::Null, |document| document.value);
     match value {
         Value::Null => Ok(Vec::new()),
@@ -193,6 +195,7 @@ fn apply_rules(
     if let Some(rejection) = rejection {
         response["status"] = rejection;
     } else if !patch.is_empty() {
+        // A refusal carries no patch. The API server expects a patch in base64.
         response["patchType"] = "JSONPatch".into();
         response["patch"] = json!(ByteString(Value::from(patch).to_string().into_bytes()));
     }

@@ -39,6 +39,7 @@ impl Shell {
                 self.push_compound(node, host, kernel)
             }
             Command::Compound(node, redirects) => {
+                // The redirections have words to expand, which may pause, so they get a frame.
                 let node = Arc::clone(node);
                 let redirects = Arc::clone(redirects);
                 self.frames.push(Frame::Redirecting { node, redirects, memo: Memo::new() });
@@ -61,6 +62,7 @@ impl Shell {
         }
     }
 
+    /// Starts a compound command. Its own frame goes below its condition, and reads the status.
     pub fn push_compound(
         &mut self,
         node: &Arc<Compound>,
@@ -152,11 +154,13 @@ impl Shell {
         // The words are expanded once, before the first iteration.
         let values = match (values, words) {
             (Some(values), _) => values,
+            // `for x; do` goes through the positional parameters.
             (None, None) => self.state.positional.to_vec(),
             (None, Some(words)) => {
                 let found = self.expander(&mut memo, host, kernel).arguments(words);
                 match found {
                     Ok(values) => {
+                        // A loop over no words succeeds.
                         self.state.status = 0;
                         values
                     }
@@ -277,6 +281,7 @@ impl Shell {
             }
             Ok((status, bodies)) => {
                 self.state.status = status;
+                // In reverse, so that the first body is on top of the stack.
                 self.frames.extend(bodies.into_iter().rev().map(Frame::list));
                 Flow::Continue
             }
@@ -330,6 +335,7 @@ impl Shell {
             .take_while(|frame| !matches!(frame, Frame::Function { .. } | Frame::Trap { .. }));
         let depth = reachable.filter(|frame| frame.is_loop()).count();
 
+        // `break 5` in two loops leaves both, and is no error.
         let mut left = levels.min(depth);
         while left > 0 {
             let Some(frame) = self.frames.pop() else { return };
@@ -387,6 +393,7 @@ fn select_case_bodies(
         }
         if is_match {
             bodies.extend(branch.body.clone());
+            // `;&` runs the next body without a test, and `;;&` goes on testing.
             falls_through = branch.next == CaseTerminator::FallThrough;
             if branch.next == CaseTerminator::End {
                 break;
@@ -396,6 +403,7 @@ fn select_case_bodies(
     Ok((0, bodies))
 }
 
+/// `((…))`: its status is 0 if the value is not 0.
 fn eval_arithmetic(
     expander: &mut Expander<'_, '_>,
     word: &Word,
@@ -427,6 +435,7 @@ fn eval_test(expander: &mut Expander<'_, '_>, test: &Test) -> Result<bool, Pause
         Test::Binary(operator, left, right) => {
             let left = expander.text(left)?;
             match operator.as_str() {
+                // Unlike in `[`, the right side is a pattern.
                 "==" | "=" => pattern::matches(&expander.pattern(right)?, &left),
                 "!=" => !pattern::matches(&expander.pattern(right)?, &left),
                 "=~" => {

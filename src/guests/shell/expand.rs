@@ -79,6 +79,7 @@ impl Piece {
     }
 }
 
+/// One attempt to expand words. After a pause, a new one starts again with the same memo.
 pub struct Expander<'a, 'm> {
     pub state: &'a mut State,
     /// The frames below, for `$FUNCNAME`.
@@ -99,6 +100,7 @@ impl Expander<'_, '_> {
         let mut arguments = Vec::new();
         let mut bytes = 0;
         for word in words {
+            // The `a=$b` of `export a=$b` stays one argument.
             if word.is_assignment {
                 arguments.push(self.text(word)?);
                 continue;
@@ -111,6 +113,7 @@ impl Expander<'_, '_> {
                 bytes += field.text.len();
                 match self.glob(&field) {
                     Some(files) => arguments.extend(files),
+                    // A pattern that matches no file stays as it is.
                     None => arguments.push(field.text),
                 }
             }
@@ -161,6 +164,7 @@ impl Expander<'_, '_> {
         )
     }
 
+    /// The expanded parts of a word, before they are joined or split.
     pub fn pieces(&mut self, word: &Word) -> Result<Vec<Piece>, Pause> {
         let mut pieces = Vec::new();
         for part in &word.parts {
@@ -169,6 +173,7 @@ impl Expander<'_, '_> {
         Ok(pieces)
     }
 
+    /// Expands a word and splits it at `$IFS`.
     fn fields(&mut self, word: &Word) -> Result<Vec<Field>, Pause> {
         let was_text = std::mem::replace(&mut self.is_text, false);
         let separators = self.separators();
@@ -195,6 +200,7 @@ impl Expander<'_, '_> {
 
     /// `$IFS`
     pub(super) fn separators(&self) -> String {
+        // Only an unset `IFS` means the default; an empty one turns splitting off.
         self.state.value("IFS").map_or(" \t\n".to_owned(), |value| value.to_string())
     }
 
@@ -202,6 +208,7 @@ impl Expander<'_, '_> {
         Ok(match part {
             Part::Text(text) => vec![Piece::new(text, PieceKind::Literal)],
             Part::Quoted(text) => vec![Piece::new(text, PieceKind::Quoted)],
+            // A home directory is not split, even if it has a space in its name.
             Part::Tilde(name) => vec![Piece::new(self.expand_tilde(name)?, PieceKind::Quoted)],
             Part::Bad(text) => {
                 let text = self
@@ -218,6 +225,7 @@ impl Expander<'_, '_> {
                 // The shell runs the list, adds its output to the memo, and starts again.
                 let output = self.memoized(|_| Err(Pause::Substitute(Arc::clone(list))))?;
                 let text = text_of(output).unwrap_or_default();
+                // The newlines at the end of the output are dropped, and all others stay.
                 vec![Piece::expanded(text.trim_end_matches('\n'), *quotes)]
             }
             Part::Process(list, is_input) => {

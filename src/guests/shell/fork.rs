@@ -41,6 +41,7 @@ impl Shell {
         };
 
         child.state.subshell_depth += 1;
+        // The parent's jobs are not its children, so it could not wait for them.
         child.state.jobs.clear();
         child.state.is_interactive = false;
         // What was trapped has its default action again; what was ignored stays ignored.
@@ -94,6 +95,7 @@ impl Shell {
 
             let pid = process.pid;
             self.state.last_background = Some(pid);
+            // A job's number is one above the highest that is still in use.
             let running = self.state.jobs.iter().filter(|job| !job.is_waited);
             let number = running.map(|job| job.number).max().unwrap_or(0) + 1;
             self.state.jobs.push(Job {
@@ -116,6 +118,7 @@ impl Shell {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Flow {
+        // Without a fork, `cd` and assignments change this shell.
         if let [command] = pipeline.commands.as_slice() {
             if pipeline.is_negated {
                 self.frames.push(Frame::Not);
@@ -133,6 +136,7 @@ impl Shell {
                 first: Pipeline { is_negated: false, commands: vec![command.clone()] },
                 rest: Vec::new(),
             };
+            // Every member is a subshell, even the last, so `echo x | read v` sets nothing here.
             let frames = vec![Frame::Chain { chain: Arc::new(chain), next: 0 }];
             let Some(child) = self.fork(frames, host, kernel) else {
                 // No process has taken these ends, so nobody else would close them.
@@ -247,11 +251,13 @@ impl Shell {
         kernel: &mut Kernel<'_>,
     ) -> Flow {
         let (reading, writing) = kernel.pipe();
+        // For `<(…)` the child writes to its output; for `>(…)` it reads its input.
         let (own, other, descriptor) =
             if is_input { (reading, writing, 1) } else { (writing, reading, 0) };
         let Some(child) = self.fork(vec![Frame::list(items)], host, kernel) else {
             kernel.release(reading);
             kernel.release(writing);
+            // The command whose word needed the file is given up.
             self.frames.pop();
             self.fork_failed(host, kernel);
             return Flow::Continue;
@@ -295,6 +301,7 @@ impl Shell {
     ) -> Flow {
         while !is_eof {
             match kernel.read(pipe, usize::MAX) {
+                // `$(yes)` never ends, so the shell is killed as if it had run out of memory.
                 Ok(ReadOutcome::Bytes(_)) if output.len() > HEAP_MAX => {
                     kernel.kill_for_variables(host);
                     return Flow::Die(ExitStatus::OomKilled);
@@ -330,6 +337,7 @@ impl Shell {
                 memo.push(MemoValue::Text(Some(text)));
             }
             if let Frame::Simple { substituted, .. } = frame {
+                // A command that only assigns, like `a=$(false)`, takes this status as its own.
                 *substituted = Some(exit.code());
             }
         }
@@ -364,6 +372,7 @@ impl Shell {
         self.may_exec
             && self.exit_status.is_none()
             && self.pending_traps.is_empty()
+            // A trap needs the shell to be there still; a signal that is ignored does not.
             && self.state.traps.values().all(|action| action.is_empty())
             && self.frames.iter().all(|frame| match frame {
                 Frame::Chain { chain, next } => *next > chain.rest.len(),

@@ -29,6 +29,7 @@ impl Expander<'_, '_> {
         }
 
         let value = self.value_of(name)?;
+        // With a colon, as in `${x:-word}`, an empty value counts as unset.
         let is_missing = |colon: &Colon| match colon {
             Colon::With => value.as_ref().is_none_or(String::is_empty),
             Colon::Without => value.is_none(),
@@ -57,6 +58,7 @@ impl Expander<'_, '_> {
             Operation::Alternative(_, word) => return self.operand(word, quotes),
             // These deal with an unset parameter themselves, so `set -u` does not apply.
             Operation::Default(..) | Operation::Assign(..) | Operation::ErrorIfUnset(..) => {}
+            // `$@` without parameters is no error under `set -u`.
             _ if value.is_none()
                 && !matches!(name, Name::Each | Name::Joined | Name::Elements(..)) =>
             {
@@ -73,6 +75,7 @@ impl Expander<'_, '_> {
     fn is_multi_valued(&self, name: &Name, operation: &Operation, quotes: Quotes) -> bool {
         let is_each = match name {
             Name::Each | Name::Elements(_, false) => true,
+            // `$*` gives several fields too, unless it is quoted or one string is wanted.
             Name::Joined | Name::Elements(_, true) => quotes == Quotes::Outside && !self.is_text,
             _ => false,
         };
@@ -122,6 +125,7 @@ impl Expander<'_, '_> {
                 Err(_) => Vec::new(),
             };
         } else if !matches!(operation, Operation::Value | Operation::Keys) {
+            // Any other operation applies to each value by itself.
             values = values
                 .into_iter()
                 .map(|value| self.apply_operation(value, operation))
@@ -136,6 +140,7 @@ impl Expander<'_, '_> {
         Ok(pieces.filter(|piece| quotes == Quotes::Inside || !piece.text.is_empty()).collect())
     }
 
+    /// `${#x}`: the characters of a value, or the elements of a list.
     fn length(&mut self, name: &Name) -> Result<usize, Pause> {
         if matches!(name, Name::Each | Name::Joined | Name::Elements(..)) {
             return self.list_values(name).map(|values| values.len());
@@ -165,6 +170,7 @@ impl Expander<'_, '_> {
         ))
     }
 
+    /// `${!x}`: the value of the variable or positional parameter that `x` names.
     fn indirect(&mut self, name: &Name, quotes: Quotes) -> Result<Vec<Piece>, Pause> {
         let target = self.value_of(name)?.unwrap_or_default();
         if target.is_empty() {
@@ -245,6 +251,7 @@ impl Expander<'_, '_> {
         })
     }
 
+    /// An offset or a length, which is an arithmetic expression.
     fn number(&mut self, word: &Word) -> Result<i64, Pause> {
         let text = self.text(word)?;
         self.eval_arithmetic(&text)
@@ -296,6 +303,7 @@ impl Expander<'_, '_> {
             "BASH" if is_bash => "/bin/bash".into(),
             "SHLVL" if is_bash => "1".into(),
             "BASH_SUBSHELL" if is_bash => self.state.subshell_depth.to_string(),
+            // Without a subscript, an array stands for its first element.
             _ if is_bash => return self.dynamic_array(name).into_iter().next(),
             _ => return None,
         })

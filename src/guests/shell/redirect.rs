@@ -28,9 +28,11 @@ pub enum Target {
 }
 
 impl Expander<'_, '_> {
+    /// Expands the words of redirections. Nothing is opened yet, since the expansion may pause.
     pub fn expand_redirects(&mut self, redirects: &[Redirect]) -> Result<Vec<Target>, Pause> {
         let mut targets = Vec::new();
         for Redirect { descriptor, action } in redirects {
+            // Without a number, `<` is for standard input and `>` for standard output.
             let input = descriptor.unwrap_or(0);
             let output = descriptor.unwrap_or(1);
             let new =
@@ -38,6 +40,7 @@ impl Expander<'_, '_> {
             targets.push(match action {
                 RedirectAction::Read(word) => self.file(input, word, OpenMode::Read)?,
                 RedirectAction::Write(word) => self.file(output, word, new)?,
+                // `>|` overwrites in spite of `set -C`.
                 RedirectAction::Clobber(word) => self.file(output, word, OpenMode::Write)?,
                 RedirectAction::Append(word) => self.file(output, word, OpenMode::Append)?,
                 RedirectAction::ReadWrite(word) => self.file(input, word, OpenMode::ReadWrite)?,
@@ -83,6 +86,7 @@ impl Shell {
         kernel: &mut Kernel<'_>,
     ) -> Result<SavedDescriptors, String> {
         let mut saved = SavedDescriptors::new();
+        // The order counts: `2>&1 >file` leaves the errors where the output was before.
         for target in targets {
             if let Err(error) = self.redirect_one(target, &mut saved, host, kernel) {
                 Self::restore_descriptors(saved, host, kernel);
@@ -116,6 +120,7 @@ impl Shell {
                 let open = kernel.open_kind(OpenKind::Text(text.as_bytes().into(), 0));
                 replace_descriptor(*descriptor, Some(open), saved, host, kernel);
             }
+            // `2>&-` closes it.
             Target::Duplicate(descriptor, source) if source == "-" => {
                 replace_descriptor(*descriptor, None, saved, host, kernel);
             }

@@ -171,6 +171,7 @@ pub struct Job {
     pub is_waited: bool,
 }
 
+/// The state of a shell. What is large is behind an `Arc`, so that a subshell copies little.
 #[derive(Clone, Debug)]
 pub struct State {
     pub dialect: Dialect,
@@ -226,6 +227,7 @@ impl Variable {
         let elements = self.elements.iter().flat_map(|elements| elements.values());
         self.value.iter().chain(elements).map(|text| text.len()).sum()
     }
+
     #[must_use]
     pub fn text(&self) -> Option<&Arc<str>> {
         self.value.as_ref()
@@ -264,6 +266,7 @@ impl State {
         self.entry(name)
     }
 
+    /// Like [`Self::variable_mut`], for a change that the environment does not see.
     fn entry(&mut self, name: &str) -> &mut Variable {
         Arc::make_mut(&mut self.variables).entry(name.to_owned()).or_default()
     }
@@ -293,6 +296,7 @@ impl State {
         };
 
         match &mut variable.elements {
+            // Assigning to an array without a subscript sets its element 0.
             Some(elements) => {
                 drop(Arc::make_mut(elements).insert(Subscript::Index(0), value.into()))
             }

@@ -36,6 +36,7 @@ pub(super) struct Etcdctl {
     is_started: bool,
 }
 
+/// One request to one endpoint.
 #[derive(Clone, Debug)]
 struct MemberCall {
     endpoint: String,
@@ -80,7 +81,7 @@ impl MemberCall {
         has_certificate: bool,
     ) -> Result<EtcdResponse, CallError> {
         match received {
-            // What is no etcd never gives the client an answer that it can use.
+            // If the peer is not etcd, the real client waits in vain until its deadline.
             Received::Bytes(bytes) => {
                 serde_json::from_slice(bytes).map_err(|_| CallError::DeadlineExceeded)
             }
@@ -133,6 +134,7 @@ impl Etcdctl {
     ) {
         let is_for_each =
             matches!(call, Call::Status | Call::Defragment | Call::Health | Call::MoveLeader(_));
+        // With `--cluster` this is only the call for the members, which any one of them can answer.
         let count = if is_for_each && !self.options.all_members { endpoints.len() } else { 1 };
 
         let request =
@@ -216,6 +218,7 @@ impl Etcdctl {
         for MemberCall { endpoint, call, response, .. } in &calls {
             let Some(Response { result, at }) = response else { continue };
             match result {
+                // These are collected, since they are printed as one table.
                 Ok(EtcdResponse::Status(status)) => {
                     statuses.push((endpoint.clone(), status.clone()))
                 }

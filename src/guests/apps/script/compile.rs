@@ -67,6 +67,7 @@ pub(super) fn compile(source: &str, language: BuiltinKind) -> Option<Vec<Instruc
 }
 
 impl Compiler<'_> {
+    /// Compiles lines until one is indented by less than `least_indent`.
     fn block(&mut self, least_indent: usize) -> Option<()> {
         while self.lines.front().is_some_and(|line| line.indent >= least_indent) {
             let Line { indent, mut tokens } = self.lines.pop_front()?;
@@ -100,6 +101,7 @@ impl Compiler<'_> {
         let condition = Expression::parse(tokens)?;
         let test = self.reserve();
         self.suite(indent, tokens)?;
+        // A branch that has run jumps over the `elif` and `else` after it.
         let skip = self.reserve();
         self.code[test] = Instruction::JumpUnless(condition, self.code.len());
 
@@ -118,6 +120,7 @@ impl Compiler<'_> {
         Some(())
     }
 
+    /// `for name in range(…)`, without a step.
     fn range(&mut self, indent: usize, tokens: &mut Tokens<'_>) -> Option<()> {
         let name = tokens.take()?;
         tokens.expect(&["in", "range"])?;
@@ -189,6 +192,7 @@ impl Compiler<'_> {
             | (Ruby, "exit") => Instruction::Exit(
                 Expression::parse_arguments(tokens)?.pop().unwrap_or(Expression::number(0)),
             ),
+            // A dotted name that is not listed above belongs to a library that is not modelled.
             (_, name) if name.contains('.') => return None,
             (_, name) if tokens.eat("=") => {
                 Instruction::Assign(name.into(), Expression::parse(tokens)?)
@@ -201,6 +205,7 @@ impl Compiler<'_> {
         Some(())
     }
 
+    /// `setTimeout(() => …, delay)` or `setInterval`. A second timer is not modelled.
     fn set_timer(&mut self, repeats: bool, tokens: &mut Tokens<'_>) -> Option<()> {
         tokens.expect(&["(", "(", ")", "=>"])?;
         let start = self.reserve();

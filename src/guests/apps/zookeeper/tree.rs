@@ -50,6 +50,7 @@ impl Default for Tree {
     }
 }
 
+/// The parent of `/a` is `/`, so the first slash stays.
 fn parent(path: &str) -> &str {
     &path[..path.rfind('/').map_or(0, |at| at.max(1))]
 }
@@ -75,6 +76,7 @@ impl Tree {
         }))
     }
 
+    /// Runs any command that is no read. Even one that fails takes a transaction.
     pub(crate) fn write(&mut self, words: &[&str], unix_millis: i64) -> Response {
         self.zxid = self.zxid.saturating_add(1);
         let stamp = (self.zxid, unix_millis);
@@ -137,6 +139,7 @@ impl Tree {
         Ok(format!("Created {path}\n"))
     }
 
+    /// Notes that the children of the parent have changed. Fails if there is no parent.
     fn update_parent(&mut self, path: &str) -> Result<(), String> {
         let node = self.nodes.get_mut(parent(path)).ok_or_else(|| missing(path))?;
         node.children_zxid = self.zxid;

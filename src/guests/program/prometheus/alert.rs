@@ -116,6 +116,7 @@ impl Alerts {
             alert.summary = summary;
             alert.value = value;
 
+            // Without `for` it fires at the first evaluation.
             if alert.fired_at.is_none() && now.since(alert.since) >= rule.hold_duration {
                 alert.fired_at = Some(now);
                 changed.push(alert.clone());
@@ -159,6 +160,7 @@ fn expand_template(text: &str, labels: &Labels, value: f64) -> Arc<str> {
     while let Some((before, after)) = rest.split_once("{{") {
         filled += before;
         let Some((inside, tail)) = after.split_once("}}") else {
+            // Braces that are never closed are text.
             filled += "{{";
             rest = after;
             continue;

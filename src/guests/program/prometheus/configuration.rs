@@ -69,6 +69,7 @@ enum RelabelAction {
     LabelMap,
 }
 
+/// `prometheus.yml` as it is written. The types below are its parts.
 #[derive(Deserialize, Default)]
 #[serde(default)]
 struct File {
@@ -103,6 +104,7 @@ struct Targets {
     targets: Vec<String>,
 }
 
+/// An item of `metric_relabel_configs`.
 #[derive(Deserialize, Default)]
 #[serde(default)]
 struct Change {
@@ -125,6 +127,7 @@ struct RuleGroup {
     rules: Vec<RuleText>,
 }
 
+/// A rule as it is written.
 #[derive(Deserialize, Default)]
 #[serde(default)]
 struct RuleText {
@@ -165,6 +168,7 @@ impl Configuration {
 
 impl Scrape {
     fn into_job(self) -> Result<Job, String> {
+        // A job has one kind of targets here: the first discovery, or else its static list.
         let role = match self.kubernetes_sd_configs.first().map(|found| found.role.as_str()) {
             None => {
                 Role::Static(self.static_configs.into_iter().flat_map(|one| one.targets).collect())
@@ -214,6 +218,7 @@ impl Relabel {
     /// Returns the changed labels, or `None` if the series is dropped.
     #[must_use]
     pub fn apply(&self, mut labels: Labels) -> Option<Labels> {
+        // A label that is missing counts as empty; `;` is the default `separator`.
         let values =
             self.sources.iter().map(|name| labels.get(name.as_str()).map_or("", |value| &**value));
         let joined = values.collect::<Vec<_>>().join(";");
@@ -222,6 +227,7 @@ impl Relabel {
             RelabelAction::Keep if !self.pattern.is_match(&joined) => return None,
             RelabelAction::Drop if self.pattern.is_match(&joined) => return None,
             RelabelAction::Keep | RelabelAction::Drop => {}
+            // The metric's name is never dropped here.
             RelabelAction::LabelDrop => {
                 labels.retain(|name, _| &**name == NAME || !self.pattern.is_match(name))
             }

@@ -87,6 +87,7 @@ fn eval_call(
         "time" => Value::Scalar(podlab_model::time::timestamp(now).as_millisecond() as f64 / 1e3),
         "vector" => Value::Vector(vec![(Labels::new(), eval_scalar(&arguments[0], store, now)?)]),
         "scalar" => {
+            // `scalar` is NaN unless there is exactly one series.
             let all = eval_vector(&arguments[0], store, now)?;
             Value::Scalar(if all.len() == 1 { all[0].1 } else { f64::NAN })
         }
@@ -104,7 +105,7 @@ fn eval_call(
                 all.into_iter().map(|(labels, value)| (drop_name(labels), value.round())).collect(),
             )
         }
-        // The parser knows no other function than `histogram_quantile`.
+        // Of the functions that the parser knows, only `histogram_quantile` is left.
         _ => Value::Vector(quantiles(
             eval_scalar(&arguments[0], store, now)?,
             eval_vector(&arguments[1], store, now)?,
@@ -112,6 +113,7 @@ fn eval_call(
     })
 }
 
+/// Applies a function such as `rate` to the samples of each series within `range`.
 fn over_time(
     name: &str,
     matchers: &[Matcher],
@@ -142,6 +144,7 @@ fn quantiles(share: f64, buckets: Vec<(Labels, f64)>) -> Vec<(Labels, f64)> {
     let mut groups: SortedMap<Labels, Vec<(f64, f64)>> = SortedMap::new();
     for (labels, value) in buckets {
         let mut labels = drop_name(labels);
+        // A series without `le` is no bucket, and is ignored.
         let Some(bound) = labels.remove("le") else { continue };
         let bound =
             if &*bound == "+Inf" { f64::INFINITY } else { bound.parse().unwrap_or(f64::NAN) };
@@ -154,6 +157,7 @@ fn quantiles(share: f64, buckets: Vec<(Labels, f64)>) -> Vec<(Labels, f64)> {
         .collect()
 }
 
+/// The labels by which `by`, `without`, `on` and `ignoring` put series together.
 fn group_key(labels: &Labels, group: &Group) -> Labels {
     let mut key = labels.clone();
     key.retain(|name, _| match group {
@@ -263,6 +267,7 @@ fn match_vectors(
     left: Vec<(Labels, f64)>,
     right: Vec<(Labels, f64)>,
 ) -> Result<Value, String> {
+    // Without `on` or `ignoring`, all labels but the metric name have to be equal.
     let group = binary.matching.clone().unwrap_or_else(|| Group::Without(Vec::new()));
     if matches!(binary.operator, Operator::Or | Operator::And | Operator::Unless) {
         return Ok(Value::Vector(combine_sets(binary.operator, &group, left, right)));
@@ -280,6 +285,7 @@ fn match_vectors(
     let mut results = Vec::new();
     for (labels, value) in left {
         let key = group_key(&labels, &group);
+        // A series without a partner is left out of the result.
         let Some(other) = others.get(&key) else { continue };
         if !seen.insert(key.clone()) {
             return Err(

@@ -64,6 +64,7 @@ impl Monitor {
             Err(error) => {
                 let log =
                     log_line(now, "ERROR", &format!("Error reloading config\" err={error:?}"));
+                // The same broken file is reported once, and not at every scrape.
                 let is_known = self.loaded_files == all;
                 self.config_error = Some(error);
                 self.loaded_files = all;
@@ -130,6 +131,7 @@ impl Monitor {
             }
         }
 
+        // The rules run last, so their results are stored only with the next round.
         self.add_internal_series(&mut samples);
         self.store.append(now, samples.into_iter().collect());
         self.evaluate_rules(now)
@@ -231,11 +233,13 @@ impl Monitor {
 fn add_scrape(job: &Job, target: ScrapeResult, samples: &mut SortedMap<Labels, f64>) {
     let target_labels = labels([("job", &*job.name), ("instance", &target.instance)]);
 
+    // `up` is not relabeled, so no rule can drop it.
     let mut up = target_labels.clone();
     up.insert(NAME.into(), "up".into());
     *samples.entry(up).or_default() += f64::from(u8::from(target.is_up));
 
     for (mut labels, value) in target.samples {
+        // A label that the sample has already is kept, as with `honor_labels`.
         for (name, text) in &target_labels {
             labels.entry(Arc::clone(name)).or_insert_with(|| Arc::clone(text));
         }

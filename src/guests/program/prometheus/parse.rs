@@ -71,6 +71,7 @@ fn tokenize(text: &str) -> Result<Vec<(usize, Token)>, String> {
         } else if first == '#' {
             at += length_while(rest, |c| c != '\n');
         } else if first.is_ascii_alphabetic() || first == '_' {
+            // Colons are for the names of recording rules, such as `job:errors:rate5m`.
             let length = length_while(rest, |c| c.is_ascii_alphanumeric() || c == '_' || c == ':');
             tokens.push((at, Token::Identifier(rest[..length].to_owned())));
             at += length;
@@ -83,6 +84,7 @@ fn tokenize(text: &str) -> Result<Vec<(usize, Token)>, String> {
             tokens.push((at, token));
             at += length;
         } else if matches!(first, '"' | '\'' | '`') {
+            // Escapes are not read: a string ends at the next quote of its kind.
             let Some(length) = rest[1..].find(first) else {
                 return Err(error(text, at, "unterminated quoted string"));
             };
@@ -124,6 +126,7 @@ impl Parser<'_> {
         self.tokens.get(self.next).map(|(_, token)| token)
     }
 
+    /// An error at the next token, or at the end of the text.
     fn fail<T>(&self, message: &str) -> Result<T, String> {
         let at = self.tokens.get(self.next).map_or(self.text.len(), |(at, _)| *at);
         Err(error(self.text, at, message))
@@ -149,6 +152,7 @@ impl Parser<'_> {
         is_match
     }
 
+    /// The next token as a binary operator. It is not consumed.
     fn operator(&self) -> Option<Operator> {
         Some(match self.peek()? {
             Token::Identifier(word) => match word.as_str() {
@@ -237,6 +241,7 @@ impl Parser<'_> {
                 if AGGREGATIONS.contains(&word.as_str()) {
                     return self.aggregate(word);
                 }
+                // A name without a parenthesis after it is a metric.
                 if self.peek() != Some(&Token::Symbol("(")) {
                     return self.selector(Some(&word));
                 }
@@ -264,6 +269,7 @@ impl Parser<'_> {
         Ok(all)
     }
 
+    /// A list of label names in parentheses, as after `by` or `on`.
     fn names(&mut self) -> Result<Vec<Arc<str>>, String> {
         self.expect("(")?;
         let mut names = Vec::new();
@@ -322,6 +328,7 @@ impl Parser<'_> {
         }
 
         if self.eat("{") {
+            // A comma may follow the last matcher.
             while !self.eat("}") {
                 matchers.push(self.matcher()?);
                 if !self.eat(",") {
@@ -359,6 +366,7 @@ impl Parser<'_> {
         let Some(Token::Text(value)) = self.peek().cloned() else {
             return self.fail("expected a string in quotes");
         };
+        // A pattern has to match the whole value.
         let pattern = match is_pattern.then(|| regex::Regex::new(&format!("^(?:{value})$"))) {
             Some(Err(cause)) => return self.fail(&format!("error parsing regexp: {cause}")),
             Some(Ok(pattern)) => Some(pattern),

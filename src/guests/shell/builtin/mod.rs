@@ -119,6 +119,7 @@ impl Shell {
 
         let arguments = &argv[1..];
         match argv[0].as_str() {
+            // `enable` and `shopt` are accepted, and change nothing.
             ":" | "enable" | "shopt" => Outcome::status(0),
             "alias" | "unalias" => self.builtin_alias(argv),
             "bg" | "fg" | "disown" | "jobs" => self.builtin_jobs(argv, host, kernel),
@@ -185,6 +186,7 @@ impl Shell {
     ) -> Outcome {
         let flavour =
             if self.state.dialect == Dialect::Ash { Flavour::Busybox } else { Flavour::Gnu };
+        // None of these reads the environment, so it is not built for them.
         let env = Arc::default();
         let mut context =
             Context::new(kernel, host, argv, flavour, env).in_shell(self.state.dialect);

@@ -24,6 +24,7 @@ impl Shell {
             return Outcome::output(self.list_exports(is_export));
         }
 
+        // dash has no `export -n`.
         let unexports = is_export && self.state.dialect != Dialect::Dash && argv[1] == "-n";
         for word in names {
             let (name, value) = split_assignment(word);
@@ -33,6 +34,7 @@ impl Shell {
             if value.is_some_and(|value| !self.state.set(name, value)) {
                 return self.read_only_error(&argv[0], name);
             }
+            // Not `writable`: a read-only variable may still be exported.
             let variable = self.state.variable_mut(name);
             variable.is_exported = (variable.is_exported || is_export) && !unexports;
             variable.is_readonly |= !is_export;
@@ -47,7 +49,7 @@ impl Shell {
         name: &str,
         word: &str,
     ) -> Option<Outcome> {
-        // `name+=value` appends.
+        // The `+` of `name+=value` does not make the name invalid.
         let name = name.strip_suffix('+').unwrap_or(name);
         let message = format!("{name}: bad variable name");
         let is_bad = name.is_empty() || name_length(name) != name.len();
@@ -61,6 +63,7 @@ impl Shell {
         })
     }
 
+    /// The exported or the read-only variables, as commands that would declare them again.
     fn list_exports(&self, is_export: bool) -> String {
         let mut out = String::new();
         for (name, variable) in self.state.variables.iter() {
@@ -109,6 +112,7 @@ impl Shell {
             }
         }
 
+        // `local -A name` makes an associative array.
         let is_associative =
             arguments.first().is_some_and(|word| word.starts_with('-') && word.contains('A'));
         for word in arguments.iter().filter(|word| is_associative && !word.starts_with('-')) {
@@ -141,6 +145,7 @@ impl Shell {
             }
 
             let is_bash = self.state.dialect == Dialect::Bash;
+            // `unset 'a[1]'` removes one element.
             if is_bash
                 && let Some((list, subscript)) =
                     name.strip_suffix(']').and_then(|name| name.split_once('['))

@@ -27,6 +27,7 @@ impl Words {
     ) -> Result<(), TooLarge> {
         tails.iter().try_for_each(|tail| self.push(join([head, middle, tail])))
     }
+
     fn push(&mut self, parts: Vec<Part>) -> Result<(), TooLarge> {
         self.bytes += parts.iter().map(part_size).sum::<usize>();
         if self.bytes > 2 * SHELL_TEXT_BYTES {
@@ -96,6 +97,7 @@ impl Parser<'_> {
 
 fn expand(word: Word, words_left: &mut usize) -> Result<Vec<Word>, TooLarge> {
     let braces = occurrences(&word, "{");
+    // Most words with a brace, such as the `{}` of `find`, have nothing to expand.
     if braces == 0 || occurrences(&word, ",") + occurrences(&word, "..") == 0 {
         return Ok(vec![word]);
     }
@@ -119,6 +121,7 @@ fn expand(word: Word, words_left: &mut usize) -> Result<Vec<Word>, TooLarge> {
 
 /// Where the first valid pair of braces opens and closes, and what it holds.
 fn first_pair(units: &[Unit]) -> Option<(usize, usize, Choices)> {
+    // A brace that opens no valid pair is text, and the search goes on after it.
     let mut openings = (0..units.len()).filter(|start| is_char(&units[*start], '{'));
     openings.find_map(|start| choices(units, start).map(|(end, choices)| (start, end, choices)))
 }
@@ -196,6 +199,7 @@ fn choices(units: &[Unit], start: usize) -> Option<(usize, Choices)> {
                     return Some((at, Choices::List(choices)));
                 }
             }
+            // A comma within inner braces belongs to those.
             Unit::Char(',') if depth == 1 => {
                 choices.push(units[from..at].to_vec());
                 from = at + 1;
@@ -219,6 +223,7 @@ fn sequence(units: &[Unit]) -> Option<Sequence> {
     let pieces: Vec<&str> = text.split("..").collect();
     let (first, last, step) = match pieces.as_slice() {
         [first, last] => (*first, *last, 1),
+        // The sign of the step is ignored, and 0 counts as 1: the ends give the direction.
         [first, last, step] => (*first, *last, step.parse::<i64>().ok()?.saturating_abs().max(1)),
         _ => return None,
     };

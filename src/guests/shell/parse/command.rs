@@ -78,6 +78,7 @@ impl Parser<'_> {
                 _ => return Ok(AndOrList { first, rest }),
             };
             self.take()?;
+            // The next pipeline may stand on a later line.
             self.skip_newlines()?;
             rest.push((connector, self.pipeline()?));
         }
@@ -177,6 +178,7 @@ impl Parser<'_> {
                         parts.extend(value.parts);
                         words.push(Word { parts, is_assignment: true });
                     } else if !self.is_bash() {
+                        // Only bash expands braces.
                         words.push(word.word);
                     } else {
                         words.extend(self.expand_braces(word.word)?);
@@ -311,6 +313,7 @@ impl Parser<'_> {
             "&>>" => RedirectAction::Both(word, true),
             "<<<" => {
                 let mut parts = word.parts;
+                // A here-string ends in a newline.
                 parts.push(Part::Quoted("\n".into()));
                 RedirectAction::HereString(Word::new(parts))
             }
@@ -368,6 +371,7 @@ pub(super) fn assignment_subscript_length(text: &str) -> Option<usize> {
         .then_some(end + 1)
 }
 
+/// Stands in for the missing command after a lone `!` or `time`.
 fn true_command() -> Command {
     let words = vec![Word::new(vec![Part::Text("true".into())])];
     Command::Simple(Arc::new(Simple {

@@ -29,6 +29,7 @@ impl Directive {
         self.block.as_deref().unwrap_or_default()
     }
 
+    /// The directives of this name in its block, but not those in nested blocks.
     pub(super) fn all(&self, name: &'static str) -> impl Iterator<Item = &Self> + Clone {
         self.children().iter().filter(move |child| child.name == name)
     }
@@ -67,6 +68,7 @@ pub(super) fn read(
 
 struct Reader<'a> {
     view: &'a View<'a>,
+    /// The folder of the main file, from which a relative `include` starts.
     folder: &'a str,
     files: Vec<String>,
 }
@@ -88,6 +90,7 @@ impl Reader<'_> {
         self.block(&mut Lexer { rest: &text, file: file.into(), line: 1 }, false, depth)
     }
 
+    /// Reads directives up to the closing brace, or to the end of the file if it is not nested.
     fn block(
         &mut self,
         lexer: &mut Lexer<'_>,
@@ -166,6 +169,7 @@ impl Lexer<'_> {
         let quote = loop {
             match self.peek()? {
                 ';' | '{' | '}' => return None,
+                // `#` begins a comment only between words.
                 '#' => self.rest = self.rest.trim_start_matches(|letter| letter != '\n'),
                 '"' | '\'' => break self.take(),
                 space if space.is_whitespace() => _ = self.take(),
@@ -194,6 +198,7 @@ impl Lexer<'_> {
                 Some('r') => word.push('\r'),
                 Some('t') => word.push('\t'),
                 Some(escaped @ ('"' | '\'' | '\\')) => word.push(escaped),
+                // Other backslashes stay, for regular expressions such as `\.php$`.
                 Some(other) => word.extend(['\\', other]),
             }
         }

@@ -17,11 +17,13 @@ pub(super) enum Verdict<'s> {
     Exit,
 }
 
+/// A request as the rules have changed it so far.
 #[derive(Clone, Debug)]
 pub(super) struct Exchange {
     pub(super) request: HttpRequest,
     pub(super) response_headers: Vec<(String, String)>,
     root: String,
+    /// The groups of the last pattern that matched.
     groups: Vec<String>,
 }
 
@@ -43,6 +45,7 @@ impl Exchange {
         }
     }
 
+    /// Tests a condition. A pattern that matches leaves its groups for the actions.
     pub(super) fn holds(&mut self, condition: &Condition, ctx: &mut GuestContext<'_, '_>) -> bool {
         match condition {
             Condition::Matches(value, pattern) => {
@@ -126,6 +129,7 @@ impl Exchange {
         self.root.clone() + &path::absolute("/", &decode_path(split_target(target).0))
     }
 
+    /// `unlisted` is the status for a folder without an index; with `None` the folder is listed.
     fn serve_file(
         &self,
         indexes: &[String],
@@ -141,6 +145,7 @@ impl Exchange {
 
         match (index.map_or_else(|| ctx.read(&file), Ok), unlisted) {
             (Ok(bytes), _) => Ok(HttpResponse::text(200, &*bytes)),
+            // Without the slash, the relative links of its index would be wrong.
             (Err(Errno::IsDirectory), _) if !path.ends_with('/') => {
                 Ok(redirect(301, &format!("{path}/")))
             }
@@ -170,6 +175,7 @@ impl Exchange {
             Value::Target => request.path.to_string(),
             Value::Query => split_target(&request.path).1.to_owned(),
             Value::Method => request.method.to_string(),
+            // Host names are compared without the port, and in any case.
             Value::Host => request
                 .header("host")
                 .and_then(|host| host.split(':').next())

@@ -42,6 +42,7 @@ trait Dialect: Debug + Send + Sync {
     /// What it logs once it listens.
     fn ready_message(&self) -> &'static str;
 
+    /// What it logs before it exits, if it cannot open a port.
     fn bind_error(&self, port: u16) -> String;
 
     fn error_page(&self, status: u16) -> HttpResponse;
@@ -55,6 +56,7 @@ trait Dialect: Debug + Send + Sync {
         })
     }
 
+    /// Whether this signal makes it read its configuration again.
     fn reloads_on(&self, signal: Signal) -> bool;
 }
 
@@ -111,6 +113,7 @@ impl Guest for WebServer {
             }
         };
 
+        // A configuration takes effect only once all of its names have resolved.
         if let Some(loaded) = self.loading.take_if(|_| resolving_until.is_none()) {
             if let Some(message) = self.dialect.check_message(&Flags::scan(&ctx.argv()[1..])) {
                 ctx.println(&message);
@@ -150,6 +153,7 @@ impl Guest for WebServer {
             .iter()
             .find(|site| site.port == request.port && exchange.holds(&site.rule.condition, ctx));
         let is_tcp = site.is_some_and(|site| site.is_tcp);
+        // A TCP proxy passes on whatever comes; an HTTP server does not.
         if !is_tcp && !http::is_http(request) {
             return Some((http::bad_request(), LATENCY));
         }
@@ -176,6 +180,7 @@ impl Guest for WebServer {
                 Some((pool, member)) => {
                     let outgoing = HttpRequest { port: member.port, ..exchange.request };
                     let server = balancer.addresses.target(&member.host);
+                    // The client gets its answer in `step`, when the call has ended.
                     self.calls.start(&server, outgoing, pool.timeout, client, ctx);
                     return None;
                 }
@@ -198,6 +203,7 @@ impl Guest for WebServer {
 impl WebServer {
     /// Returns the deadline of the name that is being resolved, if any.
     fn load(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<Option<SimTime>, String> {
+        // A reload that is asked for during another waits for it.
         if self.loading.is_none() && std::mem::take(&mut self.must_load) {
             let settings = self.dialect.read(&Flags::scan(&ctx.argv()[1..]), ctx)?;
             self.loading =
@@ -208,6 +214,7 @@ impl WebServer {
         balancer.addresses.resolve(&settings.hosts, ctx)
     }
 
+    /// Opens the ports of a configuration, and closes those that it no longer has.
     fn activate(
         &self,
         settings: &Settings,
@@ -228,6 +235,7 @@ impl WebServer {
         Ok(())
     }
 
+    /// Turns a response, or the failure of a call, into what the client gets, and logs it.
     fn finish(
         &self,
         client: &Client,

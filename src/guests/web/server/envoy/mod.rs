@@ -110,6 +110,7 @@ fn string(value: &Json) -> &str {
     value.as_str().unwrap_or_default()
 }
 
+/// Protobuf's JSON takes a number in quotes as well.
 fn number<T: TryFrom<u64>>(value: &Json) -> Option<T> {
     value.as_u64().or_else(|| string(value).parse().ok())?.try_into().ok()
 }
@@ -165,6 +166,7 @@ fn parse(bootstrap: &Json) -> Result<Settings, String> {
         settings.pools.insert(string(&cluster["name"]).to_owned(), pool(cluster)?);
     }
 
+    // The listeners come after the clusters, because their routes are checked against those.
     for listener in list(&resources["listeners"]) {
         let site = read_listener(listener, &mut settings)?;
         settings.sites.push(site);
@@ -184,6 +186,7 @@ fn pool(cluster: &Json) -> Result<Pool, String> {
         fall: number(&check["unhealthy_threshold"]).unwrap_or(1),
         rise: number(&check["healthy_threshold"]).unwrap_or(1),
     });
+    // `STATIC` is the default type, and takes only addresses, not names.
     let is_static = ["", "STATIC", "static"].contains(&string(&cluster["type"]))
         && cluster["cluster_type"].is_null();
 
@@ -198,6 +201,7 @@ fn pool(cluster: &Json) -> Result<Pool, String> {
             }
 
             let weight = number(&entry["load_balancing_weight"]).unwrap_or(1);
+            // Endpoints of a lower priority get requests only while all of priority 0 are down.
             let is_backup = number(&group["priority"]) > Some(0u32);
             members.push(Member {
                 weight,
@@ -212,6 +216,7 @@ fn pool(cluster: &Json) -> Result<Pool, String> {
 
 fn read_listener(listener: &Json, settings: &mut Settings) -> Result<Site, String> {
     let (address, port) = socket_address(listener)?;
+    // Only the first chain is used: `filter_chain_match` is not modelled.
     let chain = list(&listener["filter_chains"]).first().or(listener.get("default_filter_chain"));
     let chain = chain.ok_or_else(|| {
         format!("error adding listener '{address}:{port}': no filter chains specified")
@@ -226,6 +231,7 @@ fn read_listener(listener: &Json, settings: &mut Settings) -> Result<Site, Strin
         "@type stat_prefix codec_type access_log route_config http_filters cluster weighted_clusters",
         settings,
     );
+    // Any other filter is taken for `tcp_proxy`.
     if !string(&config["@type"]).ends_with("HttpConnectionManager") {
         return site(listener, true, Action::Proxy(route::clusters(config)));
     }

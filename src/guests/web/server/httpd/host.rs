@@ -55,6 +55,7 @@ impl<'l> Host<'l> {
         lines.iter().try_for_each(|line| self.directive(line, None, settings))
     }
 
+    /// Applies one directive. `location` is the path of the `<Location>` that it stands in.
     fn directive(
         &mut self,
         line: &'l Line,
@@ -63,6 +64,7 @@ impl<'l> Host<'l> {
     ) -> Result<(), String> {
         let name = line.name().to_lowercase();
         let words = line.words();
+        // `Header always set …` differs only for errors, which get all headers here anyway.
         let args = words[1..].strip_prefix(&["always"]).unwrap_or(&words[1..]);
 
         match (name.as_str(), args, location) {
@@ -91,6 +93,7 @@ impl<'l> Host<'l> {
             ("proxypreservehost", [switch], _) => {
                 self.preserves_host = switch.eq_ignore_ascii_case("on")
             }
+            // Within a `<Location>`, that is the prefix. `!` exempts a prefix from proxying.
             ("proxypass", &[prefix, url, ..], None) | ("proxypass", &[url, ..], Some(prefix)) => {
                 if url != "!" && !url.contains("://") {
                     return Err(syntax_error(line, "ProxyPass URL must be absolute!"));
@@ -120,6 +123,7 @@ impl<'l> Host<'l> {
                 .try_for_each(|inner| self.directive(inner, Some(path), settings))?,
             ("<directory" | "<proxy", [path], _) => {
                 self.sections.push((format!("{}/", path.trim_end_matches('/')), &line.block));
+                // Shorter paths first, so that the most specific section has the last word.
                 self.sections.stable_sort_by_key(|(path, _)| path.len());
                 line.block.iter().try_for_each(|inner| self.directive(inner, None, settings))?;
             }
@@ -177,6 +181,7 @@ impl<'l> Host<'l> {
             .collect()
     }
 
+    /// What `ProxyPass` does with a URL; nothing for `!`.
     fn proxy(&self, url: &str, settings: &mut Settings) -> Action {
         let Some((scheme, Ok((host, port, path, _)))) =
             url.split_once("://").map(|(scheme, rest)| (scheme, split_url(rest)))
@@ -206,6 +211,7 @@ impl<'l> Host<'l> {
         ])
     }
 
+    /// Serves the files below `folder`, as the `<Directory>` sections for it allow.
     fn files(&self, folder: &str, settings: &mut Settings) -> Action {
         let lines = self.lines_for(folder);
         if last(&lines, "require").contains(&"denied") {

@@ -16,6 +16,7 @@ pub(super) const TUNING: &str = "accept access add allowencoded allowoverride br
     startservers thread timeout traceenable typesconfig use <virtualhost";
 /// The same for those that need no module, or whose module is not checked.
 const OTHERS: &str = "allow auth cache dav deny documentroot errordocument forcetype options order passenv remoteip satisfy set substitute <directory <else <files <if <limit <location";
+/// Each module, and how the names of its directives begin.
 const MODULES: [(&str, &str); 8] = [
     ("alias", "alias redirect scriptalias"),
     ("authz_core", "require <require"),
@@ -39,12 +40,14 @@ fn place(line: &Line) -> String {
     format!("Syntax error on line {} of {}", line.number, line.file)
 }
 
+/// Reads a file with all that it includes, and notes the modules that are loaded.
 #[derive(Default)]
 pub(super) struct Reader {
     modules: SortedSet<String>,
     files_read: usize,
 }
 
+/// `mod_ssl.c`, `ssl_module` and `!ssl_module` all name `ssl`.
 fn module_name(word: &str) -> &str {
     word.trim_start_matches('!')
         .trim_start_matches("mod_")
@@ -121,6 +124,7 @@ impl Reader {
         Ok(all)
     }
 
+    /// Finds the errors for which httpd refuses to start.
     pub(super) fn check(
         &self,
         lines: &[Line],
@@ -149,6 +153,7 @@ impl Reader {
         Ok(())
     }
 
+    /// A directive whose module is not loaded gets the same error as one that is misspelled.
     fn check_names(&self, lines: &[Line]) -> Result<(), String> {
         for line in lines {
             let name = line.name().to_lowercase();
