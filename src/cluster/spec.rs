@@ -191,7 +191,7 @@ impl Default for Delays {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum SpecError {
     #[error(
-        "controlPlanes: {0} masters cannot be built; use 1, 3 or 5 (an even number tolerates no more failures)"
+        "controlPlanes: {0} control-plane nodes cannot be built; use 1, 3 or 5 (an even number tolerates no more failures)"
     )]
     ControlPlanes(u32),
     #[error("born: \"{0}\" is no instant; write it like 2026-03-01T02:00:00Z")]
