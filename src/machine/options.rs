@@ -1,4 +1,24 @@
-//! A getopt-style command line parser shared by the tools.
+//! Command lines in the syntax of `getopt_long`: `-la`, `-n3`, `-n 3`, `--lines=3`, `--lines 3`.
+//!
+//! [`Parser`] yields the options one by one, for a tool that rejects wrong ones or cares about
+//! their order. [`Arguments`] collects them all and never fails, which is enough for most tools.
+
+mod parser;
+
+pub use self::parser::{Arg, OptionError, Parser};
+
+/// What [`Arguments`] has to know of a tool's options.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Syntax<'a> {
+    /// The letters that take a value.
+    pub with_value: &'a str,
+    /// The letters whose value has to be attached, as in `sed -i.bak`. Without one it is empty.
+    pub with_optional_value: &'a str,
+    /// Long options and their letters, besides those that all tools share.
+    pub long_options: &'a [(&'a str, char)],
+    /// The first operand ends the options, as in tools that run a command.
+    pub stops_at_operand: bool,
+}
 
 /// A parsed command line.
 #[derive(Clone, Debug)]
@@ -70,62 +90,54 @@ impl Arguments {
     /// Parses the arguments after the command name. The options in `with_value` take a value.
     #[must_use]
     pub fn parse(args: &[String], with_value: &str) -> Self {
+        Self::parse_with(args, &Syntax { with_value, ..Syntax::default() })
+    }
+
+    /// Parses the arguments after the command name. A value that is missing counts as empty.
+    #[must_use]
+    pub fn parse_with(args: &[String], syntax: &Syntax<'_>) -> Self {
         let mut parsed = Self { letters: String::new(), values: Vec::new(), operands: Vec::new() };
-        let mut args = args.iter();
-        while let Some(arg) = args.next() {
-            let Some(option) = arg.strip_prefix('-').filter(|option| !option.is_empty()) else {
-                parsed.operands.push(arg.clone());
-                continue;
-            };
-
-            if option == "-" {
-                parsed.operands.extend(args.cloned());
-                break;
-            }
-
-            if let Some(long) = option.strip_prefix('-') {
-                let (name, value) =
-                    long.split_once('=').map_or((long, None), |(name, value)| (name, Some(value)));
-                if let Some((_, letter)) = LONG_OPTIONS.iter().find(|(known, _)| *known == name) {
-                    match value.map(str::to_owned) {
-                        Some(value) => {
-                            // `tail --follow=name` also counts as a flag.
-                            parsed
-                                .letters
-                                .extend((!with_value.contains(*letter)).then_some(*letter));
-                            parsed.values.push((*letter, value));
-                        }
-                        None if with_value.contains(*letter) => {
-                            parsed.values.push((*letter, args.next().cloned().unwrap_or_default()));
-                        }
-                        None => parsed.letters.push(*letter),
+        let mut parser = Parser::new(args);
+        while let Some(arg) = parser.next() {
+            match arg {
+                Arg::Operand(operand) => {
+                    parsed.operands.push(operand.to_owned());
+                    if syntax.stops_at_operand {
+                        parsed.operands.extend_from_slice(parser.rest());
+                        break;
                     }
                 }
-                continue;
-            }
-
-            // `head -3`. In other tools digits are ordinary options, as in `comm -12`.
-            if with_value.contains('n') && option.chars().all(|c| c.is_ascii_digit()) {
-                parsed.values.push(('n', option.to_owned()));
-                continue;
-            }
-
-            let mut letters = option.chars();
-            while let Some(letter) = letters.next() {
-                if with_value.contains(letter) {
-                    let rest = letters.as_str();
-                    let value = if rest.is_empty() {
-                        args.next().cloned().unwrap_or_default()
-                    } else {
-                        rest.to_owned()
-                    };
-                    parsed.values.push((letter, value));
-                    break;
+                // `head -3`. In other tools digits are ordinary options, as in `comm -12`.
+                Arg::Short(_) if syntax.with_value.contains('n') && is_count(parser.word()) => {
+                    parsed.values.push(('n', parser.word()[1..].to_owned()));
+                    parser.skip_word();
                 }
-                parsed.letters.push(letter);
+                Arg::Short(letter) => parsed.add_option(letter, &mut parser, syntax),
+                Arg::Long(name) => parsed.add_long_option(name, &mut parser, syntax),
             }
         }
         parsed
+    }
+
+    fn add_option(&mut self, letter: char, parser: &mut Parser<'_>, syntax: &Syntax<'_>) {
+        if syntax.with_value.contains(letter) {
+            self.values.push((letter, parser.value().unwrap_or("").to_owned()));
+        } else if syntax.with_optional_value.contains(letter) {
+            self.values.push((letter, parser.optional_value().unwrap_or("").to_owned()));
+        } else {
+            self.letters.push(letter);
+        }
+    }
+
+    fn add_long_option(&mut self, name: &str, parser: &mut Parser<'_>, syntax: &Syntax<'_>) {
+        let mut known = syntax.long_options.iter().chain(LONG_OPTIONS);
+        let Some(&(_, letter)) = known.find(|(long, _)| *long == name) else { return };
+        self.add_option(letter, parser, syntax);
+
+        // `tail --follow=name` is a flag that also has a value.
+        if let Some(value) = parser.optional_value() {
+            self.values.push((letter, value.to_owned()));
+        }
     }
 
     /// The first value of an option.
@@ -140,3 +152,11 @@ impl Arguments {
         self.value(letter)?.parse().ok()
     }
 }
+
+/// Whether an option is a dash and digits.
+fn is_count(word: &str) -> bool {
+    word[1..].bytes().all(|byte| byte.is_ascii_digit())
+}
+
+#[cfg(test)]
+mod tests;
