@@ -1,8 +1,11 @@
 //! The command line of `mysql`, `mysqladmin` and `mysqldump`.
 
 use podlab_engine::SortedMap;
+use podlab_machine::options::{Arg, Parser};
 
-/// Those that have an effect here. The first five take the next argument as their value.
+const OPTIONS_WITH_VALUE: &str = "hPuDe";
+
+/// The options that have an effect here. Others are ignored.
 const NAMES: [(char, &str); 15] = [
     ('h', "host"),
     ('P', "port"),
@@ -30,47 +33,32 @@ pub(super) struct Options {
 impl Options {
     pub(super) fn parse(args: &[String]) -> Result<Self, String> {
         let mut options = Self::default();
-        let mut args = args.iter();
-        while let Some(arg) = args.next() {
-            if let Some(long) = arg.strip_prefix("--").filter(|long| *long != "password=") {
-                let (name, value) =
-                    long.split_once('=').map_or((long, None), |(name, value)| (name, Some(value)));
-                if let Some((letter, _)) = NAMES.iter().find(|(_, known)| *known == name) {
-                    options.set(*letter, value, arg, &mut args)?;
-                }
-            } else if let Some(letters) = arg.strip_prefix('-') {
-                for (at, letter) in letters.char_indices().take_while(|(_, letter)| *letter != '-')
-                {
-                    let attached =
-                        Some(&letters[at + letter.len_utf8()..]).filter(|rest| !rest.is_empty());
-                    options.set(letter, attached, arg, &mut args)?;
-                    // The rest of the argument was the value. A password can only be given this
-                    // way.
-                    if needs_value(letter) || letter == 'p' {
-                        break;
+        let mut parser = Parser::new(args);
+        while let Some(arg) = parser.next() {
+            match arg {
+                Arg::Operand(operand) => options.operands.push(operand.to_owned()),
+                Arg::Short(letter) => options.set(letter, &mut parser)?,
+                // Unlike `--password`, `--password=` does not ask for one.
+                Arg::Long("password") if parser.attached() == Some("") => {}
+                Arg::Long(name) => {
+                    if let Some((letter, _)) = NAMES.iter().find(|(_, known)| *known == name) {
+                        options.set(*letter, &mut parser)?;
                     }
                 }
-            } else {
-                options.operands.push(arg.clone());
             }
         }
         Ok(options)
     }
 
-    /// Without an attached value, an option that needs one takes the next of `rest`.
-    fn set(
-        &mut self,
-        letter: char,
-        attached: Option<&str>,
-        arg: &str,
-        rest: &mut std::slice::Iter<'_, String>,
-    ) -> Result<(), String> {
-        let value = match attached {
-            Some(value) => value,
-            None if needs_value(letter) => {
-                rest.next().ok_or_else(|| format!("option '{arg}' requires an argument."))?
-            }
-            None => "",
+    fn set(&mut self, letter: char, parser: &mut Parser<'_>) -> Result<(), String> {
+        let value = if OPTIONS_WITH_VALUE.contains(letter) {
+            let word = parser.word();
+            parser.value().map_err(|_| format!("option '{word}' requires an argument."))?
+        } else if letter == 'p' {
+            // A password has to be attached: in `-p shop`, the second word is the database.
+            parser.optional_value().unwrap_or("")
+        } else {
+            ""
         };
         self.values.insert(letter, value.to_owned());
         Ok(())
@@ -83,8 +71,4 @@ impl Options {
     pub(super) fn has(&self, letter: char) -> bool {
         self.values.contains_key(&letter)
     }
-}
-
-fn needs_value(letter: char) -> bool {
-    NAMES[..5].iter().any(|(other, _)| *other == letter)
 }

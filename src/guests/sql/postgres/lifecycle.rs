@@ -6,6 +6,7 @@ use podlab_machine::cri::{HttpRequest, HttpResponse, RAW_TCP, SignalOutcome, Soc
 use podlab_machine::guest::{Guest, GuestContext, Reply, format_time};
 use podlab_machine::kernel::process::ExitStatus;
 use podlab_machine::kernel::run::Step;
+use podlab_machine::options::{Arg, Parser};
 use podlab_machine::ready;
 use podlab_machine::signal::Signal;
 
@@ -158,29 +159,14 @@ impl Postgres {
         self.settings.insert("data_directory".into(), self.data_dir.clone());
         self.settings.insert("server_version".into(), self.release().to_owned());
 
-        let argv = ctx.argv();
-        let mut args = argv.iter().skip(1);
-        while let Some(arg) = args.next() {
-            let pair = match arg.as_str() {
-                "-p" => args.next().map(|port| ("port".to_owned(), port.clone())),
-                "-c" => args
-                    .next()
-                    .and_then(|pair| pair.split_once('='))
-                    .map(|(name, value)| (name.to_owned(), value.to_owned())),
-                arg => arg
-                    .strip_prefix("--")
-                    .and_then(|pair| pair.split_once('='))
-                    .map(|(name, value)| (name.replace('-', "_"), value.to_owned())),
-            };
-            if let Some((name, value)) = pair {
-                if !self.settings.contains_key(&name) {
-                    self.log_as_postmaster(
-                        &format!("LOG:  podlab takes the setting {name} and does not heed it"),
-                        ctx,
-                    );
-                }
-                self.settings.insert(name, value);
+        for (name, value) in command_line_settings(&ctx.argv()) {
+            if !self.settings.contains_key(&name) {
+                self.log_as_postmaster(
+                    &format!("LOG:  podlab takes the setting {name} and does not heed it"),
+                    ctx,
+                );
             }
+            self.settings.insert(name, value);
         }
         Ok(())
     }
@@ -339,4 +325,32 @@ impl Postgres {
             self.stage = Stage::Stopping(ctx.now() + SHUTDOWN_DURATION);
         }
     }
+}
+
+/// The names and values in `-p port`, `-c name=value` and `--name=value`, in their order.
+fn command_line_settings(argv: &[String]) -> Vec<(String, String)> {
+    let mut settings = Vec::new();
+    let mut parser = Parser::new(argv.get(1..).unwrap_or_default());
+    while let Some(arg) = parser.next() {
+        match arg {
+            Arg::Short('p') => {
+                if let Ok(port) = parser.value() {
+                    settings.push(("port".to_owned(), port.to_owned()));
+                }
+            }
+            Arg::Short('c') => {
+                if let Ok(Some((name, value))) = parser.value().map(|pair| pair.split_once('=')) {
+                    settings.push((name.to_owned(), value.to_owned()));
+                }
+            }
+            Arg::Long(name) => {
+                if let Some(value) = parser.optional_value() {
+                    settings.push((name.replace('-', "_"), value.to_owned()));
+                }
+            }
+            // The rest of an unknown option may be its value, as in `-D/var/lib/postgresql`.
+            Arg::Short(_) | Arg::Operand(_) => parser.skip_word(),
+        }
+    }
+    settings
 }

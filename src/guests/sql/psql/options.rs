@@ -2,6 +2,7 @@
 
 use super::table::{OutputFormat, Style};
 use podlab_machine::guest::{CommandError, Context};
+use podlab_machine::options::{Arg, OptionError, Parser};
 
 /// What `psql` is to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -76,55 +77,39 @@ impl Options {
         };
 
         let mut operands = Vec::new();
-        let mut args = context.argv[1..].iter();
-        while let Some(word) = args.next() {
-            let mut letters: Vec<(char, Option<String>)> = Vec::new();
-            if word == "--csv" {
-                options.style.format = OutputFormat::Csv;
-            } else if let Some(long) = word.strip_prefix("--") {
-                let (name, value) = long
-                    .split_once('=')
-                    .map_or((long, None), |(name, value)| (name, Some(value.to_owned())));
-                let (_, letter) = LONG_OPTIONS
-                    .iter()
-                    .find(|(known, _)| *known == name)
-                    .ok_or_else(|| usage_error(&format!("unrecognized option '{word}'")))?;
-                letters.push((*letter, value));
-            } else if let Some(short) = word.strip_prefix('-').filter(|short| !short.is_empty()) {
-                for (at, letter) in short.char_indices() {
-                    let rest = &short[at + letter.len_utf8()..];
-                    let takes_value = OPTIONS_WITH_VALUE.contains(letter);
-                    letters.push((
-                        letter,
-                        Some(rest.to_owned()).filter(|rest| takes_value && !rest.is_empty()),
-                    ));
-                    if takes_value {
-                        break;
-                    }
+        let mut parser = Parser::new(&context.argv[1..]);
+        while let Some(arg) = parser.next() {
+            let letter = match arg {
+                Arg::Operand(operand) => {
+                    operands.push(operand);
+                    continue;
                 }
-            } else {
-                operands.push(word.clone());
-            }
+                Arg::Long("csv") => {
+                    options.style.format = OutputFormat::Csv;
+                    continue;
+                }
+                Arg::Long(name) => short_option(name).ok_or_else(|| {
+                    usage_error(&OptionError::UnknownLong(parser.word().to_owned()))
+                })?,
+                Arg::Short(letter) => letter,
+            };
 
-            for (letter, value) in letters {
-                let value = match value {
-                    None if OPTIONS_WITH_VALUE.contains(letter) => {
-                        let message = format!("option requires an argument -- '{letter}'");
-                        Some(args.next().cloned().ok_or_else(|| usage_error(&message))?)
-                    }
-                    value => value,
-                };
-                options.apply_option(letter, value.unwrap_or_default(), version)?;
-            }
+            let value = if OPTIONS_WITH_VALUE.contains(letter) {
+                // The message names the letter, also for a long option.
+                parser.value().map_err(|_| usage_error(&OptionError::ShortWithoutValue(letter)))?
+            } else {
+                ""
+            };
+            options.apply_option(letter, value.to_owned(), version)?;
         }
 
         // The operands are the database and the user.
         let mut operands = operands.into_iter();
         if let Some(database) = operands.next() {
-            options.apply_connection_string(&database);
+            options.apply_connection_string(database);
         }
         if let Some(user) = operands.next() {
-            options.user = user;
+            options.user = user.to_owned();
         }
 
         // The user defaults to the system's user, and the database to the user's name.
@@ -233,6 +218,10 @@ fn variable(context: &Context<'_, '_>, name: &str) -> Option<String> {
     context.env.get(name).filter(|value| !value.is_empty()).cloned()
 }
 
-fn usage_error(text: &str) -> CommandError {
-    (1, format!("psql: {text}\npsql: hint: Try \"psql --help\" for more information."))
+fn short_option(long: &str) -> Option<char> {
+    LONG_OPTIONS.iter().find(|(name, _)| *name == long).map(|(_, letter)| *letter)
+}
+
+fn usage_error(error: &OptionError) -> CommandError {
+    (1, format!("psql: {error}\npsql: hint: Try \"psql --help\" for more information."))
 }
