@@ -20,6 +20,13 @@ pub struct Syntax<'a> {
     pub stops_at_operand: bool,
 }
 
+impl Syntax<'_> {
+    /// Whether `-3` stands for `-n 3`.
+    fn has_count_options(&self) -> bool {
+        self.with_value.contains('n') && !self.stops_at_operand
+    }
+}
+
 /// A parsed command line.
 #[derive(Clone, Debug)]
 pub struct Arguments {
@@ -107,8 +114,9 @@ impl Arguments {
                         break;
                     }
                 }
-                // `head -3`. In other tools digits are ordinary options, as in `comm -12`.
-                Arg::Short(_) if syntax.with_value.contains('n') && is_count(parser.word()) => {
+                // `head -3`. In other tools digits are ordinary options, as in `comm -12` and
+                // `xargs -0`.
+                Arg::Short(_) if syntax.has_count_options() && is_count(parser.word()) => {
                     parsed.values.push(('n', parser.word()[1..].to_owned()));
                     parser.skip_word();
                 }

@@ -6,11 +6,18 @@ use jiff::tz::TimeZone;
 
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
-use podlab_machine::options::Arguments;
+use podlab_machine::options::{Arguments, Syntax};
 use podlab_machine::security::Syscall;
 use podlab_model::time::EPOCH_UNIX_SECONDS;
 
 const DEFAULT_FORMAT: &str = "%a %b %e %H:%M:%S UTC %Y";
+
+const SYNTAX: Syntax<'static> = Syntax {
+    with_value: "ds",
+    with_optional_value: "I",
+    long_options: &[("iso-8601", 'I')],
+    stops_at_operand: false,
+};
 
 fn set_date(context: &mut Context<'_, '_>) -> i32 {
     let result = context.kernel.check_privileged_call(context.host, Syscall::SetTime, "SYS_TIME");
@@ -28,13 +35,7 @@ pub fn date(context: &mut Context<'_, '_>) -> i32 {
     let now =
         Timestamp::from_microsecond(EPOCH_UNIX_SECONDS * 1_000_000 + micros).unwrap_or_default();
 
-    // The unit of `-I` is part of the same argument.
-    let iso = context.argv[1..]
-        .iter()
-        .find_map(|arg| arg.strip_prefix("-I").or(arg.strip_prefix("--iso-8601")));
-    let words: Vec<String> =
-        context.argv[1..].iter().filter(|arg| !arg.starts_with("-I")).cloned().collect();
-    let arguments = Arguments::parse(&words, "ds");
+    let arguments = Arguments::parse_with(&context.argv[1..], &SYNTAX);
     if arguments.value('s').is_some() {
         return set_date(context);
     }
@@ -51,7 +52,7 @@ pub fn date(context: &mut Context<'_, '_>) -> i32 {
     };
 
     let given_format = arguments.operands.iter().find_map(|arg| arg.strip_prefix('+'));
-    let format = match (given_format, iso) {
+    let format = match (given_format, arguments.value('I')) {
         (Some(format), _) => format.to_owned(),
         (None, Some(unit)) => match unit.trim_start_matches('=').chars().next() {
             Some('h') => "%Y-%m-%dT%H%:z",

@@ -4,17 +4,17 @@ use crate::filters::sed::{self, Sed};
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
-use podlab_machine::options::Arguments;
+use podlab_machine::options::{Arguments, Syntax};
 
 /// A script that loops for more rounds than this on one file is abandoned.
 const ROUNDS_MAX: usize = 2_000;
 
 /// `sed -i[suffix]`; `None` when the command line has no such option.
 pub fn edit_in_place(context: &mut Context<'_, '_>) -> Option<i32> {
-    let mut args = context.argv[1..].to_vec();
-    let suffix = remove_option(&mut args)?;
+    let syntax = Syntax { with_value: "e", with_optional_value: "i", ..Syntax::default() };
+    let arguments = Arguments::parse_with(&context.argv[1..], &syntax);
+    let suffix = arguments.value('i')?;
 
-    let arguments = Arguments::parse(&args, "e");
     let mut files = arguments.operands.clone();
     let sed = match sed::compile(&arguments, &mut files, context.flavour) {
         Ok(sed) => sed,
@@ -44,37 +44,6 @@ pub fn edit_in_place(context: &mut Context<'_, '_>) -> Option<i32> {
         }
     }
     Some(status)
-}
-
-/// Removes `-i[suffix]` or `--in-place[=suffix]` from the arguments, and returns the suffix of the
-/// backup. [`Arguments`] has no options whose value is optional.
-fn remove_option(args: &mut Vec<String>) -> Option<String> {
-    let end = args.iter().position(|arg| arg == "--").unwrap_or(args.len());
-    for at in 0..end {
-        let arg = &args[at];
-        if arg.starts_with("--in-place") {
-            let arg = args.remove(at);
-            return Some(arg.split_once('=').map_or("", |(_, suffix)| suffix).to_owned());
-        }
-
-        let Some(letters) = arg.strip_prefix('-').filter(|rest| !rest.starts_with('-')) else {
-            continue;
-        };
-        let Some((before, suffix)) = letters.split_once('i') else { continue };
-        // After `-e`, an `i` is part of the script.
-        if before.contains('e') {
-            continue;
-        }
-
-        let suffix = suffix.to_owned();
-        if before.is_empty() {
-            args.remove(at);
-        } else {
-            args[at] = format!("-{before}");
-        }
-        return Some(suffix);
-    }
-    None
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,6 +5,7 @@ use podlab_guest_common::format::WIDTH_MAX;
 use podlab_guest_common::users::{group_names, user_names};
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
+use podlab_machine::options::{Arg, Parser};
 use podlab_model::time::EPOCH_UNIX_SECONDS;
 
 /// Bytes in what `stat` calls a block.
@@ -12,23 +13,20 @@ const SECTOR: u64 = 512;
 
 /// `stat [-c format] file…`
 pub fn stat(context: &mut Context<'_, '_>) -> i32 {
-    let mut args = context.argv[1..].iter();
     let mut format = None;
     let mut files = Vec::new();
     let mut follows = false;
-    while let Some(arg) = args.next() {
-        match arg.as_str() {
-            "-c" | "--format" => format = args.next().cloned(),
-            "-L" | "--dereference" => follows = true,
-            "-Lc" => {
-                follows = true;
-                format = args.next().cloned();
+    let mut parser = Parser::new(&context.argv[1..]);
+    while let Some(arg) = parser.next() {
+        match arg {
+            Arg::Short('c') | Arg::Long("format") => format = parser.value().ok(),
+            Arg::Short('L') | Arg::Long("dereference") => follows = true,
+            Arg::Short('t' | 'f') => {}
+            // An unknown option is reported as a file that does not exist.
+            _ => {
+                files.push(parser.word().to_owned());
+                parser.skip_word();
             }
-            "-t" | "-f" => {}
-            arg => match arg.strip_prefix("--format=").or(arg.strip_prefix("-c")) {
-                Some(given) => format = Some(given.to_owned()),
-                None => files.push(arg.to_owned()),
-            },
         }
     }
 
@@ -48,8 +46,7 @@ pub fn stat(context: &mut Context<'_, '_>) -> i32 {
         });
         match found {
             Ok(info) => {
-                let text =
-                    expand_format(format.as_deref().unwrap_or(DEFAULT_FORMAT), &info, context);
+                let text = expand_format(format.unwrap_or(DEFAULT_FORMAT), &info, context);
                 context.print_line(&text);
             }
             Err(error) => {

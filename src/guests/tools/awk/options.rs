@@ -12,6 +12,7 @@ use super::value::Value;
 use podlab_machine::fs::path;
 use podlab_machine::guest::{CommandError, Context};
 use podlab_machine::image::executable::Flavour;
+use podlab_machine::options::{Arg, Parser};
 
 #[derive(Default)]
 struct Options {
@@ -50,47 +51,39 @@ impl Awk {
 
 fn parse_options(context: &mut Context<'_, '_>) -> Result<Options, CommandError> {
     let mut options = Options::default();
-    let mut args = context.argv[1..].iter();
-    while let Some(word) = args.as_slice().first() {
-        let Some(option) = word.strip_prefix('-').filter(|option| !option.is_empty()) else {
-            break;
+    let mut parser = Parser::new(&context.argv[1..]);
+    while let Some(arg) = parser.next_option() {
+        let Arg::Short(letter @ ('F' | 'v' | 'f' | 'e')) = arg else {
+            return Err((2, format!("not an option: {}", parser.word())));
         };
-        args.next();
-        if option == "-" {
-            break;
-        }
 
-        let letter = &option[..option.chars().next().map_or(0, char::len_utf8)];
-        let value = Some(option[letter.len()..].to_owned()).filter(|value| !value.is_empty());
-        if !["F", "v", "f", "e"].contains(&letter) {
-            return Err((2, format!("not an option: {word}")));
-        }
-
-        let value = value.or_else(|| args.next().cloned()).unwrap_or_default();
+        let value = parser.value().unwrap_or("");
         match letter {
-            "F" => options.separator = Some(value),
-            "v" => {
+            'F' => options.separator = Some(value.to_owned()),
+            'v' => {
                 let (name, value) =
                     value.split_once('=').ok_or((2, format!("improper assignment: -v {value}")))?;
                 options.variables.push((name.to_owned(), value.to_owned()));
             }
-            "f" => {
-                let file = context.path(&value);
+            'f' => {
+                let file = context.path(value);
                 let text = context.view().and_then(|view| view.read(&file));
                 let text = text.map_err(|error| (2, format!("cannot open {value} ({error})")))?;
-                options.program = Some(
-                    options.program.unwrap_or_default() + &String::from_utf8_lossy(&text) + "\n",
-                );
+
+                // Several files make one program.
+                let program = options.program.get_or_insert_default();
+                program.push_str(&String::from_utf8_lossy(&text));
+                program.push('\n');
             }
-            _ => options.program = Some(value),
+            _ => options.program = Some(value.to_owned()),
         }
     }
 
     // Without `-f` or `-e`, the first operand is the program.
     if options.program.is_none() {
-        options.program = args.next().cloned();
+        options.program = parser.next_word().map(str::to_owned);
     }
-    options.operands = args.cloned().collect();
+    options.operands = parser.rest().to_vec();
     Ok(options)
 }
 

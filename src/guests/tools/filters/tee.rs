@@ -2,6 +2,7 @@
 
 use super::invocation::Invocation;
 use super::{Demand, Filter, Profile};
+use podlab_machine::options::{Arg, Parser};
 
 #[derive(Clone, Debug)]
 pub(crate) struct Tee;
@@ -9,8 +10,13 @@ pub(crate) struct Tee;
 impl Filter for Tee {
     fn parse(invocation: &mut Invocation<'_>) -> Result<Self, String> {
         let Invocation { args, inputs, .. } = invocation;
-        inputs.copies = args.iter().filter(|arg| !arg.starts_with('-')).cloned().collect();
-        inputs.appends_to_copies = args.iter().any(|arg| arg == "-a");
+        for arg in Parser::new(args) {
+            match arg {
+                Arg::Short('a') | Arg::Long("append") => inputs.appends_to_copies = true,
+                Arg::Operand(file) if file != "-" => inputs.copies.push(file.to_owned()),
+                _ => {}
+            }
+        }
         Ok(Self)
     }
 

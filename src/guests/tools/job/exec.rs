@@ -10,6 +10,7 @@ use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Step};
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::container::Environment;
 use podlab_machine::kernel::environment::Variables;
+use podlab_machine::options::{Arg, Parser};
 use podlab_machine::security::Syscall;
 
 /// The exit code for a failure of the tool itself, as opposed to one of its command.
@@ -20,22 +21,23 @@ pub(crate) fn env(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, Comma
     let mut env = context.env.to_map();
 
     // Options end at the first other word, since the rest belongs to the command.
-    let mut args = &context.argv[1..];
-    while let Some(option) = args.first().filter(|arg| arg.starts_with('-')) {
-        match (option.as_str(), args.get(1)) {
-            ("-i" | "-", _) => env.clear(),
-            ("-u", Some(name)) => {
+    let mut parser = Parser::new(&context.argv[1..]);
+    let mut args = loop {
+        match parser.next_option() {
+            Some(Arg::Short('i') | Arg::Long("ignore-environment")) => env.clear(),
+            Some(Arg::Short('u') | Arg::Long("unset")) => {
+                let name = parser.value().map_err(|_| invalid_option(parser.word()))?;
                 env.remove(name);
-                args = &args[1..];
             }
-            ("--", _) => {}
-            _ => {
-                let letters = option.trim_start_matches('-');
-                return Err((OWN_FAILURE, format!("invalid option -- '{letters}'")));
+            Some(_) => return Err(invalid_option(parser.word())),
+            // A single dash is an old spelling of `-i`.
+            None if parser.rest().first().is_some_and(|word| word == "-") => {
+                parser.next_word();
+                env.clear();
             }
+            None => break parser.rest(),
         }
-        args = &args[1..];
-    }
+    };
 
     while let Some((name, value)) = args.first().and_then(|arg| arg.split_once('=')) {
         env.insert(name.to_owned(), value.to_owned());
@@ -49,6 +51,10 @@ pub(crate) fn env(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, Comma
         return Ok(Completed::boxed(context, 0));
     }
     Ok(Box::new(Exec { env: Arc::new(Variables::Own(env)), ..Exec::new(args, "", context) }))
+}
+
+fn invalid_option(word: &str) -> CommandError {
+    (OWN_FAILURE, format!("invalid option -- '{}'", word.trim_start_matches('-')))
 }
 
 /// `nohup command…`. It only runs the command: SIGHUP is not ignored.
@@ -103,16 +109,15 @@ fn change_root(directory: &str, context: &mut Context<'_, '_>) -> Result<(), Err
 
 /// `unshare [options] [command…]`. Anyone may make a user namespace, unless seccomp forbids it.
 pub(crate) fn unshare(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
-    let args = &context.argv[1..];
-    let (options, command) =
-        args.split_at(args.iter().take_while(|arg| arg.starts_with('-')).count());
+    let mut parser = Parser::new(&context.argv[1..]);
+    let options: Vec<Arg<'_>> = std::iter::from_fn(|| parser.next_option()).collect();
+    let command = parser.rest();
 
-    let allowed =
-        if options.is_empty() || options.iter().any(|option| asks_for_user_namespace(option)) {
-            context.kernel.check_call(context.host, Syscall::Unshare)
-        } else {
-            context.kernel.check_privileged_call(context.host, Syscall::Unshare, "SYS_ADMIN")
-        };
+    let allowed = if options.is_empty() || options.into_iter().any(asks_for_user_namespace) {
+        context.kernel.check_call(context.host, Syscall::Unshare)
+    } else {
+        context.kernel.check_privileged_call(context.host, Syscall::Unshare, "SYS_ADMIN")
+    };
     allowed.map_err(|error| (1, format!("unshare failed: {error}")))?;
 
     GuestContext::new(context.host, context.kernel)
@@ -122,10 +127,10 @@ pub(crate) fn unshare(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, C
     Ok(Box::new(Exec::new(command, "failed to execute ", context)))
 }
 
-fn asks_for_user_namespace(option: &str) -> bool {
-    match option.strip_prefix("--") {
-        Some(long) => long.ends_with("user"),
-        None => option.contains(['U', 'r']),
+fn asks_for_user_namespace(option: Arg<'_>) -> bool {
+    match option {
+        Arg::Long(name) => name.ends_with("user"),
+        other => matches!(other, Arg::Short('U' | 'r')),
     }
 }
 

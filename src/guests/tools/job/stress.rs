@@ -11,6 +11,7 @@ use podlab_machine::image::spec::{parse_bytes, parse_duration};
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::{Body, ExitStatus, HostPid, WaitReason};
 use podlab_machine::kernel::run::Step;
+use podlab_machine::options::{Arg, Parser};
 use podlab_machine::signal::Signal;
 
 /// The CPU time that a worker uses per step.
@@ -46,35 +47,31 @@ impl Stress {
         let mut hang = None;
         let mut timeout = None;
 
-        let mut args = context.argv[1..].iter();
-        while let Some(word) = args.next() {
-            let (name, value) = word
-                .split_once('=')
-                .map_or((word.as_str(), None), |(name, value)| (name, Some(value)));
-            if matches!(
-                name,
-                "-v" | "--verbose" | "-q" | "--quiet" | "-n" | "--dry-run" | "--vm-keep"
-            ) {
-                continue;
-            }
-
-            let value =
-                value.map(str::to_owned).or_else(|| args.next().cloned()).unwrap_or_default();
-            let count = || {
-                value.parse().map_err(|_| (1, format!("FAIL: [1] ({word}) unrecognized option")))
-            };
-            match name {
-                "-c" | "--cpu" => counts[0] = count()?,
-                "-i" | "--io" => counts[1] = count()?,
-                "-m" | "--vm" => counts[2] = count()?,
-                "-d" | "--hdd" => counts[3] = count()?,
-                "--vm-bytes" => {
-                    bytes = parse_bytes(&to_binary_suffix(&value)).unwrap_or(DEFAULT_VM_BYTES)
+        let mut parser = Parser::new(&context.argv[1..]);
+        while let Some(arg) = parser.next() {
+            match arg {
+                Arg::Short('c') | Arg::Long("cpu") => counts[0] = worker_count(&mut parser)?,
+                Arg::Short('i') | Arg::Long("io") => counts[1] = worker_count(&mut parser)?,
+                Arg::Short('m') | Arg::Long("vm") => counts[2] = worker_count(&mut parser)?,
+                Arg::Short('d') | Arg::Long("hdd") => counts[3] = worker_count(&mut parser)?,
+                Arg::Short('t') | Arg::Long("timeout") => {
+                    timeout = parse_duration(value(&mut parser))
                 }
-                "--vm-hang" => hang = parse_duration(&value),
-                "-t" | "--timeout" => timeout = parse_duration(&value),
-                "--vm-stride" | "--backoff" | "--hdd-bytes" => {}
-                _ => return Err((1, format!("FAIL: [1] (244) unrecognized option: {name}"))),
+                Arg::Long("vm-bytes") => {
+                    let size = to_binary_suffix(value(&mut parser));
+                    bytes = parse_bytes(&size).unwrap_or(DEFAULT_VM_BYTES);
+                }
+                Arg::Long("vm-hang") => hang = parse_duration(value(&mut parser)),
+                Arg::Long("vm-stride" | "backoff" | "hdd-bytes") => {
+                    value(&mut parser);
+                }
+                Arg::Short('v' | 'q' | 'n')
+                | Arg::Long("verbose" | "quiet" | "dry-run" | "vm-keep") => {}
+                _ => {
+                    let word = parser.word();
+                    let name = word.split_once('=').map_or(word, |(name, _)| name);
+                    return Err((1, format!("FAIL: [1] (244) unrecognized option: {name}")));
+                }
             }
         }
 
@@ -171,6 +168,17 @@ impl Guest for Stress {
         }
         Step::Wait(WaitReason::Child, until)
     }
+}
+
+/// The value of an option, or an empty one. A letter may have `=` before it too: `-c=2`.
+fn value<'a>(parser: &mut Parser<'a>) -> &'a str {
+    let value = parser.value().unwrap_or("");
+    value.strip_prefix('=').unwrap_or(value)
+}
+
+fn worker_count(parser: &mut Parser<'_>) -> Result<usize, CommandError> {
+    let word = parser.word();
+    value(parser).parse().map_err(|_| (1, format!("FAIL: [1] ({word}) unrecognized option")))
 }
 
 /// For `stress`, `150M` means `150Mi`.

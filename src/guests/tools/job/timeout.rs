@@ -15,6 +15,7 @@ use podlab_machine::image::spec::parse_duration;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::{Body, HostPid, WaitReason};
 use podlab_machine::kernel::run::Step;
+use podlab_machine::options::{Arg, Parser};
 use podlab_machine::signal::Signal;
 
 /// How often the watchdog checks that the command is still alive.
@@ -192,54 +193,45 @@ fn send_signal(target: HostPid, sender: HostPid, signal: Signal, kernel: &mut Ke
     }
 }
 
-fn parse_options(words: &[String], is_busybox: bool) -> Result<Options, CommandError> {
-    let usage_code = if is_busybox { 1 } else { 125 };
-    let more = if is_busybox { "" } else { "\nTry 'timeout --help' for more information." };
-    let duration = |text: &str| {
-        let words = if is_busybox {
-            format!("invalid number '{text}'")
-        } else {
-            format!("invalid time interval '{text}'")
-        };
-        parse_duration(text).ok_or((usage_code, words + more))
-    };
+fn parse_options(args: &[String], is_busybox: bool) -> Result<Options, CommandError> {
+    let mut signal = Signal::Term;
+    let mut kill_after = None;
+    let mut preserves_status = false;
 
-    let mut options = Options {
-        signal: Signal::Term,
-        after: SimDuration::ZERO,
-        kill_after: None,
-        preserves_status: false,
-        argv: Vec::new(),
-    };
-    let mut words = words.iter();
-    while let Some(arg) = words.as_slice().first().filter(|arg| arg.starts_with('-')) {
-        words.next();
-        let mut value = |name: &str, letter: &str| {
-            let long =
-                arg.strip_prefix(name).and_then(|rest| rest.strip_prefix('=')).map(str::to_owned);
-            let short =
-                || arg.strip_prefix(letter).filter(|rest| !rest.is_empty()).map(str::to_owned);
-            long.or_else(short).or_else(|| words.next().cloned()).unwrap_or_default()
-        };
-        if arg.starts_with("-s") || arg.starts_with("--signal") {
-            let name = value("--signal", "-s");
-            options.signal = name
-                .parse()
-                .map_err(|_| (usage_code, format!("'{name}': invalid signal{more}")))?;
-        } else if arg.starts_with("-k") || arg.starts_with("--kill-after") {
-            options.kill_after = Some(duration(&value("--kill-after", "-k"))?);
-        } else if arg == "--preserve-status" {
-            options.preserves_status = true;
-        } else if arg == "--" {
-            break;
+    let mut parser = Parser::new(args);
+    while let Some(arg) = parser.next_option() {
+        match arg {
+            Arg::Short('s') | Arg::Long("signal") => {
+                let name = parser.value().unwrap_or("");
+                signal = name
+                    .parse()
+                    .map_err(|_| usage_error(&format!("'{name}': invalid signal"), is_busybox))?;
+            }
+            Arg::Short('k') | Arg::Long("kill-after") => {
+                kill_after = Some(parse_interval(parser.value().unwrap_or(""), is_busybox)?);
+            }
+            Arg::Long("preserve-status") => preserves_status = true,
+            _ => {}
         }
     }
 
-    let operands: Vec<String> = words.cloned().collect();
-    let Some((after, argv)) = operands.split_first().filter(|(_, argv)| !argv.is_empty()) else {
-        return Err((usage_code, format!("missing operand{more}")));
+    let Some((after, argv)) = parser.rest().split_first().filter(|(_, argv)| !argv.is_empty())
+    else {
+        return Err(usage_error("missing operand", is_busybox));
     };
-    options.after = duration(after)?;
-    options.argv = argv.to_vec();
-    Ok(options)
+    let after = parse_interval(after, is_busybox)?;
+    Ok(Options { signal, after, kill_after, preserves_status, argv: argv.to_vec() })
+}
+
+fn parse_interval(text: &str, is_busybox: bool) -> Result<SimDuration, CommandError> {
+    let what = if is_busybox { "number" } else { "time interval" };
+    parse_duration(text).ok_or_else(|| usage_error(&format!("invalid {what} '{text}'"), is_busybox))
+}
+
+fn usage_error(text: &str, is_busybox: bool) -> CommandError {
+    if is_busybox {
+        (1, text.to_owned())
+    } else {
+        (125, format!("{text}\nTry 'timeout --help' for more information."))
+    }
 }

@@ -10,7 +10,7 @@ use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::descriptor::{OpenKind, ReadOutcome};
 use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
 use podlab_machine::kernel::run::Step;
-use podlab_machine::options::Arguments;
+use podlab_machine::options::{Arguments, Syntax};
 use podlab_machine::ready;
 
 /// Arguments per command without `-n`; the real limit is 128 KiB.
@@ -18,6 +18,20 @@ const DEFAULT_MAX_ARGS: usize = 5_000;
 
 /// The cap on `-P`; a Pod cannot have many more processes.
 const PARALLELISM_MAX: usize = 64;
+
+const SYNTAX: Syntax<'static> = Syntax {
+    with_value: "nILPds",
+    with_optional_value: "",
+    long_options: &[
+        ("max-args", 'n'),
+        ("max-chars", 's'),
+        ("max-procs", 'P'),
+        ("no-run-if-empty", 'r'),
+        ("replace", 'i'),
+        ("verbose", 't'),
+    ],
+    stops_at_operand: true,
+};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum SplitMode {
@@ -56,17 +70,12 @@ pub(crate) struct Xargs {
 
 impl Xargs {
     pub(crate) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
-        // Its own options end where the command begins.
-        let with_value = "nILPds";
-        let option_count = count_option_args(&context.argv[1..], with_value);
-        let words = context.argv[1..=option_count]
-            .iter()
-            .map(|word| if word == "-0" { "--null".to_owned() } else { word.clone() });
-        let arguments = Arguments::parse(&words.collect::<Vec<_>>(), with_value);
-        let command = context.argv[1 + option_count..].to_vec();
+        let arguments = Arguments::parse_with(&context.argv[1..], &SYNTAX);
+        let command = arguments.operands.clone();
 
         let placeholder = arguments
             .value('I')
+            .or_else(|| arguments.value('i'))
             .or_else(|| arguments.letters.contains('i').then(|| "{}".to_owned()));
         let lines = arguments.number('L');
         let split_mode = if arguments.letters.contains('0') {
@@ -273,16 +282,6 @@ impl Guest for Xargs {
             self.spawn_command(host, kernel, out);
         }
     }
-}
-
-/// The number of leading arguments that belong to `xargs` rather than the command.
-fn count_option_args(words: &[String], with_value: &str) -> usize {
-    let mut at = 0;
-    while let Some(option) = words.get(at).and_then(|word| word.strip_prefix('-')) {
-        let takes_next = option.len() == 1 && with_value.contains(option);
-        at += if takes_next { 2 } else { 1 };
-    }
-    at.min(words.len())
 }
 
 /// Words as in a shell: quotes and backslashes keep blanks.

@@ -1,5 +1,7 @@
 //! The command line of a network tool.
 
+use podlab_machine::options::{Arg, Parser};
+
 fn options_with_value(tool: &str) -> &'static [&'static str] {
     match tool {
         "wget" => &["-O", "-T", "-t", "-U", "--tries", "--post-data", "--header"],
@@ -63,53 +65,45 @@ impl Options {
     /// Parses the arguments after the command name.
     #[must_use]
     pub(super) fn parse(tool: &str, args: &[String]) -> Self {
-        let with_value = options_with_value(tool);
         let mut options = Self { letters: String::new(), values: Vec::new(), operands: Vec::new() };
-        let mut args = args.iter();
-        while let Some(arg) = args.next() {
-            if !arg.starts_with('-') || arg == "-" {
-                options.operands.push(arg.clone());
-                continue;
-            }
-
-            if arg.starts_with("--") {
-                let (name, value) = arg
-                    .split_once('=')
-                    .map_or((arg.as_str(), None), |(name, value)| (name, Some(value.to_owned())));
-                let letter = short_option(tool, name);
-                let name = letter.map_or_else(|| name.to_owned(), |letter| format!("-{letter}"));
-                let takes_value = with_value.contains(&name.as_str());
-                if let Some(letter) = letter.filter(|_| !takes_value) {
-                    options.letters.push(letter);
-                    continue;
-                }
-                let value = value.or_else(|| if takes_value { args.next().cloned() } else { None });
-                options.values.push((name, value.unwrap_or_default()));
-                continue;
-            }
-
-            if let Some((name, value)) = arg.split_once('=').filter(|_| tool == "nslookup") {
-                options.values.push((name.to_owned(), value.to_owned()));
-                continue;
-            }
-
-            let mut letters = arg[1..].chars();
-            while let Some(letter) = letters.next() {
-                let name = format!("-{letter}");
-                if with_value.contains(&name.as_str()) {
-                    let rest = letters.as_str();
-                    let value = if rest.is_empty() {
-                        args.next().cloned().unwrap_or_default()
-                    } else {
-                        rest.to_owned()
-                    };
-                    options.values.push((name, value));
-                    break;
-                }
-                options.letters.push(letter);
+        let mut parser = Parser::new(args);
+        while let Some(arg) = parser.next() {
+            match arg {
+                Arg::Operand(operand) => options.operands.push(operand.to_owned()),
+                Arg::Short(letter) => match parser.word().split_once('=') {
+                    // nslookup has whole words after one dash: `-type=SRV`.
+                    Some((name, value)) if tool == "nslookup" => {
+                        options.values.push((name.to_owned(), value.to_owned()));
+                        parser.skip_word();
+                    }
+                    _ => options.add_short(tool, letter, &mut parser),
+                },
+                Arg::Long(name) => options.add_long(tool, format!("--{name}"), &mut parser),
             }
         }
         options
+    }
+
+    fn add_short(&mut self, tool: &str, letter: char, parser: &mut Parser<'_>) {
+        let name = format!("-{letter}");
+        if options_with_value(tool).contains(&name.as_str()) {
+            self.values.push((name, parser.value().unwrap_or("").to_owned()));
+        } else {
+            self.letters.push(letter);
+        }
+    }
+
+    fn add_long(&mut self, tool: &str, name: String, parser: &mut Parser<'_>) {
+        if let Some(letter) = short_option(tool, &name) {
+            return self.add_short(tool, letter, parser);
+        }
+
+        let value = if options_with_value(tool).contains(&name.as_str()) {
+            parser.value().ok()
+        } else {
+            parser.optional_value()
+        };
+        self.values.push((name, value.unwrap_or("").to_owned()));
     }
 
     #[must_use]

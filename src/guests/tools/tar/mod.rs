@@ -5,6 +5,7 @@
 //! root. Programs of the image catalogue have no bytes and are left out.
 
 mod header;
+mod options;
 mod process;
 
 pub(crate) use process::start;
@@ -41,61 +42,7 @@ enum Mode {
 
 impl Tar {
     pub fn parse(arguments: &[String]) -> Result<Self, String> {
-        let mut mode = None;
-        let mut archive = "-".to_owned();
-        let mut working_directory = None;
-        let mut is_verbose = false;
-        let mut touches = false;
-        let mut operands = Vec::new();
-        let mut rest = arguments.iter();
-        let mut is_first = true;
-
-        while let Some(word) = rest.next() {
-            let letters = match word.strip_prefix('-') {
-                Some(long) if long.starts_with('-') => {
-                    match long.trim_start_matches('-') {
-                        "" => operands.extend(rest.by_ref().cloned()),
-                        // Ignored: root preserves owners and permissions, and other users cannot.
-                        "no-same-permissions" | "no-same-owner" | "numeric-owner" => {}
-                        _ => return Err(format!("podlab does not model {word}")),
-                    }
-                    continue;
-                }
-                Some(letters) if !letters.is_empty() => letters,
-                // The first argument is options even without a dash, as in `tar cf`.
-                _ if is_first => word,
-                _ => {
-                    operands.push(word.clone());
-                    continue;
-                }
-            };
-
-            is_first = false;
-            for letter in letters.chars() {
-                match letter {
-                    'c' => mode = Some(Mode::Create),
-                    'x' => mode = Some(Mode::Extract),
-                    't' => mode = Some(Mode::List),
-                    'v' => is_verbose = true,
-                    'm' => touches = true,
-                    'o' | 'p' | 'h' | 'k' => {}
-                    'f' => {
-                        archive =
-                            rest.next().cloned().ok_or("option requires an argument -- 'f'")?
-                    }
-                    'C' => {
-                        working_directory =
-                            Some(rest.next().cloned().ok_or("option requires an argument -- 'C'")?)
-                    }
-                    other => return Err(format!("podlab does not model -{other}")),
-                }
-            }
-        }
-
-        let mode = mode.ok_or(
-            "You must specify one of the '-Acdtrux', '--delete' or '--test-label' options",
-        )?;
-        Ok(Self { mode, archive, working_directory, is_verbose, touches, operands })
+        options::parse(arguments).map_err(|error| error.to_string())
     }
 
     /// The archive to read first, if any; `-` for standard input.
@@ -365,26 +312,5 @@ fn node_at(view: &podlab_machine::fs::View<'_>, file: &str) -> Result<Node, Errn
         Some(NodeRef::Link(target)) => Ok(Node::Link(target.into())),
         None if view.list(file).is_ok() => Ok(Node::Directory(Directory::default())),
         None => Err(Errno::NotFound),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn options_are_read_in_both_styles() {
-        let words = |text: &str| text.split(' ').map(str::to_owned).collect::<Vec<_>>();
-        let tar = Tar::parse(&words("-xmf - -C /tmp")).unwrap();
-        assert_eq!(
-            (tar.mode, tar.input(), tar.working_directory.as_deref()),
-            (Mode::Extract, Some("-"), Some("/tmp"))
-        );
-        let tar = Tar::parse(&words("cf - /etc/hosts")).unwrap();
-        assert_eq!(
-            (tar.mode, tar.operands.as_slice()),
-            (Mode::Create, &["/etc/hosts".to_owned()][..])
-        );
-        assert!(Tar::parse(&words("czf - x")).is_err());
     }
 }

@@ -1,0 +1,51 @@
+//! Scripts whose output must be that of the real GNU tools and of the real busybox.
+
+use std::process::Command;
+
+use super::bench::Bench;
+use super::tools::{config, exec};
+use podlab_test_macros::needs;
+
+/// The tools that the scripts may use.
+const TOOLS: &str = "date env find head sed sort stat tar tee timeout xargs";
+
+/// Runs a script in an empty directory, in podlab and on this machine, for both sets of tools.
+fn assert_matches_real_tools(script: &str) {
+    let applets: String =
+        TOOLS.split(' ').map(|tool| format!("alias {tool}='busybox {tool}'\n")).collect();
+
+    for (image, aliases) in [("debian", ""), ("busybox", applets.as_str())] {
+        let setup = "cd \"$(mktemp -d)\" || exit; d=$PWD; trap 'rm -r \"$d\"' EXIT; exec 2>&1";
+        let real = Command::new("dash")
+            .env("LC_ALL", "C")
+            .args(["-c", &format!("{setup}\n{aliases}{script}")])
+            .output()
+            .unwrap();
+        let expected = format!(
+            "{}[exit {}]",
+            String::from_utf8_lossy(&real.stdout),
+            real.status.code().unwrap()
+        );
+
+        let mut bench = Bench::new();
+        let id = bench.start(config(image, &["sleep", "1000"]));
+        let ours = exec(&mut bench, id, &["sh", "-c", &format!("mkdir /t; cd /t; {script}")]);
+        assert_eq!(ours, expected, "{image}: {script}");
+    }
+}
+
+#[needs(dash, busybox)]
+#[test]
+fn letters_may_be_bundled_and_values_attached() {
+    for script in [
+        "mkdir d; echo a > d/a; tar -cfx.tar -Cd a; tar --list --file=x.tar",
+        "echo a b c | xargs -rn 2 echo -x; printf 'a b\\0c' | xargs -0 -n1 -- echo",
+        "A=1 B=2 env -uA sh -c 'echo $A.$B'; env -iu A B=3; env - C=4",
+        "timeout -sKILL -- 5 echo -s",
+        "echo a > f; echo b | tee -ia f; stat -Lc%s -- f",
+        "echo a > f; sed -ni.old -e s/a/i/p f; cat f f.old",
+        "date -uIseconds -d @0",
+    ] {
+        assert_matches_real_tools(script);
+    }
+}
