@@ -49,3 +49,11 @@ fn letters_may_be_bundled_and_values_attached() {
         assert_matches_real_tools(script);
     }
 }
+
+#[needs(dash, busybox)]
+#[test]
+fn head_leaves_out_the_last_bytes() {
+    assert_matches_real_tools(
+        "printf abcdefg | head -c -3; printf ab | head -c -3; seq 3000 | head -c -5000 | wc -c",
+    );
+}

@@ -325,6 +325,7 @@ impl Filter {
             Head::Lines { left } => Self::Head(left),
             Head::AllButLastLines { count, held } => Self::HeadExceptLast(count, held),
             Head::Bytes { left } => Self::HeadBytes(left),
+            other @ Head::AllButLastBytes { .. } => Self::Layout(Layout(Box::new(other))),
         }
     }
 

@@ -1,4 +1,4 @@
-//! `head [-n [-]lines | -c bytes]`: the beginning of each input.
+//! `head [-n [-]lines | -c [-]bytes]`: the beginning of each input.
 
 use std::collections::VecDeque;
 
@@ -25,6 +25,11 @@ pub(crate) enum Head {
     Bytes {
         left: usize,
     },
+    /// `-c -2`: a byte is printed once `count` more have followed it.
+    AllButLastBytes {
+        count: usize,
+        held: VecDeque<u8>,
+    },
 }
 
 impl Filter for Head {
@@ -34,7 +39,12 @@ impl Filter for Head {
         invocation.inputs.open_error = open_error;
 
         if let Some(bytes) = arguments.value('c') {
-            return Ok(Self::Bytes { left: byte_count(&bytes) });
+            return Ok(match bytes.strip_prefix('-') {
+                Some(count) => {
+                    Self::AllButLastBytes { count: byte_count(count), held: VecDeque::new() }
+                }
+                None => Self::Bytes { left: byte_count(&bytes) },
+            });
         }
         Ok(match arguments.value('n').as_deref().and_then(|lines| lines.strip_prefix('-')) {
             Some(count) => {
@@ -49,6 +59,7 @@ impl Filter for Head {
             Self::Lines { .. } => Profile { zeros: Zeros::NotModelled, ..Profile::LINES },
             Self::AllButLastLines { .. } => Profile::LINES,
             Self::Bytes { left } => Profile { zeros: Zeros::Read(*left), ..Profile::BYTES },
+            Self::AllButLastBytes { .. } => Profile { zeros: Zeros::NotModelled, ..Profile::BYTES },
         }
     }
 
@@ -76,12 +87,22 @@ impl Filter for Head {
                 *left -= count;
                 Demand::more_if(*left > 0)
             }
+            Self::AllButLastBytes { count, held } => {
+                held.extend(input);
+                out.extend(held.drain(..held.len().saturating_sub(*count)));
+                Demand::More
+            }
         }
     }
 
     fn held_bytes(&self) -> usize {
-        let Self::AllButLastLines { held, .. } = self else { return 0 };
-        held.iter().map(|line| line.len() + LINE_OVERHEAD).sum()
+        match self {
+            Self::AllButLastLines { held, .. } => {
+                held.iter().map(|line| line.len() + LINE_OVERHEAD).sum()
+            }
+            Self::AllButLastBytes { held, .. } => held.len(),
+            Self::Lines { .. } | Self::Bytes { .. } => 0,
+        }
     }
 }
 
