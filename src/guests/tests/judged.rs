@@ -57,3 +57,9 @@ fn head_leaves_out_the_last_bytes() {
         "printf abcdefg | head -c -3; printf ab | head -c -3; seq 3000 | head -c -5000 | wc -c",
     );
 }
+
+#[needs(dash, busybox)]
+#[test]
+fn sort_stops_at_a_missing_file() {
+    assert_matches_real_tools("echo a > f; sort nope; echo $?; sort f nope other f");
+}

@@ -51,6 +51,8 @@ pub(crate) struct Inputs {
     pub(crate) is_silent: bool,
     /// The exit code for a wrong command line, or a file that cannot be opened.
     pub(crate) failure_code: i32,
+    /// A file that cannot be opened ends the tool, without the output for the others.
+    pub(crate) stops_at_open_error: bool,
     /// Words the message for a file that cannot be opened.
     pub(crate) open_error: fn(&str, Errno, Flavour) -> String,
     /// `tee`: files that get a copy of all input.
@@ -69,6 +71,7 @@ impl Default for Inputs {
             selection: FileSelection::default(),
             is_silent: false,
             failure_code: 1,
+            stops_at_open_error: false,
             open_error: usual_open_error,
             copies: Vec::new(),
             appends_to_copies: false,

@@ -5,6 +5,8 @@ use std::cmp::Ordering;
 use super::invocation::{Invocation, values_of};
 use super::{Demand, Filter, Profile, print_line};
 use podlab_engine::Sort as _;
+use podlab_machine::fs::Errno;
+use podlab_machine::image::executable::Flavour;
 use podlab_machine::options::Arguments;
 
 /// `-k 2,3n`
@@ -117,8 +119,20 @@ impl Sort {
     }
 }
 
+fn open_error(file: &str, error: Errno, flavour: Flavour) -> String {
+    match (flavour, error) {
+        (Flavour::Busybox, _) => format!("{file}: {error}"),
+        (Flavour::Gnu, Errno::IsDirectory) => format!("read failed: {file}: {error}"),
+        (Flavour::Gnu, _) => format!("cannot read: {file}: {error}"),
+    }
+}
+
 impl Filter for Sort {
     fn parse(invocation: &mut Invocation<'_>) -> Result<Self, String> {
+        // The exit code 1 is reserved for `-c`, where it means that the input is not sorted.
+        invocation.inputs.failure_code = 2;
+        invocation.inputs.stops_at_open_error = true;
+        invocation.inputs.open_error = open_error;
         Ok(Self::new(&invocation.options("kt")))
     }
 

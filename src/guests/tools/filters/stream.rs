@@ -309,6 +309,9 @@ impl Stream {
         }
 
         self.open_input(ctx);
+        if self.input.is_none() && self.inputs.stops_at_open_error {
+            return Step::exit(self.error_code);
+        }
         Step::Again
     }
 
