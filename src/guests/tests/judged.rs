@@ -63,3 +63,13 @@ fn head_leaves_out_the_last_bytes() {
 fn sort_stops_at_a_missing_file() {
     assert_matches_real_tools("echo a > f; sort nope; echo $?; sort f nope other f");
 }
+
+#[needs(dash, busybox)]
+#[test]
+fn tar_names_the_members_that_it_does_not_find() {
+    assert_matches_real_tools(
+        "mkdir d; echo a > d/a; tar cf x.tar d; rm -r d
+        tar xf x.tar nope/ d other; echo $?; cat d/a
+        tar tf x.tar d d/a > out; echo $?; tar tf x.tar d/a d",
+    );
+}

@@ -185,9 +185,10 @@ impl Tar {
     fn extract(&self, input: &[u8], working_directory: &str, context: &mut Context<'_, '_>) -> i32 {
         let mut rest = input;
         let mut status = 0;
+        let mut is_found = vec![false; self.operands.len()];
         while let Some(block) = rest.first_chunk() {
             if block.iter().all(|byte| *byte == 0) {
-                return status;
+                return status.max(self.report_missing(&is_found, context));
             }
             let Some(header) = Header::from_block(block) else {
                 context.print_error(match context.flavour {
@@ -202,9 +203,7 @@ impl Tar {
             rest =
                 rest.get(BLOCK_SIZE + size.div_ceil(BLOCK_SIZE) * BLOCK_SIZE..).unwrap_or_default();
 
-            if !self.operands.is_empty()
-                && !self.operands.iter().any(|operand| selects(operand, &header.name))
-            {
+            if !self.select(&header.name, &mut is_found, context.flavour) {
                 continue;
             }
 
@@ -228,13 +227,50 @@ impl Tar {
 
         // An archive that stops after a whole member is accepted without its end blocks.
         if rest.is_empty() && !input.is_empty() {
-            return status;
+            return status.max(self.report_missing(&is_found, context));
         }
 
         context.print_error(match context.flavour {
             Flavour::Busybox => "short read",
             Flavour::Gnu => "Unexpected EOF in archive",
         });
+        failure_code(context.flavour)
+    }
+
+    /// Whether the command line asks for a member. `is_found` has a flag for each operand.
+    fn select(&self, member: &str, is_found: &mut [bool], flavour: Flavour) -> bool {
+        let mut is_selected = self.operands.is_empty();
+        for (operand, is_found) in self.operands.iter().zip(is_found) {
+            if selects(operand, member) {
+                is_selected = true;
+                *is_found = true;
+                // GNU credits only the first operand, so after `d`, a `d/file` is never found.
+                if flavour == Flavour::Gnu {
+                    break;
+                }
+            }
+        }
+        is_selected
+    }
+
+    /// Names the operands that selected no member, and returns the exit code.
+    fn report_missing(&self, is_found: &[bool], context: &mut Context<'_, '_>) -> i32 {
+        let operands = self.operands.iter().zip(is_found);
+        let missing: Vec<&str> = operands
+            .filter(|(_, is_found)| !**is_found)
+            .map(|(operand, _)| operand.trim_end_matches('/'))
+            .collect();
+        let Some(first) = missing.first() else { return 0 };
+
+        match context.flavour {
+            Flavour::Busybox => context.print_error(&format!("{first}: not found in archive")),
+            Flavour::Gnu => {
+                for name in missing {
+                    context.print_error(&format!("{name}: Not found in archive"));
+                }
+                context.print_error("Exiting with failure status due to previous errors");
+            }
+        }
         failure_code(context.flavour)
     }
 
