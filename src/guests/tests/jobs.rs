@@ -332,3 +332,10 @@ fn stress_fills_the_memory_until_the_kernel_ends_it() {
     +0.000s exit 137 OOMKilled
     ");
 }
+
+#[test]
+fn stress_says_when_it_starts_fewer_workers() {
+    let notice = "podlab: stress starts at most 64 workers of each kind";
+    assert!(transcript("polinux/stress", &["stress -i65 -t1"]).contains(notice));
+    assert!(!transcript("polinux/stress", &["stress -i64 -t1"]).contains("podlab:"));
+}

@@ -17,6 +17,8 @@ use podlab_machine::signal::Signal;
 /// The CPU time that a worker uses per step.
 const SPIN_MICROS: u64 = 100_000;
 const DEFAULT_VM_BYTES: u64 = 256 << 20;
+/// The most workers of one kind that are started.
+const WORKERS_MAX: usize = 64;
 
 /// What a worker does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -79,7 +81,7 @@ impl Stress {
         let hogs = work
             .into_iter()
             .zip(counts)
-            .flat_map(|(work, count)| std::iter::repeat_n(work, count.min(64)));
+            .flat_map(|(work, count)| std::iter::repeat_n(work, count.min(WORKERS_MAX)));
         Ok(Self {
             hogs: hogs.collect(),
             counts,
@@ -146,6 +148,11 @@ impl Guest for Stress {
             out.print(&format!(
                 "stress: info: [{pid}] dispatching hogs: {cpu} cpu, {io} io, {vm} vm, {hdd} hdd\n"
             ));
+            if self.counts.iter().any(|count| *count > WORKERS_MAX) {
+                kernel.explain_limit(&format!(
+                    "stress starts at most {WORKERS_MAX} workers of each kind"
+                ));
+            }
             self.started_at = Some(kernel.now);
             self.spawn_workers(host, kernel);
             return Step::Again;
