@@ -73,3 +73,10 @@ fn tar_names_the_members_that_it_does_not_find() {
         tar tf x.tar d d/a > out; echo $?; tar tf x.tar d/a d",
     );
 }
+
+#[needs(dash, busybox)]
+#[test]
+fn find_takes_many_groups_in_a_row() {
+    let groups = "'(' -name a ')' ".repeat(101);
+    assert_matches_real_tools(&format!("touch a b; find . {groups}"));
+}

@@ -160,6 +160,7 @@ impl<'w> Parser<'w> {
                     return Err("too many parentheses".to_owned());
                 }
                 let inner = self.or_expression()?;
+                self.depth -= 1;
                 if self.eat(&[")"]) { Ok(inner) } else { Err("expected `)'".to_owned()) }
             }
             "-exec" | "-ok" | "-execdir" => self.exec_action(),
