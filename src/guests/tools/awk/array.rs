@@ -4,22 +4,33 @@
 //! hash tables of the two implementations (mawk `hash.c` and `array.c`; busybox `editors/awk.c`,
 //! `hashidx`). mawk's moving of the last used element to the front of its bucket is not modelled.
 
+use std::cmp::Reverse;
 use std::sync::Arc;
 
 use super::value::Value;
-use podlab_engine::{Sort, SortedMap};
+use podlab_engine::{Sort, SortedMap, fnv};
 use podlab_machine::image::executable::Flavour;
 
 /// mawk's initial bucket count, and the elements per bucket at which it doubles.
 const MAWK_BUCKETS: u32 = 64;
 const MAWK_LOAD_FACTOR_MAX: usize = 12;
-/// busybox's bucket counts. It grows to the next at ten elements per bucket.
+/// busybox's bucket counts, and the elements per bucket at which it takes the next.
 const BUSYBOX_BUCKETS: [u32; 6] = [61, 251, 1_021, 4_093, 16_381, 65_521];
+const BUSYBOX_LOAD_FACTOR_MAX: usize = 10;
+
+/// The estimated memory of an element, besides the texts of its key and value.
+const ELEMENT_OVERHEAD: usize = 64;
+
+#[derive(Clone, Debug)]
+struct Element {
+    /// Counts up with each new key.
+    sequence: u64,
+    value: Value,
+}
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Array {
-    /// Each value with its insertion sequence number.
-    values: SortedMap<Arc<str>, (u64, Value)>,
+    values: SortedMap<Arc<str>, Element>,
     last_sequence: u64,
     /// Estimated memory use.
     pub(super) bytes: usize,
@@ -36,7 +47,7 @@ impl Array {
 
     /// In awk, reading an element creates it.
     pub(super) fn get_or_insert(&mut self, key: &Arc<str>) -> Value {
-        if let Some((_, value)) = self.values.get(key) {
+        if let Some(Element { value, .. }) = self.values.get(key) {
             return value.clone();
         }
         self.set(Arc::clone(key), Value::Unset);
@@ -45,20 +56,20 @@ impl Array {
 
     pub(super) fn set(&mut self, key: Arc<str>, value: Value) {
         self.bytes += size(&value);
-        if let Some((_, old)) = self.values.get_mut(&key) {
+        if let Some(Element { value: old, .. }) = self.values.get_mut(&key) {
             self.bytes -= size(old);
             *old = value;
             return;
         }
 
         self.last_sequence += 1;
-        self.bytes += key.len() + 64;
-        self.values.insert(key, (self.last_sequence, value));
+        self.bytes += key.len() + ELEMENT_OVERHEAD;
+        self.values.insert(key, Element { sequence: self.last_sequence, value });
     }
 
     pub(super) fn remove(&mut self, key: &str) {
-        if let Some((_, value)) = self.values.remove(key) {
-            self.bytes -= size(&value) + key.len() + 64;
+        if let Some(Element { value, .. }) = self.values.remove(key) {
+            self.bytes -= size(&value) + key.len() + ELEMENT_OVERHEAD;
         }
     }
 
@@ -68,26 +79,29 @@ impl Array {
 
     /// The keys in the implementation's iteration order, reversed for popping.
     pub(super) fn keys(&self, flavour: Flavour) -> Vec<Arc<str>> {
-        let buckets = match flavour {
-            Flavour::Gnu => (0..16)
-                .map(|doubled| MAWK_BUCKETS << doubled)
-                .find(|buckets| *buckets as usize * MAWK_LOAD_FACTOR_MAX >= self.len())
-                .unwrap_or(u32::MAX),
-            Flavour::Busybox => BUSYBOX_BUCKETS
-                .into_iter()
-                .find(|buckets| *buckets as usize * 10 >= self.len())
-                .unwrap_or(BUSYBOX_BUCKETS[5]),
-        };
+        let buckets = bucket_count(self.len(), flavour);
 
         // Bucket by bucket, and within a bucket the newest key first.
-        let bucket_of = |key: &str| hash(key, flavour) % buckets;
-        let mut keys: Vec<(u32, std::cmp::Reverse<u64>, &Arc<str>)> = self
-            .values
-            .iter()
-            .map(|(key, (number, _))| (bucket_of(key), std::cmp::Reverse(*number), key))
-            .collect();
+        let mut keys = Vec::new();
+        for (key, element) in self.values.iter() {
+            keys.push((hash(key, flavour) % buckets, Reverse(element.sequence), key));
+        }
         keys.stable_sort();
         keys.into_iter().rev().map(|(_, _, key)| Arc::clone(key)).collect()
+    }
+}
+
+/// The size that the real hash table has grown to with `len` elements.
+fn bucket_count(len: usize, flavour: Flavour) -> u32 {
+    match flavour {
+        Flavour::Gnu => (0..16)
+            .map(|doubled| MAWK_BUCKETS << doubled)
+            .find(|buckets| *buckets as usize * MAWK_LOAD_FACTOR_MAX >= len)
+            .unwrap_or(u32::MAX),
+        Flavour::Busybox => BUSYBOX_BUCKETS
+            .into_iter()
+            .find(|buckets| *buckets as usize * BUSYBOX_LOAD_FACTOR_MAX >= len)
+            .unwrap_or(BUSYBOX_BUCKETS[5]),
     }
 }
 
@@ -101,9 +115,7 @@ fn size(value: &Value) -> usize {
 /// FNV-1a in mawk; `c + 63 * before` in busybox.
 fn hash(key: &str, flavour: Flavour) -> u32 {
     match flavour {
-        Flavour::Gnu => key
-            .bytes()
-            .fold(2_166_136_261, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(16_777_619)),
+        Flavour::Gnu => fnv::hash_32a(key.as_bytes()),
         Flavour::Busybox => key
             .bytes()
             .fold(0, |hash: u32, byte| hash.wrapping_mul(63).wrapping_add(u32::from(byte))),

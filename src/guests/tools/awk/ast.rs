@@ -2,8 +2,16 @@
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Program {
-    pub(super) rules: Vec<(Pattern, Option<Vec<Statement>>)>,
+    pub(super) rules: Vec<Rule>,
     pub(super) functions: Vec<Function>,
+}
+
+/// `pattern { body }`
+#[derive(Clone, Debug)]
+pub(super) struct Rule {
+    pub(super) pattern: Pattern,
+    /// Without one, the record is printed.
+    pub(super) body: Option<Vec<Statement>>,
 }
 
 /// A user-defined function.

@@ -19,22 +19,19 @@ use podlab_model::time::EPOCH_UNIX_SECONDS;
 pub(super) fn power(base: f64, exponent: f64) -> f64 {
     let whole =
         i32::try_from(to_integer(exponent)).ok().filter(|whole| f64::from(*whole) == exponent);
-    whole.map_or_else(
-        || libm::pow(base, exponent),
-        |whole| {
-            let mut result = 1.0;
-            let mut factor = base;
-            let mut left = whole.unsigned_abs();
-            while left > 0 {
-                if left & 1 == 1 {
-                    result *= factor;
-                }
-                factor *= factor;
-                left >>= 1;
-            }
-            if whole < 0 { 1.0 / result } else { result }
-        },
-    )
+    let Some(whole) = whole else { return libm::pow(base, exponent) };
+
+    let mut result = 1.0;
+    let mut factor = base;
+    let mut left = whole.unsigned_abs();
+    while left > 0 {
+        if left & 1 == 1 {
+            result *= factor;
+        }
+        factor *= factor;
+        left >>= 1;
+    }
+    if whole < 0 { 1.0 / result } else { result }
 }
 
 /// Both mawk and busybox index strings by bytes.
@@ -82,7 +79,7 @@ impl Awk {
         let number = |index: usize| values.get(index).map_or(0.0, Value::number);
         let text =
             |index: usize| values.get(index).map_or_else(|| "".into(), |value| self.text(value));
-        let seconds = || EPOCH_UNIX_SECONDS + i64::try_from(kernel.now.as_secs()).unwrap_or(0);
+        let seconds = EPOCH_UNIX_SECONDS + i64::try_from(kernel.now.as_secs()).unwrap_or(0);
 
         Ok(match function {
             "length" => {
@@ -101,7 +98,7 @@ impl Awk {
             "index" => Value::Number(text(0).find(&*text(1)).map_or(0, |at| at + 1) as f64),
             "match" => return self.match_regex(&text(0), &text(1)),
             "sprintf" => {
-                let text = self.sprintf(values, "sprintf").map_err(|(_, error)| error)?;
+                let text = self.sprintf(values, "sprintf").map_err(|failure| failure.interrupt)?;
                 self.charge_string(&text)?;
                 Value::from_text(text)
             }
@@ -116,14 +113,16 @@ impl Awk {
             "atan2" => Value::Number(libm::atan2(number(0), number(1))),
             "rand" => Value::Number(self.random()),
             "srand" => {
-                let seed = if values.is_empty() { seconds() as f64 } else { number(0) };
+                let seed = if values.is_empty() { seconds as f64 } else { number(0) };
+                // xorshift never leaves the state 0.
                 self.random = seed.to_bits() | 1;
                 Value::Number(std::mem::replace(&mut self.seed, seed))
             }
-            "systime" => Value::Number(seconds() as f64),
+            "systime" => Value::Number(seconds as f64),
+            // `strftime`
             _ => {
                 let format = if values.is_empty() { "%c".into() } else { text(0) };
-                let at = if values.len() > 1 { to_integer(number(1)) } else { seconds() };
+                let at = if values.len() > 1 { to_integer(number(1)) } else { seconds };
                 Value::from_text(format_time(&format, at))
             }
         })

@@ -1,6 +1,6 @@
 //! Compiles awk rules and statements to bytecode.
 
-use super::ast::{Expression, Lvalue, Pattern, Program, Source, Statement};
+use super::ast::{Expression, Lvalue, Pattern, Program, Rule, Source, Statement};
 use super::bytecode::{
     Code, FunctionEntry, GetlineSource, Instruction, SPECIAL_VARIABLES, Slot, Target,
 };
@@ -35,13 +35,13 @@ pub(super) fn compile(program: &Program) -> Result<Code, String> {
     compiler.rules(program, |pattern| matches!(pattern, Pattern::Begin));
     compiler.emit(Instruction::Done);
 
-    if program.rules.iter().any(|(pattern, _)| is_rule(pattern)) {
+    if program.rules.iter().any(|rule| is_main(&rule.pattern)) {
         compiler.code.rules = Some(compiler.next_address());
-        compiler.rules(program, is_rule);
+        compiler.rules(program, is_main);
         compiler.emit(Instruction::Next);
     }
 
-    if program.rules.iter().any(|(pattern, _)| matches!(pattern, Pattern::End)) {
+    if program.rules.iter().any(|rule| matches!(rule.pattern, Pattern::End)) {
         compiler.code.end = Some(compiler.next_address());
         compiler.rules(program, |pattern| matches!(pattern, Pattern::End));
         compiler.emit(Instruction::Done);
@@ -63,10 +63,14 @@ pub(super) fn compile(program: &Program) -> Result<Code, String> {
 
     // The interpreter jumps to this last instruction when it has no code to run.
     compiler.emit(Instruction::Done);
-    compiler.undefined_function.map_or(Ok(compiler.code), Err)
+    match compiler.undefined_function {
+        Some(name) => Err(name),
+        None => Ok(compiler.code),
+    }
 }
 
-fn is_rule(pattern: &Pattern) -> bool {
+/// Whether a rule runs for records, rather than before or after them.
+fn is_main(pattern: &Pattern) -> bool {
     !matches!(pattern, Pattern::Begin | Pattern::End)
 }
 
@@ -75,6 +79,7 @@ impl Compiler {
         self.code.instructions.len()
     }
 
+    /// Returns the address of the instruction. A forward jump is emitted with 0 and patched later.
     pub(super) fn emit(&mut self, instruction: Instruction) -> usize {
         self.code.instructions.push(instruction);
         self.next_address() - 1
@@ -96,6 +101,7 @@ impl Compiler {
         }
     }
 
+    /// A parameter hides a global variable. Any other name is global, and needs no declaration.
     pub(super) fn slot(&mut self, name: &str) -> Slot {
         if let Some(index) = self.locals.iter().position(|local| local == name) {
             return Slot::Local(index);
@@ -114,8 +120,8 @@ impl Compiler {
         })
     }
 
-    fn rules(&mut self, program: &Program, applies: impl Fn(&Pattern) -> bool) {
-        for (pattern, body) in program.rules.iter().filter(|(pattern, _)| applies(pattern)) {
+    fn rules(&mut self, program: &Program, applies: fn(&Pattern) -> bool) {
+        for Rule { pattern, body } in program.rules.iter().filter(|rule| applies(&rule.pattern)) {
             let skip = match pattern {
                 Pattern::Begin | Pattern::End | Pattern::Always => None,
                 Pattern::When(condition) => {
@@ -225,9 +231,10 @@ impl Compiler {
             Statement::Break | Statement::Continue => {
                 let jump = self.emit(Instruction::Jump(0));
                 if let Some(innermost) = self.loops.last_mut() {
-                    let is_break = matches!(statement, Statement::Break);
-                    if is_break { &mut innermost.breaks } else { &mut innermost.continues }
-                        .push(jump);
+                    match statement {
+                        Statement::Break => innermost.breaks.push(jump),
+                        _ => innermost.continues.push(jump),
+                    }
                 }
             }
         }
@@ -246,8 +253,8 @@ impl Compiler {
             Statement::While(condition, body) => {
                 self.compile_for(None, Some(condition), None, body)
             }
-            Statement::For { init: first, condition, step, body } => {
-                self.compile_for(first.as_deref(), condition.as_ref(), step.as_deref(), body);
+            Statement::For { init, condition, step, body } => {
+                self.compile_for(init.as_deref(), condition.as_ref(), step.as_deref(), body);
             }
             Statement::Do(body, condition) => {
                 let top = self.next_address();
@@ -276,13 +283,13 @@ impl Compiler {
 
     fn compile_for(
         &mut self,
-        first: Option<&Statement>,
+        init: Option<&Statement>,
         condition: Option<&Expression>,
         step: Option<&Statement>,
         body: &Statement,
     ) {
-        if let Some(first) = first {
-            self.statement(first);
+        if let Some(init) = init {
+            self.statement(init);
         }
 
         let top = self.next_address();
@@ -314,6 +321,7 @@ impl Compiler {
         }
     }
 
+    /// Emits the code that pushes the key of `a[i, j]`.
     pub(super) fn key(&mut self, place: &[Expression]) {
         for part in place {
             self.expression(part);

@@ -27,9 +27,9 @@ impl Compiler {
                 self.emit(Instruction::Load(target));
             }
             Expression::Assign(place, operator, value) => self.assign(place, *operator, value),
-            Expression::Increment { place, by, is_prefix: is_before } => {
+            Expression::Increment { place, by, is_prefix } => {
                 let target = self.target(place);
-                self.emit(Instruction::Increment { target, by: *by, is_prefix: *is_before });
+                self.emit(Instruction::Increment { target, by: *by, is_prefix: *is_prefix });
             }
             Expression::Minus(value) => self.unary(value, Instruction::Minus),
             Expression::Plus(value) => self.unary(value, Instruction::Plus),
@@ -157,6 +157,7 @@ impl Compiler {
                     Some(other) => {
                         // An argument that is not an lvalue is modified in a scratch variable.
                         self.expression(other);
+                        // No program can name it.
                         let slot = self.slot(" ");
                         self.emit(Instruction::Store(Target::Variable(slot)));
                         self.emit(Instruction::Pop);
@@ -170,6 +171,7 @@ impl Compiler {
                 self.emit(Instruction::Substitute { is_global: function == "gsub", target });
             }
             ("split" | "sub" | "gsub", _) => {
+                // With wrong arguments, these are reported like a function that does not exist.
                 self.undefined_function.get_or_insert_with(|| function.to_owned());
             }
             _ => {

@@ -1,12 +1,13 @@
 //! Executes awk bytecode. An instruction that blocks leaves the state unchanged and is retried.
 
+use std::cmp::Ordering;
 use std::sync::Arc;
 
 use super::array::Array;
 use super::ast::Operator;
 use super::bytecode::{GetlineSource, Instruction, Slot, Target, slot};
 use super::interpreter::{Awk, Frame, Interrupt, Phase};
-use super::value::Value;
+use super::value::{Value, to_integer};
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
@@ -170,6 +171,7 @@ impl Awk {
     }
 
     fn increment(&mut self, target: Target, by: f64, is_prefix: bool) -> ExecResult {
+        // `load` and `store` each pop the field number or key.
         if !matches!(target, Target::Variable(_)) {
             self.push(self.peek(0).clone());
         }
@@ -204,17 +206,7 @@ impl Awk {
             Operator::Power => Value::Number(super::builtins::power(one, two)),
             comparison => {
                 let order = left.compare(&right, self.flavour, &self.global_text(slot::CONVFMT));
-                // NaN is unordered: of all comparisons only `!=` holds.
-                Value::from_bool(order.map_or(comparison == Operator::NotEqual, |order| {
-                    match comparison {
-                        Operator::Less => order.is_lt(),
-                        Operator::LessOrEqual => order.is_le(),
-                        Operator::Equal => order.is_eq(),
-                        Operator::NotEqual => order.is_ne(),
-                        Operator::Greater => order.is_gt(),
-                        _ => order.is_ge(),
-                    }
-                }))
+                Value::from_bool(holds(comparison, order))
             }
         };
 
@@ -266,6 +258,7 @@ impl Awk {
                 Some(key) => self.push(Value::StrNum(key)),
                 None => self.pc = *end,
             },
+            // `IterEnd`
             _ => drop(self.iterators.pop()),
         }
         Ok(())
@@ -325,10 +318,9 @@ impl Awk {
             (_, Phase::Closing) => return self.close_all(host, kernel),
             (Instruction::Exit, phase) => {
                 let status = self.pop();
+                // A bare `exit` in `END` keeps the status of an earlier one.
                 if status != Value::Unset {
-                    self.status = i32::try_from(super::value::to_integer(status.number()))
-                        .unwrap_or(0)
-                        & 0xff;
+                    self.status = i32::try_from(to_integer(status.number())).unwrap_or(0) & 0xff;
                 }
                 // `exit` runs the `END` rules, unless it comes from one of them.
                 match self.code.end.filter(|_| phase != Phase::End) {
@@ -413,6 +405,7 @@ impl Awk {
             return self.getline_without_record(target, Value::Number(0.0));
         };
 
+        // The main input counts in `NR` and `FNR`, a command only in `NR`, and a file in neither.
         if from != GetlineSource::File {
             self.count_record(from == GetlineSource::Input);
         }
@@ -436,5 +429,18 @@ impl Awk {
 
     pub(super) fn array_len(&self, array: usize) -> usize {
         self.arrays.get(array).map_or(0, Array::len)
+    }
+}
+
+fn holds(comparison: Operator, order: Option<Ordering>) -> bool {
+    // NaN is unordered: of all comparisons only `!=` holds.
+    let Some(order) = order else { return comparison == Operator::NotEqual };
+    match comparison {
+        Operator::Less => order.is_lt(),
+        Operator::LessOrEqual => order.is_le(),
+        Operator::Equal => order.is_eq(),
+        Operator::NotEqual => order.is_ne(),
+        Operator::Greater => order.is_gt(),
+        _ => order.is_ge(),
     }
 }

@@ -29,6 +29,7 @@ impl Awk {
         match (chars.next(), chars.next()) {
             (None, _) => Ok(FieldSeparator::Empty),
             (Some(' '), None) => Ok(FieldSeparator::Whitespace),
+            // A single character stands for itself, even if it is special in a regex.
             (Some(delimiter), None) if delimiter != '\\' => Ok(FieldSeparator::Char(delimiter)),
             _ => self
                 .regexes
@@ -83,6 +84,7 @@ impl Awk {
         self.input = None;
     }
 
+    /// Returns `false` if no input is left.
     fn open_next(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<bool, Interrupt> {
         let file = loop {
             match self.files.pop_front() {
@@ -99,8 +101,7 @@ impl Awk {
         };
 
         self.has_read = true;
-        let opened = open(&file, OpenMode::Read, host, kernel);
-        match opened {
+        match open(&file, OpenMode::Read, host, kernel) {
             Ok(open) => {
                 self.input = Some(Reader::new(open, kernel.install_descriptor(host, open)));
                 self.stack[slot::FNR] = Value::Number(0.0);
@@ -115,7 +116,7 @@ impl Awk {
         }
     }
 
-    fn cannot_open(&mut self, file: &str, error: Errno) -> Interrupt {
+    fn cannot_open(&self, file: &str, error: Errno) -> Interrupt {
         match self.flavour {
             Flavour::Gnu => Interrupt::OpenError(format!("cannot open {file} ({error})")),
             Flavour::Busybox => Interrupt::OpenError(format!("{file}: {error}")),

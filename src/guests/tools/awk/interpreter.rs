@@ -35,6 +35,7 @@ pub(super) enum Interrupt {
     /// An input file cannot be opened.
     OpenError(String),
     OutOfMemory,
+    /// The program has finished, and its streams are closed.
     End,
 }
 
@@ -70,11 +71,14 @@ pub(crate) struct Awk {
     pub(super) flavour: Flavour,
     pub(super) env: Environment,
     pub(super) pc: usize,
+    /// The global variables, then the local variables and operands of each call.
     pub(super) stack: Vec<Value>,
     pub(super) frames: Vec<Frame>,
+    /// The keys still to come in each running `for (k in a)`.
     pub(super) iterators: Vec<Vec<Arc<str>>>,
     pub(super) arrays: Vec<Array>,
     free_arrays: Vec<usize>,
+    /// Whether each range pattern is active.
     pub(super) ranges: Vec<bool>,
     pub(super) record: Record,
     pub(super) regexes: RegexCache,
@@ -90,7 +94,9 @@ pub(crate) struct Awk {
     pub(super) has_read: bool,
     /// The process that `system` waits for.
     pub(super) child: Option<HostPid>,
+    /// The state of `rand`.
     pub(super) random: u64,
+    /// What the next `srand` returns.
     pub(super) seed: f64,
     /// Work units since CPU time was last charged.
     work: usize,
@@ -151,7 +157,8 @@ impl Awk {
         ] {
             awk.stack[index] = Value::from_text(text);
         }
-        (awk.stack[slot::NR], awk.stack[slot::FNR]) = (Value::Number(0.0), Value::Number(0.0));
+        awk.stack[slot::NR] = Value::Number(0.0);
+        awk.stack[slot::FNR] = Value::Number(0.0);
 
         let environment = awk.array(Slot::Global(slot::ENVIRON));
         for (name, value) in env.iter() {
@@ -170,8 +177,7 @@ impl Awk {
             self.arrays[arguments]
                 .set(index.to_string().into(), Value::StrNum(arg.as_str().into()));
         }
-        self.stack[slot::ARGC] =
-            Value::Number(f64::from(u32::try_from(args.len()).unwrap_or(u32::MAX)));
+        self.stack[slot::ARGC] = Value::Number(args.len() as f64);
     }
 
     /// `-v name=value`, or an assignment operand.

@@ -1,5 +1,7 @@
 //! The awk lexer.
 
+use super::value::{LeadingNumber, leading_number};
+
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Token {
     Number(f64),
@@ -40,9 +42,15 @@ const PUNCTUATION: &[&str] = &[
     ":", "~", "$", "=",
 ];
 
-/// # Errors
-/// The line number and text of an invalid token.
-pub(super) fn tokenize(text: &str) -> Result<Vec<Lexeme>, (usize, String)> {
+/// A character that starts no token, or a string or regex that does not end.
+#[derive(Debug)]
+pub(super) struct InvalidToken {
+    pub(super) line: usize,
+    /// The text to quote in the message.
+    pub(super) near: String,
+}
+
+pub(super) fn tokenize(text: &str) -> Result<Vec<Lexeme>, InvalidToken> {
     let mut lexer = Lexer { text, at: 0, line: 1, lexemes: Vec::new() };
     while lexer.scan_token()? {}
     lexer.push(Token::End);
@@ -62,7 +70,8 @@ impl Lexer<'_> {
         self.lexemes.push(Lexeme { token, line: self.line, precedes_paren });
     }
 
-    fn scan_token(&mut self) -> Result<bool, (usize, String)> {
+    /// Returns `false` at the end of the text.
+    fn scan_token(&mut self) -> Result<bool, InvalidToken> {
         let rest = &self.text[self.at..];
         let Some(first) = rest.chars().next() else { return Ok(false) };
 
@@ -89,7 +98,7 @@ impl Lexer<'_> {
             c if c.is_ascii_digit()
                 || (c == '.' && rest[1..].starts_with(|c: char| c.is_ascii_digit())) =>
             {
-                let (number, length, _) = super::value::leading_number(rest);
+                let LeadingNumber { number, length, .. } = leading_number(rest);
                 self.at += length.max(1);
                 self.push(Token::Number(number));
             }
@@ -109,7 +118,7 @@ impl Lexer<'_> {
                 let symbol = PUNCTUATION
                     .iter()
                     .find(|symbol| rest.starts_with(**symbol))
-                    .ok_or((self.line, other.to_string()))?;
+                    .ok_or_else(|| InvalidToken { line: self.line, near: other.to_string() })?;
                 self.at += symbol.len();
                 self.push(Token::Symbol(symbol));
             }
@@ -132,7 +141,7 @@ impl Lexer<'_> {
     }
 
     /// Reads up to the next unescaped `end`, keeping backslashes.
-    fn scan_delimited(&mut self, end: char) -> Result<String, (usize, String)> {
+    fn scan_delimited(&mut self, end: char) -> Result<String, InvalidToken> {
         let body = &self.text[self.at + 1..];
         let mut is_escaped = false;
         let mut is_in_brackets = false;
@@ -142,6 +151,7 @@ impl Lexer<'_> {
                 _ if is_escaped => is_escaped = false,
                 '\\' => is_escaped = true,
                 '\n' => break,
+                // In `/[/]/`, the slash in brackets does not end the regex.
                 '[' if end == '/' => is_in_brackets = true,
                 ']' if end == '/' => is_in_brackets = false,
                 c if c == end && !is_in_brackets => {
@@ -151,7 +161,7 @@ impl Lexer<'_> {
                 _ => {}
             }
         }
-        Err((self.line, body.lines().next().unwrap_or_default().to_owned()))
+        Err(InvalidToken { line: self.line, near: body.lines().next().unwrap_or("").to_owned() })
     }
 }
 

@@ -9,7 +9,6 @@ use super::interpreter::Awk;
 use super::lexer::unescape;
 use super::parse::{SyntaxError, parse};
 use super::value::Value;
-use podlab_machine::fs::path;
 use podlab_machine::guest::{CommandError, Context};
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::options::{Arg, Parser};
@@ -114,5 +113,5 @@ pub(super) fn parse_assignment(operand: &str) -> Option<(&str, &str)> {
     let (name, value) = operand.split_once('=')?;
     let is_name = name.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_')
         && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
-    (is_name && path::base_name(name) == name).then_some((name, value))
+    is_name.then_some((name, value))
 }

@@ -13,6 +13,13 @@ use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
 use podlab_machine::kernel::run::Step;
 
+/// A `printf` or `sprintf` that has failed.
+pub(super) struct FormatFailure {
+    /// The output before the failure, which `printf` still prints.
+    partial: String,
+    pub(super) interrupt: Interrupt,
+}
+
 impl Awk {
     pub(super) fn print(
         &mut self,
@@ -38,9 +45,9 @@ impl Awk {
 
         let values = self.stack.split_off(self.stack.len().saturating_sub(count));
         let text = if is_formatted {
-            self.sprintf(&values, "printf").map_err(|(partial, format_error)| {
-                self.stdout_buffer.extend_from_slice(partial.as_bytes());
-                format_error
+            self.sprintf(&values, "printf").map_err(|failure| {
+                self.stdout_buffer.extend_from_slice(failure.partial.as_bytes());
+                failure.interrupt
             })?
         } else {
             self.format_record(&values)
@@ -89,34 +96,24 @@ impl Awk {
     }
 
     /// `printf` and `sprintf`; the first value is the format.
-    ///
-    /// # Errors
-    /// The output up to the missing argument, and the error.
     pub(super) fn sprintf(
         &self,
         values: &[Value],
         function: &str,
-    ) -> Result<String, (String, Interrupt)> {
+    ) -> Result<String, FormatFailure> {
         let Some((format, values)) = values.split_first() else { return Ok(String::new()) };
         let format = self.text(format);
-        let format_error = || {
-            Interrupt::RuntimeError(format!(
-                "not enough arguments passed to {function}(\"{format}\")"
-            ))
-        };
+        let convfmt = self.global_text(slot::CONVFMT);
 
         let mut text = String::new();
-        match format_into(
-            &format,
-            values,
-            self.flavour,
-            &self.global_text(slot::CONVFMT),
-            &mut text,
-        ) {
-            Ok(()) => Ok(text),
-            Err(FormatError::TooFewValues) => Err((text, format_error())),
-            Err(FormatError::TooWide) => Err((text, Interrupt::RuntimeError(too_wide()))),
-        }
+        let message = match format_into(&format, values, self.flavour, &convfmt, &mut text) {
+            Ok(()) => return Ok(text),
+            Err(FormatError::TooFewValues) => {
+                format!("not enough arguments passed to {function}(\"{format}\")")
+            }
+            Err(FormatError::TooWide) => too_wide(),
+        };
+        Err(FormatFailure { partial: text, interrupt: Interrupt::RuntimeError(message) })
     }
 
     /// Suspends the current instruction until buffered stdout has been written.

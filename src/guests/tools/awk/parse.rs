@@ -1,7 +1,7 @@
 //! The awk parser for rules, functions and statements.
 
-use super::ast::{Expression, Function, Lvalue, Pattern, Program, Redirection, Statement};
-use super::lexer::{Lexeme, Token, tokenize};
+use super::ast::{Expression, Function, Lvalue, Pattern, Program, Redirection, Rule, Statement};
+use super::lexer::{InvalidToken, Lexeme, Token, tokenize};
 use podlab_machine::image::executable::Flavour;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -43,8 +43,8 @@ pub(super) type ParseResult<T> = Result<T, SyntaxError>;
 /// # Errors
 /// The first syntax error.
 pub(super) fn parse(text: &str, flavour: Flavour) -> ParseResult<Program> {
-    let lexemes =
-        tokenize(text).map_err(|(line, near)| SyntaxError { line, text: unexpected(&near) })?;
+    let lexemes = tokenize(text)
+        .map_err(|InvalidToken { line, near }| SyntaxError { line, text: unexpected(&near) })?;
     let mut parser = Parser {
         lexemes,
         at: 0,
@@ -89,6 +89,7 @@ impl Parser {
 
     pub(super) fn next(&mut self) -> Token {
         let token = self.lexemes[self.at].token.clone();
+        // The last token is `End`, and the parser stays there.
         self.at = (self.at + 1).min(self.lexemes.len() - 1);
         token
     }
@@ -192,7 +193,7 @@ impl Parser {
         Ok(Function { name, parameters, body: self.body()? })
     }
 
-    fn rule(&mut self) -> ParseResult<(Pattern, Option<Vec<Statement>>)> {
+    fn rule(&mut self) -> ParseResult<Rule> {
         self.links = 0;
         let pattern = if self.eat("BEGIN") {
             Pattern::Begin
@@ -216,11 +217,11 @@ impl Parser {
             } else {
                 Scope::MainRule
             };
-            return Ok((pattern, Some(self.body()?)));
+            return Ok(Rule { pattern, body: Some(self.body()?) });
         }
         match pattern {
             Pattern::Begin | Pattern::End => Err(self.syntax_error()),
-            _ => Ok((pattern, None)),
+            _ => Ok(Rule { pattern, body: None }),
         }
     }
 
@@ -324,15 +325,15 @@ impl Parser {
             let before = self.at;
             self.next();
             self.next();
-            if let Ok(list) = self.name()
+            if let Ok(array) = self.name()
                 && self.eat(")")
             {
-                return Ok(Statement::ForIn(Lvalue::Name(name), list, self.loop_body()?));
+                return Ok(Statement::ForIn(Lvalue::Name(name), array, self.loop_body()?));
             }
             self.at = before;
         }
 
-        let first = if self.is_at(";") { None } else { Some(Box::new(self.simple_statement()?)) };
+        let init = if self.is_at(";") { None } else { Some(Box::new(self.simple_statement()?)) };
         self.expect_symbol(";")?;
         self.skip_newlines();
         let condition = if self.is_at(";") { None } else { Some(self.expression()?) };
@@ -340,7 +341,7 @@ impl Parser {
         self.skip_newlines();
         let step = if self.is_at(")") { None } else { Some(Box::new(self.simple_statement()?)) };
         self.expect_symbol(")")?;
-        Ok(Statement::For { init: first, condition, step, body: self.loop_body()? })
+        Ok(Statement::For { init, condition, step, body: self.loop_body()? })
     }
 
     /// The error for a keyword that is not allowed in this scope. busybox accepts `next` anywhere.
@@ -391,9 +392,9 @@ impl Parser {
             }
             "delete" => {
                 self.next();
-                let list = self.name()?;
+                let array = self.name()?;
                 let place = if self.eat("[") { Some(self.expression_list("]")?) } else { None };
-                return Ok(Statement::Delete(list, place));
+                return Ok(Statement::Delete(array, place));
             }
             _ => return self.expression().map(Statement::Expression),
         };

@@ -27,9 +27,7 @@ const SUMS: &[(&str, Operator)] = &[("+", Operator::Add), ("-", Operator::Subtra
 const PRODUCTS: &[(&str, Operator)] =
     &[("*", Operator::Multiply), ("/", Operator::Divide), ("%", Operator::Remainder)];
 
-fn boxed<T>(value: T) -> Box<T> {
-    Box::new(value)
-}
+const INCREMENTS: [(&str, f64); 2] = [("++", 1.0), ("--", -1.0)];
 
 impl Parser {
     pub(super) fn expression(&mut self) -> ParseResult<Expression> {
@@ -43,7 +41,7 @@ impl Parser {
         {
             self.next();
             self.skip_newlines();
-            return Ok(Expression::Assign(place.clone(), *operator, boxed(self.expression()?)));
+            return Ok(Expression::Assign(place.clone(), *operator, Box::new(self.expression()?)));
         }
         Ok(left)
     }
@@ -59,7 +57,11 @@ impl Parser {
         self.skip_newlines();
         self.expect_symbol(":")?;
         self.skip_newlines();
-        Ok(Expression::Conditional(boxed(condition), boxed(yes), boxed(self.expression()?)))
+        Ok(Expression::Conditional(
+            Box::new(condition),
+            Box::new(yes),
+            Box::new(self.expression()?),
+        ))
     }
 
     fn logical_or(&mut self) -> ParseResult<Expression> {
@@ -67,7 +69,7 @@ impl Parser {
         while self.eat("||") {
             self.count_link()?;
             self.skip_newlines();
-            left = Expression::Or(boxed(left), boxed(self.logical_and()?));
+            left = Expression::Or(Box::new(left), Box::new(self.logical_and()?));
         }
         Ok(left)
     }
@@ -77,7 +79,7 @@ impl Parser {
         while self.eat("&&") {
             self.count_link()?;
             self.skip_newlines();
-            left = Expression::And(boxed(left), boxed(self.membership()?));
+            left = Expression::And(Box::new(left), Box::new(self.membership()?));
         }
         Ok(left)
     }
@@ -103,8 +105,8 @@ impl Parser {
             self.next();
             text = Expression::Match {
                 is_negated,
-                text: boxed(text),
-                pattern: boxed(self.comparison()?),
+                text: Box::new(text),
+                pattern: Box::new(self.comparison()?),
             };
         }
         Ok(text)
@@ -117,7 +119,7 @@ impl Parser {
             .find(|(symbol, _)| self.is_at(symbol) && !(*symbol == ">" && self.is_printing));
         let Some((_, operator)) = found else { return Ok(left) };
         self.next();
-        Ok(Expression::Binary(*operator, boxed(left), boxed(self.pipe_getline()?)))
+        Ok(Expression::Binary(*operator, Box::new(left), Box::new(self.pipe_getline()?)))
     }
 
     /// `command | getline`
@@ -127,7 +129,7 @@ impl Parser {
             self.count_link()?;
             self.next();
             self.next();
-            left = Expression::Getline(Source::Command(boxed(left)), self.getline_target()?);
+            left = Expression::Getline(Source::Command(Box::new(left)), self.getline_target()?);
         }
         Ok(left)
     }
@@ -136,11 +138,12 @@ impl Parser {
         let mut left = self.sum()?;
         while self.starts_operand() {
             self.count_link()?;
-            left = Expression::Binary(Operator::Concatenate, boxed(left), boxed(self.sum()?));
+            left = Expression::Binary(Operator::Concatenate, Box::new(left), Box::new(self.sum()?));
         }
         Ok(left)
     }
 
+    /// Concatenation has no operator. A `+` or `-` does not count: `a -1` is a subtraction.
     fn starts_operand(&self) -> bool {
         match self.peek() {
             Token::Number(_) | Token::Text(_) | Token::Name(_) | Token::Regex(_) => true,
@@ -151,6 +154,7 @@ impl Parser {
         }
     }
 
+    /// A chain of operators that group to the left. `tighter` parses their operands.
     fn binary(
         &mut self,
         operators: &[(&str, Operator)],
@@ -160,7 +164,7 @@ impl Parser {
         while let Some((_, operator)) = operators.iter().find(|(symbol, _)| self.is_at(symbol)) {
             self.count_link()?;
             self.next();
-            left = Expression::Binary(*operator, boxed(left), boxed(tighter(self)?));
+            left = Expression::Binary(*operator, Box::new(left), Box::new(tighter(self)?));
         }
         Ok(left)
     }
@@ -176,7 +180,7 @@ impl Parser {
             ("+", Expression::Plus as fn(_) -> _),
         ] {
             if self.eat(symbol) {
-                return Ok(wrap(boxed(self.nested(Self::unary_expression)?)));
+                return Ok(wrap(Box::new(self.nested(Self::unary_expression)?)));
             }
         }
         self.power()
@@ -190,34 +194,35 @@ impl Parser {
         // Allows `2 ^ -1`. Right-associative: `2 ^ 3 ^ 2` is `2 ^ 9`.
         Ok(Expression::Binary(
             Operator::Power,
-            boxed(base),
-            boxed(self.nested(Self::unary_expression)?),
+            Box::new(base),
+            Box::new(self.nested(Self::unary_expression)?),
         ))
     }
 
     fn increment(&mut self) -> ParseResult<Expression> {
-        for (symbol, by) in [("++", 1.0), ("--", -1.0)] {
-            if self.eat(symbol) {
-                let Expression::Lvalue(place) = self.primary()? else {
-                    return Err(self.syntax_error());
-                };
-                return Ok(Expression::Increment { place, by, is_prefix: true });
-            }
+        if let Some(increment) = self.prefix_increment()? {
+            return Ok(increment);
         }
 
         let value = self.primary()?;
-        if let Expression::Lvalue(place) = &value {
-            for (symbol, by) in [("++", 1.0), ("--", -1.0)] {
-                if self.eat(symbol) {
-                    return Ok(Expression::Increment {
-                        place: place.clone(),
-                        by,
-                        is_prefix: false,
-                    });
-                }
-            }
+        if let Expression::Lvalue(place) = &value
+            && let Some(by) = self.eat_increment()
+        {
+            return Ok(Expression::Increment { place: place.clone(), by, is_prefix: false });
         }
         Ok(value)
+    }
+
+    /// `++x` or `--x`, if one comes next.
+    fn prefix_increment(&mut self) -> ParseResult<Option<Expression>> {
+        let Some(by) = self.eat_increment() else { return Ok(None) };
+        let Expression::Lvalue(place) = self.primary()? else { return Err(self.syntax_error()) };
+        Ok(Some(Expression::Increment { place, by, is_prefix: true }))
+    }
+
+    /// Takes `++` or `--`, and returns what it adds.
+    fn eat_increment(&mut self) -> Option<f64> {
+        INCREMENTS.into_iter().find(|(symbol, _)| self.eat(symbol)).map(|(_, by)| by)
     }
 
     fn primary(&mut self) -> ParseResult<Expression> {
@@ -244,7 +249,7 @@ impl Parser {
             Token::Symbol("$") => {
                 self.next();
                 let index = self.nested(Self::field_index)?;
-                Ok(Expression::Lvalue(Lvalue::Field(boxed(index))))
+                Ok(Expression::Lvalue(Lvalue::Field(Box::new(index))))
             }
             Token::Symbol("(") => {
                 self.next();
@@ -259,7 +264,7 @@ impl Parser {
                 self.next();
                 let place = self.getline_target()?;
                 let source = if self.eat("<") {
-                    Source::File(boxed(self.nested(Self::increment)?))
+                    Source::File(Box::new(self.nested(Self::increment)?))
                 } else {
                     Source::Input
                 };
@@ -285,16 +290,11 @@ impl Parser {
 
     /// `$NF`, `$i++` (which is `($i)++`), `$(n + 1)`, `$-1`
     fn field_index(&mut self) -> ParseResult<Expression> {
-        for (symbol, by) in [("++", 1.0), ("--", -1.0)] {
-            if self.eat(symbol) {
-                let Expression::Lvalue(place) = self.primary()? else {
-                    return Err(self.syntax_error());
-                };
-                return Ok(Expression::Increment { place, by, is_prefix: true });
-            }
+        if let Some(increment) = self.prefix_increment()? {
+            return Ok(increment);
         }
         if self.eat("-") {
-            return Ok(Expression::Minus(boxed(self.nested(Self::field_index)?)));
+            return Ok(Expression::Minus(Box::new(self.nested(Self::field_index)?)));
         }
         self.primary()
     }

@@ -26,16 +26,22 @@ pub(super) struct Record {
     separator: FieldSeparator,
     /// With an empty `RS`, newlines also separate fields.
     is_paragraph_mode: bool,
+    /// `fields` is up to date.
     is_split: bool,
+    /// `text` is up to date.
     is_joined: bool,
 }
 
 impl Default for Record {
     fn default() -> Self {
-        let text = "".into();
-        let fields = Vec::new();
-        let separator = FieldSeparator::Whitespace;
-        Self { text, fields, separator, is_paragraph_mode: false, is_split: true, is_joined: true }
+        Self {
+            text: "".into(),
+            fields: Vec::new(),
+            separator: FieldSeparator::Whitespace,
+            is_paragraph_mode: false,
+            is_split: true,
+            is_joined: true,
+        }
     }
 }
 

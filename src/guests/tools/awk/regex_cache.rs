@@ -27,8 +27,7 @@ impl RegexCache {
 
         let compiled =
             RegexBuilder::new(&translate_regex(text, syntax(flavour))).size_limit(SIZE_MAX).build();
-        let compiled =
-            Arc::new(compiled.map_err(|_| format!("regular expression compile failed\n{text}"))?);
+        let compiled = Arc::new(compiled.map_err(|_| compile_error(text))?);
 
         if self.0.len() == CACHED_MAX {
             self.0.clear();
@@ -36,6 +35,10 @@ impl RegexCache {
         self.0.insert(Arc::clone(text), Arc::clone(&compiled));
         Ok(compiled)
     }
+}
+
+fn compile_error(text: &str) -> String {
+    format!("regular expression compile failed\n{text}")
 }
 
 fn syntax(flavour: Flavour) -> Syntax {
@@ -48,5 +51,5 @@ pub(super) fn compile_bytes_regex(
     flavour: Flavour,
 ) -> Result<regex::bytes::Regex, String> {
     regex::bytes::Regex::new(&translate_regex(text, syntax(flavour)))
-        .map_err(|_| format!("regular expression compile failed\n{text}"))
+        .map_err(|_| compile_error(text))
 }

@@ -30,6 +30,7 @@ pub(super) struct Reader {
     descriptor: Option<i32>,
     child: Option<HostPid>,
     bytes: Vec<u8>,
+    /// Where the next record begins in `bytes`.
     at: usize,
     is_eof: bool,
 }
@@ -45,6 +46,7 @@ struct Writer {
 /// The open streams of a program.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Streams {
+    /// By whether the name is that of a command, and the name.
     readers: SortedMap<(bool, Arc<str>), Reader>,
     writers: SortedMap<(Redirection, Arc<str>), Writer>,
 }
@@ -191,10 +193,10 @@ impl Streams {
     /// # Errors
     /// The wait step, if a write blocks.
     pub(super) fn flush(&mut self, threshold: usize, kernel: &mut Kernel<'_>) -> Result<(), Step> {
-        self.writers
-            .values_mut()
-            .filter(|writer| writer.bytes.len() > threshold)
-            .try_for_each(|writer| writer.flush(kernel))
+        for writer in self.writers.values_mut().filter(|writer| writer.bytes.len() > threshold) {
+            writer.flush(kernel)?;
+        }
+        Ok(())
     }
 
     pub(super) fn is_open(&self, name: &str) -> bool {
@@ -218,25 +220,19 @@ impl Streams {
         kernel: &mut Kernel<'_>,
     ) -> Result<i32, Step> {
         let mut status = 0;
-        for writer in self
-            .writers
-            .iter_mut()
-            .filter(|((_, known), _)| **known == *name)
-            .map(|(_, writer)| writer)
-        {
-            writer.flush(kernel)?;
-            status = close_and_wait(&mut writer.descriptor, writer.child, host, kernel)?;
+        for ((_, known), writer) in self.writers.iter_mut() {
+            if **known == *name {
+                writer.flush(kernel)?;
+                status = close_and_wait(&mut writer.descriptor, writer.child, host, kernel)?;
+            }
+        }
+        for ((_, known), reader) in self.readers.iter_mut() {
+            if **known == *name {
+                status = close_and_wait(&mut reader.descriptor, reader.child, host, kernel)?;
+            }
         }
 
-        for reader in self
-            .readers
-            .iter_mut()
-            .filter(|((_, known), _)| **known == *name)
-            .map(|(_, reader)| reader)
-        {
-            status = close_and_wait(&mut reader.descriptor, reader.child, host, kernel)?;
-        }
-
+        // Only now are they forgotten: after a wait, the call is repeated and has to find them.
         self.writers.retain(|(_, known), _| **known != *name);
         self.readers.retain(|(_, known), _| **known != *name);
         Ok(status)

@@ -13,6 +13,24 @@ pub(super) enum FormatError {
     TooWide,
 }
 
+/// The values that a format has not used yet.
+struct Values<'v> {
+    rest: std::slice::Iter<'v, Value>,
+    flavour: Flavour,
+}
+
+impl<'v> Values<'v> {
+    /// busybox treats a missing argument as unset; in mawk it is an error.
+    fn take(&mut self) -> Result<&'v Value, FormatError> {
+        match (self.rest.next(), self.flavour) {
+            (Some(value), _) => Ok(value),
+            (None, Flavour::Busybox) => Ok(&Value::Unset),
+            (None, Flavour::Gnu) => Err(FormatError::TooFewValues),
+        }
+    }
+}
+
+/// After an error, `out` has the text before it.
 pub(super) fn format_into(
     format: &str,
     values: &[Value],
@@ -21,10 +39,7 @@ pub(super) fn format_into(
     out: &mut String,
 ) -> Result<(), FormatError> {
     let mut rest = format;
-    let mut values = values.iter();
-    // busybox treats a missing argument as unset; in mawk it is an error.
-    let mut next =
-        || values.next().cloned().or((flavour == Flavour::Busybox).then_some(Value::Unset));
+    let mut values = Values { rest: values.iter(), flavour };
 
     while let Some(at) = rest.find('%') {
         *out += &rest[..at];
@@ -39,15 +54,16 @@ pub(super) fn format_into(
         let mut spec = Spec { flags: rest[..flags].to_owned(), ..Spec::default() };
         rest = &rest[flags..];
         // A negative width from `*` means left alignment.
-        if let Some(width) = parse_count(&mut rest, &mut next).ok_or(FormatError::TooFewValues)? {
+        if let Some(width) = parse_count(&mut rest, &mut values)? {
             spec.width = width.unsigned_abs();
-            spec.flags.push_str(if width < 0 { "-" } else { "" });
+            if width < 0 {
+                spec.flags.push('-');
+            }
         }
 
         if let Some(after) = rest.strip_prefix('.') {
             rest = after;
-            let places =
-                parse_count(&mut rest, &mut next).ok_or(FormatError::TooFewValues)?.unwrap_or(0);
+            let places = parse_count(&mut rest, &mut values)?.unwrap_or(0);
             spec.precision = Some(usize::try_from(places).unwrap_or(0));
         }
 
@@ -55,13 +71,11 @@ pub(super) fn format_into(
             return Err(FormatError::TooWide);
         }
 
+        // C's length modifiers mean nothing, since awk has one type of number.
         rest = rest.trim_start_matches(['l', 'h']);
         let Some(letter) = rest.chars().next() else { break };
         rest = &rest[letter.len_utf8()..];
-        *out += &pad_to_width(
-            &convert(letter, &next().ok_or(FormatError::TooFewValues)?, &spec, flavour, convfmt),
-            &spec,
-        );
+        *out += &pad_to_width(&convert(letter, values.take()?, &spec, flavour, convfmt), &spec);
     }
 
     *out += rest;
@@ -69,16 +83,16 @@ pub(super) fn format_into(
 }
 
 /// A number in the format, or `*` for the next value.
-fn parse_count(rest: &mut &str, next: &mut impl FnMut() -> Option<Value>) -> Option<Option<isize>> {
+fn parse_count(rest: &mut &str, values: &mut Values<'_>) -> Result<Option<isize>, FormatError> {
     if let Some(after) = rest.strip_prefix('*') {
         *rest = after;
-        return Some(isize::try_from(to_integer(next()?.number())).ok());
+        return Ok(isize::try_from(to_integer(values.take()?.number())).ok());
     }
 
     let digits = rest.bytes().take_while(u8::is_ascii_digit).count();
     let number = rest[..digits].parse().ok();
     *rest = &rest[digits..];
-    Some(number)
+    Ok(number)
 }
 
 fn convert(letter: char, value: &Value, spec: &Spec, flavour: Flavour, convfmt: &str) -> String {
@@ -100,6 +114,7 @@ fn convert(letter: char, value: &Value, spec: &Spec, flavour: Flavour, convfmt: 
                 &spec.without_precision(),
             )
         }
+        // A number is a character code, and a string gives its first character.
         'c' => match value {
             Value::Number(number) => u32::try_from(to_integer(*number))
                 .ok()

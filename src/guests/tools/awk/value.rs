@@ -40,7 +40,7 @@ impl Value {
     pub(super) fn number(&self) -> f64 {
         match self {
             Self::Number(number) => *number,
-            Self::Text(text) | Self::StrNum(text) => leading_number(text).0,
+            Self::Text(text) | Self::StrNum(text) => leading_number(text).number,
             Self::Unset | Self::Array(_) | Self::Reference(_) => 0.0,
         }
     }
@@ -50,8 +50,8 @@ impl Value {
         match self {
             Self::Number(number) => Some(*number),
             Self::StrNum(text) => {
-                let (number, _, is_all) = leading_number(text);
-                is_all.then_some(number)
+                let LeadingNumber { number, is_whole_text, .. } = leading_number(text);
+                is_whole_text.then_some(number)
             }
             Self::Text(_) => None,
             Self::Unset | Self::Array(_) | Self::Reference(_) => Some(0.0),
@@ -131,50 +131,64 @@ pub(super) fn to_integer(number: f64) -> i64 {
     number as i64
 }
 
-/// The number at the beginning of a text, how many bytes it takes with the blanks before it, and
-/// whether nothing else is there.
-pub(super) fn leading_number(text: &str) -> (f64, usize, bool) {
+/// The number at the beginning of a text.
+#[derive(Debug, Default)]
+pub(super) struct LeadingNumber {
+    pub(super) number: f64,
+    /// In bytes, with the blanks before it.
+    pub(super) length: usize,
+    /// Only blanks follow it.
+    is_whole_text: bool,
+}
+
+impl LeadingNumber {
+    fn new(number: f64, length: usize, text: &str) -> Self {
+        let is_whole_text = text.as_bytes()[length..].iter().all(u8::is_ascii_whitespace);
+        Self { number, length, is_whole_text }
+    }
+}
+
+/// A text that begins with no number counts as 0.
+pub(super) fn leading_number(text: &str) -> LeadingNumber {
     let bytes = text.as_bytes();
-    let digits = |mut at: usize| {
-        while bytes.get(at).is_some_and(u8::is_ascii_digit) {
-            at += 1;
-        }
-        at
-    };
-    let start = bytes.iter().take_while(|byte| byte.is_ascii_whitespace()).count();
-    let sign = usize::from(matches!(bytes.get(start), Some(b'+' | b'-')));
-    let first = start + sign;
-    let is_all = |end: usize| end > start && bytes[end..].iter().all(u8::is_ascii_whitespace);
+    let start = skip_while(bytes, 0, u8::is_ascii_whitespace);
+    let first = skip_sign(bytes, start);
 
     if matches!(bytes.get(first..first + 2), Some(b"0x" | b"0X")) {
-        let end = first
-            + 2
-            + bytes[first + 2..].iter().take_while(|byte| byte.is_ascii_hexdigit()).count();
+        let end = skip_while(bytes, first + 2, u8::is_ascii_hexdigit);
         if let Ok(number) = u32::from_str_radix(&text[first + 2..end], 16) {
             let number = f64::from(number);
-            return (if bytes[start] == b'-' { -number } else { number }, end, is_all(end));
+            return LeadingNumber::new(
+                if bytes[start] == b'-' { -number } else { number },
+                end,
+                text,
+            );
         }
     }
 
-    let mut end = digits(first);
-    let mut count = end - first;
+    let mut end = skip_while(bytes, first, u8::is_ascii_digit);
     if bytes.get(end) == Some(&b'.') {
-        let after = digits(end + 1);
-        count += after - end - 1;
-        end = after;
+        end = skip_while(bytes, end + 1, u8::is_ascii_digit);
     }
-
-    if count == 0 {
-        return (0.0, 0, false);
+    if !bytes[first..end].iter().any(u8::is_ascii_digit) {
+        return LeadingNumber::default();
     }
 
     // An `e` is an exponent only if digits follow.
     if matches!(bytes.get(end), Some(b'e' | b'E')) {
-        let sign = usize::from(matches!(bytes.get(end + 1), Some(b'+' | b'-')));
-        let after = digits(end + 1 + sign);
-        if after > end + 1 + sign {
+        let digits = skip_sign(bytes, end + 1);
+        let after = skip_while(bytes, digits, u8::is_ascii_digit);
+        if after > digits {
             end = after;
         }
     }
-    (text[start..end].parse().unwrap_or(0.0), end, is_all(end))
+    LeadingNumber::new(text[start..end].parse().unwrap_or(0.0), end, text)
+}
+
+fn skip_while(bytes: &[u8], from: usize, is_skipped: fn(&u8) -> bool) -> usize {
+    from + bytes[from..].iter().take_while(|byte| is_skipped(byte)).count()
+}
+
+fn skip_sign(bytes: &[u8], at: usize) -> usize {
+    at + usize::from(matches!(bytes.get(at), Some(b'+' | b'-')))
 }

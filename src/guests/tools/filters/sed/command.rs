@@ -27,6 +27,7 @@ pub(super) enum Action {
     /// `{`, with the index of its `}`.
     Group(usize),
     EndGroup,
+    /// `s`
     Substitute {
         regex: Regex,
         replacement: Vec<Piece>,
@@ -34,26 +35,44 @@ pub(super) enum Action {
         is_global: bool,
         prints: bool,
     },
+    /// `y`
     Translate(Vec<(char, char)>),
+    /// `d`
     Delete,
+    /// `D`
     DeleteFirst,
+    /// `p`
     Print,
+    /// `P`
     PrintFirst,
+    /// `q`, `Q`
     Quit {
         code: i32,
         prints: bool,
     },
+    /// `a`
     Append(String),
+    /// `i`
     Insert(String),
+    /// `c`
     Change(String),
+    /// `=`
     PrintLineNumber,
+    /// `n`
     Next,
+    /// `N`
     NextAppend,
+    /// `h`
     Hold,
+    /// `H`
     HoldAppend,
+    /// `g`
     Get,
+    /// `G`
     GetAppend,
+    /// `x`
     Exchange,
+    /// A label or a comment. It does nothing.
     Label,
     /// To a label, or to the end of the script.
     Branch(Option<usize>),

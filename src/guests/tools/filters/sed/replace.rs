@@ -10,8 +10,18 @@ pub(super) enum Piece {
     Text(String),
     /// `\1`, or `&` as 0.
     Group(usize),
-    /// `\U`, `\L`, `\E`: the following text is upper case, lower case, or unchanged.
-    Case(char),
+    /// Applies to the pieces after it.
+    Case(Case),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Case {
+    /// `\U`
+    Upper,
+    /// `\L`
+    Lower,
+    /// `\E`
+    Unchanged,
 }
 
 /// The offset of the first unescaped delimiter.
@@ -26,47 +36,35 @@ pub(super) fn find_end(text: &str, delimiter: char) -> Option<usize> {
 
 pub(super) fn parse(text: &str, delimiter: char) -> Vec<Piece> {
     let mut pieces = Vec::new();
-    let mut literal = String::new();
     let mut chars = text.chars();
     while let Some(c) = chars.next() {
-        let piece = match c {
-            '&' if delimiter != '&' => Piece::Group(0),
+        match c {
+            '&' if delimiter != '&' => pieces.push(Piece::Group(0)),
             '\\' => match chars.next() {
-                Some(digit @ '0'..='9') => Piece::Group(digit.to_digit(10).unwrap_or(0) as usize),
-                Some(case @ ('U' | 'L' | 'E')) => Piece::Case(case),
-                Some('n') => {
-                    literal.push('\n');
-                    continue;
-                }
-                Some('t') => {
-                    literal.push('\t');
-                    continue;
-                }
-                Some(other) => {
-                    literal.push(other);
-                    continue;
-                }
+                Some(digit @ '0'..='9') => pieces.push(Piece::Group(digit as usize - '0' as usize)),
+                Some('U') => pieces.push(Piece::Case(Case::Upper)),
+                Some('L') => pieces.push(Piece::Case(Case::Lower)),
+                Some('E') => pieces.push(Piece::Case(Case::Unchanged)),
+                Some('n') => push_char('\n', &mut pieces),
+                Some('t') => push_char('\t', &mut pieces),
+                Some(other) => push_char(other, &mut pieces),
                 None => break,
             },
-            c => {
-                literal.push(c);
-                continue;
-            }
-        };
-        if !literal.is_empty() {
-            pieces.push(Piece::Text(std::mem::take(&mut literal)));
+            c => push_char(c, &mut pieces),
         }
-        pieces.push(piece);
-    }
-
-    if !literal.is_empty() {
-        pieces.push(Piece::Text(literal));
     }
     pieces
 }
 
+fn push_char(c: char, pieces: &mut Vec<Piece>) {
+    match pieces.last_mut() {
+        Some(Piece::Text(text)) => text.push(c),
+        _ => pieces.push(Piece::Text(c.to_string())),
+    }
+}
+
 fn expand(pieces: &[Piece], found: &Captures<'_>, out: &mut String) {
-    let mut case = 'E';
+    let mut case = Case::Unchanged;
     for piece in pieces {
         if out.len() > SPACE_MAX {
             return;
@@ -80,9 +78,9 @@ fn expand(pieces: &[Piece], found: &Captures<'_>, out: &mut String) {
             }
         };
         match case {
-            'U' => *out += &text.to_uppercase(),
-            'L' => *out += &text.to_lowercase(),
-            _ => *out += text,
+            Case::Upper => *out += &text.to_uppercase(),
+            Case::Lower => *out += &text.to_lowercase(),
+            Case::Unchanged => *out += text,
         }
     }
 }
@@ -104,7 +102,7 @@ pub(super) fn substitute(
 
     for (count, found) in (1..).zip(regex.captures_iter(text)) {
         let Some(whole) = found.get(0).filter(|_| count >= occurrence) else { continue };
-        if has_replaced && !is_global || out.len() > SPACE_MAX {
+        if (has_replaced && !is_global) || out.len() > SPACE_MAX {
             break;
         }
         out += &text[from..whole.start()];

@@ -20,6 +20,15 @@ enum RangeState {
     To(usize),
 }
 
+/// An `n` or `N` that waits for the next line.
+#[derive(Clone, Copy, Debug)]
+struct PendingRead {
+    /// The index of the command after it.
+    resume_at: usize,
+    /// `N`: the line is added to the pattern space, rather than replacing it.
+    appends: bool,
+}
+
 /// GNU's `0,/…/` starts out active, so that the first line can end it.
 fn initial_range_state(command: &Command, flavour: Flavour) -> RangeState {
     match (&command.first, &command.until) {
@@ -46,11 +55,11 @@ pub struct Sed {
     hold_space: String,
     /// Text queued by `a` for the end of the cycle.
     appended: String,
+    /// What `t` tests: `s` has replaced something since the cycle began, or since the last `t`.
     has_replaced: bool,
     /// The index of the next command of a suspended cycle.
     resume_at: Option<usize>,
-    /// `n` and `N` wait for the next line.
-    wants_line: Option<(usize, bool)>,
+    pending_read: Option<PendingRead>,
     quit_code: Option<i32>,
 }
 
@@ -62,10 +71,7 @@ impl Sed {
         flavour: Flavour,
     ) -> Result<Self, String> {
         let script = parse_script(script, is_extended, flavour)?;
-        let looks_ahead = script.iter().any(|command| {
-            command.first.as_ref().is_some_and(is_last_line)
-                || matches!(&command.until, Some(RangeEnd::Address(address)) if is_last_line(address))
-        });
+        let looks_ahead = script.iter().any(addresses_last_line);
 
         Ok(Self {
             ranges: script.iter().map(|command| initial_range_state(command, flavour)).collect(),
@@ -80,7 +86,7 @@ impl Sed {
             appended: String::new(),
             has_replaced: false,
             resume_at: None,
-            wants_line: None,
+            pending_read: None,
             quit_code: None,
         })
     }
@@ -117,8 +123,7 @@ impl Sed {
                 self.process_line(line, out);
             }
             // `N` without a next line prints the pattern space and stops.
-            if !self.is_busy() && self.wants_line.take().is_some_and(|(_, is_appended)| is_appended)
-            {
+            if !self.is_busy() && self.pending_read.take().is_some_and(|read| read.appends) {
                 self.end_cycle(out);
             }
         }
@@ -127,15 +132,15 @@ impl Sed {
 
     fn process_line(&mut self, line: String, out: &mut Vec<u8>) {
         self.line_number += 1;
-        let from = match self.wants_line.take() {
-            Some((from, true)) => {
+        let from = match self.pending_read.take() {
+            Some(PendingRead { resume_at, appends: true }) => {
                 self.pattern_space.push('\n');
                 self.pattern_space += &line;
-                from
+                resume_at
             }
-            Some((from, false)) => {
+            Some(PendingRead { resume_at, appends: false }) => {
                 self.pattern_space = line;
-                from
+                resume_at
             }
             None => {
                 self.pattern_space = line;
@@ -192,6 +197,7 @@ impl Sed {
         }
     }
 
+    /// Whether the addresses of the command at index `at` select the line. Advances its range.
     fn applies(&mut self, command: &Command, at: usize) -> bool {
         let Some(first) = &command.first else { return true };
         let Some(until) = &command.until else { return self.matches(first) };
@@ -229,14 +235,9 @@ impl Sed {
         true
     }
 
-    fn print_line(&self, text: &str, out: &mut Vec<u8>) {
-        out.extend_from_slice(text.as_bytes());
-        out.push(b'\n');
-    }
-
     fn end_cycle(&mut self, out: &mut Vec<u8>) {
         if !self.is_quiet {
-            self.print_line(&self.pattern_space, out);
+            print_line(&self.pattern_space, out);
         }
         self.print_appended(out);
     }
@@ -249,20 +250,20 @@ impl Sed {
     fn execute(&mut self, action: &Action, next: usize, out: &mut Vec<u8>) -> Option<usize> {
         match action {
             Action::Group(_) | Action::EndGroup | Action::Label => {}
-            Action::Substitute { regex, replacement, occurrence: number, is_global, prints } => {
+            Action::Substitute { regex, replacement, occurrence, is_global, prints } => {
                 if let Some(text) =
-                    substitute(&self.pattern_space, regex, replacement, *number, *is_global)
+                    substitute(&self.pattern_space, regex, replacement, *occurrence, *is_global)
                 {
                     self.pattern_space = text;
                     self.has_replaced = true;
                     if *prints {
-                        self.print_line(&self.pattern_space, out);
+                        print_line(&self.pattern_space, out);
                     }
                 }
             }
             Action::Translate(pairs) => {
-                let other = |c| pairs.iter().find(|(from, _)| *from == c).map_or(c, |(_, to)| *to);
-                self.pattern_space = self.pattern_space.chars().map(other).collect();
+                self.pattern_space =
+                    self.pattern_space.chars().map(|c| translate(c, pairs)).collect();
             }
             Action::Delete => {
                 self.print_appended(out);
@@ -274,9 +275,9 @@ impl Sed {
                 self.pattern_space = self.pattern_space.split_once('\n')?.1.to_owned();
                 return Some(0);
             }
-            Action::Print => self.print_line(&self.pattern_space, out),
+            Action::Print => print_line(&self.pattern_space, out),
             Action::PrintFirst => {
-                self.print_line(self.pattern_space.split('\n').next().unwrap_or_default(), out)
+                print_line(self.pattern_space.split('\n').next().unwrap_or_default(), out)
             }
             Action::Quit { code, prints } => {
                 if *prints {
@@ -286,22 +287,22 @@ impl Sed {
                 return None;
             }
             Action::Append(text) => self.appended.extend([text, "\n"]),
-            Action::Insert(text) => self.print_line(text, out),
+            Action::Insert(text) => print_line(text, out),
             Action::Change(text) => {
                 // For a range, the text is printed once, at its last line.
                 if self.ranges[next - 1] == RangeState::Outside {
-                    self.print_line(text, out);
+                    print_line(text, out);
                 }
                 return None;
             }
-            Action::PrintLineNumber => self.print_line(&self.line_number.to_string(), out),
+            Action::PrintLineNumber => print_line(&self.line_number.to_string(), out),
             Action::Next => {
                 self.end_cycle(out);
-                self.wants_line = Some((next, false));
+                self.pending_read = Some(PendingRead { resume_at: next, appends: false });
                 return None;
             }
             Action::NextAppend => {
-                self.wants_line = Some((next, true));
+                self.pending_read = Some(PendingRead { resume_at: next, appends: true });
                 return None;
             }
             Action::Hold => self.hold_space.clone_from(&self.pattern_space),
@@ -324,6 +325,16 @@ impl Sed {
     }
 }
 
-fn is_last_line(address: &Address) -> bool {
-    matches!(address, Address::Last)
+fn addresses_last_line(command: &Command) -> bool {
+    matches!(command.first, Some(Address::Last))
+        || matches!(command.until, Some(RangeEnd::Address(Address::Last)))
+}
+
+fn translate(c: char, pairs: &[(char, char)]) -> char {
+    pairs.iter().find(|(from, _)| *from == c).map_or(c, |(_, to)| *to)
+}
+
+fn print_line(text: &str, out: &mut Vec<u8>) {
+    out.extend_from_slice(text.as_bytes());
+    out.push(b'\n');
 }

@@ -4,11 +4,13 @@ use podlab_engine::SortedMap;
 use regex::Regex;
 
 use super::command::{Action, Address, Command, RangeEnd};
+use super::replace;
 use crate::posix_regex::{Syntax, translate_regex};
 use podlab_machine::image::executable::Flavour;
 
 struct Parser<'t> {
     rest: &'t str,
+    /// Of the whole script, since GNU's messages give an offset.
     length: usize,
     syntax: Syntax,
     flavour: Flavour,
@@ -16,6 +18,7 @@ struct Parser<'t> {
     commands: Vec<Command>,
     open_groups: Vec<usize>,
     labels: SortedMap<String, usize>,
+    /// The index of each `b` or `t` with a label, and that label.
     jumps: Vec<(usize, String)>,
 }
 
@@ -89,6 +92,7 @@ impl<'t> Parser<'t> {
             return Ok(Some(Address::Last));
         }
 
+        // `/regex/`, or with any other delimiter after a backslash: `\%regex%`.
         let mut delimiter = '/';
         if !self.eat(delimiter) {
             if !self.eat('\\') {
@@ -111,14 +115,11 @@ impl<'t> Parser<'t> {
         let mut is_in_brackets = false;
         for (at, c) in self.rest.char_indices() {
             if is_escaped {
-                if c == 'n' {
-                    text.push_str("\\n");
-                } else if c != delimiter {
+                // An escaped delimiter is an ordinary character, but `\n` is always a newline.
+                if c != delimiter || c == 'n' {
                     text.push('\\');
-                    text.push(c);
-                } else {
-                    text.push(c);
                 }
+                text.push(c);
                 is_escaped = false;
                 continue;
             }
@@ -191,6 +192,7 @@ impl<'t> Parser<'t> {
         Ok(match letter {
             '{' => {
                 self.open_groups.push(self.commands.len());
+                // The index is set when the `}` is reached.
                 Action::Group(0)
             }
             '}' => {
@@ -292,25 +294,24 @@ impl<'t> Parser<'t> {
 
     fn substitute(&mut self) -> ParseResult<Action> {
         let delimiter = self.delimiter('s')?;
-        let unterminated = |this: &Self| {
-            this.error("unterminated `s' command", &format!("unmatched '{delimiter}'"))
+        let Ok(pattern) = self.read_delimited(delimiter) else {
+            return self.unterminated_substitution(delimiter);
         };
-        let Ok(pattern) = self.read_delimited(delimiter) else { return unterminated(self) };
 
-        let Some(end) = super::replace::find_end(self.rest, delimiter) else {
+        let Some(end) = replace::find_end(self.rest, delimiter) else {
             self.rest = "";
-            return unterminated(self);
+            return self.unterminated_substitution(delimiter);
         };
-        let replacement = super::replace::parse(&self.rest[..end], delimiter);
+        let replacement = replace::parse(&self.rest[..end], delimiter);
         self.rest = &self.rest[end + delimiter.len_utf8()..];
 
-        let mut number = 1;
+        let mut occurrence = 1;
         let mut is_global = false;
         let mut prints = false;
         let mut ignores_case = false;
         loop {
             if let Some(given) = self.number() {
-                number = given;
+                occurrence = given;
             } else if self.eat('g') {
                 is_global = true;
             } else if self.eat('p') {
@@ -331,7 +332,11 @@ impl<'t> Parser<'t> {
         }
 
         let regex = self.regex(&pattern, ignores_case)?;
-        Ok(Action::Substitute { regex, replacement, occurrence: number, is_global, prints })
+        Ok(Action::Substitute { regex, replacement, occurrence, is_global, prints })
+    }
+
+    fn unterminated_substitution(&self, delimiter: char) -> ParseResult<Action> {
+        self.error("unterminated `s' command", &format!("unmatched '{delimiter}'"))
     }
 
     fn translate(&mut self) -> ParseResult<Action> {
@@ -379,5 +384,5 @@ impl<'t> Parser<'t> {
 }
 
 fn unescaped_chars(text: &str) -> Vec<char> {
-    podlab_guest_common::escape::unescape(text, false).0.chars().collect::<Vec<_>>()
+    podlab_guest_common::escape::unescape(text, false).0.chars().collect()
 }
