@@ -5,7 +5,7 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use super::find_expression::{Comparison, Expression, Options, parse_options};
+use super::find_expression::{Expression, ModeMatch, Options, parse_options};
 use podlab_engine::SimTime;
 use podlab_guest_common::pattern::matches;
 use podlab_machine::fs::view::NodeRef;
@@ -27,6 +27,7 @@ struct Entry {
     display_path: String,
     path: String,
     depth: usize,
+    /// As in `-type`: `f`, `d` or `l`.
     kind: char,
     meta: Meta,
     size: u64,
@@ -85,19 +86,23 @@ impl Find {
             return;
         };
         let Some(process) = kernel.sandbox.processes.get(&host) else { return };
-        let container = process.container;
-        let user = process.user;
         let file = path::absolute(&process.cwd, &root);
-        let view = container.and_then(|container| kernel.view(container, user));
-        match view.ok_or(Errno::NotFound).and_then(|view| read_entry(&view, file, root.clone(), 0))
-        {
+
+        let view = view_of(host, kernel).ok_or(Errno::NotFound);
+        match view.and_then(|view| read_entry(&view, file, root.clone(), 0)) {
             Ok(entry) => self.pending.push_front(entry),
             Err(error) => {
-                let root = if self.flavour == Flavour::Gnu { format!("'{root}'") } else { root };
-                out.eprint(&format!("find: {root}: {error}\n"));
+                self.print_error(&root, error, out);
                 self.status = 1;
             }
         }
+    }
+
+    fn print_error(&self, name: &str, error: Errno, out: &mut Output) {
+        out.eprint(&match self.flavour {
+            Flavour::Gnu => format!("find: '{name}': {error}\n"),
+            Flavour::Busybox => format!("find: {name}: {error}\n"),
+        });
     }
 
     fn visit(
@@ -139,11 +144,10 @@ impl Find {
         kernel: &mut Kernel<'_>,
         out: &mut Output,
     ) {
-        let Some(process) = kernel.sandbox.processes.get(&host) else { return };
-        let (Some(container), user) = (process.container, process.user) else { return };
-        let Some(view) = kernel.view(container, user) else { return };
+        let Some(view) = view_of(host, kernel) else { return };
         match view.list(&directory.path) {
             Ok(names) => {
+                // Each goes to the front, so the last name has to go first.
                 for name in names.iter().rev() {
                     let shown = format!("{}/{name}", directory.display_path.trim_end_matches('/'));
                     let file = format!("{}/{name}", directory.path.trim_end_matches('/'));
@@ -153,10 +157,7 @@ impl Find {
                 }
             }
             Err(error) => {
-                let shown = &directory.display_path;
-                let shown =
-                    if self.flavour == Flavour::Gnu { format!("'{shown}'") } else { shown.clone() };
-                out.eprint(&format!("find: {shown}: {error}\n"));
+                self.print_error(&directory.display_path, error, out);
                 self.status = 1;
             }
         }
@@ -220,12 +221,7 @@ impl Find {
                 Err(Step::Wait(WaitReason::Child, None))
             }
             Err(error) => {
-                let name = if self.flavour == Flavour::Gnu {
-                    format!("'{}'", argv[0])
-                } else {
-                    argv[0].clone()
-                };
-                out.eprint(&format!("find: {name}: {error}\n"));
+                self.print_error(&argv[0], error, out);
                 Ok(ExitStatus::Code(1))
             }
         }
@@ -247,6 +243,7 @@ impl Guest for Find {
                     continue;
                 };
                 if let Err(step) = self.visit(&entry, host, kernel, out) {
+                    // The same file is visited again after the wait.
                     self.pending.push_front(entry);
                     return step;
                 }
@@ -257,6 +254,12 @@ impl Guest for Find {
             }
         }
     }
+}
+
+/// The files as the process sees them.
+fn view_of<'k>(host: HostPid, kernel: &'k mut Kernel<'_>) -> Option<View<'k>> {
+    let process = kernel.sandbox.processes.get(&host)?;
+    kernel.view(process.container?, process.user)
 }
 
 fn collect_batch_commands<'c>(expression: &'c Expression, found: &mut Vec<(usize, &'c [String])>) {
@@ -310,13 +313,12 @@ impl Evaluation<'_, '_> {
             Expression::True => true,
             Expression::Name(pattern) => matches(pattern, path::base_name(&entry.display_path)),
             Expression::Path(pattern) => matches(pattern, &entry.display_path),
-            Expression::IgnoreCase(inner) => match &**inner {
-                Expression::Path(pattern) => matches(pattern, &entry.display_path.to_lowercase()),
-                Expression::Name(pattern) => {
-                    matches(pattern, &path::base_name(&entry.display_path).to_lowercase())
-                }
-                _ => false,
-            },
+            Expression::NameIgnoringCase(pattern) => {
+                matches(pattern, &path::base_name(&entry.display_path).to_lowercase())
+            }
+            Expression::PathIgnoringCase(pattern) => {
+                matches(pattern, &entry.display_path.to_lowercase())
+            }
             Expression::Regex(pattern) => pattern.is_match(&entry.display_path),
             Expression::Kind(kind) => entry.kind == *kind,
             Expression::Empty => entry.is_empty,
@@ -327,9 +329,9 @@ impl Evaluation<'_, '_> {
             Expression::Size(comparison, wanted, unit) => {
                 comparison.holds(entry.size.div_ceil(*unit), *wanted)
             }
-            Expression::Permissions(Comparison::Equal, bits) => entry.meta.mode & 0o7777 == *bits,
-            Expression::Permissions(Comparison::Greater, bits) => entry.meta.mode & bits == *bits,
-            Expression::Permissions(Comparison::Less, bits) => entry.meta.mode & bits != 0,
+            Expression::Permissions(ModeMatch::Exact, bits) => entry.meta.mode & 0o7777 == *bits,
+            Expression::Permissions(ModeMatch::AllBits, bits) => entry.meta.mode & bits == *bits,
+            Expression::Permissions(ModeMatch::AnyBit, bits) => entry.meta.mode & bits != 0,
             Expression::Owner(owner) => entry.meta.owner == *owner,
             Expression::Group(group) => entry.meta.group == *group,
             Expression::Age(comparison, wanted, unit) => {
@@ -345,16 +347,15 @@ impl Evaluation<'_, '_> {
         })
     }
 
+    /// A file that cannot be read counts as the oldest.
     fn mtime(&mut self, file: &str) -> SimTime {
         let Some(process) = self.kernel.sandbox.processes.get(&self.host) else {
             return SimTime::ZERO;
         };
-        let container = process.container;
-        let user = process.user;
         let file = path::absolute(&process.cwd, file);
-        let view = container.and_then(|container| self.kernel.view(container, user));
-        view.and_then(|view| read_entry(&view, file.clone(), file, 0).ok())
-            .map_or(SimTime::ZERO, |entry| entry.meta.modified)
+        let view = view_of(self.host, self.kernel);
+        let entry = view.and_then(|view| read_entry(&view, file.clone(), file, 0).ok());
+        entry.map_or(SimTime::ZERO, |entry| entry.meta.modified)
     }
 
     fn run_action(&mut self, action: &Expression) -> Result<bool, Step> {
@@ -391,9 +392,7 @@ impl Evaluation<'_, '_> {
     }
 
     fn delete(&mut self) -> bool {
-        let Some(process) = self.kernel.sandbox.processes.get(&self.host) else { return false };
-        let (Some(container), user) = (process.container, process.user) else { return false };
-        let Some(mut view) = self.kernel.view(container, user) else { return false };
+        let Some(mut view) = view_of(self.host, self.kernel) else { return false };
         let has_children = self.entry.kind == 'd'
             && view.list(&self.entry.path).is_ok_and(|names| !names.is_empty());
         let result = if has_children {
@@ -401,6 +400,7 @@ impl Evaluation<'_, '_> {
         } else {
             view.remove(&self.entry.path).map(drop)
         };
+
         if let Err(error) = result {
             self.out
                 .eprint(&format!("find: cannot delete '{}': {error}\n", self.entry.display_path));

@@ -6,7 +6,25 @@ use crate::posix_regex::{Syntax, translate_regex};
 use podlab_engine::SimDuration;
 use podlab_machine::image::executable::Flavour;
 
-/// `+n`, `-n` or `n`. For `-perm`: `-mode` (all bits), `/mode` (any bit) or `mode`.
+/// How deeply parentheses may nest, since parsing and evaluation recurse.
+const DEPTH_MAX: usize = 100;
+
+/// The tests and options that take an argument.
+const WITH_ARGUMENT: &str = "-name -iname -path -ipath -wholename -regex -type -size -perm -user \
+    -group -uid -gid -mtime -mmin -newer -maxdepth -mindepth";
+
+/// How `-perm` compares.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum ModeMatch {
+    /// `mode`
+    Exact,
+    /// `-mode`
+    AllBits,
+    /// `/mode`
+    AnyBit,
+}
+
+/// `+n`, `-n` or `n`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Comparison {
     Greater,
@@ -23,21 +41,24 @@ pub(super) enum Expression {
     True,
     Name(String),
     Path(String),
-    /// `-iname`, `-ipath`
-    IgnoreCase(Box<Expression>),
+    /// `-iname`, with the pattern in lower case.
+    NameIgnoringCase(String),
+    /// `-ipath`, with the pattern in lower case.
+    PathIgnoringCase(String),
     Regex(Regex),
     /// `f`, `d`, `l`
     Kind(char),
     Empty,
     /// The count, and the unit in bytes.
     Size(Comparison, u64, u64),
-    Permissions(Comparison, u16),
+    Permissions(ModeMatch, u16),
     Owner(u32),
     Group(u32),
     /// The time since modification: a count of minutes or days.
     Age(Comparison, u64, SimDuration),
     Newer(String),
     Prune,
+    /// With the character that ends the name.
     Print(char),
     Delete,
     Quit,
@@ -156,7 +177,7 @@ impl<'w> Parser<'w> {
             }
             "(" => {
                 self.depth += 1;
-                if self.depth > 100 {
+                if self.depth > DEPTH_MAX {
                     return Err("too many parentheses".to_owned());
                 }
                 let inner = self.or_expression()?;
@@ -166,6 +187,7 @@ impl<'w> Parser<'w> {
             "-exec" | "-ok" | "-execdir" => self.exec_action(),
             "-print" | "-print0" | "-delete" | "-quit" => {
                 self.has_action = true;
+                // A directory can only be deleted after its content.
                 self.options.is_depth_first |= word == "-delete";
                 Ok(match word.as_str() {
                     "-delete" => Expression::Delete,
@@ -186,45 +208,20 @@ impl<'w> Parser<'w> {
     }
 
     fn primary_with_argument(&mut self, word: &str) -> Result<Expression, String> {
-        let known = [
-            "-name",
-            "-iname",
-            "-path",
-            "-ipath",
-            "-wholename",
-            "-regex",
-            "-type",
-            "-size",
-            "-perm",
-            "-user",
-            "-group",
-            "-uid",
-            "-gid",
-            "-mtime",
-            "-mmin",
-            "-newer",
-            "-maxdepth",
-            "-mindepth",
-        ];
-        if !known.contains(&word) {
+        if !WITH_ARGUMENT.split(' ').any(|known| known == word) {
             return Err(self.unknown_predicate(word));
         }
 
         let Some(value) = self.next() else { return Err(format!("missing argument to `{word}'")) };
-        let number = || {
-            parse_comparison(value).ok_or_else(|| format!("invalid argument `{value}' to `{word}'"))
-        };
-        let plain = || {
-            value.parse::<usize>().map_err(|_| format!("invalid argument `{value}' to `{word}'"))
-        };
-        let owner = || if value == "root" { 0 } else { value.parse().unwrap_or(u32::MAX) };
+        let invalid = || format!("invalid argument `{value}' to `{word}'");
 
         Ok(match word {
             "-name" => Expression::Name(value.clone()),
             "-path" | "-wholename" => Expression::Path(value.clone()),
-            "-iname" => Expression::IgnoreCase(Box::new(Expression::Name(value.to_lowercase()))),
-            "-ipath" => Expression::IgnoreCase(Box::new(Expression::Path(value.to_lowercase()))),
+            "-iname" => Expression::NameIgnoringCase(value.to_lowercase()),
+            "-ipath" => Expression::PathIgnoringCase(value.to_lowercase()),
             "-regex" => {
+                // The pattern has to match the whole path.
                 let pattern = format!("^(?:{})$", translate_regex(value, Syntax::Basic));
                 Expression::Regex(
                     Regex::new(&pattern)
@@ -233,44 +230,21 @@ impl<'w> Parser<'w> {
             }
             "-type" => Expression::Kind(value.chars().next().unwrap_or('f')),
             "-size" => {
-                let (digits, unit) =
-                    value.split_at(value.trim_end_matches(|c: char| c.is_ascii_alphabetic()).len());
-                let unit = match unit {
-                    "c" => 1,
-                    "k" => 1 << 10,
-                    "M" => 1 << 20,
-                    "G" => 1 << 30,
-                    _ => 512,
-                };
-                let (comparison, count) = parse_comparison(digits)
-                    .ok_or_else(|| format!("Invalid argument `{value}' to -size"))?;
-                Expression::Size(comparison, count, unit)
+                parse_size(value).ok_or_else(|| format!("Invalid argument `{value}' to -size"))?
             }
-            "-perm" => {
-                let (comparison, digits) = match value.strip_prefix(['-', '/']) {
-                    Some(digits) if value.starts_with('-') => (Comparison::Greater, digits),
-                    Some(digits) => (Comparison::Less, digits),
-                    None => (Comparison::Equal, value.as_str()),
-                };
-                let bits = u16::from_str_radix(digits, 8)
-                    .map_err(|_| format!("invalid mode '{value}'"))?;
-                Expression::Permissions(comparison, bits)
-            }
-            "-user" | "-uid" => Expression::Owner(owner()),
-            "-group" | "-gid" => Expression::Group(owner()),
-            "-mtime" => number().map(|(comparison, days)| {
-                Expression::Age(comparison, days, SimDuration::from_secs(86_400))
-            })?,
-            "-mmin" => number().map(|(comparison, minutes)| {
-                Expression::Age(comparison, minutes, SimDuration::from_secs(60))
-            })?,
+            "-perm" => parse_permissions(value).ok_or_else(|| format!("invalid mode '{value}'"))?,
+            "-user" | "-uid" => Expression::Owner(parse_id(value)),
+            "-group" | "-gid" => Expression::Group(parse_id(value)),
+            "-mtime" => parse_age(value, SimDuration::from_secs(86_400)).ok_or_else(invalid)?,
+            "-mmin" => parse_age(value, SimDuration::from_secs(60)).ok_or_else(invalid)?,
             "-newer" => Expression::Newer(value.clone()),
+            // These two apply to the whole walk, wherever they stand.
             "-maxdepth" => {
-                self.options.max_depth = plain()?;
+                self.options.max_depth = value.parse().map_err(|_| invalid())?;
                 Expression::True
             }
             _ => {
-                self.options.min_depth = plain()?;
+                self.options.min_depth = value.parse().map_err(|_| invalid())?;
                 Expression::True
             }
         })
@@ -279,13 +253,17 @@ impl<'w> Parser<'w> {
     /// Reads the arguments up to `;` or `+`.
     fn exec_action(&mut self) -> Result<Expression, String> {
         self.has_action = true;
-        // `+` is a terminator only after `{}`.
+
         // `+` ends the command only straight after `{}`; elsewhere it is an argument.
-        let is_batch = |at: usize| self.args[at] == "+" && at > 0 && self.args[at - 1] == "{}";
-        let end = (0..self.args.len()).find(|at| self.args[*at] == ";" || is_batch(*at));
+        let end = (0..self.args.len()).find(|at| match &self.args[..=*at] {
+            [.., last] if last == ";" => true,
+            [.., before, last] => before == "{}" && last == "+",
+            _ => false,
+        });
         let Some(end) = end.filter(|end| *end > 0) else {
             return Err("missing argument to `-exec'".to_owned());
         };
+
         let argv = self.args[..end].to_vec();
         let is_batch = self.args[end] == "+";
         self.args = &self.args[end + 1..];
@@ -297,12 +275,46 @@ impl<'w> Parser<'w> {
     }
 }
 
+/// `+10M`. Without a unit, it counts blocks of 512 bytes.
+fn parse_size(text: &str) -> Option<Expression> {
+    let digits = text.trim_end_matches(|c: char| c.is_ascii_alphabetic());
+    let unit = match &text[digits.len()..] {
+        "c" => 1,
+        "k" => 1 << 10,
+        "M" => 1 << 20,
+        "G" => 1 << 30,
+        _ => 512,
+    };
+    let (comparison, count) = parse_comparison(digits)?;
+    Some(Expression::Size(comparison, count, unit))
+}
+
+/// `644`, `-644`, `/644`
+fn parse_permissions(text: &str) -> Option<Expression> {
+    let (how, digits) = match text.split_at_checked(1) {
+        Some(("-", digits)) => (ModeMatch::AllBits, digits),
+        Some(("/", digits)) => (ModeMatch::AnyBit, digits),
+        _ => (ModeMatch::Exact, text),
+    };
+    Some(Expression::Permissions(how, u16::from_str_radix(digits, 8).ok()?))
+}
+
+fn parse_age(text: &str, unit: SimDuration) -> Option<Expression> {
+    let (comparison, count) = parse_comparison(text)?;
+    Some(Expression::Age(comparison, count, unit))
+}
+
+/// A user or group. Names other than `root` are not looked up, and match no file.
+fn parse_id(text: &str) -> u32 {
+    if text == "root" { 0 } else { text.parse().unwrap_or(u32::MAX) }
+}
+
 /// `+3`, `-3`, `3`
 fn parse_comparison(text: &str) -> Option<(Comparison, u64)> {
-    let (comparison, digits) = match text.strip_prefix(['+', '-']) {
-        Some(digits) if text.starts_with('+') => (Comparison::Greater, digits),
-        Some(digits) => (Comparison::Less, digits),
-        None => (Comparison::Equal, text),
+    let (comparison, digits) = match text.split_at_checked(1) {
+        Some(("+", digits)) => (Comparison::Greater, digits),
+        Some(("-", digits)) => (Comparison::Less, digits),
+        _ => (Comparison::Equal, text),
     };
     digits.parse().ok().map(|number| (comparison, number))
 }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::{NetTool, Stage, Tool};
+use super::{NetTool, Stage, Tool, fail_wget};
 use podlab_engine::SimTime;
 use podlab_guest_common::resolve::{Resolver, resolve_locally};
 use podlab_machine::cri::HttpResponse;
@@ -36,14 +36,11 @@ impl NetTool {
 
         self.redirects_left = self.redirects_left.and_then(|left| left.checked_sub(1));
         if self.redirects_left.is_none() {
-            let Tool::Curl { shows_errors, .. } = self.tool else {
-                out.eprint("wget: too many redirections\n");
-                return Some(1);
-            };
-            if shows_errors {
-                out.eprint("curl: (47) Maximum (50) redirects followed\n");
-            }
-            return Some(47);
+            return Some(if self.is_curl() {
+                self.fail_curl(47, "Maximum (50) redirects followed", out)
+            } else {
+                fail_wget("too many redirections", out)
+            });
         }
 
         let location = response.header("location").unwrap_or_default();
@@ -63,6 +60,7 @@ impl NetTool {
         } else if location.starts_with('/') {
             request.path = location.into();
         } else {
+            // A relative location replaces the last segment of the path.
             let folder =
                 split_target(&request.path).0.rsplit_once('/').map_or("", |(folder, _)| folder);
             request.path = format!("{folder}/{location}").into();
@@ -100,11 +98,10 @@ impl NetTool {
 
         if response.status >= 300 {
             let phrase = reason_phrase(response.status);
-            out.eprint(&format!(
-                "wget: server returned error: HTTP/1.1 {} {phrase}\n",
-                response.status
-            ));
-            return 1;
+            return fail_wget(
+                &format!("server returned error: HTTP/1.1 {} {phrase}", response.status),
+                out,
+            );
         }
 
         if *only_checks {
@@ -125,16 +122,17 @@ impl NetTool {
             return 0;
         }
 
+        // Without `-O`, the file is named after the last segment of the path.
         let last = path::base_name(self.request.path.split('?').next().unwrap_or("/"));
         let default_name = if last.is_empty() || last == "/" { "index.html" } else { last };
         let file = output.clone().unwrap_or_else(|| default_name.to_owned());
         if !is_quiet {
             out.eprint(&format!("saving to '{file}'\n'{file}' saved\n"));
         }
-        save(&file, &response.body, host, kernel).unwrap_or_else(|text| {
-            out.eprint(&format!("wget: {text}\n"));
-            1
-        })
+        match save(&file, &response.body, host, kernel) {
+            Ok(()) => 0,
+            Err(text) => fail_wget(&text, out),
+        }
     }
 
     pub(super) fn finish_curl(
@@ -144,20 +142,13 @@ impl NetTool {
         kernel: &mut Kernel<'_>,
         out: &mut Output,
     ) -> i32 {
-        let Tool::Curl { shows_errors, fails_on_http_error: fails, with_headers, output, .. } =
-            &self.tool
-        else {
+        let Tool::Curl { fails_on_http_error, with_headers, output, .. } = &self.tool else {
             return 1;
         };
 
-        if *fails && response.status >= 400 {
-            if *shows_errors {
-                out.eprint(&format!(
-                    "curl: (22) The requested URL returned error: {}\n",
-                    response.status
-                ));
-            }
-            return 22;
+        if *fails_on_http_error && response.status >= 400 {
+            let text = format!("The requested URL returned error: {}", response.status);
+            return self.fail_curl(22, &text, out);
         }
 
         let mut body = Vec::new();
@@ -168,38 +159,39 @@ impl NetTool {
             body.extend_from_slice(&response.body);
         }
 
-        let mut code = 0;
         match output.as_deref() {
             None | Some("-") => out.stdout.extend(body),
             Some(file) => {
-                code = save(file, &body, host, kernel).unwrap_or_else(|text| {
+                if let Err(text) = save(file, &body, host, kernel) {
                     out.eprint(&format!(
                         "curl: (23) Failure writing output to destination: {text}\n"
                     ));
-                    23
-                });
+                    return 23;
+                }
             }
         }
-        code
+        0
     }
 
     /// `curl -w` prints even if the request failed; without a response the status is `000`.
     pub(super) fn write_out(&self, now: SimTime, out: &mut Output) {
         let Tool::Curl { format: Some(format), .. } = &self.tool else { return };
-        let since = |now: SimTime| {
-            let micros = now.since(self.started_at).as_micros();
-            format!("{}.{:06}", micros / 1_000_000, micros % 1_000_000)
-        };
         let status = format!("{:03}", self.status);
         let text = format.replace("%{http_code}", &status).replace("%{response_code}", &status);
-        let text = text.replace("%{time_namelookup}", &since(self.resolved_at));
-        let text = text.replace("%{time_total}", &since(now));
+        let text = text.replace("%{time_namelookup}", &self.seconds_until(self.resolved_at));
+        let text = text.replace("%{time_total}", &self.seconds_until(now));
         out.stdout
             .extend_from_slice(podlab_guest_common::escape::unescape(&text, false).0.as_bytes());
     }
+
+    /// The time since the start, as `curl -w` prints it.
+    fn seconds_until(&self, time: SimTime) -> String {
+        let micros = time.since(self.started_at).as_micros();
+        format!("{}.{:06}", micros / 1_000_000, micros % 1_000_000)
+    }
 }
 
-fn save(file: &str, bytes: &[u8], host: HostPid, kernel: &mut Kernel<'_>) -> Result<i32, String> {
+fn save(file: &str, bytes: &[u8], host: HostPid, kernel: &mut Kernel<'_>) -> Result<(), String> {
     let process = kernel.sandbox.processes.get(&host).ok_or("no process")?;
     let container = process.container.ok_or("no container")?;
     let user = process.user;
@@ -208,5 +200,5 @@ fn save(file: &str, bytes: &[u8], host: HostPid, kernel: &mut Kernel<'_>) -> Res
     let full = path::absolute(&cwd, file);
 
     let written = view.truncate(&full).and_then(|()| view.write(&full, None, bytes));
-    written.map(|_| 0).map_err(|error| format!("can't open '{file}': {error}"))
+    written.map(drop).map_err(|error| format!("can't open '{file}': {error}"))
 }

@@ -31,6 +31,7 @@ pub(crate) struct Listener {
 impl Listener {
     /// `None` if the command line is that of a client.
     pub(super) fn new(context: &mut Context<'_, '_>) -> Option<Result<Self, CommandError>> {
+        // Everything after `-e` belongs to the program. A single word is split at blanks.
         let args = &context.argv[1..];
         let (own, program) = args.split_at(
             args.iter().position(|arg| arg == "-e" || arg == "--exec").unwrap_or(args.len()),
@@ -42,27 +43,26 @@ impl Listener {
             (None, words) => words.iter().skip(1).cloned().collect(),
         };
 
-        options.has('l').then(|| {
-            if options.has('u') {
-                return Err((1, "podlab does not model listening on UDP".to_owned()));
-            }
-            let port = options
-                .value("-p")
-                .or(options.operands.last().cloned())
-                .and_then(|port| port.parse().ok());
-            let port = port.ok_or((1, "no port specified".to_owned()))?;
+        options.has('l').then(|| Self::listen(&options, command, context))
+    }
 
-            context
-                .kernel
-                .listen(context.host, port)
-                .map_err(|error| (1, format!("bind: {error}")))?;
-            Ok(Self {
-                command,
-                keeps_listening: options.has('k'),
-                clients: VecDeque::new(),
-                answer: None,
-            })
-        })
+    fn listen(
+        options: &Options,
+        command: Vec<String>,
+        context: &mut Context<'_, '_>,
+    ) -> Result<Self, CommandError> {
+        if options.has('u') {
+            return Err((1, "podlab does not model listening on UDP".to_owned()));
+        }
+
+        // busybox has `-l -p PORT`, the others `-l [ADDRESS] PORT`.
+        let port = options.value("-p").or(options.operands.last().cloned());
+        let port = port.and_then(|port| port.parse().ok());
+        let port = port.ok_or((1, "no port specified".to_owned()))?;
+
+        context.kernel.listen(context.host, port).map_err(|error| (1, format!("bind: {error}")))?;
+        let keeps_listening = options.has('k');
+        Ok(Self { command, keeps_listening, clients: VecDeque::new(), answer: None })
     }
 
     /// Queues a connection to the port that it listens on.
@@ -70,7 +70,8 @@ impl Listener {
         self.clients.push_back((socket, request.clone()));
     }
 
-    /// Returns the descriptor of the answer.
+    /// Gives what a client has sent to the command, or prints it. Returns the descriptor that the
+    /// answer comes from.
     fn pass_on(
         &self,
         received: Vec<u8>,
@@ -82,6 +83,7 @@ impl Listener {
             out.stdout.extend(received);
             return Ok(0);
         }
+
         let (reading, writing) = kernel.pipe();
         let fd = kernel.install_descriptor(host, reading).ok_or(Errno::NoProcess)?;
         let input = kernel.open_kind(OpenKind::Text(received.as_slice().into(), 0));
@@ -110,6 +112,8 @@ impl Guest for Listener {
                 }
             };
         };
+
+        // The input of a terminal does not end, so there the answer is empty.
         let bytes = if terminal(*fd, host, kernel).is_some() {
             Vec::new()
         } else {
@@ -118,6 +122,7 @@ impl Guest for Listener {
         if *fd != 0 {
             kernel.close(host, *fd);
         }
+
         let response = if http::is_http(request) {
             http::parse_response(&bytes)
         } else {
@@ -128,6 +133,7 @@ impl Guest for Listener {
             response.map_or(SocketOutcome::Reset, SocketOutcome::Answered),
             None,
         );
+
         self.clients.pop_front();
         self.answer = None;
         if self.keeps_listening { Step::Again } else { Step::exit(0) }

@@ -3,6 +3,7 @@
 //!
 //! **Not modelled.** Progress meters.
 
+mod answers;
 mod conntrack;
 mod http;
 pub(crate) mod listener;
@@ -43,6 +44,7 @@ const CURL_REDIRECTS: u8 = 50;
 #[derive(Clone, Debug)]
 pub struct NetTool {
     tool: Tool,
+    /// The host, or the name to look up.
     name: String,
     port: u16,
     request: HttpRequest,
@@ -79,6 +81,7 @@ enum Tool {
         ca_file: Option<String>,
     },
 
+    /// With the server, as in the variants below.
     Nslookup(Flavour, IpAddr),
     /// busybox before 1.29, which asks the C library: the server and its name.
     LibcNslookup(IpAddr, String),
@@ -96,6 +99,14 @@ enum Tool {
 }
 
 impl Tool {
+    /// Whether the answer of the DNS server is all that it wants.
+    fn is_lookup(&self) -> bool {
+        matches!(
+            self,
+            Self::Nslookup(..) | Self::LibcNslookup(..) | Self::Host(_) | Self::Dig { .. }
+        )
+    }
+
     /// `wget` or `curl`, with its output options.
     fn from_options(tool_name: &str, options: &Options) -> Self {
         match tool_name {
@@ -134,13 +145,25 @@ fn build_request(
         None => "GET".into(),
     };
     request.body = data.unwrap_or_default().into_bytes();
+
     let headers = [options.all_values("-H"), options.all_values("--header")].concat();
     request.headers = headers.iter().filter_map(|line| parse_header(line)).collect();
     if !request.headers.iter().any(|(name, _)| name.eq_ignore_ascii_case("host")) {
         request.headers.push(("Host".into(), name.into()));
     }
+
+    // The name in the TLS handshake is that of the URL, whatever `Host` says.
     request.tls = is_secure.then(|| name.into());
     request
+}
+
+/// The address from curl's `--resolve NAME:PORT:ADDRESS`, which takes the place of a lookup.
+fn given_address(options: &Options, name: &str, port: u16) -> Option<IpAddr> {
+    let wanted = format!("{name}:{port}");
+    options.all_values("--resolve").iter().find_map(|entry| {
+        let (place, address) = entry.rsplit_once(':')?;
+        if place == wanted { address.parse().ok() } else { None }
+    })
 }
 
 #[derive(Clone, Debug)]
@@ -192,16 +215,14 @@ impl NetTool {
             request.headers.push(("User-Agent".into(), options.user_agent(&tool_name)));
         }
 
-        let given = options.all_values("--resolve").iter().find_map(|line| {
-            let (place, address) = line.rsplit_once(':')?;
-            (place == format!("{name}:{port}")).then(|| address.parse().ok())?
-        });
+        let given = given_address(&options, &name, port);
         let stage = match given.or_else(|| resolve_locally(&name, kernel)) {
             Some(address) => Stage::Resolved(address),
             None => Stage::Resolving(Resolver::new(&name, host, kernel)),
         };
 
         let started = Self::with_stage(tool, name, request, stage, kernel.now);
+        // wget follows redirects by itself, curl only with `-L`.
         let redirects_left = if tool_name == "wget" {
             Some(WGET_REDIRECTS)
         } else {
@@ -239,6 +260,7 @@ impl NetTool {
         kernel: &mut Kernel<'_>,
         out: &mut Output,
     ) -> Result<i32, Step> {
+        // One limit covers the lookup and all redirects.
         let deadline = self.started_at + self.timeout;
         loop {
             match &mut self.stage {
@@ -255,13 +277,7 @@ impl NetTool {
                         ));
                     }
 
-                    if matches!(
-                        self.tool,
-                        Tool::Nslookup(..)
-                            | Tool::LibcNslookup(..)
-                            | Tool::Host(_)
-                            | Tool::Dig { .. }
-                    ) {
+                    if self.tool.is_lookup() {
                         return Ok(self.print_records(&resolution, out));
                     }
 
@@ -313,38 +329,55 @@ impl NetTool {
         }
     }
 
-    fn report_unknown_host(&self, out: &mut Output) -> i32 {
-        match &self.tool {
-            Tool::Curl { shows_errors, .. } => {
-                if *shows_errors {
-                    out.eprint(&format!("curl: (6) Could not resolve host: {}\n", self.name));
-                }
-                6
-            }
-            _ => {
-                out.eprint(&format!("wget: bad address '{}'\n", with_port(&self.name, self.port)));
-                1
-            }
+    /// Prints an error of `curl`, unless it is silent, and returns its exit code.
+    fn fail_curl(&self, code: i32, text: &str, out: &mut Output) -> i32 {
+        if let Tool::Curl { shows_errors: true, .. } = self.tool {
+            out.eprint(&format!("curl: ({code}) {text}\n"));
         }
+        code
+    }
+
+    fn is_curl(&self) -> bool {
+        matches!(self.tool, Tool::Curl { .. })
+    }
+
+    fn report_unknown_host(&self, out: &mut Output) -> i32 {
+        if self.is_curl() {
+            return self.fail_curl(6, &format!("Could not resolve host: {}", self.name), out);
+        }
+        fail_wget(&format!("bad address '{}'", with_port(&self.name, self.port)), out)
     }
 
     fn report_timeout(&self, now: SimTime, out: &mut Output) -> i32 {
-        let millis = now.since(self.started_at).as_millis();
-        match &self.tool {
-            Tool::Curl { shows_errors, .. } => {
-                if *shows_errors {
-                    out.eprint(&format!(
-                            "curl: (28) Operation timed out after {millis} milliseconds with 0 bytes received\n"
-                        ),
-                    );
-                }
-                28
-            }
-            _ => {
-                out.eprint("wget: download timed out\n");
-                1
-            }
+        if self.is_curl() {
+            let millis = now.since(self.started_at).as_millis();
+            let text =
+                format!("Operation timed out after {millis} milliseconds with 0 bytes received");
+            return self.fail_curl(28, &text, out);
         }
+        fail_wget("download timed out", out)
+    }
+
+    fn report_no_connection(
+        &self,
+        failure: &OutgoingResult,
+        to: SocketAddr,
+        now: SimTime,
+        out: &mut Output,
+    ) -> i32 {
+        let why = match failure {
+            OutgoingResult::NoRoute => "No route to host",
+            _ if self.is_curl() => "Couldn't connect to server",
+            _ => "Connection refused",
+        };
+
+        if self.is_curl() {
+            let Self { name, port, .. } = self;
+            let millis = now.since(self.started_at).as_millis();
+            let text = format!("Failed to connect to {name} port {port} after {millis} ms: {why}");
+            return self.fail_curl(7, &text, out);
+        }
+        fail_wget(&format!("can't connect to remote host ({}): {why}", to.ip()), out)
     }
 
     fn finish(
@@ -355,7 +388,6 @@ impl NetTool {
         kernel: &mut Kernel<'_>,
         out: &mut Output,
     ) -> i32 {
-        let millis = kernel.now.since(self.started_at).as_millis();
         let response = match &result {
             OutgoingResult::Http(response) => Some(response),
             _ => None,
@@ -364,6 +396,7 @@ impl NetTool {
         if is_connected && let Some(code) = self.verify_tls(response, host, kernel, out) {
             return code;
         }
+
         self.status = response.map_or(0, |response| response.status);
         match (result, &self.tool) {
             (OutgoingResult::Http(response), Tool::Wget { .. }) => {
@@ -375,42 +408,13 @@ impl NetTool {
                 out.print(&conntrack::format_report(&table, *report));
                 0
             }
-            (OutgoingResult::Reset, Tool::Curl { shows_errors, .. }) => {
-                if *shows_errors {
-                    out.eprint("curl: (56) Recv failure: Connection reset by peer\n");
-                }
-                56
+            (OutgoingResult::Reset, Tool::Curl { .. }) => {
+                self.fail_curl(56, "Recv failure: Connection reset by peer", out)
             }
             (OutgoingResult::Reset, _) => {
-                out.eprint("wget: error getting response: Connection reset by peer\n");
-                1
+                fail_wget("error getting response: Connection reset by peer", out)
             }
-            (failure, Tool::Curl { shows_errors, .. }) => {
-                let why = if failure == OutgoingResult::NoRoute {
-                    "No route to host"
-                } else {
-                    "Couldn't connect to server"
-                };
-                if *shows_errors {
-                    let name = &self.name;
-                    let port = self.port;
-                    out.eprint(&format!(
-                            "curl: (7) Failed to connect to {name} port {port} after {millis} ms: {why}\n"
-                        ),
-                    );
-                }
-                7
-            }
-            (failure, _) => {
-                let why = if failure == OutgoingResult::NoRoute {
-                    "No route to host"
-                } else {
-                    "Connection refused"
-                };
-                let text = format!("wget: can't connect to remote host ({}): {why}\n", to.ip());
-                out.eprint(&text);
-                1
-            }
+            (failure, _) => self.report_no_connection(&failure, to, kernel.now, out),
         }
     }
 }
@@ -423,6 +427,12 @@ impl Guest for NetTool {
         self.write_out(kernel.now, out);
         Step::exit(code)
     }
+}
+
+/// Prints an error of `wget` and returns its exit code, which in busybox is always 1.
+fn fail_wget(text: &str, out: &mut Output) -> i32 {
+    out.eprint(&format!("wget: {text}\n"));
+    1
 }
 
 /// busybox leaves out the port 80.

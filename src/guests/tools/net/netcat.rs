@@ -41,6 +41,7 @@ impl Netcat {
         let options = Options::parse("nc", &context.argv[1..]);
         let port = options.operands.get(1).and_then(|port| port.parse().ok());
         let port = port.ok_or((1, "no port specified".to_owned()))?;
+
         let mut connection = Connection::new(&options.operands[0], port, RAW_TCP);
         connection.timeout = options
             .value("-w")
@@ -60,13 +61,12 @@ impl Netcat {
 
     fn send(&mut self, bytes: Vec<u8>, host: HostPid, kernel: &mut Kernel<'_>) {
         let port = self.connection.port;
+        // Simulated servers take requests, not bytes, so input that is HTTP is sent as such.
         let parsed = http::parse_request(port, &bytes).filter(|_| !self.is_udp);
         let wants_reply = self.only_receives || !bytes.is_empty();
-        self.stage = if !wants_reply {
-            Stage::Connecting
-        } else {
-            Stage::Sent { is_http: parsed.is_some() }
-        };
+        self.stage =
+            if wants_reply { Stage::Sent { is_http: parsed.is_some() } } else { Stage::Connecting };
+
         let request = match parsed {
             None if self.is_udp => Some(HttpRequest::with_protocol(port, UDP, bytes)),
             None if wants_reply => Some(HttpRequest::with_protocol(port, RAW_TCP, bytes)),
@@ -75,6 +75,7 @@ impl Netcat {
         self.connection.send_request(request, host, kernel);
     }
 
+    /// The message about the connection: that it is open, or why it has failed.
     fn describe(&self, failure: Option<&Received>) -> String {
         let Connection { name, port, .. } = &self.connection;
         let address = self.connection.address().map(|address| address.to_string());
@@ -114,6 +115,7 @@ impl Guest for Netcat {
                 if is_silent { Vec::new() } else { ready!(self.input.read_to_end(host, kernel)) };
             self.send(bytes, host, kernel);
         }
+
         let response = match ready!(self.connection.receive_response(host, kernel)) {
             Ok(response) => response,
             // Without an ICMP error, a UDP port counts as open.
@@ -124,6 +126,7 @@ impl Guest for Netcat {
                 return Step::exit(1);
             }
         };
+
         if self.is_verbose {
             out.eprint(&self.describe(None));
         }

@@ -55,6 +55,8 @@ fn short_option(tool: &str, long: &str) -> Option<char> {
     })
 }
 
+/// Options are named as they are typed, and by their letter if they have one. Unknown ones are
+/// accepted.
 pub(super) struct Options {
     letters: String,
     values: Vec<(String, String)>,
@@ -114,6 +116,12 @@ impl Options {
     #[must_use]
     pub(super) fn has_long(&self, name: &str) -> bool {
         self.values.iter().any(|(found, _)| found == name)
+    }
+
+    /// Whether a word such as dig's `+short` is given, in any case.
+    #[must_use]
+    pub(super) fn has_operand(&self, word: &str) -> bool {
+        self.operands.iter().any(|operand| operand.eq_ignore_ascii_case(word))
     }
 
     #[must_use]

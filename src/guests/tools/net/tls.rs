@@ -1,6 +1,6 @@
 //! TLS certificate verification in `curl` and `wget`.
 
-use super::{NetTool, Tool};
+use super::{NetTool, Tool, fail_wget};
 use podlab_machine::cri::{Certificate, HttpResponse, VerifyError};
 use podlab_machine::fs::path;
 use podlab_machine::guest::Output;
@@ -24,36 +24,33 @@ impl NetTool {
         out: &mut Output,
     ) -> Option<i32> {
         let server_name = self.request.tls.as_deref()?;
-        let Tool::Curl { shows_errors, is_insecure: trusts_all, ca_file: authorities, .. } =
-            &self.tool
-        else {
+        let Tool::Curl { is_insecure, ca_file, .. } = &self.tool else {
             // busybox does not verify certificates, and prints a note about it.
             if response.is_none_or(|response| response.certificate.is_none()) {
-                out.eprint("wget: TLS error from peer (alert code 80): internal error\n");
-                return Some(1);
+                return Some(fail_wget("TLS error from peer (alert code 80): internal error", out));
             }
             out.eprint("wget: note: TLS certificate validation not implemented\n");
             return None;
         };
 
-        let mut fail = |code: i32, text: &str| {
-            if *shows_errors {
-                out.eprint(&format!("curl: ({code}) {text}\n"));
-            }
-            Some(code)
-        };
+        // Without a certificate, the port speaks plain HTTP.
         let Some(certificate) = response.and_then(|response| response.certificate.clone()) else {
-            return fail(35, "error:0A00010B:SSL routines::wrong version number");
+            return Some(self.fail_curl(
+                35,
+                "error:0A00010B:SSL routines::wrong version number",
+                out,
+            ));
         };
-        if *trusts_all {
+        if *is_insecure {
             return None;
         }
 
-        let trusted = match authorities {
+        let trusted = match ca_file {
             Some(file) => match read_ca_file(file, host, kernel) {
                 Some(trusted) if !trusted.is_empty() => trusted,
                 _ => {
-                    return fail(77, &format!("error setting certificate file: {file}"));
+                    let text = format!("error setting certificate file: {file}");
+                    return Some(self.fail_curl(77, &text, out));
                 }
             },
             None => Vec::new(),
@@ -76,7 +73,7 @@ impl NetTool {
                 )
             }
         };
-        fail(60, &format!("{why}\n{}", ADVICE.trim_end()))
+        Some(self.fail_curl(60, &format!("{why}\n{}", ADVICE.trim_end()), out))
     }
 }
 

@@ -53,27 +53,16 @@ impl Tar {
 
     /// `input` is the content of the archive, when extracting or listing.
     pub fn run(&self, input: &[u8], context: &mut Context<'_, '_>) -> i32 {
-        let working_directory = self.working_directory.as_deref().map_or_else(
-            || context.cwd().to_string(),
-            |working_directory| context.path(working_directory),
-        );
-        if self.working_directory.is_some()
-            && !matches!(context.view().map(|view| view.find(&working_directory).is_ok()), Ok(true))
-        {
-            let name = self.working_directory.as_deref().unwrap_or_default();
-            let text = match context.flavour {
-                Flavour::Busybox => {
-                    format!("can't change directory to '{name}': No such file or directory")
+        let working_directory = match &self.working_directory {
+            None => context.cwd().to_string(),
+            Some(name) => {
+                let path = context.path(name);
+                if !context.view().is_ok_and(|view| view.find(&path).is_ok()) {
+                    return report_missing_directory(name, context);
                 }
-                Flavour::Gnu => format!("{name}: Cannot open: No such file or directory"),
-            };
-            context.print_error(&text);
-            if context.flavour == Flavour::Gnu {
-                context.print_error("Error is not recoverable: exiting now");
-                return 2;
+                path
             }
-            return 1;
-        }
+        };
 
         match self.mode {
             Mode::Create => self.create(&working_directory, context),
@@ -90,6 +79,7 @@ impl Tar {
         }
 
         for operand in &self.operands {
+            // Members have relative names, so that they can be extracted anywhere.
             if operand.starts_with('/') {
                 match context.flavour {
                     Flavour::Busybox => {
@@ -104,12 +94,8 @@ impl Tar {
             let node = match context.view().and_then(|view| node_at(&view, &file)) {
                 Ok(node) => node,
                 Err(error) => {
-                    let text = match context.flavour {
-                        Flavour::Busybox => format!("{operand}: {error}"),
-                        Flavour::Gnu => format!("{operand}: Cannot stat: {error}"),
-                    };
-                    context.print_error(&text);
-                    status = failure_code(context.flavour);
+                    let gnu = format!("{operand}: Cannot stat: {error}");
+                    status = fail(&gnu, &format!("{operand}: {error}"), context);
                     continue;
                 }
             };
@@ -122,12 +108,11 @@ impl Tar {
         archive.resize(archive.len().div_ceil(RECORD_SIZE) * RECORD_SIZE, 0);
 
         if status != 0 {
-            match context.flavour {
-                Flavour::Busybox => context.print_error("error exit delayed from previous errors"),
-                Flavour::Gnu => {
-                    context.print_error("Exiting with failure status due to previous errors")
-                }
-            }
+            fail(
+                "Exiting with failure status due to previous errors",
+                "error exit delayed from previous errors",
+                context,
+            );
         }
 
         if self.archive == "-" {
@@ -155,6 +140,7 @@ impl Tar {
     ) {
         let Some(header) = header::of_node(member, node) else { return };
         if self.is_verbose {
+            // Standard output may be the archive.
             context.err.extend(format!("{}\n", header.name).into_bytes());
         }
 
@@ -163,6 +149,7 @@ impl Tar {
             Node::File(file) => {
                 let bytes = file.bytes();
                 archive.extend_from_slice(&bytes);
+                // The header has the length of the file, which may be more than the bytes stored.
                 let end = archive.len() - bytes.len()
                     + usize::try_from(file.len()).unwrap_or(bytes.len());
                 archive.resize(end.div_ceil(BLOCK_SIZE) * BLOCK_SIZE, 0);
@@ -191,11 +178,7 @@ impl Tar {
                 return status.max(self.report_missing(&is_found, context));
             }
             let Some(header) = Header::from_block(block) else {
-                context.print_error(match context.flavour {
-                    Flavour::Busybox => "invalid tar magic",
-                    Flavour::Gnu => "This does not look like a tar archive",
-                });
-                return failure_code(context.flavour);
+                return fail("This does not look like a tar archive", "invalid tar magic", context);
             };
 
             let size = header.size;
@@ -213,12 +196,10 @@ impl Tar {
             if self.mode == Mode::Extract
                 && let Err(error) = self.unpack(&header, bytes, working_directory, context)
             {
-                let text = match context.flavour {
-                    Flavour::Busybox => format!("can't open '{}': {error}", header.name),
-                    Flavour::Gnu => format!("{}: Cannot open: {error}", header.name),
-                };
-                context.print_error(&text);
-                status = failure_code(context.flavour);
+                let name = &header.name;
+                let gnu = format!("{name}: Cannot open: {error}");
+                status = fail(&gnu, &format!("can't open '{name}': {error}"), context);
+                // Only GNU's goes on with the other members.
                 if context.flavour == Flavour::Busybox {
                     return status;
                 }
@@ -230,11 +211,7 @@ impl Tar {
             return status.max(self.report_missing(&is_found, context));
         }
 
-        context.print_error(match context.flavour {
-            Flavour::Busybox => "short read",
-            Flavour::Gnu => "Unexpected EOF in archive",
-        });
-        failure_code(context.flavour)
+        fail("Unexpected EOF in archive", "short read", context)
     }
 
     /// Whether the command line asks for a member. `is_found` has a flag for each operand.
@@ -290,6 +267,7 @@ impl Tar {
             context.kernel.sandbox.processes.get(&context.host).map_or(0, |process| process.user);
         let mut view = context.view()?;
 
+        // An archive need not have members for the directories above a file.
         let parts = path::parts("/", &file);
         for length in 1..parts.len() {
             let parent = format!("/{}", parts[..length].join("/"));
@@ -314,13 +292,33 @@ impl Tar {
                     if self.touches { now } else { time::sim_time(header::modified(header)) };
                 let mut extracted = File::new(bytes, header.mode);
                 extracted.meta.modified = modified;
-                (extracted.meta.owner, extracted.meta.group) =
-                    if user == 0 { (header.owner, header.group) } else { (user, user) };
+                // Only root can give files away.
+                extracted.meta.owner = if user == 0 { header.owner } else { user };
+                extracted.meta.group = if user == 0 { header.group } else { user };
                 view.put_node(&file, Node::File(extracted))?;
             }
         }
         Ok(())
     }
+}
+
+/// Prints an error in the words of the image's `tar`, and returns the exit code.
+fn fail(gnu: &str, busybox: &str, context: &mut Context<'_, '_>) -> i32 {
+    context.print_error(if context.flavour == Flavour::Gnu { gnu } else { busybox });
+    failure_code(context.flavour)
+}
+
+/// The directory of `-C` does not exist.
+fn report_missing_directory(name: &str, context: &mut Context<'_, '_>) -> i32 {
+    let status = fail(
+        &format!("{name}: Cannot open: No such file or directory"),
+        &format!("can't change directory to '{name}': No such file or directory"),
+        context,
+    );
+    if context.flavour == Flavour::Gnu {
+        context.print_error("Error is not recoverable: exiting now");
+    }
+    status
 }
 
 /// Whether an operand names a member, or a directory above it.
