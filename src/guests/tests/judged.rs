@@ -7,7 +7,7 @@ use super::tools::{config, exec};
 use podlab_test_macros::needs;
 
 /// The tools that the scripts may use.
-const TOOLS: &str = "date env find head sed sort stat tar tee timeout xargs";
+const TOOLS: &str = "awk date env find head sed sort stat tar tee timeout xargs";
 
 /// Runs a script in an empty directory, in podlab and on this machine, for both sets of tools.
 fn assert_matches_real_tools(script: &str) {
@@ -79,4 +79,17 @@ fn tar_names_the_members_that_it_does_not_find() {
 fn find_takes_many_groups_in_a_row() {
     let groups = "'(' -name a ')' ".repeat(101);
     assert_matches_real_tools(&format!("touch a b; find . {groups}"));
+}
+
+#[needs(dash, busybox)]
+#[test]
+fn awk_sed_and_find_read_their_small_languages() {
+    for script in [
+        "echo '-1.5e1x . 2e 10 9' | awk '{ print $1 + 0, $2 + 0, $3 + 0, ($4 > $5) }'",
+        r#"echo 5 | awk -vi=0 '{ printf "%3d|%s %s\n", $++i, i++, --i }'"#,
+        r"printf 'a\nb\nc\n' | sed -e 'N;s/\(a\)\n/[\1&]\t/' -e 'y/b/B/;$d'",
+        "touch A b; chmod 600 b; find . -iname a; find . -type f -perm /044 -exec echo x {} +",
+    ] {
+        assert_matches_real_tools(script);
+    }
 }
