@@ -5,6 +5,7 @@
 //! root. Programs of the image catalogue have no bytes and are left out.
 
 mod header;
+mod options;
 mod process;
 
 pub(crate) use process::start;
@@ -41,61 +42,7 @@ enum Mode {
 
 impl Tar {
     pub fn parse(arguments: &[String]) -> Result<Self, String> {
-        let mut mode = None;
-        let mut archive = "-".to_owned();
-        let mut working_directory = None;
-        let mut is_verbose = false;
-        let mut touches = false;
-        let mut operands = Vec::new();
-        let mut rest = arguments.iter();
-        let mut is_first = true;
-
-        while let Some(word) = rest.next() {
-            let letters = match word.strip_prefix('-') {
-                Some(long) if long.starts_with('-') => {
-                    match long.trim_start_matches('-') {
-                        "" => operands.extend(rest.by_ref().cloned()),
-                        // Ignored: root preserves owners and permissions, and other users cannot.
-                        "no-same-permissions" | "no-same-owner" | "numeric-owner" => {}
-                        _ => return Err(format!("podlab does not model {word}")),
-                    }
-                    continue;
-                }
-                Some(letters) if !letters.is_empty() => letters,
-                // The first argument is options even without a dash, as in `tar cf`.
-                _ if is_first => word,
-                _ => {
-                    operands.push(word.clone());
-                    continue;
-                }
-            };
-
-            is_first = false;
-            for letter in letters.chars() {
-                match letter {
-                    'c' => mode = Some(Mode::Create),
-                    'x' => mode = Some(Mode::Extract),
-                    't' => mode = Some(Mode::List),
-                    'v' => is_verbose = true,
-                    'm' => touches = true,
-                    'o' | 'p' | 'h' | 'k' => {}
-                    'f' => {
-                        archive =
-                            rest.next().cloned().ok_or("option requires an argument -- 'f'")?
-                    }
-                    'C' => {
-                        working_directory =
-                            Some(rest.next().cloned().ok_or("option requires an argument -- 'C'")?)
-                    }
-                    other => return Err(format!("podlab does not model -{other}")),
-                }
-            }
-        }
-
-        let mode = mode.ok_or(
-            "You must specify one of the '-Acdtrux', '--delete' or '--test-label' options",
-        )?;
-        Ok(Self { mode, archive, working_directory, is_verbose, touches, operands })
+        options::parse(arguments).map_err(|error| error.to_string())
     }
 
     /// The archive to read first, if any; `-` for standard input.
@@ -106,27 +53,16 @@ impl Tar {
 
     /// `input` is the content of the archive, when extracting or listing.
     pub fn run(&self, input: &[u8], context: &mut Context<'_, '_>) -> i32 {
-        let working_directory = self.working_directory.as_deref().map_or_else(
-            || context.cwd().to_string(),
-            |working_directory| context.path(working_directory),
-        );
-        if self.working_directory.is_some()
-            && !matches!(context.view().map(|view| view.find(&working_directory).is_ok()), Ok(true))
-        {
-            let name = self.working_directory.as_deref().unwrap_or_default();
-            let text = match context.flavour {
-                Flavour::Busybox => {
-                    format!("can't change directory to '{name}': No such file or directory")
+        let working_directory = match &self.working_directory {
+            None => context.cwd().to_string(),
+            Some(name) => {
+                let path = context.path(name);
+                if !context.view().is_ok_and(|view| view.find(&path).is_ok()) {
+                    return report_missing_directory(name, context);
                 }
-                Flavour::Gnu => format!("{name}: Cannot open: No such file or directory"),
-            };
-            context.print_error(&text);
-            if context.flavour == Flavour::Gnu {
-                context.print_error("Error is not recoverable: exiting now");
-                return 2;
+                path
             }
-            return 1;
-        }
+        };
 
         match self.mode {
             Mode::Create => self.create(&working_directory, context),
@@ -143,6 +79,7 @@ impl Tar {
         }
 
         for operand in &self.operands {
+            // Members have relative names, so that they can be extracted anywhere.
             if operand.starts_with('/') {
                 match context.flavour {
                     Flavour::Busybox => {
@@ -157,12 +94,8 @@ impl Tar {
             let node = match context.view().and_then(|view| node_at(&view, &file)) {
                 Ok(node) => node,
                 Err(error) => {
-                    let text = match context.flavour {
-                        Flavour::Busybox => format!("{operand}: {error}"),
-                        Flavour::Gnu => format!("{operand}: Cannot stat: {error}"),
-                    };
-                    context.print_error(&text);
-                    status = failure_code(context.flavour);
+                    let gnu = format!("{operand}: Cannot stat: {error}");
+                    status = fail(&gnu, &format!("{operand}: {error}"), context);
                     continue;
                 }
             };
@@ -175,12 +108,11 @@ impl Tar {
         archive.resize(archive.len().div_ceil(RECORD_SIZE) * RECORD_SIZE, 0);
 
         if status != 0 {
-            match context.flavour {
-                Flavour::Busybox => context.print_error("error exit delayed from previous errors"),
-                Flavour::Gnu => {
-                    context.print_error("Exiting with failure status due to previous errors")
-                }
-            }
+            fail(
+                "Exiting with failure status due to previous errors",
+                "error exit delayed from previous errors",
+                context,
+            );
         }
 
         if self.archive == "-" {
@@ -208,6 +140,7 @@ impl Tar {
     ) {
         let Some(header) = header::of_node(member, node) else { return };
         if self.is_verbose {
+            // Standard output may be the archive.
             context.err.extend(format!("{}\n", header.name).into_bytes());
         }
 
@@ -216,6 +149,7 @@ impl Tar {
             Node::File(file) => {
                 let bytes = file.bytes();
                 archive.extend_from_slice(&bytes);
+                // The header has the length of the file, which may be more than the bytes stored.
                 let end = archive.len() - bytes.len()
                     + usize::try_from(file.len()).unwrap_or(bytes.len());
                 archive.resize(end.div_ceil(BLOCK_SIZE) * BLOCK_SIZE, 0);
@@ -238,16 +172,13 @@ impl Tar {
     fn extract(&self, input: &[u8], working_directory: &str, context: &mut Context<'_, '_>) -> i32 {
         let mut rest = input;
         let mut status = 0;
+        let mut is_found = vec![false; self.operands.len()];
         while let Some(block) = rest.first_chunk() {
             if block.iter().all(|byte| *byte == 0) {
-                return status;
+                return status.max(self.report_missing(&is_found, context));
             }
             let Some(header) = Header::from_block(block) else {
-                context.print_error(match context.flavour {
-                    Flavour::Busybox => "invalid tar magic",
-                    Flavour::Gnu => "This does not look like a tar archive",
-                });
-                return failure_code(context.flavour);
+                return fail("This does not look like a tar archive", "invalid tar magic", context);
             };
 
             let size = header.size;
@@ -255,9 +186,7 @@ impl Tar {
             rest =
                 rest.get(BLOCK_SIZE + size.div_ceil(BLOCK_SIZE) * BLOCK_SIZE..).unwrap_or_default();
 
-            if !self.operands.is_empty()
-                && !self.operands.iter().any(|operand| selects(operand, &header.name))
-            {
+            if !self.select(&header.name, &mut is_found, context.flavour) {
                 continue;
             }
 
@@ -267,12 +196,10 @@ impl Tar {
             if self.mode == Mode::Extract
                 && let Err(error) = self.unpack(&header, bytes, working_directory, context)
             {
-                let text = match context.flavour {
-                    Flavour::Busybox => format!("can't open '{}': {error}", header.name),
-                    Flavour::Gnu => format!("{}: Cannot open: {error}", header.name),
-                };
-                context.print_error(&text);
-                status = failure_code(context.flavour);
+                let name = &header.name;
+                let gnu = format!("{name}: Cannot open: {error}");
+                status = fail(&gnu, &format!("can't open '{name}': {error}"), context);
+                // Only GNU's goes on with the other members.
                 if context.flavour == Flavour::Busybox {
                     return status;
                 }
@@ -281,13 +208,46 @@ impl Tar {
 
         // An archive that stops after a whole member is accepted without its end blocks.
         if rest.is_empty() && !input.is_empty() {
-            return status;
+            return status.max(self.report_missing(&is_found, context));
         }
 
-        context.print_error(match context.flavour {
-            Flavour::Busybox => "short read",
-            Flavour::Gnu => "Unexpected EOF in archive",
-        });
+        fail("Unexpected EOF in archive", "short read", context)
+    }
+
+    /// Whether the command line asks for a member. `is_found` has a flag for each operand.
+    fn select(&self, member: &str, is_found: &mut [bool], flavour: Flavour) -> bool {
+        let mut is_selected = self.operands.is_empty();
+        for (operand, is_found) in self.operands.iter().zip(is_found) {
+            if selects(operand, member) {
+                is_selected = true;
+                *is_found = true;
+                // GNU credits only the first operand, so after `d`, a `d/file` is never found.
+                if flavour == Flavour::Gnu {
+                    break;
+                }
+            }
+        }
+        is_selected
+    }
+
+    /// Names the operands that selected no member, and returns the exit code.
+    fn report_missing(&self, is_found: &[bool], context: &mut Context<'_, '_>) -> i32 {
+        let operands = self.operands.iter().zip(is_found);
+        let missing: Vec<&str> = operands
+            .filter(|(_, is_found)| !**is_found)
+            .map(|(operand, _)| operand.trim_end_matches('/'))
+            .collect();
+        let Some(first) = missing.first() else { return 0 };
+
+        match context.flavour {
+            Flavour::Busybox => context.print_error(&format!("{first}: not found in archive")),
+            Flavour::Gnu => {
+                for name in missing {
+                    context.print_error(&format!("{name}: Not found in archive"));
+                }
+                context.print_error("Exiting with failure status due to previous errors");
+            }
+        }
         failure_code(context.flavour)
     }
 
@@ -307,6 +267,7 @@ impl Tar {
             context.kernel.sandbox.processes.get(&context.host).map_or(0, |process| process.user);
         let mut view = context.view()?;
 
+        // An archive need not have members for the directories above a file.
         let parts = path::parts("/", &file);
         for length in 1..parts.len() {
             let parent = format!("/{}", parts[..length].join("/"));
@@ -331,13 +292,33 @@ impl Tar {
                     if self.touches { now } else { time::sim_time(header::modified(header)) };
                 let mut extracted = File::new(bytes, header.mode);
                 extracted.meta.modified = modified;
-                (extracted.meta.owner, extracted.meta.group) =
-                    if user == 0 { (header.owner, header.group) } else { (user, user) };
+                // Only root can give files away.
+                extracted.meta.owner = if user == 0 { header.owner } else { user };
+                extracted.meta.group = if user == 0 { header.group } else { user };
                 view.put_node(&file, Node::File(extracted))?;
             }
         }
         Ok(())
     }
+}
+
+/// Prints an error in the words of the image's `tar`, and returns the exit code.
+fn fail(gnu: &str, busybox: &str, context: &mut Context<'_, '_>) -> i32 {
+    context.print_error(if context.flavour == Flavour::Gnu { gnu } else { busybox });
+    failure_code(context.flavour)
+}
+
+/// The directory of `-C` does not exist.
+fn report_missing_directory(name: &str, context: &mut Context<'_, '_>) -> i32 {
+    let status = fail(
+        &format!("{name}: Cannot open: No such file or directory"),
+        &format!("can't change directory to '{name}': No such file or directory"),
+        context,
+    );
+    if context.flavour == Flavour::Gnu {
+        context.print_error("Error is not recoverable: exiting now");
+    }
+    status
 }
 
 /// Whether an operand names a member, or a directory above it.
@@ -365,26 +346,5 @@ fn node_at(view: &podlab_machine::fs::View<'_>, file: &str) -> Result<Node, Errn
         Some(NodeRef::Link(target)) => Ok(Node::Link(target.into())),
         None if view.list(file).is_ok() => Ok(Node::Directory(Directory::default())),
         None => Err(Errno::NotFound),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn options_are_read_in_both_styles() {
-        let words = |text: &str| text.split(' ').map(str::to_owned).collect::<Vec<_>>();
-        let tar = Tar::parse(&words("-xmf - -C /tmp")).unwrap();
-        assert_eq!(
-            (tar.mode, tar.input(), tar.working_directory.as_deref()),
-            (Mode::Extract, Some("-"), Some("/tmp"))
-        );
-        let tar = Tar::parse(&words("cf - /etc/hosts")).unwrap();
-        assert_eq!(
-            (tar.mode, tar.operands.as_slice()),
-            (Mode::Create, &["/etc/hosts".to_owned()][..])
-        );
-        assert!(Tar::parse(&words("czf - x")).is_err());
     }
 }
