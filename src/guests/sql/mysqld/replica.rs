@@ -1,5 +1,5 @@
-//! A MySQL replica: replica fetches the events of its source and runs them, and remembers in a file
-//! how far replica has come.
+//! A MySQL replica: it fetches the events of its source and runs them, and remembers in a file
+//! how far it has come.
 
 use podlab_engine::SortedMap;
 
@@ -186,7 +186,7 @@ impl Replica {
         ctx: &mut GuestContext<'_, '_>,
     ) -> Result<(), MysqlError> {
         for (event, position) in events {
-            // In a ring of servers an event comes back to where replica began.
+            // In a ring of servers an event comes back to where it began.
             if event.server_id != server_id {
                 store.apply(&[event], ctx)?;
             }

@@ -13,7 +13,7 @@ use super::types::SqlType;
 use super::value::Value;
 use super::{alter, create, drop, insert, modify, parse, select};
 
-/// podlab's statement limit.
+/// podlab's own limit.
 const RESULT_MAX_BYTES: usize = 16 << 20;
 /// Bytes counted per value in addition to its text.
 const CELL_OVERHEAD: usize = 32;
