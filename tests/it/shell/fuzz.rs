@@ -55,7 +55,7 @@ fn what_was_found_stays_found() {
     let text =
         std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/shell/found.sh"))
             .unwrap();
-    for (index, script) in text.split("\n### ").enumerate() {
+    for (index, script) in text.split("\n### ").enumerate().step_by(sweep(7, 1)) {
         let script = script.split_once('\n').unwrap().1;
         let (image, shell) = SHELLS[index % SHELLS.len()];
         assert_terminates(&machine, image, shell, script);
@@ -67,7 +67,7 @@ fn no_script_stops_the_simulator() {
     let machine = machine();
     // A fixed seed, so that an unrelated test run never hits a new hanging script.
     let config = Config {
-        cases: sweep(24, 120),
+        cases: sweep(8, 120),
         failure_persistence: None,
         rng_seed: RngSeed::Fixed(7),
         ..Config::default()
@@ -83,7 +83,7 @@ fn no_awk_program_stops_the_simulator() {
     let machine = machine();
     // Many of them never end, and take half a second each; `no_script_is_slow` tries more.
     let config = Config {
-        cases: 12,
+        cases: sweep(4, 12),
         failure_persistence: None,
         rng_seed: RngSeed::Fixed(3),
         ..Config::default()
