@@ -7,7 +7,7 @@ use super::tools::{config, exec};
 use podlab_test_macros::needs;
 
 /// The tools that the scripts may use.
-const TOOLS: &str = "awk date env find head sed sort stat tar tee timeout xargs";
+const TOOLS: &str = "awk cut date env find head sed sort stat tar tee timeout xargs";
 
 /// Runs a script in an empty directory, in podlab and on this machine, for both sets of tools.
 fn assert_matches_real_tools(script: &str) {
@@ -92,4 +92,10 @@ fn awk_sed_and_find_read_their_small_languages() {
     ] {
         assert_matches_real_tools(script);
     }
+}
+
+#[needs(dash, busybox)]
+#[test]
+fn cut_fails_without_a_list() {
+    assert_matches_real_tools("for unit in b c f; do echo abc | cut -$unit 2> err; echo $?; done");
 }

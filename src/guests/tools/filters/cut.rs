@@ -40,6 +40,7 @@ impl Filter for Cut {
         let (unit, list) = [('f', Unit::Fields), ('c', Unit::Characters), ('b', Unit::Bytes)]
             .into_iter()
             .find_map(|(letter, unit)| Some((unit, arguments.value(letter)?)))
+            .filter(|(_, list)| !list.is_empty())
             .ok_or("no fields given")?;
 
         Ok(Self {
