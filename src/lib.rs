@@ -28,6 +28,7 @@
 //! | [`model`] | the API objects and what they mean; the only crate that names the wire types |
 //! | [`etcd`] | keys, revisions, transactions, leases, and the Raft group that replicates them |
 //! | [`printers`] | objects to table rows and `describe` text |
+//! | `gotemplate` | Go's `text/template`, for kubectl and helm |
 //! | [`apiserver`] | the Kubernetes API; the only client of etcd |
 //! | [`client`] | what every component holds: informer, work queue, recorder, lease lock |
 //! | [`machine`] | the computer under the kubelet: kernel, files, images, container runtime; it knows no program |
