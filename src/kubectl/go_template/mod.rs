@@ -1,80 +1,71 @@
 //! `-o go-template`: Go's `text/template` over JSON, with kubectl's functions `exists` and
 //! `base64decode`.
 //!
-//! **Not modelled:** `define`, `template`, `block`, and the functions `call`, `html` and `js`; each
-//! says so.
-//!
-//! Reading order: `lexer`, `parser`, `executor`, `functions`.
+//! Source: `cli-runtime/pkg/printers/template.go`.
 
-mod executor;
-mod functions;
-mod lexer;
-mod parser;
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use serde_json::Value as Json;
 
-use serde_json::Value;
-
+use podlab_gotemplate::{
+    Error, Execution, Functions, MissingKey, Numbers, Parameter, Signature, Templates, Value, text,
+};
 use podlab_model::json_text;
 use podlab_model::patch::go_print;
 
 use crate::failure::Failure;
 use crate::session::Session;
 
+/// What kubectl calls the template.
+const NAME: &str = "output";
+
 #[derive(Clone, Debug)]
 pub struct GoTemplate {
     source: String,
-    nodes: Vec<parser::Node>,
-    allows_missing_keys: bool,
-}
-
-/// An error, and the bytes of the template that it is about.
-struct Error {
-    span: std::ops::Range<usize>,
-    message: String,
-}
-
-impl Error {
-    fn new(span: &std::ops::Range<usize>, message: impl Into<String>) -> Self {
-        Self { span: span.clone(), message: message.into() }
-    }
-
-    /// The line from 1 and the byte in it from 0, as Go counts.
-    fn place(&self, source: &str) -> (usize, usize) {
-        let before = &source[..self.span.start];
-        (before.matches('\n').count() + 1, before.rsplit('\n').next().map_or(0, str::len))
-    }
+    templates: Templates,
+    missing_key: MissingKey,
 }
 
 impl GoTemplate {
     pub fn parse(source: &str, allows_missing_keys: bool) -> Result<Self, Failure> {
-        let nodes = lexer::tokens(source).and_then(parser::parse).map_err(|error| {
-            let (line, _) = error.place(source);
-            Failure::client(format!(
-                "error parsing template {source}, template: output:{line}: {}",
-                error.message
-            ))
+        let mut templates = Templates::new(NAME);
+        templates.parse(NAME, source, &Kubectl).map_err(|error| {
+            Failure::client(format!("error parsing template {source}, {error}"))
         })?;
-        Ok(Self { source: source.to_owned(), nodes, allows_missing_keys })
+
+        let missing_key = if allows_missing_keys { MissingKey::Invalid } else { MissingKey::Error };
+        Ok(Self { source: source.to_owned(), templates, missing_key })
     }
 
-    /// The output up to the first error, for the target in `fuzz/`.
+    /// The output up to the first error, and that error.
+    fn execute(&self, value: &Json) -> (String, Option<Error>) {
+        let mut output = String::new();
+        let data = Value::from_json(value, Numbers::Int64);
+        let result = Execution::new(&self.templates, &Kubectl, self.missing_key).execute(
+            NAME,
+            data,
+            &mut output,
+        );
+        (output, result.err())
+    }
+
+    /// The output and the error, for the target in `fuzz/`.
     #[cfg(fuzzing)]
-    pub fn output(&self, value: &Value) -> String {
-        let (output, error) = executor::execute(self, value);
-        let Some(error) = error else { return output };
-        format!("{output}{:?}{}", error.place(&self.source), &self.source[error.span.clone()])
+    pub fn output(&self, value: &Json) -> String {
+        let (output, error) = self.execute(value);
+        output + &error.map(|error| error.to_string()).unwrap_or_default()
     }
 
-    pub fn print(&self, session: &mut Session<'_>, value: &Value) -> Result<(), Failure> {
-        let (output, error) = executor::execute(self, value);
-        session.out(&output);
-        let Some(error) = error else { return Ok(()) };
+    pub fn print(&self, session: &mut Session<'_>, value: &Json) -> Result<(), Failure> {
+        let (output, error) = self.execute(value);
+        session.out(&String::from_utf8_lossy(&text::to_bytes(&output)));
 
         let source = &self.source;
-        let (line, column) = error.place(&self.source);
-        let error = format!(
-            "template: output:{line}:{column}: executing \"output\" at <{}>: {}",
-            &source[error.span], error.message
-        );
+        let error = match error {
+            None => return Ok(()),
+            Some(Error::Limit(limit)) => return Err(Failure::Plain(limit.to_string())),
+            Some(error) => error,
+        };
 
         session.line(&format!(
             "Error executing template: {error}. Printing more information for debugging the \
@@ -86,6 +77,42 @@ impl GoTemplate {
         ));
         session.line(&format!("\tobject given to template engine was:\n\t\t{}\n", go_print(value)));
 
-        Err(Failure::client(format!("error executing template {source:?}: {error}")))
+        Err(Failure::client(format!("error executing template {}: {error}", text::quote(source))))
+    }
+}
+
+struct Kubectl;
+
+impl Functions for Kubectl {
+    fn signature(&self, name: &str) -> Option<Signature> {
+        match name {
+            "exists" => {
+                Some(Signature { parameters: &[Parameter::Any], rest: Some(Parameter::Any) })
+            }
+            "base64decode" => Some(Signature { parameters: &[Parameter::String], rest: None }),
+            _ => None,
+        }
+    }
+
+    fn call(&self, name: &str, arguments: &[Value], _: &mut Execution<'_>) -> Result<Value, Error> {
+        match (name, arguments) {
+            ("exists", [value, keys @ ..]) => {
+                let found = keys.iter().try_fold(value.clone(), member);
+                Ok(found.is_some_and(|found| !found.is_nil()).into())
+            }
+            (_, [Value::String(encoded)]) => match STANDARD.decode(&**encoded) {
+                Ok(bytes) => Ok(text::from_bytes(&bytes).into()),
+                Err(_) => Err("base64 decode failed: illegal base64 data".into()),
+            },
+            _ => unreachable!("the arguments of {name} fit its signature"),
+        }
+    }
+}
+
+fn member(parent: Value, key: &Value) -> Option<Value> {
+    match parent {
+        Value::Map(map) => map.get(key.as_str()?),
+        Value::List(list) => list.items.get(usize::try_from(key.as_integer()?).ok()?).cloned(),
+        _ => None,
     }
 }

@@ -166,8 +166,7 @@ pub(super) const ROWS: &[Row] = &[
         "the prompt's own kubectl",
         Simplified,
         "No plug-ins, proxy and port-forward, no replacements and Helm charts in kustomize, no \
-         named Go templates, no streams, metrics and OpenAPI with --raw; the real kubectl over \
-         podlab serve has them.",
+         streams, metrics and OpenAPI with --raw; the real kubectl over podlab serve has them.",
     ),
     row(
         "kubectl",

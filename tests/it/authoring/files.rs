@@ -95,6 +95,7 @@ fn go_templates_print_as_in_go() {
             "b<no value>",
         ),
         (r#"{{(index . "data").mode | len}} {{"aGk=" | base64decode}} {{or .no 7}}"#, "4 hi 7"),
+        (r#"{{define "kind"}}<{{.}}>{{end}}{{template "kind" .kind}}"#, "<ConfigMap>"),
         (
             "{{end}}",
             "error: error parsing template {{end}}, template: output:1: unexpected {{end}}\n",
