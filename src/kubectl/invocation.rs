@@ -8,7 +8,7 @@ use podlab_model::version::Version;
 
 use super::commands;
 use super::failure::Failure;
-use super::journal::{Arrival, Journal};
+use super::journal::{Arrival, Handle, Journal};
 use super::kubeconfig::Kubeconfig;
 use super::session::Session;
 
@@ -131,6 +131,10 @@ pub enum Reply {
     Interrupt,
 }
 
+/// A program other than kubectl that waits as a verb does. It must make the same calls of its
+/// session in every replay.
+pub type Program<'p> = dyn Fn(&mut Session<'_>) -> Result<(), Failure> + 'p;
+
 /// A running kubectl command.
 #[derive(Clone, Debug)]
 pub struct Invocation {
@@ -160,17 +164,38 @@ impl Invocation {
     }
 
     pub fn start(&mut self, now: SimTime) -> Vec<Step> {
+        let line = Arc::clone(&self.line);
+        self.start_program(now, &|session| commands::run(&line, session))
+    }
+
+    /// Like [`Self::start`], with another program in place of kubectl; the line is then only its
+    /// label. The program is not kept, so it may borrow: hand it to [`Self::resume_program`] again.
+    pub fn start_program(&mut self, now: SimTime, program: &Program<'_>) -> Vec<Step> {
         self.journal.start(now);
-        self.run()
+        self.run(program)
     }
 
     /// Resumes the command with a reply.
     pub fn on(&mut self, reply: Reply, now: SimTime) -> Vec<Step> {
+        let line = Arc::clone(&self.line);
+        self.resume_program(reply, now, &|session| commands::run(&line, session))
+    }
+
+    /// Like [`Self::on`], for the program that was started with [`Self::start_program`].
+    pub fn resume_program(
+        &mut self,
+        reply: Reply,
+        now: SimTime,
+        program: &Program<'_>,
+    ) -> Vec<Step> {
         if self.is_done {
             return Vec::new();
         }
 
         let (id, arrival) = match reply {
+            Reply::Interrupt if self.journal.awaits_interrupt => {
+                (Handle::INTERRUPT.0, Arrival::Closed(None))
+            }
             Reply::Interrupt => return self.finish(EXIT_INTERRUPTED, Vec::new()),
             Reply::Response { id, outcome } => (id, Arrival::Outcome(outcome)),
             Reply::Document { id, body } => (id, Arrival::Document(body)),
@@ -182,7 +207,7 @@ impl Invocation {
         };
 
         self.journal.enqueue(id, arrival, now);
-        self.run()
+        self.run(program)
     }
 
     #[must_use]
@@ -196,12 +221,11 @@ impl Invocation {
         &self.line
     }
 
-    fn run(&mut self) -> Vec<Step> {
-        let line = Arc::clone(&self.line);
+    fn run(&mut self, program: &Program<'_>) -> Vec<Step> {
         let workspace = Arc::clone(&self.workspace);
         let mut session = Session::new(&mut self.journal, &workspace, &self.defaults);
 
-        let result = commands::run(&line, &mut session);
+        let result = program(&mut session);
         if session.check_suspended().is_err() {
             return session.into_steps();
         }

@@ -15,6 +15,10 @@ pub struct Handle(pub(super) u64);
 impl Handle {
     /// For a step that was not issued; no reply has this id.
     pub(super) const NEVER: Self = Self(u64::MAX);
+
+    /// Ctrl-C. While a program waits for it, it arrives as [`Arrival::Closed`] and does not end the
+    /// program.
+    pub const INTERRUPT: Self = Self(u64::MAX - 1);
 }
 
 /// A reply, without its id.
@@ -77,6 +81,8 @@ pub(super) struct Journal {
     /// Keyed by the number of loops that began before.
     pub(super) progress: SortedMap<usize, Progress>,
     pub(super) expired_timers: SortedSet<u64>,
+    /// Whether [`Handle::INTERRUPT`] is among what the program is waiting for.
+    pub(super) awaits_interrupt: bool,
 }
 
 impl Journal {

@@ -20,7 +20,17 @@ impl Session<'_> {
         items: &[I],
         body: impl Fn(&mut Self, &I) -> Result<T, Failure>,
     ) -> Result<Arc<Vec<T>>, Failure> {
-        self.run_loop(items.len(), &|session, index| body(session, &items[index]))
+        self.each_until(items, |_| false, body)
+    }
+
+    /// Like [`Self::try_each`], and also stops after a result for which `is_last` holds.
+    pub fn each_until<I, T: Clone + Send + Sync + 'static>(
+        &mut self,
+        items: &[I],
+        is_last: impl Fn(&T) -> bool,
+        body: impl Fn(&mut Self, &I) -> Result<T, Failure>,
+    ) -> Result<Arc<Vec<T>>, Failure> {
+        self.run_loop(items.len(), &is_last, &|session, index| body(session, &items[index]))
     }
 
     /// [`Self::try_each`] by index, so that it is compiled for each type of result and not for each
@@ -28,6 +38,7 @@ impl Session<'_> {
     fn run_loop<T: Clone + Send + Sync + 'static>(
         &mut self,
         len: usize,
+        is_last: &dyn Fn(&T) -> bool,
         body: &Iteration<'_, Self, T>,
     ) -> Result<Arc<Vec<T>>, Failure> {
         self.check_suspended()?;
@@ -49,14 +60,16 @@ impl Session<'_> {
         }
 
         let mut position = self.position();
-        let outcome = (results.len()..len).try_for_each(|index| {
-            let result = body(self, index)?;
-            // An iteration that still waits is not finished, whatever it returns.
-            self.check_suspended()?;
-            Arc::make_mut(&mut results).push(result);
-            position = self.position();
-            Ok(())
-        });
+        let mut outcome = Ok(());
+        while outcome.is_ok() && results.len() < len && !results.last().is_some_and(is_last) {
+            outcome = body(self, results.len()).and_then(|result| {
+                // An iteration that still waits is not finished, whatever it returns.
+                self.check_suspended()?;
+                Arc::make_mut(&mut results).push(result);
+                position = self.position();
+                Ok(())
+            });
+        }
 
         self.journal.progress.insert(number, Progress { position, results: results.clone() });
         outcome.map(|()| results)
@@ -80,7 +93,7 @@ impl Session<'_> {
         failures: &mut Vec<Failure>,
         body: &Iteration<'_, Self, T>,
     ) -> Result<Vec<T>, Failure> {
-        let results = self.run_loop(len, &|session, index| Ok(body(session, index)))?;
+        let results = self.run_loop(len, &|_| false, &|session, index| Ok(body(session, index)))?;
 
         failures.extend(results.iter().filter_map(|result| result.as_ref().err().cloned()));
         Ok(results.iter().flatten().cloned().collect())
@@ -91,7 +104,7 @@ impl Session<'_> {
         &mut self,
         body: impl Fn(&mut Self) -> Result<T, Failure>,
     ) -> Result<T, Failure> {
-        Ok(self.run_loop(1, &|session, _| body(session))?[0].clone())
+        Ok(self.run_loop(1, &|_| false, &|session, _| body(session))?[0].clone())
     }
 
     fn position(&self) -> Position {

@@ -257,6 +257,7 @@ impl<'r> Session<'r> {
                     let Some(&id) = self.journal.expired_timers.iter().find(|id| wanted(**id))
                     else {
                         self.is_suspended = true;
+                        self.journal.awaits_interrupt = handles.contains(&Handle::INTERRUPT);
                         return Err(Failure::Suspended);
                     };
                     Entry::Received(id, Arc::new(Arrival::Timer), self.now)
