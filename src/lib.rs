@@ -35,6 +35,7 @@
 //! | `guests`, with a crate in each of its folders | what runs on a machine: the shell, tools, databases, web servers. Each is a [`Guest`](machine::guest::Guest), and comes to the kernel in the [`Registry`](machine::guest::Registry) of the catalogue that `cluster` hands in |
 //! | [`scheduler`] [`controllers`] [`kubelet`] [`network`] [`storage`] [`monitoring`] | one file per plugin, controller, duty; they never import each other |
 //! | [`kubectl`] | the kubectl verbs, as resumable programs |
+//! | `guests/helm` | helm, which waits as a kubectl verb does |
 //! | [`cluster`] | the composition root: boots the parts, carries signals, breaks things on purpose |
 //! | `explain` | why an object is as it is; it only reads a cluster, and is reached through [`session`] |
 //! | [`scenario`] | lessons in YAML: load, lint, grade, test |

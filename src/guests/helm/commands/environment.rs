@@ -1,0 +1,60 @@
+//! `helm version` and `helm env`.
+
+use podlab_kubectl::Session;
+
+use crate::Helm;
+use crate::error::Result;
+use crate::render::capabilities::{BUILD_INFO, GIT_COMMIT, HELM_VERSION, build_info};
+use crate::render::render_text;
+
+pub(super) fn version(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
+    if let Some(template) = helm.arguments.given("template") {
+        session.out(&render_text("_", template, build_info(), helm.started, helm.seed)?);
+    } else if helm.arguments.is_on("short") {
+        session.line(&format!("{HELM_VERSION}+g{}", &GIT_COMMIT[..7]));
+    } else {
+        let fields = BUILD_INFO.map(|(name, _, value)| format!("{name}:{value:?}"));
+        session.line(&format!("version.BuildInfo{{{}}}", fields.join(", ")));
+    }
+    Ok(())
+}
+
+pub(super) fn variables(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
+    let arguments = helm.arguments;
+    let variables = [
+        ("BIN", "helm".to_owned()),
+        ("BURST_LIMIT", "100".to_owned()),
+        ("CACHE_HOME", helm.home("CACHE")),
+        ("CONFIG_HOME", helm.home("CONFIG")),
+        ("CONTENT_CACHE", helm.home("CACHE") + "/content"),
+        ("DATA_HOME", helm.home("DATA")),
+        ("DEBUG", arguments.is_on("debug").to_string()),
+        ("KUBEAPISERVER", String::new()),
+        ("KUBEASGROUPS", arguments.all("kube-as-group").join(",")),
+        ("KUBEASUSER", arguments.text("kube-as-user").to_owned()),
+        ("KUBECAFILE", String::new()),
+        ("KUBECONTEXT", arguments.text("kube-context").to_owned()),
+        ("KUBEINSECURE_SKIP_TLS_VERIFY", "false".to_owned()),
+        ("KUBETLS_SERVER_NAME", String::new()),
+        ("KUBETOKEN", arguments.text("kube-token").to_owned()),
+        ("MAX_HISTORY", helm.files.variable("HELM_MAX_HISTORY").unwrap_or_else(|| "10".to_owned())),
+        ("NAMESPACE", session.namespace().to_string()),
+        ("PLUGINS", helm.home("DATA") + "/plugins"),
+        ("QPS", "0.00".to_owned()),
+        ("REGISTRY_CONFIG", helm.home("CONFIG") + "/registry/config.json"),
+        ("REPOSITORY_CACHE", helm.cache_folder()),
+        ("REPOSITORY_CONFIG", helm.repositories_file()),
+    ];
+
+    match arguments.operands.first() {
+        Some(wanted) => {
+            let found =
+                variables.iter().find(|(name, _)| wanted.strip_prefix("HELM_") == Some(name));
+            session.line(found.map_or("", |(_, value)| value));
+        }
+        None => variables
+            .iter()
+            .for_each(|(name, value)| session.line(&format!("HELM_{name}=\"{value}\""))),
+    }
+    Ok(())
+}

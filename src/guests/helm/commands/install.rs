@@ -1,0 +1,340 @@
+//! `helm install`.
+//!
+//! Source: helm's `pkg/action/install.go`.
+
+use std::sync::Arc;
+
+use podlab_apiserver::Reason;
+use podlab_engine::{SimDuration, SortedMap};
+use podlab_gotemplate::Value;
+use podlab_kubectl::{Failure, Session};
+use serde_json::json;
+
+use super::deploy::{self, DryRun, Input, Rendered};
+use super::status::Report;
+use crate::cluster::objects::{self, Method, Resources};
+use crate::cluster::wait::{self, Goal};
+use crate::cluster::{Discovery, stage, storage};
+use crate::error::{Context, Result, bail, caught, log_line, wrap};
+use crate::release::{self, Release, Status};
+use crate::render::{Purpose, render_text};
+use crate::{Helm, path};
+
+const CRD_TIMEOUT: SimDuration = SimDuration::from_secs(60);
+
+pub(super) fn run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
+    let dry_run = deploy::dry_run(helm, session)?;
+    let installed = name_and_chart(helm, session, None).and_then(|(name, reference)| {
+        let input = Input::read(helm, session, reference)?;
+        Installation { helm, name: &name, dry_run, replaces: helm.arguments.is_on("replace") }
+            .run(session, &input)
+    });
+
+    report(helm, session, &installed.context("INSTALLATION FAILED")?)
+}
+
+/// Prints a release that was installed or upgraded.
+pub(super) fn report(helm: &Helm<'_>, session: &mut Session<'_>, release: &Release) -> Result<()> {
+    let arguments = helm.arguments;
+    let layout = Report {
+        has_values: arguments.is_on("debug"),
+        has_notes: !arguments.is_on("hide-notes"),
+        ..Report::default()
+    };
+    let structured = crate::output::structured(arguments, &|| release.whole_value());
+    session.out(&structured.map_or_else(|| layout.text(release), Ok)?);
+    Ok(())
+}
+
+/// The name of the release, and the operand that names the chart.
+pub(super) fn name_and_chart<'h>(
+    helm: &'h Helm<'_>,
+    session: &mut Session<'_>,
+    usual_name: Option<&str>,
+) -> Result<(String, &'h str)> {
+    let arguments = helm.arguments;
+    let template = arguments.given("name-template");
+    let generates = arguments.is_on("generate-name");
+
+    match (arguments.operands.as_slice(), template, usual_name) {
+        ([_, _], ..) if generates => bail!("cannot set --generate-name and also specify a name"),
+        ([_, _], Some(_), _) => bail!("cannot set --name-template and also specify a name"),
+        ([name, chart], ..) => Ok((name.clone(), chart)),
+        ([chart], Some(template), _) => Ok((
+            stage(session, &|_| {
+                render_text("name-template", template, Value::Nil, helm.started, helm.seed)
+            })?,
+            chart,
+        )),
+        ([chart], _, Some(name)) => Ok((name.to_owned(), chart)),
+        ([chart], ..) if generates => {
+            let stem = path::base(chart)
+                .split('.')
+                .next()
+                .filter(|stem| !stem.is_empty())
+                .unwrap_or("chart");
+            Ok((format!("{stem}-{}", helm.started.as_second()), chart))
+        }
+        ([_], ..) => bail!("must either provide a name or specify --generate-name"),
+        (all, ..) => {
+            bail!("expected at most two arguments, unexpected arguments: {}", all[2..].join(", "))
+        }
+    }
+}
+
+pub(super) struct Installation<'i> {
+    pub(super) helm: &'i Helm<'i>,
+    pub(super) name: &'i str,
+    pub(super) dry_run: DryRun,
+    /// Whether the name of a release that failed or was uninstalled may be taken.
+    pub(super) replaces: bool,
+}
+
+/// An installation that nothing has stood in the way of so far.
+#[derive(Clone)]
+pub(super) struct Plan {
+    pub(super) rendered: Rendered,
+    /// `None` if the cluster is not asked.
+    discovery: Option<Discovery>,
+    resources: Resources,
+    /// Whether some of the objects exist already.
+    adopts: bool,
+    predecessor: Option<Release>,
+}
+
+impl Installation<'_> {
+    pub(super) fn run(&self, session: &mut Session<'_>, input: &Input) -> Result<Release> {
+        let plan = self.plan(session, input)?;
+        if let Some(failure) = &plan.rendered.failure {
+            return Err(failure.clone());
+        }
+
+        let mut release = plan.rendered.release.clone();
+        let Some(discovery) = plan.discovery.as_ref().filter(|_| self.dry_run == DryRun::None)
+        else {
+            release.set_status(Status::PendingInstall, "Dry run complete");
+            return Ok(release);
+        };
+
+        self.create_namespace(session, discovery, &release)?;
+        if let Some(mut last) = plan.predecessor.clone() {
+            release.revision = last.revision + 1;
+            if last.status != Status::Failed {
+                last.set_status(Status::Superseded, "superseded by new release");
+                storage::update(session, &last)?;
+            }
+        }
+        storage::create(session, &release)?;
+
+        if let Err(failure) = caught(self.deploy(session, discovery, &plan, &mut release))? {
+            return Err(self.fail(session, release, failure)?);
+        }
+        release.set_status(Status::Deployed, self.helm.description("Install complete"));
+        storage::record(session, &release)?;
+        Ok(release)
+    }
+
+    /// All that comes before the first change, but for the CRDs.
+    pub(super) fn plan(&self, session: &mut Session<'_>, input: &Input) -> Result<Plan> {
+        stage(session, &|session| {
+            let arguments = self.helm.arguments;
+            if self.dry_run == DryRun::None && arguments.is_on("hide-secret") {
+                bail!("hiding Kubernetes secrets requires a dry-run mode");
+            }
+
+            let predecessor = self.check_name(session)?;
+            let input = input.resolved(session);
+            let input = logged(session, input, "chart dependencies processing failed")?;
+            self.install_crds(session, &input)?;
+
+            let discovery =
+                if self.dry_run == DryRun::Client { None } else { Some(Discovery::ask(session)?) };
+            let purpose =
+                if arguments.is_on("is-upgrade") { Purpose::Upgrade } else { Purpose::Install };
+            let release = input.release(self.helm, session, self.name, SortedMap::new())?;
+            let rendered =
+                deploy::render(self.helm, session, &release, purpose, discovery.as_ref())?;
+
+            let mut plan = Plan {
+                rendered,
+                discovery: discovery.clone(),
+                resources: Resources::default(),
+                adopts: false,
+                predecessor,
+            };
+            if let Some(discovery) = discovery.filter(|_| plan.rendered.failure.is_none()) {
+                plan.resources = objects::build(
+                    session,
+                    &discovery,
+                    &plan.rendered.release.manifest,
+                    Some(&release),
+                )
+                .context("unable to build kubernetes objects from release manifest")?;
+                plan.adopts = purpose == Purpose::Install
+                    && objects::check_ownership(
+                        session,
+                        &[],
+                        &plan.resources,
+                        &release,
+                        arguments.is_on("take-ownership"),
+                    )
+                    .context("unable to continue with install")?;
+            }
+            Ok(plan)
+        })
+    }
+
+    /// The last revision of the release that is being replaced.
+    fn check_name(&self, session: &mut Session<'_>) -> Result<Option<Release>> {
+        let mut checked = release::check_name(self.name)
+            .context(&format!("release name {:?}", self.name))
+            .map(|()| None);
+        if checked.is_ok() && self.dry_run == DryRun::None {
+            // Who may not list Secrets learns that when the release is stored.
+            let last = caught(storage::history(session, self.name))?
+                .ok()
+                .and_then(|history| history.last().cloned());
+            let is_free = last.as_ref().is_none_or(|last| {
+                self.replaces && matches!(last.status, Status::Failed | Status::Uninstalled)
+            });
+            checked = if is_free {
+                Ok(last)
+            } else {
+                Err(crate::error::error("cannot reuse a name that is still in use"))
+            };
+        }
+
+        logged(session, checked, "release name check failed")
+    }
+
+    /// Installs what is in `crds/`, and waits until the cluster serves it.
+    fn install_crds(&self, session: &mut Session<'_>, input: &Input) -> Result<()> {
+        stage(session, &|session| {
+            let files: Arc<[_]> = stage(session, &|_| Ok(input.chart.crds().into()))?;
+            if files.is_empty()
+                || self.dry_run == DryRun::Client
+                || self.helm.arguments.is_on("skip-crds")
+            {
+                return Ok(());
+            }
+            if self.dry_run == DryRun::Server {
+                let message = "This chart or one of its subcharts contains CRDs. Rendering may \
+                    fail or contain inaccuracies.";
+                session.err(&log_line("WARN", message, &[]));
+                return Ok(());
+            }
+
+            let discovery = Discovery::ask(session)?;
+            let method = Method {
+                forces_conflicts: self.helm.arguments.is_on("force-conflicts"),
+                ..Method::plain(self.helm.arguments.text("server-side") != "false")
+            };
+            let installed = session.try_each(&files, |session, file| {
+                let context = format!(
+                    "failed to install CRD crds/{}",
+                    file.name.rsplit_once("/crds/").map_or(&*file.name, |(_, name)| name)
+                );
+                let text: Arc<str> = stage(session, &|_| Ok(file.text().into()))?;
+                let resources =
+                    objects::build(session, &discovery, &text, None).context(&context)?;
+                create_if_missing(session, &resources, method).context(&context)?;
+                wait::until(session, &resources, Goal::Ready, CRD_TIMEOUT)
+            });
+            installed.map(drop)
+        })
+    }
+
+    fn create_namespace(
+        &self,
+        session: &mut Session<'_>,
+        discovery: &Discovery,
+        release: &Release,
+    ) -> Result<()> {
+        if !self.helm.arguments.is_on("create-namespace") {
+            return Ok(());
+        }
+
+        let name = &release.namespace;
+        let metadata = json!({"name": name, "labels": {"name": name}});
+        let manifest = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": metadata});
+        let resources = objects::build(session, discovery, &manifest.to_string(), None)?;
+        create_if_missing(session, &resources, Method::plain(release.is_server_side))
+    }
+
+    fn deploy(
+        &self,
+        session: &mut Session<'_>,
+        discovery: &Discovery,
+        plan: &Plan,
+        release: &mut Release,
+    ) -> Result<()> {
+        let helm = self.helm;
+        helm.run_hooks(session, discovery, release, "pre-install").context("failed pre-install")?;
+
+        if plan.adopts {
+            objects::update(session, &[], &plan.resources, helm.method(release))?.result?;
+        } else {
+            objects::create(session, &plan.resources, Method::plain(release.is_server_side))?;
+        }
+
+        helm.wait(session, &plan.resources)?;
+        helm.run_hooks(session, discovery, release, "post-install").context("failed post-install")
+    }
+
+    /// Records or undoes a failed installation, and returns the error to report.
+    fn fail(
+        &self,
+        session: &mut Session<'_>,
+        mut release: Release,
+        failure: Failure,
+    ) -> Result<Failure> {
+        let name = self.name;
+        let failure = deploy::note_cancellation(session, name, failure);
+        release
+            .set_status(Status::Failed, format!("Release {name:?} failed: {}", failure.message()));
+        if !self.helm.arguments.is_on("rollback-on-failure") {
+            storage::record(session, &release)?;
+            return Ok(failure);
+        }
+
+        Ok(match caught(super::uninstall::uninstall(self.helm, session, name))? {
+            Ok(_) => wrap(
+                &format!(
+                    "release {name} failed, and has been uninstalled due to rollback-on-failure \
+                     being set"
+                ),
+                failure,
+            ),
+            Err(second) => wrap(
+                &format!(
+                    "an error occurred while uninstalling the release. original install error: {}",
+                    failure.message()
+                ),
+                second,
+            ),
+        })
+    }
+}
+
+/// helm both logs and returns some errors.
+fn logged<T>(session: &mut Session<'_>, result: Result<T>, what: &str) -> Result<T> {
+    result
+        .inspect_err(|failure| {
+            session.err(&log_line("ERROR", what, &[("error", &failure.message())]))
+        })
+        .context(what)
+}
+
+fn create_if_missing(
+    session: &mut Session<'_>,
+    resources: &Resources,
+    method: Method,
+) -> Result<()> {
+    let created = session.try_each(resources, |session, resource| {
+        match objects::create_one(session, resource, method) {
+            Err(failure) if failure.is(Reason::AlreadyExists) => Ok(()),
+            other => other,
+        }
+    });
+    created.map(drop)
+}

@@ -1,0 +1,76 @@
+//! Finds the chart that an operand names: a folder, an archive, an address, or `REPOSITORY/NAME`.
+//!
+//! Source: `LocateChart` in helm's `pkg/action/install.go`, and `pkg/downloader`.
+
+use podlab_kubectl::Session;
+
+use crate::chart::Chart;
+use crate::encoding::text_of;
+use crate::error::{Context, Result, bail, log_line};
+use crate::{Helm, index, path};
+
+pub(super) fn load(helm: &Helm<'_>, session: &mut Session<'_>, name: &str) -> Result<Chart> {
+    let name = name.trim();
+    if helm.arguments.given("repo").is_none() {
+        if helm.files.exists(name) {
+            return Chart::load(&helm.files, &helm.files.absolute(name));
+        }
+        if name.starts_with(['/', '.']) {
+            bail!("path {name:?} not found");
+        }
+    }
+
+    let url = find_url(helm, session, name)?;
+    Chart::from_archive(path::base(&url), &helm.files.fetch(&url)?)
+}
+
+/// The address of the archive.
+pub(super) fn find_url(
+    helm: &Helm<'_>,
+    session: &mut Session<'_>,
+    reference: &str,
+) -> Result<String> {
+    let arguments = helm.arguments;
+    let range = match arguments.text("version").trim() {
+        "" if arguments.is_on("devel") => ">0.0.0-0",
+        given => given,
+    };
+
+    if let Some(url) = arguments.given("repo") {
+        return match helm.remote_index(url)?.find(reference, range) {
+            Ok(entry) => Ok(index::archive_url(url, entry)),
+            Err(_) if range.is_empty() => {
+                bail!("chart {reference:?} not found in {url} repository")
+            }
+            Err(_) => bail!("chart {reference:?} version {range:?} not found in {url} repository"),
+        };
+    }
+    if reference.contains("://") {
+        return Ok(reference.to_owned());
+    }
+
+    let Some((repository, name)) = reference.split_once('/') else {
+        bail!("non-absolute URLs should be in form of repo_name/path_to_chart, got: {reference}")
+    };
+    let Some(known) = helm.repositories()?.into_iter().find(|known| known.name == repository)
+    else {
+        bail!("repo {repository} not found")
+    };
+
+    let index =
+        helm.cached_index(repository).context("no cached repo found. (try 'helm repo update')")?;
+    let entry = index.find(name, range).context(&format!(
+        "chart {name:?} matching {range} not found in {repository} index. (try 'helm repo update')"
+    ))?;
+
+    let selected = text_of(&entry["version"]);
+    if !range.is_empty() && selected != range {
+        let attributes = [("chart", name), ("requested", range), ("selected", selected)];
+        session.err(&log_line(
+            "WARN",
+            "unable to find exact version requested; falling back to closest available version",
+            &attributes,
+        ));
+    }
+    Ok(index::archive_url(&known.url, entry))
+}

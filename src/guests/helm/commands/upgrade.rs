@@ -1,0 +1,254 @@
+//! `helm upgrade`.
+//!
+//! Source: helm's `pkg/action/upgrade.go`.
+
+use std::sync::Arc;
+
+use podlab_apiserver::Propagation;
+use podlab_kubectl::{Failure, Session};
+
+use super::deploy::{self, DryRun, Input};
+use super::install::{self, Installation};
+use crate::Helm;
+use crate::cluster::objects::{self, Resources};
+use crate::cluster::storage::History;
+use crate::cluster::{Discovery, stage, storage};
+use crate::error::{Context, Result, bail, caught, log_line, wrap};
+use crate::release::{self, Release, Status};
+use crate::render::Purpose;
+use crate::values::{Coalescer, Nulls};
+
+const FAILED: &str = "UPGRADE FAILED";
+
+pub(super) fn run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
+    let arguments = helm.arguments;
+    let [name, reference] = arguments.operands.as_slice() else {
+        unreachable!("the operands were counted")
+    };
+    let is_table = arguments.text("output") == "table";
+    let dry_run = deploy::dry_run(helm, session)?;
+
+    // The host is read before the first wait, though helm reports its errors later.
+    let input = caught(Input::read(helm, session, reference))?;
+    let installs = arguments.is_on("install");
+    if release::check_name(name).is_err() {
+        bail!("{}release name is invalid: {name}", if installs { "" } else { "UPGRADE FAILED: " });
+    }
+
+    let history = storage::history(session, name);
+    let history = if installs { history? } else { history.context(FAILED)? };
+    if installs && history.last().is_none_or(|last| last.status == Status::Uninstalled) {
+        if is_table {
+            session.line(&format!("Release {name:?} does not exist. Installing it now."));
+        }
+        let release = Installation { helm, name, dry_run, replaces: true }.run(session, &input?)?;
+        return install::report(helm, session, &release);
+    }
+
+    let release = Upgrade { helm, name, history, dry_run }.run(session, &input?).context(FAILED)?;
+    if is_table {
+        session.line(&format!("Release {name:?} has been upgraded. Happy Helming!"));
+    }
+    install::report(helm, session, &release)
+}
+
+struct Upgrade<'u> {
+    helm: &'u Helm<'u>,
+    name: &'u str,
+    history: History,
+    dry_run: DryRun,
+}
+
+#[derive(Clone)]
+struct Plan {
+    discovery: Discovery,
+    old: Release,
+    new: Release,
+    current: Resources,
+    targets: Resources,
+}
+
+impl Upgrade<'_> {
+    fn run(&self, session: &mut Session<'_>, input: &Input) -> Result<Release> {
+        let plan = stage(session, &|session| self.plan(session, input))?;
+        let mut release = plan.new.clone();
+        if self.dry_run != DryRun::None {
+            release.set_status(Status::PendingUpgrade, self.helm.description("Dry run complete"));
+            return Ok(release);
+        }
+
+        storage::trim(session, &self.history, self.helm.arguments.count("history-max"))?;
+        storage::create(session, &release)?;
+
+        let mut created = Resources::default();
+        if let Err(failure) = caught(self.deploy(session, &plan, &mut release, &mut created))? {
+            return Err(self.fail(session, release, &created, failure)?);
+        }
+
+        storage::record(session, &Release { status: Status::Superseded, ..plan.old })?;
+        release.set_status(Status::Deployed, self.helm.description("Upgrade complete"));
+        storage::update(session, &release)?;
+        Ok(release)
+    }
+
+    /// The last revision, and the one that the cluster is taken to have.
+    fn revisions(&self) -> Result<(&Release, &Release)> {
+        let last = self.history.last();
+        if last.is_some_and(|last| last.status.is_pending()) {
+            bail!("another operation (install/upgrade/rollback) is in progress");
+        }
+
+        let deployed = self.history.iter().rfind(|release| release.status == Status::Deployed);
+        match last.zip(
+            deployed
+                .or(last.filter(|last| matches!(last.status, Status::Failed | Status::Superseded))),
+        ) {
+            Some(both) => Ok(both),
+            None => bail!("{:?} has no deployed releases", self.name),
+        }
+    }
+
+    fn plan(&self, session: &mut Session<'_>, input: &Input) -> Result<Plan> {
+        let helm = self.helm;
+        if self.dry_run == DryRun::None && helm.arguments.is_on("hide-secret") {
+            bail!("hiding Kubernetes secrets requires a dry-run mode");
+        }
+
+        let (last, old) = self.revisions()?;
+        let input = stage(session, &|_| self.reuse_values(input, old))?.resolved(session)?;
+        let discovery = Discovery::ask(session)?;
+
+        let mut new = input.release(helm, session, self.name, last.labels.clone())?;
+        new.set_status(Status::PendingUpgrade, "Preparing upgrade");
+        new.revision = last.revision + 1;
+        new.first_deployed = old.first_deployed;
+        new.is_server_side = helm.is_server_side(last.is_server_side)?;
+
+        let rendered = deploy::render(helm, session, &new, Purpose::Upgrade, Some(&discovery))?;
+        let new = rendered.failure.map_or(Ok(rendered.release), Err)?;
+
+        let targets = objects::build(session, &discovery, &new.manifest, Some(&new))?;
+        let current = objects::build(session, &discovery, &old.manifest, None)
+            .context("unable to build kubernetes objects from current release manifest")?;
+        objects::check_ownership(
+            session,
+            &current,
+            &targets,
+            &new,
+            helm.arguments.is_on("take-ownership"),
+        )
+        .context("unable to continue with update")?;
+        Ok(Plan { discovery, old: old.clone(), new, current, targets })
+    }
+
+    fn reuse_values(&self, input: &Input, old: &Release) -> Result<Input> {
+        let arguments = self.helm.arguments;
+        let mut input = input.clone();
+        let mut coalescer = Coalescer::new(Nulls::Remove);
+        if arguments.is_on("reset-values") {
+            return Ok(input);
+        }
+
+        // The defaults of the new chart then play no part.
+        if arguments.is_on("reuse-values") {
+            Arc::make_mut(&mut input.chart).values = coalescer
+                .chart(&old.chart, (*old.config).clone())
+                .context("failed to rebuild old values")?;
+        }
+        if arguments.is_on("reuse-values")
+            || arguments.is_on("reset-then-reuse-values")
+            || input.config.is_empty()
+        {
+            coalescer.tables(Arc::make_mut(&mut input.config), (*old.config).clone(), "");
+        }
+        Ok(input)
+    }
+
+    fn deploy(
+        &self,
+        session: &mut Session<'_>,
+        plan: &Plan,
+        release: &mut Release,
+        created: &mut Resources,
+    ) -> Result<()> {
+        let helm = self.helm;
+        helm.run_hooks(session, &plan.discovery, release, "pre-upgrade")
+            .context("pre-upgrade hooks failed")?;
+
+        let update = objects::update(session, &plan.current, &plan.targets, helm.method(release))?;
+        *created = update.created;
+        update.result?;
+
+        helm.wait(session, &plan.targets)?;
+        helm.run_hooks(session, &plan.discovery, release, "post-upgrade")
+            .context("post-upgrade hooks failed")
+    }
+
+    /// Records a failed upgrade, undoes what the flags say, and returns the error to report.
+    fn fail(
+        &self,
+        session: &mut Session<'_>,
+        mut release: Release,
+        created: &Resources,
+        failure: Failure,
+    ) -> Result<Failure> {
+        let name = self.name;
+        let failure = deploy::note_cancellation(session, name, failure);
+        let message = failure.message();
+        session.err(&log_line("WARN", "upgrade failed", &[("name", name), ("error", &message)]));
+
+        release.set_status(Status::Failed, format!("Upgrade {name:?} failed: {message}"));
+        storage::record(session, &release)?;
+
+        if self.helm.arguments.is_on("cleanup-on-fail")
+            && let Err(second) = caught(objects::delete(session, created, Propagation::Background))?
+        {
+            return Ok(wrap(
+                &format!(
+                    "an error occurred while cleaning up resources. original upgrade error: \
+                     {message}: unable to cleanup resources"
+                ),
+                second,
+            ));
+        }
+        if !self.helm.arguments.is_on("rollback-on-failure") {
+            return Ok(failure);
+        }
+
+        let Some(good) = self
+            .history
+            .iter()
+            .rfind(|release| matches!(release.status, Status::Deployed | Status::Superseded))
+        else {
+            return Ok(wrap(
+                "unable to find a previously successful release when attempting to rollback. \
+                 original upgrade error",
+                failure,
+            ));
+        };
+        Ok(
+            match caught(super::rollback::roll_back(
+                self.helm,
+                session,
+                name,
+                good.revision,
+                DryRun::None,
+            ))? {
+                Ok(()) => wrap(
+                    &format!(
+                        "release {name} failed, and has been rolled back due to \
+                         rollback-on-failure being set"
+                    ),
+                    failure,
+                ),
+                Err(second) => wrap(
+                    &format!(
+                        "an error occurred while rolling back the release. original upgrade \
+                         error: {message}"
+                    ),
+                    second,
+                ),
+            },
+        )
+    }
+}

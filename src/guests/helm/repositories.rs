@@ -1,0 +1,154 @@
+//! The repositories on the simulated web: podlab's own charts, and those that a caller adds.
+
+use std::sync::{Arc, OnceLock};
+
+use podlab_engine::{SimTime, SortedMap};
+use podlab_kubectl::Failure;
+use serde_json::json;
+
+use crate::chart::{Chart, File};
+use crate::encoding::{self, items_of, text_of};
+use crate::host::FetchError;
+use crate::index::{self, Index};
+
+pub(crate) const OWN_URL: &str = "https://charts.podlab.example";
+
+/// Files of `assets/charts/`, by their path in it.
+macro_rules! assets {
+    ($($path:literal),* $(,)?) => {
+        &[$((
+            $path,
+            include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../assets/charts/", $path)),
+        )),*]
+    };
+}
+pub(crate) use assets;
+
+const CATALOGUE: &str = include_str!("../../../assets/charts/catalogue.yaml");
+const PARTS: &[(&str, &str)] = assets![
+    "common/templates/_helpers.tpl",
+    "common/templates/service.yaml",
+    "server/templates/NOTES.txt",
+    "server/templates/configmap.yaml",
+    "server/templates/deployment.yaml",
+    "server/templates/ingress.yaml",
+    "server/templates/tests/connection.yaml",
+    "server/values.yaml",
+    "database/templates/NOTES.txt",
+    "database/templates/secret.yaml",
+    "database/templates/statefulset.yaml",
+    "database/values.yaml",
+];
+
+/// Repositories of charts by address. A clone is cheap.
+#[derive(Clone, Debug, Default)]
+pub struct Repositories {
+    /// By the address of the repository.
+    added: SortedMap<String, Vec<Package>>,
+}
+
+#[derive(Clone, Debug)]
+struct Package {
+    chart: Arc<Chart>,
+    archive: Arc<[u8]>,
+}
+
+impl Package {
+    fn new(files: Vec<File>) -> Result<Self, Failure> {
+        let chart = Chart::from_files(files)?;
+        Ok(Self { archive: chart.pack()?.into(), chart: Arc::new(chart) })
+    }
+}
+
+impl Repositories {
+    /// Publishes a chart at `url`, which may be one of podlab's own addresses. `files` are paths
+    /// such as `templates/pod.yaml` with their contents. The same version is replaced.
+    pub fn add_chart(&mut self, url: &str, files: &[(&str, &[u8])]) -> Result<(), Failure> {
+        let package =
+            Package::new(files.iter().map(|(name, data)| File::new(*name, data)).collect())?;
+        self.added.entry(url.trim_end_matches('/').to_owned()).or_default().insert(0, package);
+        Ok(())
+    }
+
+    /// What a GET of `url` gives: an `index.yaml` or a `.tgz`.
+    pub fn fetch(&self, url: &str) -> Result<Arc<[u8]>, FetchError> {
+        let (folder, name) = url.rsplit_once('/').ok_or(FetchError::NoServer)?;
+        let sets = [&self.added, built_in()];
+        let mut packages = sets.iter().filter_map(|set| set.get(folder)).flatten().peekable();
+
+        if packages.peek().is_none() {
+            let is_known =
+                sets.iter().flat_map(|set| set.keys()).any(|known| server(known) == server(url));
+            return Err(if is_known { FetchError::NotFound } else { FetchError::NoServer });
+        }
+        if name != "index.yaml" {
+            let package = packages.find(|package| package.chart.archive_name() == name);
+            return package.map(|package| Arc::clone(&package.archive)).ok_or(FetchError::NotFound);
+        }
+
+        let published = podlab_model::time::timestamp(SimTime::ZERO);
+        let mut index = Index::default();
+        for Package { chart, archive } in packages {
+            index.add_archive(
+                chart,
+                archive,
+                &index::below(folder, &chart.archive_name()),
+                published,
+            );
+        }
+        Ok(encoding::write_yaml(index.to_json(published)).as_bytes().into())
+    }
+}
+
+fn server(url: &str) -> Option<&str> {
+    url.split('/').nth(2)
+}
+
+/// podlab's charts. They are constants, and are packed when they are first asked for.
+fn built_in() -> &'static SortedMap<String, Vec<Package>> {
+    static PACKED: OnceLock<SortedMap<String, Vec<Package>>> = OnceLock::new();
+
+    PACKED.get_or_init(|| {
+        let catalogue = encoding::read_yaml(CATALOGUE).expect("the catalogue is YAML");
+        let mut repositories: SortedMap<String, Vec<Package>> = SortedMap::new();
+        for entry in items_of(&catalogue) {
+            for (version, app_version) in entry["versions"].as_object().into_iter().flatten() {
+                let package = Package::new(chart_files(entry, version, text_of(app_version)))
+                    .expect("podlab's charts are valid");
+                for url in items_of(&entry["at"]) {
+                    repositories.entry(text_of(url).to_owned()).or_default().push(package.clone());
+                }
+            }
+        }
+        repositories
+    })
+}
+
+fn chart_files(entry: &serde_json::Value, version: &str, app_version: &str) -> Vec<File> {
+    let metadata = json!({
+        "apiVersion": "v2", "type": "application", "name": entry["name"],
+        "description": entry["description"],
+        "version": version, "appVersion": app_version,
+    });
+    let readme = format!(
+        "# {}\n\n{}.\n\nA chart of podlab's own. `helm show values` lists what can be set.\n",
+        text_of(&entry["name"]),
+        text_of(&entry["description"])
+    );
+    let mut files = vec![
+        File::new("Chart.yaml", encoding::write_yaml(metadata).as_bytes()),
+        File::new("README.md", readme.as_bytes()),
+    ];
+
+    for (path, text) in PARTS {
+        let (part, name) = path.split_once('/').expect("a file is in a folder");
+        if part == "common" || entry["kind"] == part {
+            let mut text = text.replace("\r\n", "\n");
+            for (blank, filling) in entry["fill"].as_object().into_iter().flatten() {
+                text = text.replace(&format!("<{blank}>"), text_of(filling).trim_end());
+            }
+            files.push(File::new(name, text.as_bytes()));
+        }
+    }
+    files
+}
