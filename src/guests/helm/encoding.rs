@@ -126,18 +126,15 @@ pub(crate) fn to_json(value: &Value) -> Json {
         Value::List(list) if list.is_nil => Json::Null,
         Value::List(list) if list.type_name == List::BYTES => encode_base64(&bytes_of(list)).into(),
         Value::List(list) => list.items.iter().map(to_json).collect(),
-        Value::Map(map) => Json::Object(
-            map.entries().iter().map(|(key, value)| (key.to_string(), to_json(value))).collect(),
-        ),
+        Value::Map(map) => {
+            table_of(&mut map.entries().iter().map(|(key, value)| (&**key, to_json(value)))).into()
+        }
         Value::Record(record) => match record.field(JSON_FORM) {
             Some(form) => to_json(form),
-            None => Json::Object(
-                record
-                    .fields
-                    .iter()
-                    .map(|(name, value)| ((*name).to_owned(), to_json(value)))
-                    .collect(),
-            ),
+            None => {
+                table_of(&mut record.fields.iter().map(|(name, value)| (*name, to_json(value))))
+                    .into()
+            }
         },
     }
 }
@@ -231,4 +228,13 @@ pub(crate) fn items_of(json: &Json) -> &[Json] {
 
 pub(crate) fn table_value(table: &Table) -> Value {
     Value::map(table.iter().map(|(key, value)| (key.as_str(), to_value(value))).collect())
+}
+
+/// In place of `collect`, which compiles a sort for each caller.
+pub(crate) fn table_of(entries: &mut dyn Iterator<Item = (&str, Json)>) -> Table {
+    let mut table = Table::new();
+    for (key, value) in entries {
+        table.insert(key.to_owned(), value);
+    }
+    table
 }

@@ -4,6 +4,7 @@
 //! A body may be skipped, so it must leave nothing behind but its result, its requests and its
 //! output.
 
+use std::any::Any;
 use std::sync::Arc;
 
 use super::Session;
@@ -104,7 +105,12 @@ impl Session<'_> {
         &mut self,
         body: impl Fn(&mut Self) -> Result<T, Failure>,
     ) -> Result<T, Failure> {
-        Ok(self.run_loop(1, &|_| false, &|session, _| body(session))?[0].clone())
+        // The result is held without its type, so that one instance of the loop serves all callers.
+        let results =
+            self.run_loop::<Arc<dyn Any + Send + Sync>>(1, &|_| false, &|session, _| {
+                Ok(Arc::new(body(session)?))
+            })?;
+        Ok(results[0].downcast_ref::<T>().expect("a replay comes to the same loops").clone())
     }
 
     fn position(&self) -> Position {

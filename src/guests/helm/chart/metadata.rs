@@ -185,10 +185,11 @@ fn normalise(json: &Json, fields: &[Field]) -> Result<Json> {
                 items.iter().map(|item| scalar_text(item, &target)).collect::<Result<Json>>()?
             }
             (Type::TextMap, Json::Object(entries)) => {
-                let entries = entries
-                    .iter()
-                    .map(|(key, value)| Ok((key.clone(), scalar_text(value, &target)?.into())));
-                Json::Object(entries.collect::<Result<_>>()?)
+                let mut texts = Table::new();
+                for (key, value) in entries {
+                    texts.insert(key.clone(), scalar_text(value, &target)?.into());
+                }
+                texts.into()
             }
             (Type::Records(_), Json::Array(items)) if items.contains(&Json::Null) => {
                 return Err(error(format!(

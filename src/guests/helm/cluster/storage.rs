@@ -11,7 +11,7 @@ use podlab_model::{Kind, Object, ObjectKey};
 use serde_json::json;
 
 use super::stage;
-use crate::encoding::{self, Table, text_of};
+use crate::encoding::{self, text_of};
 use crate::error::{Context, Result, bail, caught, error, log_line};
 use crate::release::{Release, Status};
 
@@ -120,8 +120,8 @@ fn write(session: &mut Session<'_>, release: &Release, verb: Verb, time_label: &
 
     let response = super::call(session, verb, &key, &|request| {
         let own = release.labels.iter().filter(|(key, _)| !SYSTEM_LABELS.contains(&key.as_str()));
-        let mut labels: Table =
-            own.map(|(key, value)| (key.clone(), value.as_str().into())).collect();
+        let mut labels =
+            encoding::table_of(&mut own.map(|(key, value)| (key.as_str(), value.as_str().into())));
         let system = [
             ("name", release.name.clone()),
             ("owner", "helm".to_owned()),

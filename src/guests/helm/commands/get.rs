@@ -5,7 +5,7 @@ use podlab_kubectl::Session;
 
 use super::status::{self, Report};
 use crate::chart::metadata::ordered_dependencies;
-use crate::encoding::{self, Table, text_of, to_value};
+use crate::encoding::{self, text_of, to_value};
 use crate::error::Result;
 use crate::release::Release;
 use crate::render::render_text;
@@ -45,8 +45,9 @@ fn values(helm: &Helm<'_>, release: &Release) -> Result<String> {
 fn metadata(helm: &Helm<'_>, release: &Release) -> String {
     let chart = &release.chart.metadata;
     let annotations = chart.json()["annotations"].as_object().cloned().unwrap_or_default();
-    let labels: Table =
-        release.labels.iter().map(|(key, value)| (key.clone(), value.as_str().into())).collect();
+    let labels = encoding::table_of(
+        &mut release.labels.iter().map(|(key, value)| (key.as_str(), value.as_str().into())),
+    );
     let deployed = clock::format(release.last_deployed, clock::RFC3339);
 
     let as_value = || {

@@ -5,7 +5,7 @@
 use podlab_engine::{Sort, SortedMap};
 use podlab_gotemplate::Value;
 use podlab_kubectl::Session;
-use podlab_model::selector::Selector;
+use podlab_model::selector::{Labels, Selector};
 
 use crate::arguments::Arguments;
 use crate::cluster::storage;
@@ -84,8 +84,9 @@ fn choose<'r>(arguments: &Arguments, all: &'r [Release]) -> Result<Vec<&'r Relea
     }
 
     let chosen = latest.into_values().filter(|release| {
-        let labels =
-            release.labels.iter().map(|(key, value)| (key.clone(), value.clone())).collect();
+        let mut labels = Labels::new();
+        labels.extend(release.labels.iter().map(|(key, value)| (key.clone(), value.clone())));
+
         (statuses.is_empty()
             || statuses.iter().any(|status| release.status.name().starts_with(status)))
             && filter.as_ref().is_none_or(|filter| filter.is_match(&release.name))
