@@ -1,0 +1,74 @@
+//! What podlab refuses, and how work grows.
+
+use super::bench::Bench;
+
+/// What podlab says, without its prefix and the exit code.
+fn refusal(argv: &[&str], input: &str) -> String {
+    let transcript = Bench::with_input(input).run(argv);
+    let prefix = format!("podlab: {}: ", argv[0]);
+    let line = transcript.lines().find_map(|line| line.strip_prefix(&prefix));
+    line.unwrap_or(&transcript).replace(" is beyond podlab's limit", "")
+}
+
+fn jq(filter: &str) -> String {
+    refusal(&["jq", "-n", filter], "")
+}
+
+#[test]
+fn jq_refuses_what_would_exhaust_podlab() {
+    assert_eq!(jq("def f: 1 + f; try f catch 0"), "recursion more than 100000 deep");
+    assert_eq!(jq("def f: f, 1; f"), "recursion more than 100000 deep");
+    assert_eq!(jq("def f: [.] | f; f"), "a value nested more than 300 deep");
+    assert_eq!(jq("def f: [., .] | f; f"), "a value of more than 64 MiB");
+    assert_eq!(jq(r#""x" * 1e10"#), "a value of more than 64 MiB");
+    assert_eq!(jq(".[1e9] = 1"), "a value of more than 64 MiB");
+    assert_eq!(jq(r#"def f: ("x" * 1e7) as $s | f, $s; f"#), "holding more than 256 MiB");
+    assert_eq!(jq(&"[".repeat(500)), "an expression nested more than 128 deep");
+    assert_eq!(jq(&"1,".repeat(100_000)), "an expression of more than 128 KiB");
+}
+
+#[test]
+fn yq_refuses_what_would_exhaust_podlab() {
+    assert_eq!(refusal(&["yq", "-oj"], "a: &a [*a]"), "a value nested more than 300 deep");
+    assert_eq!(
+        refusal(&["yq", "eval(.a)"], "a: eval(.a)"),
+        "an expression nested more than 128 deep"
+    );
+
+    let copies = r#"("x" * 10000000) as $s | [.[] | [$s]]"#;
+    assert_eq!(refusal(&["yq", copies], &"- 1\n".repeat(50)), "holding more than 256 MiB");
+}
+
+#[test]
+fn what_is_not_modelled_is_named() {
+    assert_eq!(jq(r#"import "a" as a; 1"#), "`import` is not modelled");
+    assert!(jq(r#""a" | test("a(?!b)")?"#).starts_with("the regex `a(?!b)` (look-around"));
+    assert_eq!(refusal(&["yq", "shuffle"], ""), "the operator `shuffle` is not modelled");
+    assert_eq!(refusal(&["yq", "-o", "xml"], ""), "the format xml is not modelled");
+    assert_eq!(refusal(&["yq", "-s", ".a"], ""), "the flag --split-exp is not modelled");
+}
+
+#[test]
+fn an_endless_filter_only_uses_time() {
+    for filter in ["until(false; . // 1)", "repeat(empty)", "def f(g): f(g | g); f(.)"] {
+        let mut bench = Bench::default();
+        bench.work_max = Some(400_000);
+        assert_eq!(bench.run(&["jq", "-n", filter]), "[still running]\n", "{filter}");
+    }
+}
+
+fn work(filter: &str, count: usize) -> u64 {
+    let mut bench = Bench::default();
+    assert_eq!(
+        bench.run(&["jq", "-n", &format!("[range({count})] | {filter} | length")]),
+        format!("{count}\n")
+    );
+    bench.work
+}
+
+#[test]
+fn twice_the_items_take_about_twice_the_work() {
+    for filter in ["reduce .[] as $n ([]; . + [$n])", ".[] |= . + 1", "INDEX(.)", "unique"] {
+        assert!(work(filter, 4_000) * 10 < work(filter, 2_000) * 23, "{filter}");
+    }
+}
