@@ -5,10 +5,9 @@
 //! Source: `pkg/registry/core/service/ipallocator`, `portallocator`,
 //! `pkg/registry/core/service/storage/alloc.go`.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
 
-use podlab_engine::{CauseId, SimTime, Stream};
+use podlab_engine::{CauseId, SimTime, SortedMap, SortedSet, Stream};
 use podlab_etcd::{Compare, Condition, Key, KeyRange, Op, Revision, Store, Txn};
 use podlab_model::core::{Service, ServiceSpec};
 use podlab_model::{Kind, Meta, Object, ObjectKey};
@@ -37,7 +36,7 @@ const RANDOM_ATTEMPTS: usize = 64;
 pub(super) struct AllocationChanges {
     allocated: Vec<Key>,
     /// Written under their keys, in place of a bare allocation record.
-    objects: BTreeMap<Key, Object>,
+    objects: SortedMap<Key, Object>,
     released: Vec<Key>,
 }
 
@@ -66,16 +65,15 @@ impl AllocationChanges {
         holder: &ObjectKey,
         cause: CauseId,
     ) -> impl Iterator<Item = Op<Stored>> {
-        let put = move |key: &Key| {
-            let record = self
-                .objects
-                .get(key)
-                .cloned()
-                .map_or_else(|| Record::Allocation(holder.clone()), Record::Object);
+        let puts = self.allocated.iter().map(move |key| {
+            let record = match self.objects.get(key) {
+                Some(object) => Record::Object(object.clone()),
+                None => Record::Allocation(holder.clone()),
+            };
             Op::Put { key: key.clone(), value: Stored::new(record, cause), lease: None }
-        };
-        let delete = |key: &Key| Op::Delete(KeyRange::Key(key.clone()));
-        self.allocated.iter().map(put).chain(self.released.iter().map(delete))
+        });
+        let deletes = self.released.iter().map(|key| Op::Delete(KeyRange::Key(key.clone())));
+        puts.chain(deletes)
     }
 }
 
@@ -108,13 +106,13 @@ pub(super) fn allocate(
     }
 
     let after = allocated_keys(service);
-    let mut allocated = &after - &before;
+    let mut allocated: SortedSet<Key> = after.difference(&before).cloned().collect();
 
     // A new cluster IP brings its API objects, which are written in the same transaction.
     let address = service.spec.as_ref().and_then(|spec| spec.cluster_ip.as_deref());
     let new_address =
         address.filter(|address| allocated.contains(&storage_key::cluster_ip(address)));
-    let objects: BTreeMap<Key, Object> = new_address
+    let objects: SortedMap<Key, Object> = new_address
         .into_iter()
         .flat_map(|address| service_addresses::objects(service, address, now))
         .map(|object| (storage_key::for_object(object.kind(), "", object.name()), object))
@@ -129,22 +127,22 @@ pub(super) fn allocate(
     })
 }
 
-fn allocated_keys(service: &Service) -> BTreeSet<Key> {
-    let Some(spec) = &service.spec else { return BTreeSet::new() };
-    let address =
-        spec.cluster_ip.as_deref().filter(|address| !address.is_empty() && *address != "None");
-    let ports = spec
-        .ports
-        .iter()
-        .flatten()
-        .filter_map(|port| port.node_port)
-        .chain(spec.health_check_node_port);
-    let ports = ports.filter(|port| *port != 0);
-    address
-        .map(storage_key::cluster_ip)
-        .into_iter()
-        .chain(ports.map(storage_key::node_port))
-        .collect()
+fn allocated_keys(service: &Service) -> SortedSet<Key> {
+    let Some(spec) = &service.spec else { return SortedSet::new() };
+    let mut keys = SortedSet::new();
+    if let Some(address) = spec.cluster_ip.as_deref()
+        && !matches!(address, "" | "None")
+    {
+        keys.insert(storage_key::cluster_ip(address));
+    }
+
+    let node_ports = spec.ports.iter().flatten().filter_map(|port| port.node_port);
+    for port in node_ports.chain(spec.health_check_node_port) {
+        if port != 0 {
+            keys.insert(storage_key::node_port(port));
+        }
+    }
+    keys
 }
 
 /// The cluster is single-stack IPv4. Source: `alloc.go`, `initIPFamilyFields`.
@@ -187,40 +185,19 @@ fn allocate_cluster_ip(
         return;
     }
     if let Some(given) = spec.cluster_ip.as_deref().filter(|address| !address.is_empty()) {
-        let cluster_ips = serde_json::json!([given]);
-        match given.parse::<Ipv4Addr>() {
-            Err(_) => {
-                let detail = "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)";
-                errors.invalid("spec.clusterIPs[0]", given, detail);
-            }
-            Ok(address) if !in_range(address) => {
-                let detail = format!(
-                    "failed to allocate IP {given}: the provided network does not match the \
-                     current range"
-                );
-                errors.invalid("spec.clusterIPs", cluster_ips, detail);
-            }
-            Ok(_) if !is_free(&storage_key::cluster_ip(given)) => {
-                let detail =
-                    format!("failed to allocate IP {given}: provided IP is already allocated");
-                errors.invalid("spec.clusterIPs", cluster_ips, detail);
-            }
-            Ok(_) => {}
-        }
+        check_requested_address(given, is_free, errors);
         return;
     }
 
     // All draws are made up front, so that their number does not depend on what is taken.
-    let random_offset =
-        |random: &mut Stream| STATIC_BAND + 1 + random.below(ADDRESS_COUNT - STATIC_BAND - 2);
-    let mut choices: Vec<u64> = (0..RANDOM_ATTEMPTS).map(|_| random_offset(random)).collect();
+    let choices: Vec<u64> = (0..RANDOM_ATTEMPTS)
+        .map(|_| STATIC_BAND + 1 + random.below(ADDRESS_COUNT - STATIC_BAND - 2))
+        .collect();
 
     // Fall back to a linear search, with the static band last.
-    let free = |offset: &u64| is_free(&storage_key::cluster_ip(&address_at(*offset)));
-    let chosen = choices
-        .drain(..)
-        .find(free)
-        .or_else(|| (STATIC_BAND + 1..ADDRESS_COUNT - 1).chain(1..=STATIC_BAND).find(free));
+    let mut offsets =
+        choices.into_iter().chain(STATIC_BAND + 1..ADDRESS_COUNT - 1).chain(1..=STATIC_BAND);
+    let chosen = offsets.find(|offset| is_free(&storage_key::cluster_ip(&address_at(*offset))));
 
     match chosen.map(address_at) {
         Some(address) => {
@@ -235,6 +212,24 @@ fn allocate_cluster_ip(
     }
 }
 
+fn check_requested_address(given: &str, is_free: &impl Fn(&Key) -> bool, errors: &mut Errors) {
+    let Ok(address) = given.parse::<Ipv4Addr>() else {
+        let detail = "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)";
+        errors.invalid("spec.clusterIPs[0]", given, detail);
+        return;
+    };
+
+    let reason = if !in_range(address) {
+        "the provided network does not match the current range"
+    } else if !is_free(&storage_key::cluster_ip(given)) {
+        "provided IP is already allocated"
+    } else {
+        return;
+    };
+    let detail = format!("failed to allocate IP {given}: {reason}");
+    errors.invalid("spec.clusterIPs", serde_json::json!([given]), detail);
+}
+
 fn allocate_node_ports(
     spec: &mut ServiceSpec,
     is_free: &impl Fn(&Key) -> bool,
@@ -244,7 +239,7 @@ fn allocate_node_ports(
     let needs_node_ports = spec.needs_node_ports();
     let spec_may_have_ports = spec.may_have_node_ports();
 
-    let mut own_ports = BTreeSet::new();
+    let mut own_ports = SortedSet::new();
     for (index, port) in spec.ports.iter_mut().flatten().enumerate() {
         let field = format!("spec.ports[{index}].nodePort");
         let given = port.node_port.unwrap_or(0);
@@ -282,7 +277,7 @@ fn allocate_health_check_port(
     errors: &mut Errors,
 ) {
     let field = "spec.healthCheckNodePort";
-    let taken: BTreeSet<i32> =
+    let taken: SortedSet<i32> =
         spec.ports.iter().flatten().filter_map(|port| port.node_port).collect();
     match spec.health_check_node_port.filter(|given| *given != 0) {
         Some(given) => check_requested_port(given, taken.contains(&given), field, is_free, errors),
@@ -321,6 +316,7 @@ fn check_requested_port(
 fn choose_port(free: impl Fn(&i32) -> bool, random: &mut Stream) -> Option<i32> {
     let dynamic_count = (PORTS.end() - PORTS.start() - STATIC_PORTS + 1) as u64;
     let dynamic = PORTS.start() + STATIC_PORTS;
+    // As for addresses, all draws are made up front.
     let choices: Vec<i32> =
         (0..RANDOM_ATTEMPTS).map(|_| dynamic + random.below(dynamic_count) as i32).collect();
     let chosen = choices.into_iter().find(&free);

@@ -13,7 +13,7 @@ use podlab_tui::plain::{Block, PlainMode};
 use super::event_loop::{InputSource, Keyboard};
 use super::event_reader::has_to_end;
 use super::text_lines::TextLines;
-use super::{environment, files, play, signals};
+use super::{environment, files, play, signals, threads};
 
 const TICK_MICROS: u64 = 50_000;
 /// In a script, a command that has not ended after two minutes gives way to the next line.
@@ -30,6 +30,7 @@ pub fn play(app: &mut App, out: &mut dyn Write) -> io::Result<()> {
     let mut player = LinePlayer { app, plain: PlainMode::default(), out };
     let ended = if io::stdin().is_terminal() {
         signals::catch()?;
+        // Reading and writing fail once the terminal is gone, which is a normal end.
         player.read_terminal().or_else(|error| if has_to_end() { Ok(()) } else { Err(error) })
     } else {
         player.read_script()
@@ -47,8 +48,14 @@ impl LinePlayer<'_> {
         while !self.app.is_over() {
             // A thread for each line, so that none reads the terminal while an editor has it.
             let (sender, receiver) = mpsc::channel();
-            std::thread::Builder::new()
-                .spawn(move || io::stdin().lines().next().map(|line| sender.send(line)))?;
+            let read_line = move || {
+                if let Some(line) = io::stdin().lines().next() {
+                    // The app may have ended meanwhile.
+                    drop(sender.send(line));
+                }
+            };
+            threads::spawn("line", Box::new(read_line))?;
+
             let line = loop {
                 match receiver.recv_timeout(Duration::from_micros(TICK_MICROS)) {
                     Ok(line) => break line?,
@@ -98,6 +105,7 @@ impl LinePlayer<'_> {
     }
 
     fn tick(&mut self, micros: u64) -> io::Result<()> {
+        // A saved attempt is replayed to its end before anything is printed.
         while self.app.loading_percent().is_some() && !signals::is_ending() {
             self.app.tick(0);
         }
@@ -108,7 +116,9 @@ impl LinePlayer<'_> {
     }
 
     fn print(&mut self, blocks: &[Block]) -> io::Result<()> {
-        blocks.iter().try_for_each(|block| write!(self.out, "{block}"))?;
+        for block in blocks {
+            write!(self.out, "{block}")?;
+        }
         self.out.flush()
     }
 }

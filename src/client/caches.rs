@@ -1,10 +1,9 @@
 //! The informers of one process by kind, shared by all its controllers.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_apiserver::CallId;
-use podlab_engine::VecMap;
+use podlab_engine::{SortedMap, VecMap};
 use podlab_model::{Kind, Pod, Resource};
 
 use super::component::Incoming;
@@ -15,7 +14,7 @@ use super::store::Store;
 pub struct Caches {
     /// By [`Kind::number`].
     built_in: Vec<Option<Box<Informer>>>,
-    custom: BTreeMap<Kind, Informer>,
+    custom: SortedMap<Kind, Informer>,
     /// The kind of each watch that has delivered events.
     watches: VecMap<CallId, Kind>,
 }
@@ -60,18 +59,18 @@ impl Caches {
 
     /// The informer that [expects](Informer::expects) this message.
     pub fn informer_for(&mut self, incoming: &Incoming) -> Option<&mut Informer> {
-        let Incoming::Watch { ticket, .. } = incoming else {
+        let Incoming::Watch { ticket: call_id, .. } = incoming else {
             return self.informers_mut().find(|informer| informer.expects(incoming));
         };
 
         // Watch events are most of the traffic, so their informer is looked up only once for each
         // watch.
-        let kind = match self.watches.get(ticket) {
+        let kind = match self.watches.get(call_id) {
             Some(kind) => *kind,
             None => {
                 let kind = self.informers_mut().find(|informer| informer.expects(incoming))?.kind();
                 self.watches.retain(|_, other| *other != kind);
-                self.watches.insert(*ticket, kind);
+                self.watches.insert(*call_id, kind);
                 kind
             }
         };

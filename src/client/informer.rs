@@ -3,11 +3,10 @@
 //!
 //! Models `staging/src/k8s.io/client-go/tools/cache/reflector.go`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_apiserver::{CallId, List, Payload, Reason, Status, Verb, WatchEvent, WatchEventKind};
-use podlab_engine::{CauseId, SimDuration};
+use podlab_engine::{CauseId, SimDuration, SortedMap};
 use podlab_model::{Kind, Meta, Object};
 
 use super::component::{Ctx, Incoming, Timer};
@@ -141,11 +140,15 @@ impl Informer {
     #[must_use]
     pub fn expects(&self, incoming: &Incoming) -> bool {
         match (incoming, self.state) {
-            (Incoming::Response { ticket, .. }, State::Listing(own) | State::Watching(own))
+            (
+                Incoming::Response { ticket: call_id, .. },
+                State::Listing(own) | State::Watching(own),
+            )
             | (
-                Incoming::Watch { ticket, .. } | Incoming::WatchClosed { ticket, .. },
+                Incoming::Watch { ticket: call_id, .. }
+                | Incoming::WatchClosed { ticket: call_id, .. },
                 State::Watching(own),
-            ) => *ticket == own,
+            ) => *call_id == own,
             (Incoming::Timer(timer), State::Waiting { .. }) => {
                 timer.purpose == Timer::INFORMER && timer.number == u64::from(self.number)
             }
@@ -213,8 +216,7 @@ impl Informer {
 
     /// Replaces the contents of the store with a new list, and returns the differences.
     fn replace(&mut self, list: List, ctx: &mut Ctx<'_>) -> Vec<Delta> {
-        let name_of = |object: &Object| (object.namespace().to_owned(), object.name().to_owned());
-        let listed: BTreeMap<_, Object> =
+        let listed: SortedMap<_, Object> =
             list.items.into_iter().map(|object| (name_of(&object), object)).collect();
         let gone: Vec<_> =
             self.store.iter().map(name_of).filter(|name| !listed.contains_key(name)).collect();
@@ -261,4 +263,9 @@ impl Informer {
 
 fn is_expired(status: &Status) -> bool {
     status.is(Reason::Expired) || status.is(Reason::Gone)
+}
+
+/// Namespace and name.
+fn name_of(object: &Object) -> (String, String) {
+    (object.namespace().to_owned(), object.name().to_owned())
 }

@@ -3,56 +3,81 @@
 //!
 //! Models `pkg/controller/serviceaccount/tokens_controller.go`.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde_json::{Map, Value};
 
 use podlab_client::{
-    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, Outcome, Plan, Reason,
-    Recorder, Verb, Verdict,
+    Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Recorder, Verb, Verdict,
 };
+use podlab_engine::SortedMap;
 use podlab_model::core::{Secret, ServiceAccount};
 use podlab_model::jwt::{Key, LEGACY_CLAIMS, LEGACY_ISSUER};
-use podlab_model::{ByteString, Kind, Meta, ObjectKey, Resource};
+use podlab_model::{ByteString, Kind, Meta, ObjectKey, Resource, well_known};
 
 use super::options::Options;
+use crate::calls::{deletion_by_uid, live_get};
+use crate::keys::key_of;
 
 const TYPE: &str = "kubernetes.io/service-account-token";
-/// The annotations that name the ServiceAccount of a Secret.
-const ACCOUNT_NAME: &str = "kubernetes.io/service-account.name";
 const ACCOUNT_UID: &str = "kubernetes.io/service-account.uid";
 
 #[derive(Clone, Debug)]
 pub struct TokensController {
     key: Key,
     root_ca: Arc<str>,
+    /// The Secrets whose ServiceAccount is being read from the API server.
+    lookups: SortedMap<ObjectKey, Lookup>,
+}
+
+#[derive(Clone, Debug)]
+struct Lookup {
+    secret: Arc<Secret>,
+    account: Option<Arc<ServiceAccount>>,
 }
 
 impl TokensController {
     #[must_use]
     pub fn new(options: &Options) -> Self {
-        Self { key: options.signing_key.clone(), root_ca: Arc::clone(&options.root_ca) }
+        Self {
+            key: options.signing_key.clone(),
+            root_ca: Arc::clone(&options.root_ca),
+            lookups: SortedMap::new(),
+        }
+    }
+
+    /// The cache may not have a new ServiceAccount yet, so only the API server can say that there is
+    /// none. Source: `getServiceAccount`.
+    fn look_up(&mut self, secret: &Arc<Secret>, account: &str, ctx: &Ctx<'_>) -> Plan {
+        let lookup = Lookup { secret: Arc::clone(secret), account: None };
+        self.lookups.insert(key_of(Kind::Secret, &secret.metadata), lookup);
+
+        let account = ObjectKey::new(Kind::ServiceAccount, secret.metadata.namespace(), account);
+        Plan::call(live_get(&account, ctx))
+    }
+
+    fn fill_in(&self, secret: &Secret, account: &ServiceAccount, ctx: &Ctx<'_>) -> Plan {
+        match self.filled(secret, account) {
+            Some(filled) => Plan::call(ctx.request_with(Verb::Update, filled)),
+            None => Plan::none(),
+        }
     }
 
     /// The Secret with its missing fields; `None` when it is complete.
     fn filled(&self, secret: &Secret, account: &ServiceAccount) -> Option<Secret> {
-        let namespace = secret.metadata.namespace();
-        let uid = account.metadata.uid();
         let mut filled = secret.clone();
+
+        // What the Secret has already is kept, so a token stays valid.
         let data = filled.data.get_or_insert_default();
-        let mut fill = |key: &str, make: &dyn Fn() -> String| {
-            if data.get(key).is_none_or(|value| value.0.is_empty()) {
-                data.insert(key.to_owned(), ByteString(make().into_bytes()));
-            }
-        };
         if !self.root_ca.is_empty() {
-            fill("ca.crt", &|| self.root_ca.to_string());
+            fill(data, "ca.crt", || self.root_ca.to_string());
         }
-        fill("namespace", &|| namespace.to_owned());
-        fill("token", &|| self.token(secret, account));
+        fill(data, "namespace", || secret.metadata.namespace().to_owned());
+        fill(data, "token", || self.token(secret, account));
 
         let annotations = filled.metadata.annotations.get_or_insert_default();
-        annotations.insert(ACCOUNT_UID.to_owned(), uid.to_owned());
+        annotations.insert(ACCOUNT_UID.to_owned(), account.metadata.uid().to_owned());
         (filled != *secret).then_some(filled)
     }
 
@@ -69,10 +94,25 @@ impl TokensController {
     }
 }
 
+fn fill(data: &mut BTreeMap<String, ByteString>, key: &str, value: impl FnOnce() -> String) {
+    if data.get(key).is_none_or(|present| present.0.is_empty()) {
+        data.insert(key.to_owned(), ByteString(value().into_bytes()));
+    }
+}
+
 /// The ServiceAccount of a token Secret; `None` for other Secrets.
 fn account_of(secret: &Secret) -> Option<&str> {
     let is_token = secret.type_.as_deref() == Some(TYPE);
-    secret.metadata.annotation(ACCOUNT_NAME).filter(|name| is_token && !name.is_empty())
+    secret
+        .metadata
+        .annotation(well_known::SERVICE_ACCOUNT_NAME_ANNOTATION)
+        .filter(|name| is_token && !name.is_empty())
+}
+
+/// A ServiceAccount that was created again under the same name does not inherit the tokens.
+fn owns(account: &ServiceAccount, secret: &Secret) -> bool {
+    let uid = secret.metadata.annotation(ACCOUNT_UID).unwrap_or_default();
+    uid.is_empty() || uid == account.metadata.uid()
 }
 
 impl Controller for TokensController {
@@ -98,11 +138,7 @@ impl Controller for TokensController {
             let secrets = caches.list::<Secret>(object.namespace());
             let own = secrets.filter(|secret| account_of(secret) == Some(object.name()));
             for secret in own {
-                enqueue.add(ObjectKey::new(
-                    Kind::Secret,
-                    object.namespace(),
-                    secret.metadata.name(),
-                ));
+                enqueue.add(key_of(Kind::Secret, &secret.metadata));
             }
         }
     }
@@ -119,42 +155,91 @@ impl Controller for TokensController {
         };
         let Some(name) = account_of(secret) else { return Plan::none() };
 
-        // A ServiceAccount that was created again under the same name does not inherit the tokens.
-        let wanted = secret.metadata.annotation(ACCOUNT_UID).unwrap_or_default();
-        let account = caches.get::<ServiceAccount>(&key.namespace, name);
-        match account.filter(|account| wanted.is_empty() || account.metadata.uid() == wanted) {
-            Some(account) => match self.filled(secret, account) {
-                Some(filled) => Plan::call(ctx.request_with(Verb::Update, filled)),
-                None => Plan::none(),
-            },
-            None => {
-                let options = DeleteOptions {
-                    uid: Some(secret.metadata.uid().into()),
-                    ..DeleteOptions::default()
-                };
-                let delete =
-                    ctx.request(Verb::Delete, Kind::Secret, &key.namespace).named(key.name.clone());
-                Plan::call(delete.body(Body::Delete(options)))
-            }
+        match caches.get::<ServiceAccount>(&key.namespace, name) {
+            Some(account) if owns(account, secret) => self.fill_in(secret, account, ctx),
+            _ => self.look_up(secret, name, ctx),
         }
     }
 
     fn on_outcome(
         &mut self,
-        _: &ObjectKey,
+        key: &ObjectKey,
         _: &Call,
         outcome: &Outcome,
         _: &mut Recorder,
         _: &mut Ctx<'_>,
     ) -> Verdict {
-        match outcome {
-            Ok(_) => Verdict::Continue,
-            Err(status) if status.is(Reason::NotFound) => Verdict::Drop,
-            Err(_) => Verdict::Retry,
+        let Some(lookup) = self.lookups.get_mut(key) else {
+            return Verdict::from_outcome(outcome, Verdict::Drop);
+        };
+
+        let object = outcome.as_ref().ok().and_then(|response| response.object());
+        lookup.account = object.and_then(|object| object.get::<ServiceAccount>()).cloned();
+        Verdict::from_outcome(outcome, Verdict::Continue)
+    }
+
+    fn next_plan(
+        &mut self,
+        key: &ObjectKey,
+        verdict: Verdict,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
+        let lookup = self.lookups.remove(key).filter(|_| verdict == Verdict::Continue);
+        let Some(Lookup { secret, account }) = lookup else { return Plan::none() };
+
+        match account {
+            Some(account) if owns(&account, &secret) => self.fill_in(&secret, &account, ctx),
+            _ => Plan::call(deletion_by_uid(Kind::Secret, &secret.metadata, ctx)),
         }
     }
 
     fn clone_box(&self) -> Box<dyn Controller> {
         Box::new(self.clone())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use podlab_client::{EffectBuffer, Identity, Payload, Response, Status, User};
+    use podlab_engine::trace::Recording;
+    use podlab_engine::{CauseId, Seed, SimTime, Trace};
+
+    /// The verbs of the requests for a Secret whose ServiceAccount is not in the cache.
+    fn verbs_after(lookup: &Outcome) -> Vec<Verb> {
+        let identity = Identity {
+            actor: "test".into(),
+            user: User::new("test", &[]).into(),
+            agent: "test".into(),
+            host: "test".into(),
+        };
+        let ctx = &mut Ctx {
+            now: SimTime::ZERO,
+            cause: CauseId::NONE,
+            random: &mut Seed(1).stream("test"),
+            trace: &mut Trace::new(Recording::On),
+            identity: &identity,
+            desk: &mut EffectBuffer::default(),
+        };
+        let recorder = &mut Recorder::new("test");
+        let secret = Arc::new(Secret::default());
+        let key = key_of(Kind::Secret, &secret.metadata);
+
+        let mut controller = TokensController::new(&Options::default());
+        let first = controller.look_up(&secret, "robot", ctx);
+        let verdict = controller.on_outcome(&key, &first.stages[0][0], lookup, recorder, ctx);
+        let second = controller.next_plan(&key, verdict, recorder, ctx);
+        first.stages.iter().chain(&second.stages).flatten().map(|call| call.request.verb).collect()
+    }
+
+    #[test]
+    fn a_token_is_deleted_only_if_the_server_lacks_its_account() {
+        let payload = Payload::Object(ServiceAccount::default().into());
+        let found = Ok(Response { payload, warnings: Vec::new(), is_new: false });
+        assert_eq!(verbs_after(&found), [Verb::Get, Verb::Update]);
+
+        let missing = Err(Status::not_found(Kind::ServiceAccount, "robot").into());
+        assert_eq!(verbs_after(&missing), [Verb::Get, Verb::Delete]);
     }
 }

@@ -3,29 +3,32 @@
 //!
 //! Models `pkg/controller/volume/pvcprotection` and `pkg/controller/volume/pvprotection`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
     Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Payload, Plan, Recorder, Request, Verb,
     Verdict,
 };
+use podlab_engine::SortedMap;
 use podlab_model::claim::name_for;
 use podlab_model::core::{PersistentVolume, PersistentVolumeClaim};
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource};
 
+use crate::calls::tagged_call;
+
 /// The finalizers. Source: `pkg/volume/util/finalizer.go`.
 const CLAIM_FINALIZER: &str = "kubernetes.io/pvc-protection";
 const VOLUME_FINALIZER: &str = "kubernetes.io/pv-protection";
 
+/// The tag of the call that lists the Pods.
 const LIST: u64 = 1;
 
 /// Keeps a claim while a Pod uses it.
 #[derive(Clone, Debug, Default)]
 pub struct ClaimProtection {
     /// Claims whose Pods are being listed from the API server.
-    pending: BTreeMap<ObjectKey, Arc<PersistentVolumeClaim>>,
+    pending: SortedMap<ObjectKey, Arc<PersistentVolumeClaim>>,
 }
 
 /// Keeps a volume while it is bound.
@@ -91,8 +94,7 @@ impl Controller for ClaimProtection {
 
         // The cache may not have the newest Pods.
         self.pending.insert(key.clone(), Arc::clone(claim));
-        let request = ctx.request(Verb::List, Kind::Pod, &key.namespace);
-        Plan::none().stage(vec![Call { request, tag: LIST }])
+        tagged_call(ctx.request(Verb::List, Kind::Pod, &key.namespace), LIST)
     }
 
     fn on_outcome(
@@ -111,7 +113,7 @@ impl Controller for ClaimProtection {
         {
             self.pending.remove(key);
         }
-        verdict(outcome)
+        Verdict::from_outcome(outcome, Verdict::Continue)
     }
 
     fn next_plan(
@@ -199,10 +201,6 @@ where
     ctx.request_with(Verb::Update, object)
 }
 
-fn verdict(outcome: &Outcome) -> Verdict {
-    Verdict::from_outcome(outcome, Verdict::Continue)
-}
-
 /// The claims that a Pod names, and those of its ephemeral volumes.
 fn claims_of(pod: &Pod) -> impl Iterator<Item = String> {
     pod.spec.volumes.iter().flatten().filter_map(|volume| name_for(pod, volume))
@@ -251,8 +249,10 @@ mod tests {
     fn claim_of(pod: &Pod) -> PersistentVolumeClaim {
         let mut claim = PersistentVolumeClaim::default();
         claim.metadata.name = Some("web-scratch".into());
-        claim.metadata.owner_references =
-            Some(vec![podlab_model::meta::controller_reference(Kind::Pod, &pod.metadata)]);
+        claim.metadata.owner_references = Some(vec![podlab_model::meta::controller_reference(
+            Kind::Pod,
+            pod.metadata.expanded(),
+        )]);
         claim
     }
 
@@ -262,11 +262,11 @@ mod tests {
         let claim = claim_of(&pod);
         assert!(uses(&pod, &claim));
 
-        pod.metadata.deletion_timestamp =
+        pod.metadata.make_mut().deletion_timestamp =
             Some(podlab_model::time::time(podlab_engine::SimTime::ZERO));
-        pod.metadata.deletion_grace_period_seconds = Some(30);
+        pod.metadata.make_mut().deletion_grace_period_seconds = Some(30);
         assert!(uses(&pod, &claim));
-        pod.metadata.deletion_grace_period_seconds = Some(0);
+        pod.metadata.make_mut().deletion_grace_period_seconds = Some(0);
         assert!(!uses(&pod, &claim));
     }
 

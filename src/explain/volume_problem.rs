@@ -4,7 +4,7 @@ use podlab_model::core::{Event, PersistentVolumeClaim};
 use podlab_model::csi_migration::{ZONE_LABEL, driver_of};
 use podlab_model::node_selector::NodeTerms;
 use podlab_model::storage::{CSIDriver, StorageClass};
-use podlab_model::{Meta, Object, Pod, PodPhase, Resource, claim};
+use podlab_model::{Meta, Object, Pod, PodPhase, Resource, claim, well_known};
 use podlab_storage::Driver;
 use podlab_storage::attach_detach::is_ready;
 pub use podlab_storage::plugin::removed::{RemovedType, Successor};
@@ -91,13 +91,12 @@ impl VolumeChain<'_> {
         let pod = self
             .user
             .filter(|(pod, _)| pod.has_phase(PodPhase::Pending))
-            .map(|(pod, _)| &*pod.metadata);
+            .map(|(pod, _)| pod.metadata.expanded());
         // An unbound claim explains more than the Pod that waits for it.
         let uid = &claim.or(pod)?.uid;
 
         let own =
             events.iter().filter_map(Event::of).filter(|event| event.involved_object.uid == *uid);
-        let is_warning = |event: &Event| event.type_.as_deref() == Some("Warning");
         let relevant = own.filter(|event| claim.is_some() || is_warning(event));
         let last = relevant.max_by_key(|event| (is_warning(event), event.metadata.revision()))?;
         Some(format!("{}: {}", last.reason.as_ref()?, last.message.as_ref()?))
@@ -124,7 +123,7 @@ impl VolumeChain<'_> {
 
         // Such a class provisions only after the scheduler has chosen a node for the Pod.
         let is_delayed = class.volume_binding_mode.as_deref() == Some("WaitForFirstConsumer")
-            && claim.metadata.annotation("volume.kubernetes.io/selected-node").is_none();
+            && claim.metadata.annotation(well_known::SELECTED_NODE_ANNOTATION).is_none();
         match driver_of(&class.provisioner) {
             _ if is_delayed && self.user.is_none() => Some(VolumeProblem::AwaitsConsumer),
             "kubernetes.io/no-provisioner" => Some(VolumeProblem::NoVolume),
@@ -136,16 +135,18 @@ impl VolumeChain<'_> {
     }
 
     fn missing_driver(&self, name: &str) -> Option<VolumeProblem> {
-        let is_installed = |driver| {
-            driver == Driver::BuiltIn || read::<CSIDriver>(self.cluster, "", name).is_some()
+        let is_installed = match Driver::named(name) {
+            Some(Driver::BuiltIn) => true,
+            Some(_) => read::<CSIDriver>(self.cluster, "", name).is_some(),
+            None => false,
         };
-        (!Driver::named(name).is_some_and(is_installed))
-            .then(|| VolumeProblem::DriverMissing(name.to_owned()))
+        (!is_installed).then(|| VolumeProblem::DriverMissing(name.to_owned()))
     }
 
     fn volume_problem(&self) -> Option<VolumeProblem> {
         let Some(volume) = &self.spec else {
-            return RemovedType::of_inline(self.user?.1).map(VolumeProblem::Removed);
+            let (_, inline) = self.user?;
+            return RemovedType::of_inline(inline).map(VolumeProblem::Removed);
         };
 
         if matches!(self.persistent.as_deref().and_then(phase_of), Some("Released" | "Failed")) {
@@ -182,6 +183,7 @@ impl VolumeChain<'_> {
             return Some(VolumeProblem::OtherZone(zone.to_owned()));
         }
 
+        // Most disks attach to one node at a time, so another node has to let go of it first.
         Some(match holder.filter(|_| !volume.allows_multi_attach()) {
             Some(holder) if is_ready(&holder) => {
                 VolumeProblem::HeldBy(holder.metadata.name().to_owned())
@@ -220,4 +222,8 @@ impl VolumeChain<'_> {
 
 fn is_bound(claim: &PersistentVolumeClaim) -> bool {
     claim.status.as_ref().and_then(|status| status.phase.as_deref()) == Some("Bound")
+}
+
+fn is_warning(event: &Event) -> bool {
+    event.type_.as_deref() == Some("Warning")
 }

@@ -1,16 +1,17 @@
 //! Passes request outcomes, timers and events of the machine to the part of the kubelet that waits
 //! for them.
 
-use podlab_client::{Ctx, EventType, Outcome, Timer};
+use podlab_client::{CauseDetail, Ctx, EventType, Outcome, Timer};
 use podlab_engine::CauseId;
-use podlab_machine::MachineEventKind;
+use podlab_machine::{ContainerId, MachineEventKind};
 
 use crate::container::hook::{HookResult, HookRun};
 use crate::host::Host;
 use crate::kubelet::{Kubelet, scope};
-use crate::pod::worker::Stage;
+use crate::pod::worker::{PodWorker, Stage};
 use crate::server::streams::{self, StreamId};
-use crate::shared::{Call, Requester, purpose};
+use crate::shared::{Call, Requester, Scope, purpose};
+use crate::status::first_status;
 use crate::{eviction, probe, static_pods};
 
 impl Kubelet {
@@ -64,11 +65,13 @@ impl Kubelet {
                     ctx.cause = cause;
                     self.with_worker(number, host, ctx, |worker, scope| worker.sync(scope));
                 }
-                if ctx.is_fast_start() {
+
+                // New images are otherwise reported with the next renewal of the Lease.
+                if ctx.tuning().image_report.is_skipped() {
                     self.node_status.report_image_changes(&mut scope(&mut self.shared, host, ctx));
                 }
             }
-            purpose::FIRST_STATUS => self.publish_silent(host, ctx),
+            purpose::FIRST_STATUS => self.publish_held_back(host, ctx),
             purpose::PROBE => {
                 if let Some((number, slot, kind)) = probe::parse_timer_number(timer.number) {
                     ctx.cause = CauseId::NONE;
@@ -89,11 +92,8 @@ impl Kubelet {
             }
             purpose::SHUTDOWN => {
                 let mut scope = scope(&mut self.shared, host, ctx);
-                let terminations = self
-                    .shutdown
-                    .as_mut()
-                    .map(|shutdown| shutdown.check(&self.workers, &mut scope));
-                for (number, termination) in terminations.unwrap_or_default() {
+                let Some(shutdown) = &mut self.shutdown else { return };
+                for (number, termination) in shutdown.check(&self.workers, &mut scope) {
                     self.with_worker(number, host, ctx, |worker, scope| {
                         worker.kill_pod(termination, scope)
                     });
@@ -112,16 +112,8 @@ impl Kubelet {
         }
     }
 
-    fn publish_silent(&mut self, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
-        let (due, later): (Vec<_>, Vec<_>) = self
-            .shared
-            .silent
-            .iter()
-            .map(|(number, at)| (*number, *at))
-            .partition(|(_, at)| *at <= ctx.now);
-        self.shared.silent = later.into_iter().collect();
-
-        for (number, _) in due {
+    fn publish_held_back(&mut self, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
+        for number in first_status::take_due(&mut self.shared, ctx.now) {
             self.with_worker(number, host, ctx, |worker, scope| {
                 if worker.stage == Stage::Sync {
                     worker.publish(scope);
@@ -135,6 +127,7 @@ impl Kubelet {
         let mut scope = scope(&mut self.shared, host, ctx);
         let before = scope.shared.pressure;
         let victims = self.eviction.synchronize(&mut self.workers, &mut scope);
+        // The node controller taints the node by its conditions, which keeps new Pods away.
         if scope.shared.pressure != before {
             self.node_status.report(&mut scope);
         }
@@ -156,14 +149,16 @@ impl Kubelet {
         match event {
             MachineEventKind::ImagePulled { pull, .. }
             | MachineEventKind::ImagePullFailed { pull, .. } => {
+                // The pull may be one of the kubelet before a restart.
                 let Some(number) = owners.pulls.remove(pull) else { return };
                 self.with_worker(number, host, ctx, |worker, scope| worker.on_pull(event, scope));
             }
             MachineEventKind::ContainerExited { container, exit } => {
                 let Some(number) = owners.containers.get(container).copied() else { return };
                 self.with_worker(number, host, ctx, |worker, scope| {
-                    let text = format!("exit code {} ({})", exit.code, exit.reason.as_str());
-                    scope.ctx.record("container exited", worker.path(), text);
+                    let reason = exit.reason.as_str();
+                    let detail = CauseDetail::ContainerExited { code: exit.code, reason };
+                    scope.ctx.record_detail(worker.path(), detail);
                     worker.on_exit(*container, scope);
                 });
             }
@@ -190,7 +185,7 @@ impl Kubelet {
             MachineEventKind::NotModelled { container, note } => {
                 let Some(number) = owners.containers.get(container).copied() else { return };
                 self.with_worker(number, host, ctx, |worker, scope| {
-                    worker.note_not_modelled(*container, note, scope)
+                    note_not_modelled(worker, *container, note, scope)
                 });
             }
             MachineEventKind::ContainerStarted { .. }
@@ -224,4 +219,16 @@ impl Kubelet {
             Requester::Session(stream) => self.shared.streams.on_exec(stream, event),
         }
     }
+}
+
+/// Writes an Event about something in a container that podlab does not simulate.
+pub(crate) fn note_not_modelled(
+    worker: &PodWorker,
+    id: ContainerId,
+    note: &str,
+    scope: &mut Scope<'_, '_>,
+) {
+    let Some(slot) = worker.slots.iter().find(|slot| slot.current == Some(id)) else { return };
+    let message = format!("podlab: {note}");
+    scope.container_event(&worker.pod, slot, EventType::Normal, "NotModelled", message);
 }

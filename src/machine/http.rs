@@ -1,5 +1,10 @@
 //! HTTP/1.1 as text, for clients and servers in containers: request lines, status lines and query
 //! strings.
+//!
+//! The text comes from what a learner types into `nc`, so it is read leniently: a head needs no
+//! empty line after it, and a line that is no header is skipped. `httparse` refuses both.
+
+use percent_encoding::percent_decode_str;
 
 use crate::cri::{HttpRequest, HttpResponse};
 use crate::guest::CommandError;
@@ -9,11 +14,13 @@ pub fn parse_request(port: u16, bytes: &[u8]) -> Option<HttpRequest> {
     let text = std::str::from_utf8(bytes).ok()?;
     let (head, body) =
         text.split_once("\r\n\r\n").or_else(|| text.split_once("\n\n")).unwrap_or((text, ""));
+
     let mut lines = head.lines();
     let [method, path, "HTTP/1.0" | "HTTP/1.1"] = lines.next()?.split(' ').collect::<Vec<_>>()[..]
     else {
         return None;
     };
+
     let headers = lines.filter_map(parse_header).collect();
     Some(HttpRequest {
         method: method.into(),
@@ -23,7 +30,7 @@ pub fn parse_request(port: u16, bytes: &[u8]) -> Option<HttpRequest> {
     })
 }
 
-/// Requests in other protocols have no such path.
+/// Whether it is HTTP at all. Requests in other protocols have no path that starts with a slash.
 pub fn is_http(request: &HttpRequest) -> bool {
     request.path.starts_with('/')
 }
@@ -33,13 +40,10 @@ pub fn format_request(request: &HttpRequest) -> Vec<u8> {
     if !is_http(request) {
         return request.body.clone();
     }
-    let headers: String =
-        request.headers.iter().map(|(name, value)| format!("{name}: {value}\r\n")).collect();
-    [
-        format!("{} {} HTTP/1.1\r\n{headers}\r\n", request.method, request.path).as_bytes(),
-        &request.body,
-    ]
-    .concat()
+
+    let headers = format_headers(&request.headers);
+    let head = format!("{} {} HTTP/1.1\r\n{headers}\r\n", request.method, request.path);
+    [head.as_bytes(), &request.body].concat()
 }
 
 /// `None` unless the bytes begin with a status line.
@@ -47,6 +51,8 @@ pub fn parse_response(bytes: &[u8]) -> Option<HttpResponse> {
     let text = String::from_utf8_lossy(bytes);
     let mut lines = text.split_inclusive('\n');
     let status = lines.next()?.strip_prefix("HTTP/")?.split_whitespace().nth(1)?.parse().ok()?;
+
+    // `format_head` adds the true length, so the one that was sent would be a second.
     let headers = lines
         .by_ref()
         .map_while(parse_header)
@@ -59,10 +65,13 @@ pub fn parse_header(line: &str) -> Option<(String, String)> {
     line.split_once(':').map(|(name, value)| (name.to_owned(), value.trim().to_owned()))
 }
 
+fn format_headers(headers: &[(String, String)]) -> String {
+    headers.iter().map(|(name, value)| format!("{name}: {value}\r\n")).collect()
+}
+
 /// The status line, the headers and the empty line after them.
 pub fn format_head(response: &HttpResponse) -> String {
-    let headers: String =
-        response.headers.iter().map(|(name, value)| format!("{name}: {value}\r\n")).collect();
+    let headers = format_headers(&response.headers);
     let status = response.status;
     let length = response.body.len();
     format!(
@@ -96,24 +105,12 @@ pub fn parameter(request: &HttpRequest, name: &str) -> String {
 
 /// In a path, unlike in a query, `+` is no space.
 pub fn decode_path(path: &str) -> String {
-    url_decode(&path.replace('+', "%2B"))
+    percent_decode_str(path).decode_utf8_lossy().into_owned()
 }
 
+/// Decodes a part of a query. A `%` without two hexadecimal digits stays as it is.
 pub fn url_decode(text: &str) -> String {
-    let mut bytes = Vec::new();
-    let mut rest = text.bytes();
-    while let Some(byte) = rest.next() {
-        bytes.push(match byte {
-            b'+' => b' ',
-            b'%' => {
-                let digits: Vec<u8> = rest.by_ref().take(2).collect();
-                let digits = String::from_utf8_lossy(&digits).into_owned();
-                u8::from_str_radix(&digits, 16).unwrap_or(b'%')
-            }
-            other => other,
-        });
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
+    decode_path(&text.replace('+', " "))
 }
 
 pub fn reason_phrase(status: u16) -> &'static str {
@@ -148,6 +145,7 @@ pub fn split_url(url: &str) -> Result<(String, u16, String, bool), CommandError>
         Some(rest) => (rest, true),
         None => (url.strip_prefix("http://").unwrap_or(url), false),
     };
+
     let (place, path) = rest.split_at(rest.find(['/', '?']).unwrap_or(rest.len()));
     let path = if path.starts_with('/') { path.to_owned() } else { format!("/{path}") };
     let (name, port) = match place.rsplit_once(':') {
@@ -155,4 +153,16 @@ pub fn split_url(url: &str) -> Result<(String, u16, String, bool), CommandError>
         None => (place, if is_secure { 443 } else { 80 }),
     };
     Ok((name.to_owned(), port, path, is_secure))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_stray_percent_sign_swallows_nothing() {
+        assert_eq!(url_decode("a+b%2Bc%C3%A4"), "a b+cä");
+        assert_eq!(url_decode("100%+sure"), "100% sure");
+        assert_eq!(decode_path("/a+b/50%.txt"), "/a+b/50%.txt");
+    }
 }

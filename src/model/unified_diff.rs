@@ -3,9 +3,9 @@
 //! [`unified`] finds a minimal diff, as `diff` does; [`unified_difflib`] prefers long matching
 //! blocks.
 
-use std::collections::BTreeMap;
 use std::ops::Range;
 
+use podlab_engine::SortedMap;
 use similar::{Algorithm, DiffTag};
 
 /// Unchanged lines around a change.
@@ -58,13 +58,10 @@ fn format_hunks(edits: &[(Edit, &str)]) -> String {
 }
 
 fn write_hunk(edits: &[(Edit, &str)], from: usize, to: usize, text: &mut String) {
-    let lines = |range: std::ops::Range<usize>, other: Edit| {
-        edits.get(range).unwrap_or_default().iter().filter(|(edit, _)| *edit != other).count()
-    };
-    let old_before = lines(0..from, Edit::Added);
-    let new_before = lines(0..from, Edit::Removed);
-    let old = lines(from..to, Edit::Added);
-    let new = lines(from..to, Edit::Removed);
+    let old_before = count_without(&edits[..from], Edit::Added);
+    let new_before = count_without(&edits[..from], Edit::Removed);
+    let old = count_without(&edits[from..to], Edit::Added);
+    let new = count_without(&edits[from..to], Edit::Removed);
 
     text.push_str(&format!("@@ -{},{old} +{},{new} @@\n", old_before + 1, new_before + 1));
     for (edit, line) in &edits[from..to] {
@@ -78,8 +75,18 @@ fn write_hunk(edits: &[(Edit, &str)], from: usize, to: usize, text: &mut String)
     }
 }
 
+/// The lines of one side: those that are not only on the other.
+fn count_without(edits: &[(Edit, &str)], other_side: Edit) -> usize {
+    edits.iter().filter(|(edit, _)| *edit != other_side).count()
+}
+
+fn unchanged(lines: &[String]) -> impl Iterator<Item = (Edit, &str)> {
+    lines.iter().map(|line| (Edit::Unchanged, line.as_str()))
+}
+
 /// The edit script from the longest common subsequence.
 fn lcs_edits<'a>(old: &'a [String], new: &'a [String]) -> Vec<(Edit, &'a str)> {
+    // Most changes are small, so the equal ends are cut off before the quadratic part.
     let prefix = old.iter().zip(new).take_while(|(one, other)| one == other).count();
     let old_rest = &old[prefix..];
     let new_rest = &new[prefix..];
@@ -88,7 +95,6 @@ fn lcs_edits<'a>(old: &'a [String], new: &'a [String]) -> Vec<(Edit, &'a str)> {
     let old_middle = &old_rest[..old_rest.len() - suffix];
     let new_middle = &new_rest[..new_rest.len() - suffix];
 
-    let unchanged = |lines: &'a [String]| lines.iter().map(|line| (Edit::Unchanged, line.as_str()));
     let mut edits: Vec<_> = unchanged(&old[..prefix]).collect();
     if old_middle.len().saturating_mul(new_middle.len()) <= TABLE_CELLS_MAX {
         diff_by_table(old_middle, new_middle, &mut edits);
@@ -156,12 +162,12 @@ const AUTOJUNK_MIN_LINES: usize = 200;
 struct Matcher<'a> {
     old: &'a [String],
     new: &'a [String],
-    positions: BTreeMap<&'a str, Vec<usize>>,
+    positions: SortedMap<&'a str, Vec<usize>>,
 }
 
 impl<'a> Matcher<'a> {
     fn new(old: &'a [String], new: &'a [String]) -> Self {
-        let mut positions: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+        let mut positions: SortedMap<&str, Vec<usize>> = SortedMap::new();
         for (index, line) in new.iter().enumerate() {
             positions.entry(line).or_default().push(index);
         }
@@ -181,9 +187,7 @@ impl<'a> Matcher<'a> {
         }
 
         self.compare(old.start..at_old, new.start..at_new, edits);
-        edits.extend(
-            self.old[at_old..at_old + length].iter().map(|line| (Edit::Unchanged, line.as_str())),
-        );
+        edits.extend(unchanged(&self.old[at_old..at_old + length]));
         self.compare(at_old + length..old.end, at_new + length..new.end, edits);
     }
 
@@ -194,9 +198,9 @@ impl<'a> Matcher<'a> {
         let mut length = 0;
 
         // `runs[j]` is the length of the match that ends at `new[j]` and `old[i - 1]`.
-        let mut runs: BTreeMap<usize, usize> = BTreeMap::new();
+        let mut runs: SortedMap<usize, usize> = SortedMap::new();
         for i in old.clone() {
-            let mut next = BTreeMap::new();
+            let mut next = SortedMap::new();
             let positions = self.positions.get(self.old[i].as_str()).into_iter().flatten();
             for j in positions.copied().filter(|j| new.contains(j)) {
                 let run = j.checked_sub(1).and_then(|before| runs.get(&before)).unwrap_or(&0) + 1;

@@ -1,14 +1,13 @@
 //! The Services, endpoints and nodes as watched by kube-proxy and the cluster DNS.
 
-use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::sync::Arc;
 
 use podlab_client::{Component, Ctx, Delta, Incoming, Informer};
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_model::core::{Node, Service};
 use podlab_model::discovery::EndpointSlice;
-use podlab_model::{Kind, Meta, Resource};
+use podlab_model::{Kind, Meta, Resource, well_known};
 
 use super::endpoint::{Endpoints, SliceIndex};
 use super::proxy::affinity::AffinityTable;
@@ -23,7 +22,6 @@ pub const CLUSTER_DOMAIN: &str = "cluster.local";
 /// The address of `kube-dns`. Source: kubeadm gives DNS the tenth address of the Service network
 /// 10.96.0.0/12.
 pub const CLUSTER_DNS: IpAddr = IpAddr::V4(std::net::Ipv4Addr::new(10, 96, 0, 10));
-const ZONE: &str = "topology.kubernetes.io/zone";
 /// The endpoints of a typical Service, as in the default of `podlab proxies`.
 const TYPICAL_ENDPOINTS: u64 = 10;
 
@@ -35,17 +33,17 @@ pub struct Network {
     table: ServiceTable,
     removed_endpoints: RemovedEndpoints,
     slice_index: SliceIndex,
-    node_by_ip: BTreeMap<IpAddr, Arc<str>>,
+    node_by_ip: SortedMap<IpAddr, Arc<str>>,
     /// Nodes by Pod CIDR, keyed by the first three octets of the /24.
-    node_by_range: BTreeMap<[u8; 3], Arc<str>>,
-    zones: BTreeMap<Arc<str>, Arc<str>>,
+    node_by_range: SortedMap<[u8; 3], Arc<str>>,
+    zones: SortedMap<Arc<str>, Arc<str>>,
     proxy: ProxySpec,
     /// The mode with which each node last started a kube-proxy Pod.
-    started_modes: BTreeMap<Arc<str>, Mode>,
+    started_modes: SortedMap<Arc<str>, Mode>,
     /// The maximum delay before a kube-proxy starts to sync a change.
     lag: SimDuration,
     /// The stop times of kube-proxies that are down; their rules are frozen.
-    stopped: BTreeMap<Arc<str>, SimTime>,
+    stopped: SortedMap<Arc<str>, SimTime>,
     affinity: AffinityTable,
     pub conntrack: Conntrack,
 }
@@ -61,14 +59,14 @@ impl Network {
             table: ServiceTable::default(),
             removed_endpoints: RemovedEndpoints::default(),
             slice_index: SliceIndex::default(),
-            node_by_ip: BTreeMap::new(),
-            node_by_range: BTreeMap::new(),
-            zones: BTreeMap::new(),
+            node_by_ip: SortedMap::new(),
+            node_by_range: SortedMap::new(),
+            zones: SortedMap::new(),
             conntrack: Conntrack::new(proxy.conntrack_max),
             proxy,
-            started_modes: BTreeMap::new(),
+            started_modes: SortedMap::new(),
             lag,
-            stopped: BTreeMap::new(),
+            stopped: SortedMap::new(),
             affinity: AffinityTable::default(),
         }
     }
@@ -107,6 +105,7 @@ impl Network {
     pub fn start_proxy_in_mode(&mut self, node: &Arc<str>, mode: Mode) {
         self.start_proxy(node);
         self.started_modes.insert(Arc::clone(node), mode);
+        // A node that was deleted must not hold the change up.
         self.started_modes.retain(|node, _| self.nodes.store().get("", node).is_some());
         if self.started_modes.values().all(|other| *other == mode) {
             self.proxy.mode = mode;
@@ -212,7 +211,9 @@ impl Network {
         if !delta.is_removal() {
             self.node_by_ip.extend(internal_ips(node).map(|ip| (ip, Arc::clone(&name))));
             self.node_by_range.extend(pod_ranges(node).map(|range| (range, Arc::clone(&name))));
-            self.zones.extend(node.metadata.label(ZONE).map(|zone| (name, zone.into())));
+            self.zones.extend(
+                node.metadata.label(well_known::ZONE_LABEL).map(|zone| (name, zone.into())),
+            );
         }
     }
 

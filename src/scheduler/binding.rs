@@ -3,11 +3,12 @@
 //!
 //! Models `bindingCycle` of `pkg/scheduler/schedule_one.go` and `plugins/defaultbinder`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_client::{Body, CallId, Ctx, EventType, Outcome, Reason, Subresource, Timer, Verb};
-use podlab_engine::SimDuration;
+use podlab_client::{
+    Body, CallId, CauseDetail, Ctx, EventType, Outcome, Reason, Subresource, Timer, Verb,
+};
+use podlab_engine::{SimDuration, SortedMap};
 use podlab_model::{Kind, Object};
 
 use super::component::{Scheduler, TIMER_BINDING};
@@ -22,16 +23,17 @@ const VOLUME_TIMEOUT: SimDuration = SimDuration::from_secs(600);
 #[derive(Clone, Debug, Default)]
 pub(super) struct Bindings {
     /// Pods that wait for their volumes, by UID.
-    waiting: BTreeMap<Arc<str>, Binding>,
+    waiting: SortedMap<Arc<str>, Binding>,
     /// Requests that bind volumes, each with the UID of its Pod.
-    writes: BTreeMap<CallId, Arc<str>>,
+    writes: SortedMap<CallId, Arc<str>>,
     /// Requests that bind Pods.
-    sent: BTreeMap<CallId, Binding>,
+    sent: SortedMap<CallId, Binding>,
     last_number: u64,
 }
 
 #[derive(Clone, Debug)]
 struct Binding {
+    /// Tells the timer of this binding from that of an earlier one of the same Pod.
     number: u64,
     queued: QueuedPod,
     node: Arc<str>,
@@ -53,11 +55,8 @@ impl Scheduler {
         let pod = &binding.queued.info;
 
         if ctx.trace.is_recording() {
-            ctx.record(
-                "bind",
-                Object::from(Arc::clone(&pod.pod)).key().path(),
-                format!("to {}", binding.node),
-            );
+            let path = Object::from(Arc::clone(&pod.pod)).key().path();
+            ctx.record_detail(path, CauseDetail::Bound { node: Arc::clone(&binding.node) });
         }
 
         if self.are_volumes_bound(&binding.reservation) {
@@ -78,11 +77,15 @@ impl Scheduler {
         self.bindings.waiting.insert(Arc::clone(&binding.queued.info.uid), binding);
     }
 
+    /// Binds the Pods whose volumes have been bound meanwhile.
     pub(super) fn advance_bindings(&mut self, ctx: &mut Ctx<'_>) {
-        let is_ready =
-            |(_, binding): &(&Arc<str>, &Binding)| self.are_volumes_bound(&binding.reservation);
-        let ready: Vec<Arc<str>> =
-            self.bindings.waiting.iter().filter(is_ready).map(|(uid, _)| Arc::clone(uid)).collect();
+        let mut ready = Vec::new();
+        for (uid, binding) in &self.bindings.waiting {
+            if self.are_volumes_bound(&binding.reservation) {
+                ready.push(Arc::clone(uid));
+            }
+        }
+
         for uid in ready {
             if let Some(binding) = self.bindings.waiting.remove(&uid) {
                 self.send_binding(binding, ctx);
@@ -111,6 +114,8 @@ impl Scheduler {
         }
 
         let Some(binding) = self.bindings.sent.remove(&call) else { return false };
+
+        // In the trace, what follows belongs to the reason why the Pod was scheduled.
         ctx.cause = binding.queued.cause;
         match outcome {
             Ok(_) => {
@@ -202,12 +207,8 @@ impl Scheduler {
     }
 
     fn are_volumes_bound(&self, reservation: &VolumeReservation) -> bool {
-        let points = self
-            .algorithm
-            .profiles
-            .first()
-            .plugins()
-            .filter_map(|(_, plugin)| plugin.as_pre_bind());
-        points.into_iter().all(|point| point.is_done(reservation, &self.cache.snapshot.volumes))
+        let profile = self.algorithm.profiles.first();
+        let mut points = profile.plugins().filter_map(|(_, plugin)| plugin.as_pre_bind());
+        points.all(|point| point.is_done(reservation, &self.cache.snapshot.volumes))
     }
 }

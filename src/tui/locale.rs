@@ -103,9 +103,9 @@ fn bundle(language: Language) -> FluentBundle<FluentResource> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use std::collections::BTreeSet;
+    use podlab_engine::SortedSet;
 
-    fn ids(language: Language) -> BTreeSet<&'static str> {
+    fn ids(language: Language) -> SortedSet<&'static str> {
         let is_id = |line: &&str| line.starts_with(|first: char| first.is_ascii_lowercase());
         source(language).lines().filter(is_id).filter_map(|line| line.split(" =").next()).collect()
     }
@@ -113,8 +113,13 @@ mod tests {
     #[test]
     fn every_text_exists_in_every_language() {
         for language in [Language::TraditionalChinese, Language::SimplifiedChinese] {
-            let missing: Vec<_> =
-                ids(Language::English).symmetric_difference(&ids(language)).copied().collect();
+            let english = ids(Language::English);
+            let translated = ids(language);
+            let missing: Vec<_> = english
+                .difference(&translated)
+                .chain(translated.difference(&english))
+                .copied()
+                .collect();
             assert_eq!(missing, Vec::<&str>::new(), "{language}");
         }
     }

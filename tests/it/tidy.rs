@@ -3,6 +3,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use podlab::engine::Sort;
+
 /// The parts of a cluster that talk to each other through the API server alone.
 const COMPONENTS: &[&str] =
     &["scheduler", "controllers", "kubelet", "network", "storage", "monitoring"];
@@ -17,7 +19,7 @@ fn sources(folder: &Path) -> Vec<PathBuf> {
     let mut found = Vec::new();
     let mut entries: Vec<_> =
         fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
-    entries.sort();
+    entries.stable_sort();
     for path in entries {
         if path.is_dir() {
             found.extend(sources(&path));
@@ -90,6 +92,26 @@ fn a_file_says_what_it_is_and_stays_small() {
         if lines > LINES_MAX && !LONG_FILES.iter().any(|(name, _)| *name == relative) {
             violations.push(format!(
                 "{relative}: {lines} lines; split it along its nouns (tests into tests.rs first)"
+            ));
+        }
+    }
+    assert_no_violations(&violations);
+}
+
+/// `test = false` saves building a test binary, and would hide a unit test that is added later.
+#[test]
+fn a_crate_without_a_test_binary_has_no_unit_test() {
+    let mut violations = Vec::new();
+    for path in sources(&root().join("src")) {
+        let mut manifests = path.ancestors().map(|folder| folder.join("Cargo.toml"));
+        let manifest = manifests.find(|manifest| manifest.is_file()).unwrap();
+
+        let has_no_binary = fs::read_to_string(&manifest).unwrap().contains("\ntest = false");
+        if has_no_binary && fs::read_to_string(&path).unwrap().contains("#[test]") {
+            violations.push(format!(
+                "{} has a test; remove `test = false` from {}",
+                path.display(),
+                manifest.display()
             ));
         }
     }

@@ -11,8 +11,7 @@ use podlab::session::{
     TimedEvent, Why,
 };
 
-use crate::harness::{apply_ok, kubectl_ok, wait};
-use crate::workloads::settled_cluster;
+use crate::harness::{apply_ok, kubectl_ok, settled_cluster, wait};
 
 const WEB: &str = "apiVersion: apps/v1
 kind: Deployment
@@ -32,7 +31,7 @@ fn pods(cluster: &Cluster) -> Vec<String> {
         .objects(Kind::Pod)
         .iter()
         .filter_map(Pod::of)
-        .filter_map(|pod| pod.metadata.name.clone())
+        .filter_map(|pod| pod.metadata.expanded().name.clone())
         .collect()
 }
 

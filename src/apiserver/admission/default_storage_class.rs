@@ -4,16 +4,16 @@
 //! `plugin/pkg/admission/storage/storageclass/setdefault/admission.go`,
 //! `component-helpers/storage/volume`.
 
-use podlab_model::Meta;
 use podlab_model::core::PersistentVolumeClaim;
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::storage::StorageClass;
+use podlab_model::{Meta, well_known};
 
 use super::{AdmissionCtx, lookup_all};
 
 const IS_DEFAULT_ANNOTATIONS: [&str; 2] = [
-    "storageclass.kubernetes.io/is-default-class",
-    "storageclass.beta.kubernetes.io/is-default-class",
+    well_known::DEFAULT_STORAGE_CLASS_ANNOTATION,
+    well_known::BETA_DEFAULT_STORAGE_CLASS_ANNOTATION,
 ];
 
 pub(super) fn admit(claim: &mut PersistentVolumeClaim, ctx: &AdmissionCtx<'_>) {
@@ -33,9 +33,9 @@ pub(super) fn newest_default<'a>(
     classes: impl Iterator<Item = &'a ObjectMeta>,
     annotations: &[&str],
 ) -> Option<String> {
-    let is_default =
-        |class: &&ObjectMeta| annotations.iter().any(|one| class.annotation(one) == Some("true"));
-    let newest = classes.filter(is_default).min_by(|one, other| {
+    let defaults =
+        classes.filter(|class| annotations.iter().any(|key| class.annotation(key) == Some("true")));
+    let newest = defaults.min_by(|one, other| {
         let age = other.created_at().cmp(&one.created_at());
         age.then_with(|| one.name().cmp(other.name()))
     });

@@ -6,18 +6,19 @@
 use crate::stored::Stored;
 use podlab_etcd::Store;
 use podlab_model::core::Node;
-use podlab_model::{Meta, Pod};
+use podlab_model::{Meta, Pod, well_known};
 
 use super::lookup;
 
-const LABELS: [&str; 2] = ["topology.kubernetes.io/zone", "topology.kubernetes.io/region"];
+const LABELS: [&str; 2] = [well_known::ZONE_LABEL, well_known::REGION_LABEL];
 
 /// Called when a Pod is assigned to a node.
 pub(crate) fn copy_topology_labels(pod: &mut Pod, store: &Store<Stored>) {
     let Some(node) = lookup::<Node>(store, "", pod.node_name()) else { return };
     for label in LABELS {
         if let Some(value) = node.metadata.label(label) {
-            pod.metadata.labels.get_or_insert_default().insert(label.to_owned(), value.to_owned());
+            let labels = pod.metadata.make_mut().labels.get_or_insert_default();
+            labels.insert(label.to_owned(), value.to_owned());
         }
     }
 }

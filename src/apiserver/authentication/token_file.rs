@@ -2,19 +2,20 @@
 //!
 //! Source: `apiserver/pkg/authentication/token/tokenfile`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
+
+use podlab_engine::SortedMap;
 
 use crate::request::User;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct TokenFile {
-    users: BTreeMap<String, Arc<User>>,
+    users: SortedMap<String, Arc<User>>,
 }
 
 impl TokenFile {
     pub(crate) fn parse(path: &str, text: &str) -> Result<Self, String> {
-        let mut users = BTreeMap::new();
+        let mut users = SortedMap::new();
         for line in text.lines().filter(|line| !line.is_empty()) {
             let columns = columns(line);
             let [token, name, uid, rest @ ..] = columns.as_slice() else {
@@ -42,11 +43,12 @@ impl TokenFile {
     }
 }
 
+/// Splits a line at the commas that are not between quotes.
 fn columns(line: &str) -> Vec<&str> {
     let mut is_quoted = false;
-    let is_separator = |letter: char| {
+    let columns = line.split(|letter| {
         is_quoted ^= letter == '"';
         letter == ',' && !is_quoted
-    };
-    line.split(is_separator).map(|column| column.trim_matches('"')).collect()
+    });
+    columns.map(|column| column.trim_matches('"')).collect()
 }

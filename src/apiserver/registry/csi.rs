@@ -1,6 +1,8 @@
 //! CSIDriver, CSINode, CSIStorageCapacity, VolumeAttachment and VolumeAttributesClass. Source:
 //! `pkg/apis/storage/{v1/defaults.go,validation}`.
 
+use std::collections::BTreeMap;
+
 use serde_json::json;
 
 use crate::field_errors::Errors;
@@ -52,9 +54,10 @@ impl Strategy for CSIDriver {
 impl Strategy for CSINode {
     fn validate(&self, errors: &mut Errors) {
         for (index, driver) in self.spec.drivers.iter().enumerate() {
-            let required = [("name", &driver.name), ("nodeID", &driver.node_id)];
-            for (name, _) in required.into_iter().filter(|(_, text)| text.is_empty()) {
-                errors.required(format_args!("spec.drivers[{index}].{name}"), "");
+            for (name, text) in [("name", &driver.name), ("nodeID", &driver.node_id)] {
+                if text.is_empty() {
+                    errors.required(format_args!("spec.drivers[{index}].{name}"), "");
+                }
             }
         }
     }
@@ -120,7 +123,7 @@ impl Strategy for VolumeAttributesClass {
         if self.driver_name.is_empty() {
             errors.required("driverName", "");
         }
-        if self.parameters.as_ref().is_none_or(std::collections::BTreeMap::is_empty) {
+        if self.parameters.as_ref().is_none_or(BTreeMap::is_empty) {
             errors.required("parameters", "must contain at least one key/value pair");
         }
     }

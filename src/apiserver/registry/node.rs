@@ -1,9 +1,8 @@
 //! Nodes. Source: `pkg/registry/core/node/strategy.go`, `validation.ValidateNode`.
 
-use std::collections::BTreeSet;
-
 use crate::field_errors::Errors;
 use crate::field_path::Path;
+use podlab_engine::SortedSet;
 use podlab_model::core::{Node, NodeSpec, Taint};
 use podlab_model::names;
 
@@ -51,22 +50,23 @@ impl Strategy for Node {
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
-        let cidr = |node: &Self| {
-            node.spec.as_ref().and_then(|spec| spec.pod_cidr.clone()).unwrap_or_default()
-        };
-        if !cidr(old).is_empty() && cidr(self) != cidr(old) {
+        // Both fields can be set once.
+        let none = NodeSpec::default();
+        let new = self.spec.as_ref().unwrap_or(&none);
+        let old = old.spec.as_ref().unwrap_or(&none);
+        if is_overwritten(new.pod_cidr.as_deref(), old.pod_cidr.as_deref()) {
             let detail = "node updates may not change podCIDR except from \"\" to valid";
             errors.forbidden("spec.podCIDRs", detail);
         }
-
-        let provider = |node: &Self| {
-            node.spec.as_ref().and_then(|spec| spec.provider_id.clone()).unwrap_or_default()
-        };
-        if !provider(old).is_empty() && provider(self) != provider(old) {
+        if is_overwritten(new.provider_id.as_deref(), old.provider_id.as_deref()) {
             let detail = "node updates may not change providerID except from \"\" to valid";
             errors.forbidden("spec.providerID", detail);
         }
     }
+}
+
+fn is_overwritten(new: Option<&str>, old: Option<&str>) -> bool {
+    old.is_some_and(|old| !old.is_empty()) && new != old
 }
 
 /// Keeps `podCIDR` equal to `podCIDRs[0]`; on a conflict `podCIDR` wins. Source:
@@ -83,7 +83,7 @@ fn sync_pod_cidrs(spec: &mut NodeSpec) {
 
 /// Source: `validateNodeTaints`.
 fn validate_taints(taints: &[Taint], list: Path<'_>, errors: &mut Errors) {
-    let mut seen = BTreeSet::new();
+    let mut seen = SortedSet::new();
     for (index, taint) in taints.iter().enumerate() {
         let field = list.index(index);
         errors.all_invalid(field.child("key"), &taint.key, names::label_key(&taint.key));

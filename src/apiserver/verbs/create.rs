@@ -67,7 +67,7 @@ fn create_pod_event(ctx: &mut WriteCtx<'_>) -> Option<Step> {
     let event = StoredPodEvent { event, uid: ctx.random.uuid_bytes(), created_at: ctx.now };
     let ownership = ctx.interner.event_ownership(ctx.writer());
 
-    let cause = ctx.record_cause_of("create", || request.key(), None, String::new);
+    let cause = ctx.record_cause_of("create".into(), &|| request.key(), None, &String::new);
     let key = storage_key::for_object(Kind::Event, &request.namespace, &request.name);
     let txn = Txn::create(key.clone(), Stored::of_event(event, cause, ownership), ctx.lease);
     Some(
@@ -102,6 +102,8 @@ fn prepare(
     check_names(object, ctx)?;
 
     let request = &ctx.inbound.request;
+    // A controller sends the same Pod many times. While nothing that admission reads has changed,
+    // the result is the same too.
     let mut submitted = None;
     if let (Object::Pod(pod), Some(cache)) = (&mut *object, &mut ctx.admission_cache)
         && AdmissionCache::may_repeat(pod, request)
@@ -116,6 +118,7 @@ fn prepare(
     let ownership = ctx.ownership_after_create(object);
     let reservations = admit(object, ctx)?;
 
+    // A repeat would skip the charge and the warnings, so such a Pod is not cached.
     if let (Some(submitted), Object::Pod(pod), Some(cache)) =
         (submitted, object, &mut ctx.admission_cache)
         && reservations.charges.is_empty()
@@ -186,7 +189,7 @@ fn build_txn(
     let has_generated_name =
         object.common().generate_name.as_ref().is_some_and(|prefix| !prefix.is_empty());
 
-    let cause = ctx.record_cause("create", &object, None, String::new);
+    let cause = ctx.record_cause("create".into(), &object, None, &String::new);
     let key = storage_key::for_object(object.kind(), object.namespace(), object.name());
     let lease = if object.kind() == Kind::Event { ctx.lease } else { None };
     let value = Stored::with_ownership(Record::Object(object), cause, ownership);

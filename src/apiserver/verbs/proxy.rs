@@ -12,12 +12,9 @@ use crate::status::Status;
 use crate::storage_key;
 use crate::stored::Stored;
 use podlab_etcd::Store;
-use podlab_model::{Kind, Meta, Pod};
+use podlab_model::{Kind, Meta, Pod, well_known};
 
 use super::{Step, WriteCtx};
-
-/// The annotation that names a Pod's default container.
-const DEFAULT_CONTAINER: &str = "kubectl.kubernetes.io/default-container";
 
 /// Finds the node whose kubelet serves the request.
 ///
@@ -33,6 +30,8 @@ pub(crate) fn locate(request: &Request, store: &Store<Stored>) -> Result<Payload
         Body::Exec(options) | Body::Attach(options) => options.container.as_deref(),
         _ => None,
     };
+
+    // Ports belong to the Pod, and not to one of its containers.
     if request.body != Body::PortForward {
         check_container(&pod, container.unwrap_or_default())?;
     }
@@ -87,17 +86,19 @@ fn check_container(pod: &Pod, container: &str) -> Result<(), Box<Status>> {
     let init: Vec<_> =
         pod.spec.init_containers.iter().flatten().map(|one| one.name.as_str()).collect();
     let main: Vec<_> = pod.spec.containers.iter().map(|one| one.name.as_str()).collect();
-    let bad_request = |message: String| Err(Box::new(Status::bad_request(message)));
 
     if container.is_empty() {
-        if main.len() == 1 || pod.metadata.annotation(DEFAULT_CONTAINER).is_some() {
+        if main.len() == 1
+            || pod.metadata.annotation(well_known::DEFAULT_CONTAINER_ANNOTATION).is_some()
+        {
             return Ok(());
         }
         let mut choice = format!("choose one of: [{}]", main.join(" "));
         if !init.is_empty() {
             choice.push_str(&format!(" or one of the init containers: [{}]", init.join(" ")));
         }
-        return bad_request(format!("a container name must be specified for pod {name}, {choice}"));
+        let message = format!("a container name must be specified for pod {name}, {choice}");
+        return Err(Box::new(Status::bad_request(message)));
     }
 
     let mut ephemeral = pod.spec.ephemeral_containers.iter().flatten();
@@ -107,5 +108,6 @@ fn check_container(pod: &Pod, container: &str) -> Result<(), Box<Status>> {
     {
         return Ok(());
     }
-    bad_request(format!("container {container} is not valid for pod {name}"))
+    let message = format!("container {container} is not valid for pod {name}");
+    Err(Box::new(Status::bad_request(message)))
 }

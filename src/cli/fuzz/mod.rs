@@ -2,7 +2,6 @@
 
 pub(super) mod worker;
 
-use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::{self, ErrorKind, Write};
 use std::num::{NonZeroU64, NonZeroUsize};
@@ -13,7 +12,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, Sort, SortedMap};
 use podlab_fuzz::{lesson_of_seed, parse_script, shrink};
 use podlab_session::{Session, quoted};
 
@@ -53,6 +52,7 @@ pub struct FuzzArgs {
 /// Exits with 1 if a seed has failed.
 pub(super) fn fuzz(args: &FuzzArgs, out: &mut dyn Write) -> Result<u8, Failure> {
     let seeds = args.seed_range()?;
+    // Opened once here, so that a bad file is the user's error and not a finding of each worker.
     if let Some(name) = &args.scenario {
         Session::open(sources::scenario(name)?, *seeds.start()).map_err(Failure::input)?;
     }
@@ -70,7 +70,7 @@ pub(super) fn fuzz(args: &FuzzArgs, out: &mut dyn Write) -> Result<u8, Failure> 
     let failures = run_in_parallel(&job, jobs)?;
 
     // Many seeds meet the same bug, so only the first of each is shrunk.
-    let mut by_bug: BTreeMap<String, Vec<&FailedTrial>> = BTreeMap::new();
+    let mut by_bug: SortedMap<String, Vec<&FailedTrial>> = SortedMap::new();
     for failure in &failures {
         by_bug.entry(failure.bug.signature()).or_default().push(failure);
     }
@@ -107,6 +107,7 @@ fn read_script(path: &Path) -> Result<String, Failure> {
 /// The failures in the order of their seeds.
 fn run_in_parallel(job: &Job, jobs: NonZeroUsize) -> io::Result<Vec<FailedTrial>> {
     let last = *job.seeds.end();
+    // About four batches for each process, so that all of them finish at about the same time.
     let batch = ((last - job.seeds.start()) / jobs.get() as u64 / 4).clamp(1, BATCH_MAX);
     let first_seeds = Mutex::new(job.seeds.clone().step_by(batch as usize));
     let next_batch = || first_seeds.lock().expect("no thread panics with the lock").next();
@@ -129,10 +130,11 @@ fn run_in_parallel(job: &Job, jobs: NonZeroUsize) -> io::Result<Vec<FailedTrial>
         Ok(())
     })?;
 
-    failures.sort_by_key(|failure| failure.seed);
+    failures.stable_sort_by_key(|failure| failure.seed);
     Ok(failures)
 }
 
+/// Prints one bug with the seeds that have met it, and saves its shortest script.
 fn report(
     same: &[&FailedTrial],
     job: &Job,
@@ -152,7 +154,7 @@ fn report(
     let steps = shrink(failure.steps.clone(), &mut |steps| {
         let trial = Job { seeds: seed..=seed, script: Some(steps.join("\n")), ..job.clone() };
         trial.run().is_ok_and(|failures| {
-            failures.iter().any(|it| it.bug.signature() == failure.bug.signature())
+            failures.iter().any(|other| other.bug.signature() == failure.bug.signature())
         })
     });
 
@@ -168,8 +170,14 @@ fn report(
 }
 
 fn script_text(bug: &Bug, steps: &[String]) -> String {
-    let comment = bug.to_string().lines().map(|line| format!("# {line}\n")).collect::<String>();
-    steps.iter().fold(comment, |text, step| text + step + "\n")
+    let mut text = String::new();
+    for line in bug.to_string().lines() {
+        text += &format!("# {line}\n");
+    }
+    for step in steps {
+        text += &format!("{step}\n");
+    }
+    text
 }
 
 /// Never replaces a file.

@@ -4,15 +4,15 @@
 
 pub mod streams;
 
-use std::collections::BTreeMap;
-
 use podlab_apiserver::authorization::Attributes;
+use podlab_apiserver::server::CauseDetail;
 use podlab_apiserver::{
     CallId, Credentials, Outcome, Request, Status, StreamChunk, Verb, WatchEvent,
 };
 use podlab_client::Incoming;
-use podlab_engine::{CauseId, SimTime};
+use podlab_engine::{CauseId, SimTime, SortedMap};
 use podlab_kubelet::StreamInput;
+use podlab_model::Kind;
 
 use crate::actor::{ActorId, Role};
 use crate::external::streams::{ForwardOutcome, StreamTarget};
@@ -51,12 +51,12 @@ pub enum ExternalResponse {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ExternalClients {
     /// Actors by user agent.
-    agents: BTreeMap<String, ActorId>,
+    agents: SortedMap<String, ActorId>,
     /// The client's number for each open request.
-    calls: BTreeMap<(ActorId, CallId), u64>,
-    call_ids: BTreeMap<u64, (ActorId, CallId)>,
+    calls: SortedMap<(ActorId, CallId), u64>,
+    call_ids: SortedMap<u64, (ActorId, CallId)>,
     /// Open streams, by the client's request number.
-    streams: BTreeMap<u64, StreamTarget>,
+    streams: SortedMap<u64, StreamTarget>,
     outbox: Vec<ExternalMessage>,
 }
 
@@ -76,17 +76,13 @@ impl ExternalClients {
             self.streams.insert(*call, stream_target);
         }
     }
-
-    pub(crate) fn send(&mut self, message: ExternalMessage) {
-        self.outbox.push(message);
-    }
 }
 
 impl Cluster {
     pub(crate) fn on_external_request(&mut self, call: u64, request: Request) {
         let actor = self.external_actor(&request.agent);
         let cause = self.cause_of_call(&request);
-        let call_id = self.send_as(actor, cause, request);
+        let call_id = self.transport().send_as(actor, cause, request);
         self.external.calls.insert((actor, call_id), call);
         self.external.call_ids.insert(call, (actor, call_id));
     }
@@ -99,7 +95,7 @@ impl Cluster {
             self.nodes[stream_target.node_index].streams.remove(&stream_target.stream);
         }
         self.external.calls.remove(&(actor, call_id));
-        self.send_cancel(actor, call_id);
+        self.transport().cancel(actor, call_id);
     }
 
     /// Queues a message for an external client.
@@ -148,17 +144,7 @@ impl Cluster {
         credentials: &Credentials,
         attributes: &Attributes<'_>,
     ) -> Option<Result<(), Box<Status>>> {
-        let control_plane = self
-            .control_plane
-            .nodes
-            .iter()
-            .find(|control_plane| control_plane.is_server_running())?;
-        Some(control_plane.server.authorize(
-            credentials,
-            attributes,
-            control_plane.etcd.store(),
-            self.now,
-        ))
+        self.control_plane.authorize(credentials, attributes, self.now)
     }
 
     pub fn take_external_messages(&mut self) -> Vec<ExternalMessage> {
@@ -195,6 +181,11 @@ impl Cluster {
         let object = request.key().path();
         let user = request.impersonate.as_ref().unwrap_or(&request.user);
         let text = if user.name.is_empty() { String::new() } else { format!("as {}", user.name) };
+
+        if request.verb == Verb::Update && request.kind == Kind::Lease {
+            let detail = CauseDetail::LeaseRenewed;
+            return self.timeline().record_input(&actor_name, &object, &text, detail);
+        }
         self.record(CauseId::NONE, &actor_name, request.verb.as_str(), &object, &text)
     }
 }

@@ -1,10 +1,9 @@
 //! The SSH server of the machines: a root shell that works while the API is down.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_apiserver::{CallId, StreamChunk};
-use podlab_engine::{CauseId, SimTime};
+use podlab_engine::{CauseId, SimTime, SortedMap};
 use podlab_machine::runtime::login::Login;
 use podlab_machine::{ExecConfig, ExecId, LogStream, MachineEventKind, SandboxId, StreamOptions};
 
@@ -34,7 +33,7 @@ struct Session {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Sessions {
     /// By the actor of the `ssh` command.
-    open: BTreeMap<ActorId, Session>,
+    open: SortedMap<ActorId, Session>,
 }
 
 /// A login that the machine has not started yet.
@@ -51,13 +50,17 @@ impl Sessions {
     }
 
     pub(super) fn clients_on(&self, node: NodeIndex) -> Vec<ActorId> {
-        self.open.iter().filter(|(_, it)| it.node == node).map(|(client, _)| *client).collect()
+        self.open
+            .iter()
+            .filter(|(_, session)| session.node == node)
+            .map(|(client, _)| *client)
+            .collect()
     }
 
     pub(super) fn client_of(&self, node: NodeIndex, exec: ExecId) -> Option<ActorId> {
         self.open
             .iter()
-            .find(|(_, it)| it.node == node && it.exec == exec)
+            .find(|(_, session)| session.node == node && session.exec == exec)
             .map(|(client, _)| *client)
     }
 

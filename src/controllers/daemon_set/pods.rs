@@ -2,13 +2,14 @@
 //!
 //! Models `pkg/controller/daemon/util/daemonset_util.go`.
 
-use crate::controller_history::REVISION_LABEL;
-use crate::pod_template::PodTemplate;
 use podlab_model::apps::DaemonSet;
 use podlab_model::core::{
     Affinity, NodeAffinity, NodeSelectorRequirement, NodeSelectorTerm, PodSpec, Toleration,
 };
-use podlab_model::{Kind, Meta, Pod};
+use podlab_model::{Kind, Meta, Pod, well_known};
+
+use crate::controller_history::REVISION_LABEL;
+use crate::pod_template::PodTemplate;
 
 /// Source: `extensions.DaemonSetTemplateGenerationKey`, `apps.DeprecatedTemplateGeneration`.
 const GENERATION_LABEL: &str = "pod-template-generation";
@@ -16,14 +17,14 @@ const GENERATION: &str = "deprecated.daemonset.template.generation";
 
 /// The tolerations that every Pod of a DaemonSet gets, in the order in which they are added.
 const TOLERATED: [(&str, &str); 6] = [
-    ("node.kubernetes.io/not-ready", "NoExecute"),
-    ("node.kubernetes.io/unreachable", "NoExecute"),
-    ("node.kubernetes.io/disk-pressure", "NoSchedule"),
-    ("node.kubernetes.io/memory-pressure", "NoSchedule"),
-    ("node.kubernetes.io/pid-pressure", "NoSchedule"),
-    ("node.kubernetes.io/unschedulable", "NoSchedule"),
+    (well_known::NOT_READY_TAINT, "NoExecute"),
+    (well_known::UNREACHABLE_TAINT, "NoExecute"),
+    (well_known::DISK_PRESSURE_TAINT, "NoSchedule"),
+    (well_known::MEMORY_PRESSURE_TAINT, "NoSchedule"),
+    (well_known::PID_PRESSURE_TAINT, "NoSchedule"),
+    (well_known::UNSCHEDULABLE_TAINT, "NoSchedule"),
 ];
-const NETWORK: (&str, &str) = ("node.kubernetes.io/network-unavailable", "NoSchedule");
+const NETWORK: (&str, &str) = (well_known::NETWORK_UNAVAILABLE_TAINT, "NoSchedule");
 
 /// The tolerations of `spec` and those of every DaemonSet Pod. Source:
 /// `AddOrUpdateTolerationInPodSpec`.
@@ -38,12 +39,13 @@ pub fn tolerations(spec: &PodSpec) -> Vec<Toleration> {
             effect: Some(effect.into()),
             ..Toleration::default()
         };
+
         // One of the template with a time limit is replaced, or it would evict the Pod from a lost
         // node.
-        let is_same = |own: &&mut Toleration| {
-            Toleration { toleration_seconds: None, ..(**own).clone() } == toleration
-        };
-        match all.iter_mut().find(is_same) {
+        let own = all
+            .iter_mut()
+            .find(|own| Toleration { toleration_seconds: None, ..(**own).clone() } == toleration);
+        match own {
             Some(own) => *own = toleration,
             None => all.push(toleration),
         }
@@ -56,7 +58,8 @@ pub fn tolerations(spec: &PodSpec) -> Vec<Toleration> {
 pub fn pod(set: &DaemonSet, node: &str, hash: &str) -> Pod {
     let template = set.spec.as_ref().map(|spec| spec.template.clone()).unwrap_or_default();
     let mut pod = PodTemplate::new(&template, Kind::DaemonSet, &set.metadata).pod();
-    let labels = pod.metadata.labels.get_or_insert_default();
+
+    let labels = pod.metadata.make_mut().labels.get_or_insert_default();
     labels.insert(REVISION_LABEL.into(), hash.to_owned());
     if let Some(generation) = set.metadata.annotation(GENERATION) {
         labels.insert(GENERATION_LABEL.into(), generation.to_owned());
@@ -78,10 +81,12 @@ fn set_node_affinity(spec: &mut PodSpec, node: &str) {
         operator: "In".into(),
         values: Some(vec![node.to_owned()]),
     };
+
     let affinity: &mut Affinity = spec.affinity.get_or_insert_default();
     let nodes: &mut NodeAffinity = affinity.node_affinity.get_or_insert_default();
     let required =
         nodes.required_during_scheduling_ignored_during_execution.get_or_insert_default();
+
     // As in the original, this replaces all terms: they were already used to choose the node.
     required.node_selector_terms =
         vec![NodeSelectorTerm { match_fields: Some(vec![name]), match_expressions: None }];

@@ -5,9 +5,10 @@
 use podlab_model::core::PodTemplateSpec;
 use podlab_model::go_dump;
 use podlab_model::metav1::ObjectMeta;
+use podlab_model::well_known;
 
 /// The label with the hash. Source: `apps/v1/types.go`.
-pub const LABEL: &str = "pod-template-hash";
+pub const LABEL: &str = well_known::POD_TEMPLATE_HASH_LABEL;
 
 /// `collisions` changes the hash after a collision of two templates.
 #[must_use]
@@ -15,12 +16,14 @@ pub fn hash(template: &PodTemplateSpec, collisions: Option<i32>) -> String {
     // Serialising plain data has no way to fail: every map key is a string.
     let template = serde_json::to_value(template).expect("a template is valid JSON");
     let mut bytes = go_dump::dump("v1.PodTemplateSpec", &template).into_bytes();
+
     // Upstream writes four bytes into a buffer of eight, and hashes all eight.
     if let Some(count) = collisions {
         let mut tail = [0_u8; 8];
         tail[..4].copy_from_slice(&count.to_le_bytes());
         bytes.extend(tail);
     }
+
     go_dump::safe_encode(go_dump::fnv32a(&bytes))
 }
 
@@ -31,6 +34,7 @@ pub fn same_template(one: &PodTemplateSpec, two: &PodTemplateSpec) -> bool {
         return false;
     }
 
+    // A missing `metadata` equals an empty one, as in Go.
     let nothing = ObjectMeta::default();
     let one = one.metadata.as_ref().unwrap_or(&nothing);
     let two = two.metadata.as_ref().unwrap_or(&nothing);

@@ -1,16 +1,23 @@
 //! Counts of the Pods of a budget, updated with each change of a Pod.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use podlab_model::{Meta, Pod};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct PodCounts {
     pub(super) healthy: usize,
     pub(super) unmanaged: usize,
-    /// By API version, kind and name of the controller, then by name.
-    managed: BTreeMap<[String; 3], BTreeMap<String, Arc<Pod>>>,
+    /// By controller, then by name.
+    managed: SortedMap<ControllerName, SortedMap<String, Arc<Pod>>>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct ControllerName {
+    api_version: String,
+    kind: String,
+    name: String,
 }
 
 impl PodCounts {
@@ -31,6 +38,7 @@ impl PodCounts {
             self.unmanaged -= 1;
             return;
         };
+
         let pods = self.managed.get_mut(&key).expect("the Pod was added");
         pods.remove(pod.metadata.name());
         if pods.is_empty() {
@@ -41,8 +49,8 @@ impl PodCounts {
     /// Sorted by name, because the first Pod with an unknown controller decides which error is
     /// reported.
     pub(super) fn first_of_each_controller(&self) -> Vec<Arc<Pod>> {
-        let first: BTreeMap<_, _> =
-            self.managed.values().filter_map(BTreeMap::first_key_value).collect();
+        let first: SortedMap<_, _> =
+            self.managed.values().filter_map(SortedMap::first_key_value).collect();
         first.into_values().cloned().collect()
     }
 }
@@ -51,8 +59,11 @@ fn is_healthy(pod: &Pod) -> bool {
     pod.is_ready() && !pod.metadata.is_terminating()
 }
 
-fn controller(pod: &Pod) -> Option<[String; 3]> {
-    pod.metadata
-        .controller()
-        .map(|owner| [&owner.api_version, &owner.kind, &owner.name].map(String::clone))
+fn controller(pod: &Pod) -> Option<ControllerName> {
+    let owner = pod.metadata.controller()?;
+    Some(ControllerName {
+        api_version: owner.api_version.clone(),
+        kind: owner.kind.clone(),
+        name: owner.name.clone(),
+    })
 }

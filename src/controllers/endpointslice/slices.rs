@@ -2,28 +2,28 @@
 //!
 //! Models `staging/src/k8s.io/endpointslice/reconciler.go`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::{Sort, SortedMap, SortedSet};
 use podlab_model::core::Service;
 use podlab_model::discovery::{Endpoint, EndpointPort, EndpointSlice};
 use podlab_model::meta::controller_reference;
 use podlab_model::metav1::ObjectMeta;
-use podlab_model::{Kind, Meta, names};
+use podlab_model::{Kind, Meta, names, well_known};
 
 use super::wanted::{PortGroup, Wanted};
 
 /// `--max-endpoints-per-slice`.
 pub const MAX_ENDPOINTS: usize = 100;
 /// The label with the name of the Service. Source: `discovery/v1/well_known_labels.go`.
-pub const SERVICE_NAME: &str = "kubernetes.io/service-name";
+pub const SERVICE_NAME: &str = well_known::SERVICE_NAME_LABEL;
 /// The label with the name of the managing controller.
 pub const MANAGED_BY: &str = "endpointslice.kubernetes.io/managed-by";
 /// The value of that label for this controller.
 pub const MANAGER: &str = "endpointslice-controller.k8s.io";
-/// The label of slices of headless Services.
-const HEADLESS: &str = "service.kubernetes.io/headless";
 
+/// Name, protocol, number and application protocol of each port, sorted.
 pub type PortKey = Vec<(String, String, i32, String)>;
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -35,12 +35,16 @@ pub struct Changes {
 
 #[must_use]
 pub fn port_key(ports: &[EndpointPort]) -> PortKey {
-    let key = |port: &EndpointPort| {
-        let text = |value: &Option<String>| value.clone().unwrap_or_default();
-        (text(&port.name), text(&port.protocol), port.port.unwrap_or(0), text(&port.app_protocol))
-    };
-    let mut keys: PortKey = ports.iter().map(key).collect();
-    keys.sort();
+    let mut keys = PortKey::new();
+    for port in ports {
+        keys.push((
+            port.name.clone().unwrap_or_default(),
+            port.protocol.clone().unwrap_or_default(),
+            port.port.unwrap_or(0),
+            port.app_protocol.clone().unwrap_or_default(),
+        ));
+    }
+    keys.stable_sort();
     keys
 }
 
@@ -52,7 +56,7 @@ pub fn changes(service: &Service, existing: &[Arc<EndpointSlice>], wanted: &mut 
 
     // A slice has one list of ports for all its endpoints, so Pods that resolve a named port
     // differently need slices of their own.
-    let mut by_ports: BTreeMap<PortKey, Vec<Arc<EndpointSlice>>> = BTreeMap::new();
+    let mut by_ports: SortedMap<PortKey, Vec<Arc<EndpointSlice>>> = SortedMap::new();
     for slice in &fitting {
         by_ports
             .entry(port_key(slice.ports.as_deref().unwrap_or_default()))
@@ -73,6 +77,7 @@ pub fn changes(service: &Service, existing: &[Arc<EndpointSlice>], wanted: &mut 
 
     changes.delete.extend(other);
     recycle(service, &mut changes);
+
     // A new slice would race with the garbage collector.
     if service.metadata.is_terminating() {
         changes.create.clear();
@@ -83,13 +88,10 @@ pub fn changes(service: &Service, existing: &[Arc<EndpointSlice>], wanted: &mut 
 /// A Service without endpoints keeps one empty slice, which shows that it was synced.
 fn keep_placeholder(service: &Service, changes: &mut Changes) {
     let placeholder = new_slice(service, &[]);
-    let is_placeholder = |slice: &EndpointSlice| {
-        slice.endpoints.as_ref().is_none_or(Vec::is_empty)
-            && slice.ports.as_ref().is_none_or(Vec::is_empty)
-            && slice.metadata.labels == placeholder.metadata.labels
-    };
     if let [only] = &changes.delete[..]
-        && is_placeholder(only)
+        && len(only) == 0
+        && only.ports.as_ref().is_none_or(Vec::is_empty)
+        && only.metadata.labels == placeholder.metadata.labels
     {
         changes.delete.clear();
     } else {
@@ -121,8 +123,8 @@ fn fill(
     group: &mut PortGroup,
     changes: &mut Changes,
 ) {
-    let mut changed: BTreeMap<String, EndpointSlice> = BTreeMap::new();
-    let mut unchanged: BTreeSet<String> = BTreeSet::new();
+    let mut changed: SortedMap<String, EndpointSlice> = SortedMap::new();
+    let mut unchanged: SortedSet<String> = SortedSet::new();
     group.observe(existing);
     let mut wanted = group.pending.clone();
 
@@ -134,6 +136,7 @@ fn fill(
             unchanged.insert(name);
             continue;
         }
+
         let labels = labels(service, slice.metadata.labels.as_ref());
         let before = slice.endpoints.as_deref().unwrap_or_default();
         let kept: Vec<Arc<Endpoint>> =
@@ -157,10 +160,12 @@ fn fill(
         }
     }
 
-    let mut rest = wanted.into_values().map(Arc::unwrap_or_clone);
+    let rest: Vec<Endpoint> = wanted.into_values().map(Arc::unwrap_or_clone).collect();
+    let mut rest = rest.into_iter();
+
     // Then new endpoints fill the slices that are written anyway, the fullest first.
     let mut fullest: Vec<&mut EndpointSlice> = changed.values_mut().collect();
-    fullest.sort_by_key(|slice| std::cmp::Reverse(len(slice)));
+    fullest.stable_sort_by_key(|slice| std::cmp::Reverse(len(slice)));
     for slice in fullest {
         top_up(slice, &mut rest);
     }
@@ -227,16 +232,19 @@ fn labels(
     service: &Service,
     before: Option<&BTreeMap<String, String>>,
 ) -> BTreeMap<String, String> {
-    let reserved = |key: &str| [SERVICE_NAME, MANAGED_BY, HEADLESS].contains(&key);
-    let own = service.metadata.label_map().iter().filter(|(key, _)| !reserved(key));
-    let mut labels: BTreeMap<_, _> = own.map(|(key, value)| (key.clone(), value.clone())).collect();
+    let mut labels = service.metadata.label_map().clone();
+    labels.remove(well_known::HEADLESS_LABEL);
     labels.insert(SERVICE_NAME.to_owned(), service.metadata.name().to_owned());
     labels.insert(MANAGED_BY.to_owned(), MANAGER.to_owned());
+
     let address = service.spec.as_ref().and_then(|spec| spec.cluster_ip.as_deref());
     if address == Some("None") {
         // An existing value of the label is kept.
-        let value = before.and_then(|before| before.get(HEADLESS)).cloned().unwrap_or_default();
-        labels.insert(HEADLESS.to_owned(), value);
+        let value = before
+            .and_then(|before| before.get(well_known::HEADLESS_LABEL))
+            .cloned()
+            .unwrap_or_default();
+        labels.insert(well_known::HEADLESS_LABEL.to_owned(), value);
     }
     labels
 }
@@ -304,7 +312,7 @@ mod tests {
 
     #[test]
     fn skipping_verified_slices_changes_no_write() {
-        let mut pods: BTreeSet<usize> = (0..250).collect();
+        let mut pods: SortedSet<usize> = (0..250).collect();
         let mut kept = wanted(0..250);
         let mut slices = Vec::new();
         for round in 1..60 {

@@ -6,19 +6,19 @@ use podlab_engine::SimTime;
 use podlab_model::core::{Node, Taint};
 use podlab_model::node::NodeExt;
 use podlab_model::time;
+use podlab_model::well_known;
 
 use super::health::{Readiness, readiness};
 
 /// Source: `core/v1/well_known_taints.go`.
-pub const NOT_READY: &str = "node.kubernetes.io/not-ready";
-pub const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
-const UNSCHEDULABLE: &str = "node.kubernetes.io/unschedulable";
+pub const NOT_READY: &str = well_known::NOT_READY_TAINT;
+pub const UNREACHABLE: &str = well_known::UNREACHABLE_TAINT;
 /// Conditions with their NoSchedule taints.
 const PRESSURES: [(&str, &str); 4] = [
-    ("MemoryPressure", "node.kubernetes.io/memory-pressure"),
-    ("DiskPressure", "node.kubernetes.io/disk-pressure"),
-    ("NetworkUnavailable", "node.kubernetes.io/network-unavailable"),
-    ("PIDPressure", "node.kubernetes.io/pid-pressure"),
+    ("MemoryPressure", well_known::MEMORY_PRESSURE_TAINT),
+    ("DiskPressure", well_known::DISK_PRESSURE_TAINT),
+    ("NetworkUnavailable", well_known::NETWORK_UNAVAILABLE_TAINT),
+    ("PIDPressure", well_known::PID_PRESSURE_TAINT),
 ];
 
 /// What to do with the NoExecute taints of this controller.
@@ -56,37 +56,44 @@ pub fn has_no_execute(node: &Node, key: &str) -> bool {
 #[must_use]
 pub fn wanted(node: &Node, no_execute: NoExecuteTaint, now: SimTime) -> Option<Vec<Taint>> {
     let no_schedule_keys = no_schedule_keys(node);
+
     // Taints of users and of other controllers stay as they are.
-    let ours = |key: &str| {
-        [NOT_READY, UNREACHABLE, UNSCHEDULABLE].contains(&key)
-            || PRESSURES.iter().any(|(_, taint)| *taint == key)
-    };
-    let stays = |taint: &&Taint| match taint.effect.as_str() {
-        "NoSchedule" if ours(&taint.key) => no_schedule_keys.contains(&taint.key.as_str()),
-        "NoExecute" if [NOT_READY, UNREACHABLE].contains(&taint.key.as_str()) => match no_execute {
+    let mut taints = node.taints().to_vec();
+    taints.retain(|taint| match (taint.effect.as_str(), taint.key.as_str()) {
+        ("NoSchedule", key) if is_managed(key) => no_schedule_keys.contains(&key),
+        ("NoExecute", NOT_READY | UNREACHABLE) => match no_execute {
             NoExecuteTaint::Unchanged => true,
             NoExecuteTaint::Set(key) => taint.key == key,
             NoExecuteTaint::Removed => false,
         },
         _ => true,
-    };
-    let mut taints: Vec<Taint> = node.taints().iter().filter(stays).cloned().collect();
+    });
 
-    let mut add = |key: &str, effect: &str| {
-        if !taints.iter().any(|taint| taint.key == key && taint.effect == effect) {
-            let key = key.to_owned();
-            let effect = effect.to_owned();
-            taints.push(Taint { key, effect, time_added: Some(time::time(now)), value: None });
-        }
-    };
     for key in &no_schedule_keys {
-        add(key, "NoSchedule");
+        add_if_missing(&mut taints, key, "NoSchedule", now);
     }
     if let NoExecuteTaint::Set(key) = no_execute {
-        add(key, "NoExecute");
+        add_if_missing(&mut taints, key, "NoExecute", now);
     }
 
     (taints != node.taints()).then_some(taints)
+}
+
+/// Whether this controller sets and removes the NoSchedule taint with this key.
+fn is_managed(key: &str) -> bool {
+    [NOT_READY, UNREACHABLE, well_known::UNSCHEDULABLE_TAINT].contains(&key)
+        || PRESSURES.iter().any(|(_, taint)| *taint == key)
+}
+
+fn add_if_missing(taints: &mut Vec<Taint>, key: &str, effect: &str, now: SimTime) {
+    if !taints.iter().any(|taint| taint.key == key && taint.effect == effect) {
+        taints.push(Taint {
+            key: key.to_owned(),
+            effect: effect.to_owned(),
+            time_added: Some(time::time(now)),
+            value: None,
+        });
+    }
 }
 
 /// The keys of the NoSchedule taints that the conditions of a node require.
@@ -97,11 +104,13 @@ fn no_schedule_keys(node: &Node) -> Vec<&'static str> {
         Some(Readiness::Unknown) => keys.push(UNREACHABLE),
         _ => {}
     }
-    let is_true =
-        |type_: &str| node.condition(type_).is_some_and(|condition| condition.status == "True");
-    keys.extend(PRESSURES.iter().filter(|(type_, _)| is_true(type_)).map(|(_, taint)| *taint));
+    for (type_, key) in PRESSURES {
+        if node.condition(type_).is_some_and(|condition| condition.status == "True") {
+            keys.push(key);
+        }
+    }
     if node.is_unschedulable() {
-        keys.push(UNSCHEDULABLE);
+        keys.push(well_known::UNSCHEDULABLE_TAINT);
     }
     keys
 }

@@ -2,16 +2,15 @@
 //!
 //! Models `pkg/controller/statefulset/stateful_set_utils.go`.
 
-use crate::controller_history::REVISION_LABEL;
-use crate::pod_template::PodTemplate;
 use podlab_model::apps::StatefulSet;
 use podlab_model::core::{
     PersistentVolumeClaim, PersistentVolumeClaimVolumeSource, PodTemplateSpec, Volume,
 };
-use podlab_model::{Kind, Meta, Pod};
+use podlab_model::{Kind, Meta, Pod, well_known};
 
-/// Source: `apps.StatefulSetPodNameLabel`, `apps.PodIndexLabel`.
-const POD_NAME: &str = "statefulset.kubernetes.io/pod-name";
+use crate::controller_history::REVISION_LABEL;
+use crate::pod_template::PodTemplate;
+
 const POD_INDEX: &str = "apps.kubernetes.io/pod-index";
 
 /// The ordinal of a Pod; `None` if the Pod does not belong to the set.
@@ -31,11 +30,11 @@ pub fn pod_name(set: &StatefulSet, ordinal: i32) -> String {
 pub fn pod(set: &StatefulSet, ordinal: i32, template: &PodTemplateSpec, revision: &str) -> Pod {
     let mut pod = PodTemplate::new(template, Kind::StatefulSet, &set.metadata).pod();
     let name = pod_name(set, ordinal);
-    pod.metadata.generate_name = Some(format!("{}-", set.metadata.name()));
-    pod.metadata.name = Some(name.clone());
+    pod.metadata.make_mut().generate_name = Some(format!("{}-", set.metadata.name()));
+    pod.metadata.make_mut().name = Some(name.clone());
 
-    let labels = pod.metadata.labels.get_or_insert_default();
-    labels.insert(POD_NAME.into(), name.clone());
+    let labels = pod.metadata.make_mut().labels.get_or_insert_default();
+    labels.insert(well_known::STATEFUL_SET_POD_NAME_LABEL.into(), name.clone());
     labels.insert(POD_INDEX.into(), ordinal.to_string());
     labels.insert(REVISION_LABEL.into(), revision.to_owned());
 
@@ -68,21 +67,26 @@ fn mount(volumes: &mut Vec<Volume>, set: &StatefulSet, claims: &[PersistentVolum
     }
 }
 
+/// The claims of the Pod with this ordinal, in the order of their templates.
 #[must_use]
 pub fn claims(set: &StatefulSet, ordinal: i32) -> Vec<PersistentVolumeClaim> {
     let Some(spec) = &set.spec else { return Vec::new() };
-    let claim = |template: &PersistentVolumeClaim| {
+
+    let mut claims = Vec::new();
+    for template in spec.volume_claim_templates.iter().flatten() {
         let mut claim = template.clone();
         claim.status = None;
+
         // The name depends only on the ordinal, so a new Pod finds the data of its predecessor.
         claim.metadata.name =
             Some(format!("{}-{}", template.metadata.name(), pod_name(set, ordinal)));
         claim.metadata.namespace = Some(set.metadata.namespace().to_owned());
+
         let labels = claim.metadata.labels.get_or_insert_default();
         labels.extend(spec.selector.match_labels.clone().unwrap_or_default());
-        claim
-    };
-    spec.volume_claim_templates.iter().flatten().map(claim).collect()
+        claims.push(claim);
+    }
+    claims
 }
 
 #[must_use]

@@ -2,13 +2,14 @@
 
 use std::sync::Arc;
 
-use crate::rollout_status::{BlockingPod, RolloutStatus};
 use podlab_client::Caches;
+use podlab_engine::Sort;
 use podlab_model::apps::StatefulSet;
 use podlab_model::{Meta, Pod};
 
 use super::identity;
 use super::state::is_healthy;
+use crate::rollout_status::{BlockingPod, RolloutStatus};
 
 #[must_use]
 pub fn rollout_status(set: &Arc<StatefulSet>, caches: &Caches) -> RolloutStatus {
@@ -21,7 +22,9 @@ pub fn rollout_status(set: &Arc<StatefulSet>, caches: &Caches) -> RolloutStatus 
     let owned = caches.controlled_by::<Pod>(set.metadata.uid());
     let mut pods: Vec<(i32, &Arc<Pod>)> =
         owned.filter_map(|pod| Some((identity::ordinal(set, pod)?, pod))).collect();
-    pods.sort_by_key(|(ordinal, _)| *ordinal);
+    pods.stable_sort_by_key(|(ordinal, _)| *ordinal);
+
+    // Ordered Pods wait for the lowest one that is not healthy.
     if let Some((_, unhealthy)) = pods.iter().find(|(_, pod)| !is_healthy(pod)) {
         return RolloutStatus::WaitsForPod(BlockingPod::of(unhealthy));
     }

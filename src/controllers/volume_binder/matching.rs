@@ -3,19 +3,19 @@
 //! Models `FindMatchingVolume` of
 //! `component-helpers/storage/volume/pv_helpers.go`, and `persistentvolume/index.go`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use podlab_model::core::{PersistentVolume, PersistentVolumeClaim};
 use podlab_model::storage::StorageClass;
-use podlab_model::{Meta, Quantity, Selector};
+use podlab_model::{Meta, Quantity, Selector, well_known};
 
 /// The annotation that preceded the field. Source: `core/v1/annotation_key_constants.go`.
 const BETA_CLASS: &str = "volume.beta.kubernetes.io/storage-class";
 /// The annotations of the default class.
 const IS_DEFAULT: [&str; 2] = [
-    "storageclass.kubernetes.io/is-default-class",
-    "storageclass.beta.kubernetes.io/is-default-class",
+    well_known::DEFAULT_STORAGE_CLASS_ANNOTATION,
+    well_known::BETA_DEFAULT_STORAGE_CLASS_ANNOTATION,
 ];
 
 #[must_use]
@@ -101,11 +101,12 @@ pub fn find<'a>(
     volumes: impl Iterator<Item = &'a Arc<PersistentVolume>>,
     delayed: bool,
 ) -> Option<&'a Arc<PersistentVolume>> {
-    let mut by_modes: BTreeMap<(usize, &[String]), Vec<&Arc<PersistentVolume>>> = BTreeMap::new();
+    let mut by_modes: SortedMap<(usize, &[String]), Vec<&Arc<PersistentVolume>>> = SortedMap::new();
     for volume in volumes.filter(|volume| has_modes(volume, claim)) {
         let modes = access_modes(volume);
         by_modes.entry((modes.len(), modes)).or_default().push(volume);
     }
+
     by_modes.into_values().find_map(|group| find_among(claim, group, delayed))
 }
 
@@ -115,29 +116,37 @@ fn find_among<'a>(
     delayed: bool,
 ) -> Option<&'a Arc<PersistentVolume>> {
     let wanted = requested(claim);
-    let usable = |volume: &&&Arc<PersistentVolume>| {
-        same_mode(volume, claim) && !volume.metadata.is_terminating() && capacity(volume) >= wanted
-    };
-    let usable: Vec<_> = volumes.iter().filter(usable).copied().collect();
+    let mut usable = volumes;
+    usable.retain(|volume| {
+        same_mode(volume, claim)
+            && same_attributes(volume, claim)
+            && !volume.metadata.is_terminating()
+            && capacity(volume) >= wanted
+    });
 
     // A volume that is reserved for the claim wins, whatever its class and labels.
     if let Some(reserved) = usable.iter().find(|volume| is_bound_to(volume, claim)) {
         return Some(reserved);
     }
+    if delayed {
+        return None;
+    }
 
     let labels = claim.spec.as_ref().and_then(|spec| spec.selector.as_ref());
     let selector =
         labels.map(|labels| Selector::from_typed(Some(labels)).unwrap_or(Selector::nothing()));
-    let free = |volume: &&Arc<PersistentVolume>| {
-        volume_phase(volume) == "Available"
-            && volume.spec.as_ref().is_none_or(|spec| spec.claim_ref.is_none())
-            && selector
-                .as_ref()
-                .is_none_or(|selector| selector.matches(volume.metadata.label_map()))
-            && volume_class(volume) == claim_class(claim)
-            && same_attributes(volume, claim)
-    };
-    usable.into_iter().filter(|_| !delayed).filter(free).min_by_key(|volume| capacity(volume))
+    usable
+        .into_iter()
+        .filter(|volume| is_free(volume) && volume_class(volume) == claim_class(claim))
+        .filter(|volume| {
+            selector.as_ref().is_none_or(|selector| selector.matches(volume.metadata.label_map()))
+        })
+        .min_by_key(|volume| capacity(volume))
+}
+
+fn is_free(volume: &PersistentVolume) -> bool {
+    volume_phase(volume) == "Available"
+        && volume.spec.as_ref().is_none_or(|spec| spec.claim_ref.is_none())
 }
 
 /// Why a volume that a claim names cannot be used; `None` if it can.
@@ -166,12 +175,13 @@ pub fn mismatch(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> Opt
 pub fn default_class<'a>(
     classes: impl Iterator<Item = &'a Arc<StorageClass>>,
 ) -> Option<&'a Arc<StorageClass>> {
-    let is_default = |class: &&Arc<StorageClass>| {
-        IS_DEFAULT.iter().any(|key| class.metadata.annotation(key) == Some("true"))
-    };
-    classes.filter(is_default).min_by_key(|class| {
+    classes.filter(|class| is_default(class)).min_by_key(|class| {
         (std::cmp::Reverse(class.metadata.created_at()), class.metadata.name().to_owned())
     })
+}
+
+fn is_default(class: &StorageClass) -> bool {
+    IS_DEFAULT.iter().any(|key| class.metadata.annotation(key) == Some("true"))
 }
 
 #[cfg(test)]
@@ -244,5 +254,16 @@ mod tests {
             mismatch(&volumes[2], &claim("2Gi", once)).as_deref(),
             Some("requested PV is too small")
         );
+    }
+
+    #[test]
+    fn a_reserved_volume_of_another_attributes_class_is_passed_over() {
+        let once = "ReadWriteOnce";
+        let mut reserved = volume("meant", "9Gi", &[once], Some("data"));
+        let spec = Arc::make_mut(&mut reserved).spec.as_mut().unwrap();
+        spec.volume_attributes_class_name = Some("fast".into());
+
+        let volumes = [reserved, volume("small", "2Gi", &[once], None)];
+        assert_eq!(found(&claim("1Gi", once), &volumes, false).as_deref(), Some("small"));
     }
 }

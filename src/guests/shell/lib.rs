@@ -15,6 +15,7 @@ pub mod arithmetic;
 pub mod assign;
 pub mod ast;
 pub mod builtin;
+mod compat;
 pub mod compound;
 pub mod expand;
 pub mod fork;
@@ -34,6 +35,8 @@ pub mod trace;
 pub mod utility;
 pub mod wait;
 
+use std::sync::Arc;
+
 pub use frame::Frame;
 pub use state::State;
 pub use utility::COMMANDS;
@@ -41,6 +44,8 @@ pub use utility::COMMANDS;
 use podlab_machine::cri::SignalOutcome;
 use podlab_machine::guest::{Guest, GuestContext};
 use podlab_machine::image::Dialect;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::descriptor::OpenId;
 use podlab_machine::kernel::process::{ExitStatus, HostPid};
 use podlab_machine::kernel::run::Step;
 use podlab_machine::signal::Signal;
@@ -71,7 +76,7 @@ pub struct Shell {
 
 impl Guest for Shell {
     fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
-        Shell::step(self, ctx.host, ctx.kernel)
+        self.run_until_blocked(ctx.host, ctx.kernel)
     }
 
     fn handles(&self, signal: Signal) -> Option<SignalOutcome> {
@@ -96,4 +101,17 @@ pub fn is_keyword(word: &str, dialect: Dialect) -> bool {
         Dialect::Ash => &["function"],
     };
     parse::KEYWORDS.contains(&word) || extra.contains(&word)
+}
+
+/// What one of a process's descriptors refers to.
+fn open_descriptor(descriptor: i32, host: HostPid, kernel: &Kernel<'_>) -> Option<OpenId> {
+    kernel.sandbox.processes.get(&host)?.descriptors.get(&descriptor).copied()
+}
+
+fn working_directory(host: HostPid, kernel: &Kernel<'_>) -> Arc<str> {
+    kernel
+        .sandbox
+        .processes
+        .get(&host)
+        .map_or_else(|| "/".into(), |process| Arc::clone(&process.cwd))
 }

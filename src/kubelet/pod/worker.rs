@@ -5,7 +5,6 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use podlab_client::Timer;
 use podlab_engine::{CauseId, SimDuration, SimTime, VecMap};
 use podlab_machine::{ContainerId, Machine, PullId, SandboxId};
 use podlab_model::resources::{Resources, pod_requests};
@@ -16,18 +15,14 @@ use crate::container::hook::HookRun;
 use crate::container::slot::ContainerSlot;
 use crate::eviction::local_storage;
 use crate::pod::sandbox::PodSandbox;
+use crate::pod::timers::take_if_due;
 use crate::resources::resize::{self, Resize};
-use crate::shared::{PodNumber, Scope, purpose};
+use crate::shared::{PodNumber, Scope};
+use crate::status::first_status;
 use crate::status::generator::StatusGenerator;
 use crate::status::manager::StatusReport;
-use crate::trace_path::{TracePath, full_name};
+use crate::trace_path::TracePath;
 use crate::volume::manager::PodVolumes;
-
-/// How long to wait after an error. Source: `pkg/kubelet/pod_workers.go`, `backOffPeriod`.
-pub(crate) const BACK_OFF_PERIOD: SimDuration = SimDuration::from_secs(10);
-
-/// In a fast start, a Pod that has no container after this time reports why.
-const FAST_START_SILENCE: SimDuration = SimDuration::from_secs(3);
 
 /// The stages of a Pod worker. They never go backwards.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -212,12 +207,6 @@ impl PodWorker {
             || (self.report.final_phase.is_some() && reported().is_some_and(PodPhase::is_final))
     }
 
-    /// `web_default(0b5c…)`, as in messages of the kubelet.
-    #[must_use]
-    pub fn full_name(&self) -> String {
-        full_name(&self.pod)
-    }
-
     /// `pods/default/web`, as in the trace.
     #[must_use]
     pub fn path(&self) -> TracePath<'_> {
@@ -246,6 +235,7 @@ impl PodWorker {
         self.source.api_pod(&self.pod)
     }
 
+    /// Does what the stage calls for. A sync that is under way is finished first.
     pub fn sync(&mut self, scope: &mut Scope<'_, '_>) {
         match self.stage {
             Stage::Sync if self.activity != Activity::Idle => self.sync_again = true,
@@ -263,76 +253,36 @@ impl PodWorker {
             // The next sync waits for another relist.
             scope.shared.pleg.mark(self.number, scope.ctx);
         }
-        if let Some(after) = self.retry_after.take() {
-            self.sync_after(after, scope);
-        }
+        self.timers().schedule_retry(scope);
     }
 
-    /// Syncs again after the usual period, because something failed.
-    pub fn retry(&mut self, scope: &mut Scope<'_, '_>) {
-        let period = scope.jittered(BACK_OFF_PERIOD);
-        self.retry_within(period);
-    }
-
-    /// Syncs again after `span` at the latest.
-    pub fn retry_within(&mut self, span: SimDuration) {
-        self.retry_after = Some(self.retry_after.map_or(span, |earlier| earlier.min(span)));
-    }
-
-    pub fn sync_after(&mut self, span: SimDuration, scope: &mut Scope<'_, '_>) {
-        let at = scope.now() + span;
-        self.sync_at = Some(at);
-        scope.wake(self.number, at);
-    }
-
-    /// Finishes the current activity after `span`.
-    pub fn step_after(&mut self, span: SimDuration, scope: &mut Scope<'_, '_>) {
-        let is_start_delay = self.stage == Stage::Sync
-            && !matches!(self.activity, Activity::Container(_, Step::Hook(_)));
-        if is_start_delay && scope.ctx.is_fast_start() {
-            self.step_at = Some(scope.now());
-            return;
-        }
-
-        let at = scope.now() + span;
-        self.step_at = Some(at);
-        scope.wake(self.number, at);
-    }
-
-    /// In a fast start, takes the steps that need no time and have no timer.
+    /// Takes the steps whose delay is skipped. They have no timer.
     pub fn take_immediate_steps(&mut self, scope: &mut Scope<'_, '_>) {
-        while scope.ctx.is_fast_start() && self.step_at.take_if(|at| *at <= scope.now()).is_some() {
+        let is_skipped = scope.ctx.tuning().start_step.is_skipped();
+        while is_skipped && take_if_due(&mut self.step_at, scope.now()) {
             self.step_done(scope);
         }
-    }
-
-    /// Computes the status again after `span`.
-    pub fn refresh_after(&mut self, span: SimDuration, scope: &mut Scope<'_, '_>) {
-        let at = scope.now() + span;
-        self.refresh_at = Some(at);
-        scope.wake(self.number, at);
     }
 
     /// Does everything that is due.
     pub fn on_wake(&mut self, scope: &mut Scope<'_, '_>) {
         let now = scope.now();
-        let is_due = |at: &mut Option<SimTime>| at.take_if(|at| *at <= now).is_some();
 
-        if is_due(&mut self.report.retry_at) {
+        if take_if_due(&mut self.report.retry_at, now) {
             self.status_manager().send(scope);
         }
-        if is_due(&mut self.step_at) {
+        if take_if_due(&mut self.step_at, now) {
             self.step_done(scope);
         }
 
         self.process_due_volumes(scope);
         self.killer().process_due(scope);
-        self.check_kill_timeout(scope);
+        self.grace_period().check_kill_timeout(scope);
 
-        if is_due(&mut self.refresh_at) && self.stage == Stage::Sync {
+        if take_if_due(&mut self.refresh_at, now) && self.stage == Stage::Sync {
             self.publish(scope);
         }
-        if is_due(&mut self.sync_at) {
+        if take_if_due(&mut self.sync_at, now) {
             self.sync(scope);
         }
     }
@@ -359,7 +309,7 @@ impl PodWorker {
 
     /// Computes the status, and sends it if it has changed.
     pub fn publish(&mut self, scope: &mut Scope<'_, '_>) {
-        if scope.ctx.is_fast_start() && self.defer_first_status(scope) {
+        if first_status::hold_back(self, scope) {
             return;
         }
 
@@ -372,24 +322,5 @@ impl PodWorker {
                 self.prober(slot).trigger(scope);
             }
         }
-    }
-
-    /// Returns whether the status can wait for the first container.
-    fn defer_first_status(&self, scope: &mut Scope<'_, '_>) -> bool {
-        let deadline = self.seen_at + FAST_START_SILENCE;
-        let is_starting =
-            self.stage == Stage::Sync && self.slots.iter().all(|slot| slot.current.is_none());
-        let can_wait = is_starting && self.termination.is_none() && scope.now() < deadline;
-        if !can_wait {
-            scope.shared.silent.remove(&self.number);
-            return false;
-        }
-
-        // The Pods of a batch share one timer.
-        if scope.shared.silent.values().all(|other| *other != deadline) {
-            scope.ctx.timer(deadline.since(scope.now()), Timer::new(purpose::FIRST_STATUS, 0));
-        }
-        scope.shared.silent.insert(self.number, deadline);
-        true
     }
 }

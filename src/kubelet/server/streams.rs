@@ -3,10 +3,8 @@
 //! Models `pkg/kubelet/server/server.go` and `pkg/kubelet/kubelet_pods.go`. The error messages are
 //! those that kubectl shows.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use podlab_client::{ExecOptions, LogOptions, StreamChunk, Timer};
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
 use podlab_machine::{
     ContainerId, ExecConfig, ExecId, LogLine, LogStream, Machine, MachineEventKind, StreamOptions,
 };
@@ -35,11 +33,11 @@ impl StreamId {
 /// Open streams and their output.
 #[derive(Clone, Debug, Default)]
 pub struct Streams {
-    followed_logs: BTreeMap<StreamId, FollowedLog>,
+    followed_logs: SortedMap<StreamId, FollowedLog>,
     /// Commands, and users that are attached to a container.
-    sessions: BTreeMap<StreamId, ExecId>,
+    sessions: SortedMap<StreamId, ExecId>,
     /// Attached users whose connection ends with their input.
-    detachable: BTreeSet<StreamId>,
+    detachable: SortedSet<StreamId>,
     output: Vec<(StreamId, Result<OutputPiece, String>)>,
 }
 
@@ -49,6 +47,21 @@ struct OutputPiece {
     stdout: Vec<u8>,
     stderr: Vec<u8>,
     exit_code: Option<i32>,
+}
+
+impl OutputPiece {
+    /// Whether `next` can be appended without changing the order in which the output is read.
+    fn can_take(&self, next: &Self) -> bool {
+        self.exit_code.is_none() && (self.stderr.is_empty() || next.stdout.is_empty())
+    }
+
+    fn into_chunk(self) -> StreamChunk {
+        StreamChunk {
+            stdout: self.stdout.into(),
+            stderr: self.stderr.into(),
+            exit_code: self.exit_code,
+        }
+    }
 }
 
 /// What a user sends to a command or container.
@@ -72,26 +85,18 @@ impl Streams {
     /// Takes the output since the last call, in order. A chunk with an exit code, or an error, is
     /// the last one of its stream.
     pub fn take(&mut self) -> Vec<(StreamId, Result<StreamChunk, String>)> {
-        let chunk = |piece: OutputPiece| StreamChunk {
-            stdout: piece.stdout.into(),
-            stderr: piece.stderr.into(),
-            exit_code: piece.exit_code,
-        };
-        std::mem::take(&mut self.output)
+        let output = std::mem::take(&mut self.output);
+        output
             .into_iter()
-            .map(|(stream, result)| (stream, result.map(chunk)))
+            .map(|(stream, result)| (stream, result.map(OutputPiece::into_chunk)))
             .collect()
     }
 
     /// Joins output of the same instant into one piece. Standard output of a piece is read before
     /// standard error, so pieces are not joined if that would change the order.
     fn push(&mut self, stream: StreamId, piece: OutputPiece) {
-        let keeps_order =
-            |before: &OutputPiece| before.stderr.is_empty() || piece.stdout.is_empty();
         match self.output.last_mut() {
-            Some((last, Ok(before)))
-                if *last == stream && before.exit_code.is_none() && keeps_order(before) =>
-            {
+            Some((last, Ok(before))) if *last == stream && before.can_take(&piece) => {
                 before.stdout.extend(piece.stdout);
                 before.stderr.extend(piece.stderr);
                 before.exit_code = piece.exit_code;
@@ -144,7 +149,7 @@ fn find_container<'a>(
     worker: &'a PodWorker,
     name: Option<&str>,
 ) -> Result<(usize, &'a ContainerSlot), String> {
-    let pod = worker.pod.metadata.name.as_deref().unwrap_or_default();
+    let pod = worker.pod.metadata.expanded().name.as_deref().unwrap_or_default();
     let Some(name) = name.filter(|name| !name.is_empty()) else {
         let mut apps = worker.slots.iter().enumerate().filter(|(_, slot)| slot.role == Role::App);
         return match (apps.next(), apps.next()) {
@@ -181,7 +186,7 @@ fn log_container(
 ) -> Result<ContainerId, String> {
     let (_, slot) = find_container(worker, options.container.as_deref())?;
     let name = &slot.spec(&worker.pod).name;
-    let pod = worker.pod.metadata.name.as_deref().unwrap_or_default();
+    let pod = worker.pod.metadata.expanded().name.as_deref().unwrap_or_default();
 
     if options.previous {
         // While a container waits for its restart, its last instance is the previous one.
@@ -192,8 +197,11 @@ fn log_container(
         });
     }
 
+    // An instance that was only created has no log yet, so the one before it is shown.
     if let Some(id) = slot.current.filter(|id| {
-        machine.container(*id).is_some_and(|it| it.started_at.is_some() || it.exit.is_some())
+        machine
+            .container(*id)
+            .is_some_and(|instance| instance.started_at.is_some() || instance.exit.is_some())
     }) {
         return Ok(id);
     }
@@ -201,26 +209,25 @@ fn log_container(
         return Ok(last);
     }
 
-    let status = &worker.report.status;
-    let lists = [
-        &status.container_statuses,
-        &status.init_container_statuses,
-        &status.ephemeral_container_statuses,
-    ];
-    let statuses = lists.into_iter().flatten();
-    let waiting = statuses
-        .flatten()
-        .find(|status| status.name == *name)
-        .and_then(|status| status.state.as_ref()?.waiting.as_ref());
-    let reason =
-        waiting.and_then(|waiting| waiting.reason.as_deref()).unwrap_or("ContainerCreating");
-    let why = match reason {
+    let why = match waiting_reason(worker, name).unwrap_or("ContainerCreating") {
         "ErrImagePull" => "image can't be pulled",
         "ImagePullBackOff" => "trying and failing to pull image",
         reason => reason,
     };
 
     Err(format!("container \"{name}\" in pod \"{pod}\" is waiting to start: {why}"))
+}
+
+/// Why a container waits, according to the last status.
+fn waiting_reason<'a>(worker: &'a PodWorker, name: &str) -> Option<&'a str> {
+    let status = &worker.report.status;
+    let lists = [
+        &status.expanded().container_statuses,
+        &status.expanded().init_container_statuses,
+        &status.expanded().ephemeral_container_statuses,
+    ];
+    let status = lists.into_iter().flatten().flatten().find(|status| status.name == name)?;
+    status.state.as_ref()?.waiting.as_ref()?.reason.as_deref()
 }
 
 /// The requested part of a log.
@@ -262,17 +269,16 @@ pub fn logs(
     let mut text: String =
         lines.into_iter().map(|line| format_line(line, options.timestamps)).collect();
     if let Some(limit) = options.limit_bytes {
-        let fits =
-            (0..=limit.min(text.len())).rev().find(|end| text.is_char_boundary(*end)).unwrap_or(0);
-        text.truncate(fits);
+        text.truncate(text.floor_char_boundary(limit));
     }
     Ok(text)
 }
 
 fn format_line(line: &LogLine, timestamps: bool) -> String {
-    match timestamps {
-        true => format!("{:.9} {}{}", time::timestamp(line.at), line.text, line.ending()),
-        false => format!("{}{}", line.text, line.ending()),
+    if timestamps {
+        format!("{:.9} {}{}", time::timestamp(line.at), line.text, line.ending())
+    } else {
+        format!("{}{}", line.text, line.ending())
     }
 }
 
@@ -390,16 +396,15 @@ pub fn attach(
 ) -> Result<(), String> {
     let (index, slot) = find_container(worker, options.container.as_deref())?;
     let spec = slot.spec(&worker.pod);
-    let absent = || {
+    let Some(id) = slot.current.filter(|_| slot.is_running(scope.machine)) else {
         let meta = &worker.pod.metadata;
-        format!(
+        return Err(format!(
             "unable to upgrade connection: container {} not found in pod {}_{}",
             spec.name,
             meta.name(),
             meta.namespace()
-        )
+        ));
     };
-    let id = slot.current.filter(|_| slot.is_running(scope.machine)).ok_or_else(absent)?;
 
     let takes_input = options.takes_stdin && spec.stdin == Some(true);
     let cause = scope.ctx.record("attach", worker.container_path(index), "");

@@ -11,13 +11,14 @@ use podlab_client::{Body, DeleteOptions, Outcome, Verb};
 use podlab_engine::{SimDuration, fnv};
 use podlab_model::core::Toleration;
 use podlab_model::metav1::OwnerReference;
-use podlab_model::{Kind, Meta, Object, Pod, time};
+use podlab_model::{Kind, Meta, Object, Pod, time, well_known};
 
 use crate::pod::worker::{PodWorker, Source};
 use crate::shared::{Call, PodNumber, Scope};
+use crate::trace_path::TracePath;
 
 /// Annotations of static Pods and their mirrors. Source: `pkg/kubelet/types/constants.go`.
-pub const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
+pub const MIRROR_ANNOTATION: &str = well_known::MIRROR_POD_ANNOTATION;
 const HASH_ANNOTATION: &str = "kubernetes.io/config.hash";
 const SEEN_ANNOTATION: &str = "kubernetes.io/config.seen";
 const SOURCE_ANNOTATION: &str = "kubernetes.io/config.source";
@@ -36,11 +37,11 @@ pub fn from_manifest(manifest: &Pod, scope: &Scope<'_, '_>) -> Arc<Pod> {
         .unwrap_or("default");
     // The hash covers the spec, so a changed manifest is a new Pod.
     let hash = hash(&format!("{node}/{namespace}/{name}/{:?}", pod.spec));
-    pod.metadata.namespace = Some(namespace.to_owned());
-    pod.metadata.name = Some(format!("{name}-{node}"));
-    pod.metadata.uid = Some(hash.clone());
+    pod.metadata.make_mut().namespace = Some(namespace.to_owned());
+    pod.metadata.make_mut().name = Some(format!("{name}-{node}"));
+    pod.metadata.make_mut().uid = Some(hash.clone());
 
-    let annotations = pod.metadata.annotations.get_or_insert_with(BTreeMap::new);
+    let annotations = pod.metadata.make_mut().annotations.get_or_insert_with(BTreeMap::new);
     annotations.insert(HASH_ANNOTATION.to_owned(), hash);
     annotations.insert(SEEN_ANNOTATION.to_owned(), time::timestamp(scope.ctx.now).to_string());
     annotations.insert(SOURCE_ANNOTATION.to_owned(), "file".to_owned());
@@ -65,16 +66,18 @@ fn hash(text: &str) -> String {
 
 pub fn create_mirror(number: PodNumber, pod: &Arc<Pod>, scope: &mut Scope<'_, '_>) {
     let mut mirror = Pod::clone(pod);
-    mirror.metadata.uid = None;
+    // The API server gives the mirror a UID of its own. The annotation ties it to this manifest.
+    mirror.metadata.make_mut().uid = None;
     let hash = pod.metadata.annotation(HASH_ANNOTATION).unwrap_or_default().to_owned();
     mirror
         .metadata
+        .make_mut()
         .annotations
         .get_or_insert_with(BTreeMap::new)
         .insert(MIRROR_ANNOTATION.to_owned(), hash);
 
     if let Some(node) = scope.node() {
-        mirror.metadata.owner_references = Some(vec![OwnerReference {
+        mirror.metadata.make_mut().owner_references = Some(vec![OwnerReference {
             api_version: "v1".to_owned(),
             kind: "Node".to_owned(),
             name: node.metadata.name().to_owned(),
@@ -84,11 +87,7 @@ pub fn create_mirror(number: PodNumber, pod: &Arc<Pod>, scope: &mut Scope<'_, '_
         }]);
     }
 
-    scope.ctx.record(
-        "create mirror",
-        format!("pods/{}/{}", pod.metadata.namespace(), pod.metadata.name()),
-        "",
-    );
+    scope.ctx.record("create mirror", TracePath::of(pod), "");
     let request = scope.ctx.request_with(Verb::Create, Object::Pod(Arc::new(mirror)));
     let call_id = scope.ctx.send(request);
     scope.shared.calls.insert(call_id, Call::Mirror(number));
@@ -111,6 +110,7 @@ pub fn on_mirror(worker: &mut PodWorker, mirror: Option<Arc<Pod>>, scope: &mut S
 
     let was_there = matches!(worker.source, Source::File { mirror: Some(_), .. });
     let is_gone = mirror.is_none();
+    // A mirror has no containers to wait for, so its deletion is completed at once.
     if let Some(mirror) = mirror.as_ref().filter(|mirror| mirror.metadata.is_terminating()) {
         delete_mirror(mirror, scope);
     }
@@ -129,7 +129,7 @@ pub fn on_outcome(worker: &mut PodWorker, outcome: &Outcome, scope: &mut Scope<'
         && let Source::File { mirror: None, .. } = worker.source
     {
         worker.source = Source::File { mirror: None, is_mirror_requested: false };
-        worker.sync_after(RETRY, scope);
+        worker.timers().sync_after(RETRY, scope);
     }
 }
 

@@ -1,7 +1,8 @@
 //! Counts what trees of files take of the host's memory.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
+
+use podlab_engine::SortedSet;
 
 use super::tree::{Content, Directory, File, Node};
 
@@ -14,7 +15,7 @@ const SHARED_BYTES_MIN: usize = 4 << 10;
 #[derive(Debug, Default)]
 pub struct Census {
     /// Addresses; they are only compared, so the result does not depend on them.
-    seen: BTreeSet<usize>,
+    seen: SortedSet<usize>,
     bytes: u64,
     entries: u64,
 }
@@ -57,6 +58,7 @@ impl Census {
         }
     }
 
+    /// A large file counts once, however many trees share its bytes.
     fn add_file(&mut self, file: &File) {
         if let Content::Bytes(bytes, _) = &file.content
             && (bytes.len() < SHARED_BYTES_MIN || self.seen.insert(Arc::as_ptr(bytes).addr()))

@@ -1,12 +1,10 @@
 //! The registry, in which the kernel finds the code behind an executable file.
 
-use std::collections::BTreeMap;
-
 use super::{CommandError, Context, Finished, Guest, GuestContext, Step};
 use crate::image::executable::{Executable, Flavour};
 use crate::image::spec::BuiltinKind;
 use crate::kernel::environment::Variables;
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, SortedMap};
 
 /// The exit code of a file that cannot be executed.
 const CANNOT_EXECUTE: i32 = 126;
@@ -16,7 +14,7 @@ const CANNOT_EXECUTE: i32 = 126;
 pub struct Registry {
     load: Load,
     start_builtin: StartBuiltin,
-    commands: BTreeMap<&'static str, Command>,
+    commands: SortedMap<&'static str, Command>,
 }
 
 /// Makes the guest of a new process.
@@ -65,14 +63,12 @@ pub enum Run {
     Immediate(fn(&mut Context<'_, '_>) -> i32),
     /// It reads its command line, and then runs as a guest that prints to [`GuestContext::out`].
     Guest(StartCommand),
-    /// The runner of tools does its work itself, as for filters.
-    InRunner,
 }
 
 impl Registry {
     #[must_use]
     pub fn new(load: Load, start_builtin: StartBuiltin) -> Self {
-        Self { load, start_builtin, commands: BTreeMap::new() }
+        Self { load, start_builtin, commands: SortedMap::new() }
     }
 
     /// Adds tools, which replace those of the same names.
@@ -82,6 +78,7 @@ impl Registry {
         self
     }
 
+    /// The guest of a new process.
     #[must_use]
     pub fn load(&self, launch: &Launch<'_>) -> Box<dyn Guest> {
         (self.load)(launch)
@@ -145,12 +142,6 @@ impl Command {
     /// See [`Run::Guest`]. An error is printed after the name of the tool.
     pub const fn guest(name: &'static str, installed: Installed, start: StartCommand) -> Self {
         Self { name, installed, run: Run::Guest(start) }
-    }
-
-    /// See [`Run::InRunner`].
-    #[must_use]
-    pub const fn in_runner(name: &'static str, installed: Installed) -> Self {
-        Self { name, installed, run: Run::InRunner }
     }
 }
 

@@ -13,8 +13,10 @@ impl Machine {
     pub fn create_volume(&mut self, handle: VolumeHandle, options: VolumeOptions) {
         // The root of a tmpfs is like /tmp.
         let mode = if options.in_memory { 0o1777 } else { 0o777 };
-        let empty = || Volume::new(Directory::with_mode(mode), options, true);
-        self.shared.volumes.entry(handle).or_insert_with(empty);
+        self.shared
+            .volumes
+            .entry(handle)
+            .or_insert_with(|| Volume::new(Directory::with_mode(mode), options, true));
     }
 
     /// Attaches an external volume with its contents: a PVC, or the files of a ConfigMap or Secret.
@@ -37,6 +39,8 @@ impl Machine {
     /// Takes a volume off this machine and returns its contents. Node-local space becomes free.
     pub fn detach_volume(&mut self, handle: &VolumeHandle) -> Option<Directory> {
         let volume = self.shared.volumes.swap_remove(handle)?;
+
+        // A disk of the cluster never counted towards the machine's own.
         if volume.is_node_local && !volume.options.in_memory {
             let disk = &mut self.shared.disk;
             disk.used = disk.used.saturating_sub(volume.used());
@@ -140,6 +144,7 @@ impl Machine {
         result
     }
 
+    /// Calls `act` with the files of a container as root sees them, if there is such a container.
     pub(super) fn with_view(
         &mut self,
         now: SimTime,

@@ -6,14 +6,15 @@
 //!
 //! Source: `apiserver/pkg/cel/mutation`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 
 use ::cel::common::types::Type;
 use ::cel::common::value::{CowVal, Val};
 use ::cel::{Env, ExecutionError, StructType};
+use podlab_engine::SortedSet;
 use regex::Regex;
-use serde_json::{Map, Value};
+use serde_json::Value;
 
 use super::value;
 
@@ -52,7 +53,7 @@ impl StructType for LiteralType {
 /// Builds an environment with the struct types that `source` uses; `None` if it uses none.
 pub(super) fn declare(source: &str, env: impl FnOnce() -> Env) -> Option<Arc<Env>> {
     let found = LITERALS.captures_iter(source);
-    let names: BTreeSet<String> = found.map(|one| one[1].to_owned()).collect();
+    let names: SortedSet<String> = found.map(|one| one[1].to_owned()).collect();
     if names.is_empty() {
         return None;
     }
@@ -120,7 +121,8 @@ fn check_type_names(value: &Value, expected: &str, errors: &mut Vec<String>) {
 
             if type_ != expected {
                 errors.push(format!(
-                    "unexpected type name \"{type_}\", expected \"{expected}\", which matches field name path from root Object type"
+                    "unexpected type name \"{type_}\", expected \"{expected}\", which matches \
+                         field name path from root Object type"
                 ));
             }
 
@@ -141,11 +143,7 @@ fn strip_type_names(value: &Value) -> Value {
     match value {
         Value::Object(fields) => {
             let fields = fields.iter().filter(|(name, _)| *name != TYPE_KEY);
-            Value::Object(
-                fields
-                    .map(|(name, value)| (name.clone(), strip_type_names(value)))
-                    .collect::<Map<_, _>>(),
-            )
+            fields.map(|(name, value)| (name.clone(), strip_type_names(value))).collect()
         }
         Value::Array(items) => Value::Array(items.iter().map(strip_type_names).collect()),
         other => other.clone(),

@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use podlab_engine::Sort;
+
 use super::{Labels, SelectorError};
 use crate::names;
 
@@ -90,10 +92,9 @@ impl Requirement {
     #[must_use]
     pub fn matches(&self, labels: &Labels) -> bool {
         let label = labels.get(&self.key);
-        let listed = || label.is_some_and(|value| self.values.contains(value));
         match self.operator {
-            Operator::In | Operator::Equals | Operator::DoubleEquals => listed(),
-            Operator::NotIn | Operator::NotEquals => !listed(),
+            Operator::In | Operator::Equals | Operator::DoubleEquals => self.lists(label),
+            Operator::NotIn | Operator::NotEquals => !self.lists(label),
             Operator::Exists => label.is_some(),
             Operator::DoesNotExist => label.is_none(),
             Operator::GreaterThan => {
@@ -103,6 +104,10 @@ impl Requirement {
                 self.integers(label).is_some_and(|(actual, bound)| actual < bound)
             }
         }
+    }
+
+    fn lists(&self, label: Option<&String>) -> bool {
+        label.is_some_and(|value| self.values.contains(value))
     }
 
     fn integers(&self, label: Option<&String>) -> Option<(i64, i64)> {
@@ -142,8 +147,9 @@ impl fmt::Display for Requirement {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let key = &self.key;
         let mut values = self.values.clone();
-        values.sort();
+        values.stable_sort();
         let values = values.join(",");
+
         match self.operator {
             Operator::Equals => write!(f, "{key}={values}"),
             Operator::DoubleEquals => write!(f, "{key}=={values}"),

@@ -1,10 +1,9 @@
 //! A load client: attempts in flight, keep-alive connections, retries and statistics.
 
-use std::collections::BTreeMap;
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 
 use super::latency::Latency;
 use super::outcome::{LoadStats, Outcome};
@@ -14,12 +13,12 @@ use super::spec::LoadSpec;
 pub struct Load {
     pub spec: Arc<LoadSpec>,
     next: u64,
-    in_flight: BTreeMap<u64, Attempt>,
+    in_flight: SortedMap<u64, Attempt>,
     connections: Vec<Option<Connection>>,
     cached_address: Option<(IpAddr, SimTime)>,
     total: LoadStats,
     /// Counts per second of simulated time, by the second in which the request was sent.
-    seconds: BTreeMap<u64, LoadStats>,
+    seconds: SortedMap<u64, LoadStats>,
     latency: Latency,
     throttled: u64,
     retried: u64,
@@ -61,10 +60,10 @@ impl Load {
             connections: vec![None; spec.connections as usize],
             spec: Arc::new(spec),
             next: 0,
-            in_flight: BTreeMap::new(),
+            in_flight: SortedMap::new(),
             cached_address: None,
             total: LoadStats::default(),
-            seconds: BTreeMap::new(),
+            seconds: SortedMap::new(),
             latency: Latency::default(),
             throttled: 0,
             retried: 0,
@@ -85,8 +84,7 @@ impl Load {
     fn start_attempt(&mut self, first_sent_at: SimTime, retries: u32) -> u64 {
         self.next += 1;
         let count = self.connections.len() as u64;
-        let connection =
-            (count > 0).then(|| usize::try_from(self.next % count).unwrap_or_default());
+        let connection = (count > 0).then(|| (self.next % count) as usize);
         self.in_flight.insert(
             self.next,
             Attempt { first_sent_at, timeout_outcome: Outcome::TimedOut, retries, connection },
@@ -123,6 +121,7 @@ impl Load {
             }
         }
 
+        // An HTTP error is an answer, and is not retried.
         if !outcome.is_response() && attempt.retries > 0 {
             self.retried += u64::from(self.spec.weight());
             return NextAction::Retry(
@@ -130,6 +129,7 @@ impl Load {
             );
         }
 
+        // A request counts once, in the second of its first attempt.
         let weight = self.spec.weight();
         self.total.count(outcome, weight);
         self.seconds.entry(attempt.first_sent_at.as_secs()).or_default().count(outcome, weight);
@@ -150,18 +150,21 @@ impl Load {
 
     /// Stores a new connection, if the client has a pool.
     pub fn connected(&mut self, number: u64, connection: Connection) {
-        let index = self.in_flight.get(&number).and_then(|attempt| attempt.connection);
-        if let Some(slot) = index.and_then(|index| self.connections.get_mut(index)) {
+        if let Some(slot) = self.slot_of(number) {
             *slot = Some(connection);
         }
     }
 
     /// Drops the attempt's connection after `Connection: close`.
     pub fn close(&mut self, number: u64) {
-        let index = self.in_flight.get(&number).and_then(|attempt| attempt.connection);
-        if let Some(slot) = index.and_then(|index| self.connections.get_mut(index)) {
+        if let Some(slot) = self.slot_of(number) {
             *slot = None;
         }
+    }
+
+    /// The attempt's place in the pool.
+    fn slot_of(&mut self, number: u64) -> Option<&mut Option<Connection>> {
+        self.connections.get_mut(self.in_flight.get(&number)?.connection?)
     }
 
     /// The established connections of the pool.

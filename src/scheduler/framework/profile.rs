@@ -1,10 +1,12 @@
 //! A scheduler profile: the plugins in order, with their weights.
 //!
-//! Models
-//! `pkg/scheduler/apis/config/v1/default_plugins.go` and `pkg/scheduler/framework/runtime/framework.go`.
+//! Models `pkg/scheduler/apis/config/v1/default_plugins.go` and
+//! `pkg/scheduler/framework/runtime/framework.go`.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
+
+use podlab_engine::Sort;
 
 use crate::node_info::NodeInfo;
 use crate::plugins;
@@ -159,9 +161,10 @@ impl Profile {
                     return PreFilterResult::Rejected(index, rejection);
                 }
                 // A node must be allowed by every plugin that names nodes.
-                PreFilterOutcome::Nodes(nodes) => {
-                    let common =
-                        only.take().map_or_else(|| nodes.clone(), |before| &before & &nodes);
+                PreFilterOutcome::Nodes(mut common) => {
+                    if let Some(before) = &only {
+                        common.retain(|node| before.contains(node));
+                    }
                     by.push(plugin.name());
                     if common.is_empty() {
                         return PreFilterResult::Rejected(
@@ -174,7 +177,7 @@ impl Profile {
             }
         }
 
-        by.sort_unstable();
+        by.stable_sort();
         only.map_or(PreFilterResult::All, |nodes| PreFilterResult::Only(nodes, by))
     }
 
@@ -248,13 +251,11 @@ impl Profile {
         snapshot: &Snapshot,
     ) -> Result<(), (usize, Rejection)> {
         // Room that was made for a nominated Pod is not given to one of lower priority.
-        let matters =
-            |other: &&Arc<PodInfo>| other.priority() >= pod.priority() && other.uid != pod.uid;
         let nominated = snapshot.nominated_on(&node.name);
-        if nominated.iter().any(|other| matters(&other)) {
+        if nominated.iter().any(|other| other.outranks(pod)) {
             let mut state = state.clone();
             let mut node = node.clone();
-            for other in nominated.iter().filter(matters) {
+            for other in nominated.iter().filter(|other| other.outranks(pod)) {
                 node.add_pod(Arc::clone(other));
                 self.add_pod(&mut state, pod, other, &node);
             }
@@ -322,7 +323,7 @@ impl Profile {
 }
 
 fn no_common_node(by: &mut [&'static str]) -> String {
-    by.sort_unstable();
+    by.stable_sort();
     match by {
         [only] => format!("node(s) didn't satisfy plugin {only}"),
         _ => format!("node(s) didn't satisfy plugin(s) [{}] simultaneously", by.join(" ")),

@@ -9,10 +9,11 @@ use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 use podlab_model::core::Taint;
 use podlab_model::toleration::is_tolerated;
+use podlab_model::well_known;
 
 pub const REASON: &str = "node(s) were unschedulable";
 /// Every cordoned node has this taint.
-pub const TAINT_KEY: &str = "node.kubernetes.io/unschedulable";
+pub const TAINT_KEY: &str = well_known::UNSCHEDULABLE_TAINT;
 
 #[derive(Clone, Copy, Debug)]
 pub struct NodeUnschedulable;
@@ -59,5 +60,5 @@ impl Enqueue for NodeUnschedulable {
 
 fn tolerates_cordon(pod: &PodInfo) -> bool {
     let taint = Taint { key: TAINT_KEY.into(), effect: "NoSchedule".into(), ..Taint::default() };
-    pod.pod.spec.tolerations.as_ref().is_some_and(|tolerations| is_tolerated(tolerations, &taint))
+    is_tolerated(pod.tolerations(), &taint)
 }

@@ -3,7 +3,6 @@
 //!
 //! Models `pkg/scheduler/framework/plugins/nodevolumelimits/csi.go`.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use crate::framework::{
@@ -13,6 +12,7 @@ use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
 use crate::volumes::Volumes;
+use podlab_engine::{SortedMap, SortedSet};
 use podlab_model::core::{PersistentVolumeClaim, Volume};
 use podlab_model::{Kind, Meta, claim, csi_migration};
 
@@ -21,12 +21,16 @@ pub const REASON: &str = "node(s) exceed max volume count";
 #[derive(Clone, Copy, Debug)]
 pub struct NodeVolumeLimits;
 
-/// Driver and handle.
-type Attached = (String, String);
+/// A CSI volume, as the limits of a node count it.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct Attached {
+    driver: String,
+    handle: String,
+}
 
 /// The volumes of the Pod, and all others to check the limits of a node.
 struct Wanted {
-    volumes: BTreeSet<Attached>,
+    volumes: SortedSet<Attached>,
     all: Arc<Volumes>,
 }
 
@@ -53,7 +57,7 @@ impl PreFilter for NodeVolumeLimits {
         snapshot: &Snapshot,
     ) -> PreFilterOutcome {
         let has_limits = pod.demand.has_volumes && snapshot.volumes.has_limits();
-        let volumes = if has_limits { attached(pod, &snapshot.volumes) } else { BTreeSet::new() };
+        let volumes = if has_limits { attached(pod, &snapshot.volumes) } else { SortedSet::new() };
         if volumes.is_empty() {
             return PreFilterOutcome::Skip;
         }
@@ -71,23 +75,21 @@ impl Filter for NodeVolumeLimits {
             return Ok(());
         }
 
-        let held: BTreeSet<Attached> =
+        let held: SortedSet<Attached> =
             node.pods.iter().flat_map(|pod| attached(pod, all)).collect();
-        let mut by_driver: BTreeMap<&str, i64> = BTreeMap::new();
-        for (driver, _) in held.union(volumes) {
+        let mut by_driver: SortedMap<&str, i64> = SortedMap::new();
+        for Attached { driver, .. } in held.iter().chain(volumes.difference(&held)) {
             *by_driver.entry(driver).or_default() += 1;
         }
 
         // A volume that the node has attached already takes no further slot.
-        let adds = |driver: &str| volumes.difference(&held).any(|(one, _)| one == driver);
-        let exceeds = |(driver, count): (&str, i64)| {
-            adds(driver) && limits.iter().any(|(one, limit)| one == driver && count > *limit)
-        };
-        if by_driver.into_iter().any(exceeds) {
-            Err(Rejection::unschedulable(REASON))
-        } else {
-            Ok(())
+        for Attached { driver, .. } in volumes.difference(&held) {
+            let count = by_driver[driver.as_str()];
+            if limits.iter().any(|(limited, limit)| limited == driver && count > *limit) {
+                return Err(Rejection::unschedulable(REASON));
+            }
         }
+        Ok(())
     }
 }
 
@@ -106,17 +108,21 @@ impl Enqueue for NodeVolumeLimits {
 }
 
 /// The CSI volumes of a Pod, including those that do not exist yet.
-fn attached(pod: &PodInfo, volumes: &Volumes) -> BTreeSet<Attached> {
+fn attached(pod: &PodInfo, volumes: &Volumes) -> SortedSet<Attached> {
     if !pod.demand.has_volumes {
-        return BTreeSet::new();
+        return SortedSet::new();
     }
-    let resolve = |volume: &Volume| match claim::name_for(&pod.pod, volume) {
-        Some(name) => driver_and_handle(volumes.claim(pod.namespace(), &name)?, volumes),
-        None => {
-            csi_migration::inline_source(volume).map(|source| (source.driver, source.volume_handle))
-        }
-    };
-    pod.pod.spec.volumes.iter().flatten().filter_map(resolve).collect()
+    pod.pod.spec.volumes.iter().flatten().filter_map(|one| resolve(pod, one, volumes)).collect()
+}
+
+/// `None` for a volume that no CSI driver attaches.
+fn resolve(pod: &PodInfo, volume: &Volume, volumes: &Volumes) -> Option<Attached> {
+    if let Some(name) = claim::name_for(&pod.pod, volume) {
+        return driver_and_handle(volumes.claim(pod.namespace(), &name)?, volumes);
+    }
+
+    let source = csi_migration::inline_source(volume)?;
+    Some(Attached { driver: source.driver, handle: source.volume_handle })
 }
 
 /// An unbound claim counts for the driver that will provision it.
@@ -125,12 +131,14 @@ fn driver_and_handle(claim: &PersistentVolumeClaim, volumes: &Volumes) -> Option
     let bound = spec.volume_name.as_deref().and_then(|name| volumes.volume(name));
     if let Some(volume) = bound {
         let source = csi_migration::persistent_source(volume)?;
-        return Some((source.driver, source.volume_handle));
+        return Some(Attached { driver: source.driver, handle: source.volume_handle });
     }
+
+    // There is no volume yet, so a handle is made up that is unique for the claim.
     let class = volumes.class(spec.storage_class_name.as_deref()?)?;
     let handle =
         format!("{}-{}/{}", class.provisioner, claim.metadata.namespace(), claim.metadata.name());
-    Some((csi_migration::driver_of(&class.provisioner).to_owned(), handle))
+    Some(Attached { driver: csi_migration::driver_of(&class.provisioner).to_owned(), handle })
 }
 
 #[cfg(test)]

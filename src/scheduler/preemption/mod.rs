@@ -15,6 +15,7 @@ mod tests;
 use std::cell::RefCell;
 use std::sync::Arc;
 
+use podlab_engine::Sort;
 use podlab_model::{Meta, Pod};
 
 use cost::Cost;
@@ -110,7 +111,7 @@ fn rivals<'a>(
     others: impl Iterator<Item = &'a usize>,
 ) -> Vec<AlternativeNode> {
     let mut others: Vec<_> = others.filter_map(|other| tried.result_at(*other)).collect();
-    others.sort_by_key(|(other_cost, _)| *other_cost);
+    others.stable_sort_by_key(|(other_cost, _)| *other_cost);
     others
         .into_iter()
         .map(|(other_cost, other)| AlternativeNode::of(other, cost, other_cost))
@@ -131,10 +132,9 @@ fn ineligible(context: &PostFilterContext<'_>) -> Option<&'static str> {
         .diagnosis
         .rejection(index)
         .is_some_and(|pattern| pattern.rejection.code == Code::UnschedulableAndUnresolvable);
-    let leaves = |other: &Arc<PodInfo>| {
-        other.priority() < pod.priority() && is_leaving_for_another(&other.pod)
-    };
-    (!is_unresolvable && nominated.pods.iter().any(leaves)).then_some(TERMINATING)
+    let mut lower = nominated.pods.iter().filter(|other| other.priority() < pod.priority());
+    let has_victims_left = lower.any(|other| is_leaving_for_another(&other.pod));
+    (!is_unresolvable && has_victims_left).then_some(TERMINATING)
 }
 
 fn is_leaving_for_another(pod: &Pod) -> bool {

@@ -1,18 +1,17 @@
 //! The inputs of a session as commands that work with any seed, and without an editor or a
 //! terminal.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde_json::{Value, json};
 
 use podlab_apiserver::Verb;
 use podlab_cluster::{Cluster, Fault, Input};
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, SortedMap, SortedSet};
 use podlab_kubectl::commands::is_read_only;
 use podlab_kubectl::words::{self, quoted};
 use podlab_model::patch::{Schema, merge_two_way, two_way};
-use podlab_model::{Kind, Meta, ObjectKey, Pod, yaml};
+use podlab_model::{Kind, Meta, ObjectKey, Pod, well_known, yaml};
 use podlab_scenario::{Command, LessonAction, fault_syntax};
 
 use crate::session::Session;
@@ -28,7 +27,8 @@ pub(super) struct Action {
 /// The actions up to the solution of the lesson, and what had to be left out.
 pub(super) fn of(session: &Session) -> (Vec<Action>, Vec<String>) {
     let mut actions = Vec::new();
-    let mut omitted = BTreeSet::new();
+    let mut omitted = SortedSet::new();
+    // A copy looks at the past, so that the session keeps its view.
     let mut past = session.clone();
     let mut known_files = session.scenario.files().clone();
     let steps = session.lesson.steps();
@@ -91,13 +91,11 @@ pub(super) fn of(session: &Session) -> (Vec<Action>, Vec<String>) {
                     Some(LessonAction::Answer(_) | LessonAction::AnswerLate(_))
                 ) =>
             {
-                let answer = |(step, option): (usize, usize)| Action {
-                    at,
-                    step,
-                    command: format!("answer {}", option + 1),
-                    is_answer: true,
-                };
-                actions.extend(answers.next().map(answer));
+                // A late answer belongs to an earlier step, which only the lesson knows.
+                if let Some((step, option)) = answers.next() {
+                    let command = format!("answer {}", option + 1);
+                    actions.push(Action { at, step, command, is_answer: true });
+                }
             }
             _ => {}
         }
@@ -129,7 +127,7 @@ fn kubectl(session: &Session, cluster: &Cluster, number: u64, line: &str) -> Opt
 
     let lines = if !edits.is_empty() {
         // An editor opens again after an error, so the last text of each object counts.
-        let patches: BTreeMap<_, _> =
+        let patches: SortedMap<_, _> =
             edits.into_iter().flatten().filter_map(|text| as_patch(cluster, text)).collect();
         patches.into_values().collect()
     } else if !typed.is_empty() {
@@ -248,7 +246,7 @@ fn selector_of(pod: &Pod) -> Option<String> {
     let labels = pod.metadata.label_map();
     // A StatefulSet's Pods have a `generateName` too, but their names are stable.
     let is_random = pod.metadata.common().generate_name.is_some()
-        && !labels.contains_key("statefulset.kubernetes.io/pod-name");
+        && !labels.contains_key(well_known::STATEFUL_SET_POD_NAME_LABEL);
     let stable = labels
         .iter()
         .filter(|(key, _)| !["-hash", "-uid", "-generation"].iter().any(|end| key.ends_with(end)));

@@ -1,9 +1,9 @@
 //! The desired state of the attach/detach controller: the disks that the Pods of a node need.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{Caches, Ctx, EventType, Recorder};
+use podlab_engine::SortedMap;
 use podlab_model::core::{PersistentVolume, PersistentVolumeClaim, Volume};
 use podlab_model::storage::CSIDriver;
 use podlab_model::{Meta, Object, Pod, claim};
@@ -51,22 +51,23 @@ impl DesiredVolume<'_> {
 
 /// A cheap test that rules out most Pods.
 pub(super) fn may_need_disks(pod: &Pod) -> bool {
-    let is_attachable = |volume: &Volume| {
-        volume.persistent_volume_claim.is_some()
-            || volume.ephemeral.is_some()
-            || volume.gce_persistent_disk.is_some()
-            || volume.aws_elastic_block_store.is_some()
-            || volume.iscsi.is_some()
-    };
     !pod.node_name().is_empty() && pod.spec.volumes.iter().flatten().any(is_attachable)
+}
+
+fn is_attachable(volume: &Volume) -> bool {
+    volume.persistent_volume_claim.is_some()
+        || volume.ephemeral.is_some()
+        || volume.gce_persistent_disk.is_some()
+        || volume.aws_elastic_block_store.is_some()
+        || volume.iscsi.is_some()
 }
 
 /// By device name.
 pub(super) fn volumes_of<'a>(
     node: &'a str,
     caches: &'a Caches,
-) -> BTreeMap<String, DesiredVolume<'a>> {
-    let mut desired = BTreeMap::new();
+) -> SortedMap<String, DesiredVolume<'a>> {
+    let mut desired = SortedMap::new();
     for pod in caches.pods_on(node).filter(|pod| !pod.is_terminal()) {
         for volume in
             pod.spec.volumes.iter().flatten().filter_map(|volume| resolve(pod, volume, caches))

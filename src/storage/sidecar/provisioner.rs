@@ -4,10 +4,11 @@
 //! Models `kubernetes-csi/external-provisioner`. Binding is the business of the persistent volume
 //! controller.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{Caches, Ctx, EventType, Plan, Recorder, Verb, reference};
+use podlab_engine::SortedSet;
 use podlab_model::core::{
     AWSElasticBlockStoreVolumeSource, CSIPersistentVolumeSource, GCEPersistentDiskVolumeSource,
     Node, NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, PersistentVolume,
@@ -15,18 +16,14 @@ use podlab_model::core::{
 };
 use podlab_model::csi_migration::{ZONE_LABEL, disk_name, driver_of};
 use podlab_model::storage::StorageClass;
-use podlab_model::{Kind, Meta, Object};
+use podlab_model::{Kind, Meta, Object, well_known};
 
 use super::{Scope, data_source};
 use crate::disks::{Disk, bytes};
 use crate::driver::Driver;
 use crate::volume_spec::VolumeSpec;
 
-/// Source: `pkg/controller/volume/persistentvolume/volume_helpers.go` and the external provisioner.
-const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
-const PROVISIONED_BY: &str = "pv.kubernetes.io/provisioned-by";
 const MIGRATED_TO: &str = "pv.kubernetes.io/migrated-to";
-const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
 
 pub(super) fn is_bound(claim: &PersistentVolumeClaim) -> bool {
     claim
@@ -44,9 +41,9 @@ fn class_of<'a>(
         Some(name) => caches.get::<StorageClass>("", name),
         // The API fills the default class in; a claim that was made before there was one gets it
         // here.
-        None => caches
-            .all::<StorageClass>()
-            .find(|class| class.metadata.annotation(DEFAULT_CLASS) == Some("true")),
+        None => caches.all::<StorageClass>().find(|class| {
+            class.metadata.annotation(well_known::DEFAULT_STORAGE_CLASS_ANNOTATION) == Some("true")
+        }),
     }
 }
 
@@ -54,7 +51,10 @@ pub(super) fn provision(scope: &mut Scope<'_, '_>) -> Option<Plan> {
     let claim = scope.caches.get::<PersistentVolumeClaim>(&scope.key.namespace, &scope.key.name)?;
     let class = class_of(claim, scope.caches)
         .filter(|class| driver_of(&class.provisioner) == scope.driver.name())?;
-    let node = claim.metadata.annotation(SELECTED_NODE).filter(|node| !node.is_empty());
+    let node = claim
+        .metadata
+        .annotation(well_known::SELECTED_NODE_ANNOTATION)
+        .filter(|node| !node.is_empty());
     let waits =
         node.is_none() && class.volume_binding_mode.as_deref() == Some("WaitForFirstConsumer");
     // The name follows from the claim's UID, so a retry cannot create a second disk.
@@ -125,22 +125,25 @@ fn choose_zone<'a>(
         .caches
         .all::<Node>()
         .filter(|node| scope.is_registered_on(node.metadata.name()) && allows(class, node));
-    let zones: BTreeSet<_> = nodes.map(|node| node.metadata.label(ZONE_LABEL)).collect();
+    let zones: SortedSet<_> = nodes.map(|node| node.metadata.label(ZONE_LABEL)).collect();
+
+    // The name of the volume picks the zone, which spreads volumes without a random draw.
     let index = volume.bytes().map(usize::from).sum::<usize>();
     zones.iter().copied().cycle().nth(index).ok_or_else(|| error("no available topology found"))
 }
 
 fn allows(class: &StorageClass, node: &Node) -> bool {
-    let matches = |term: &TopologySelectorTerm| {
-        let mut expressions = term.match_label_expressions.iter().flatten();
-        expressions.all(|one| {
-            node.metadata.label_map().get(&one.key).is_some_and(|value| one.values.contains(value))
-        })
-    };
-    class
-        .allowed_topologies
-        .as_ref()
-        .is_none_or(|terms| terms.is_empty() || terms.iter().any(matches))
+    let terms = class.allowed_topologies.as_deref().unwrap_or(&[]);
+    terms.is_empty() || terms.iter().any(|term| term_matches(term, node))
+}
+
+fn term_matches(term: &TopologySelectorTerm, node: &Node) -> bool {
+    term.match_label_expressions.iter().flatten().all(|expression| {
+        node.metadata
+            .label_map()
+            .get(&expression.key)
+            .is_some_and(|value| expression.values.contains(value))
+    })
 }
 
 /// Creates the disk, and returns the PersistentVolume that describes it.
@@ -191,7 +194,10 @@ fn create_volume(
 
 /// A class with an in-tree provisioner still gets volumes of the in-tree type.
 fn with_source(driver: Driver, provisioner: &str, handle: String) -> PersistentVolume {
-    let mut annotations = BTreeMap::from([(PROVISIONED_BY.to_owned(), provisioner.to_owned())]);
+    let mut annotations = BTreeMap::from([(
+        well_known::PROVISIONED_BY_ANNOTATION.to_owned(),
+        provisioner.to_owned(),
+    )]);
     let mut spec = PersistentVolumeSpec::default();
     let fs_type = Some("ext4".to_owned());
     if provisioner == driver.name() {
@@ -235,7 +241,8 @@ pub(super) fn delete_released(scope: &mut Scope<'_, '_>) -> Option<Plan> {
     let volume = scope.caches.get::<PersistentVolume>("", &scope.key.name)?;
     let phase = volume.status.as_ref()?.phase.as_deref()?;
     let policy = volume.spec.as_ref()?.persistent_volume_reclaim_policy.as_deref()?;
-    let is_ours = driver_of(volume.metadata.annotation(PROVISIONED_BY)?) == scope.driver.name();
+    let is_ours = driver_of(volume.metadata.annotation(well_known::PROVISIONED_BY_ANNOTATION)?)
+        == scope.driver.name();
     if phase != "Released" || policy != "Delete" || !is_ours {
         return None;
     }

@@ -1,10 +1,9 @@
 //! The app as the teacher's.
 
-use std::collections::BTreeSet;
-
 use podlab_classroom::attempt_copy::AttemptCopy;
 use podlab_classroom::protocol::{Order, SeatId, SeatRow, SharedScreen};
 use podlab_classroom::teacher_client::TeacherClient;
+use podlab_engine::SortedSet;
 
 use crate::locale::Locale;
 use crate::theme::Meaning;
@@ -14,7 +13,7 @@ const FRAME_INTERVAL_MICROS: u64 = 300_000;
 
 pub(crate) struct Teacher {
     pub(crate) client: TeacherClient,
-    pub(crate) marked: BTreeSet<SeatId>,
+    pub(crate) marked: SortedSet<SeatId>,
     pub(crate) sharing: Option<Sharing>,
 }
 
@@ -28,7 +27,7 @@ pub(crate) struct Sharing {
 
 impl Teacher {
     pub(super) fn new(client: TeacherClient) -> Self {
-        Self { client, marked: BTreeSet::new(), sharing: None }
+        Self { client, marked: SortedSet::new(), sharing: None }
     }
 
     pub(crate) fn watched(&self) -> Option<&SeatRow> {
@@ -39,10 +38,14 @@ impl Teacher {
         self.client.attempt.as_ref().is_some_and(|attempt| attempt.is_playing())
     }
 
-    /// `None` is the whole class.
+    /// The seats that orders go to: the open one, or else the marked ones. `None` is the whole
+    /// class.
     pub(crate) fn targets(&self) -> Option<Vec<SeatId>> {
-        let marked = (!self.marked.is_empty()).then(|| self.marked.iter().copied().collect());
-        self.client.watched().map(|seat| vec![seat]).or(marked)
+        match self.client.watched() {
+            Some(seat) => Some(vec![seat]),
+            None if self.marked.is_empty() => None,
+            None => Some(self.marked.iter().copied().collect()),
+        }
     }
 
     pub(crate) fn first_target(&self) -> Option<&SeatRow> {
@@ -125,9 +128,7 @@ impl Teacher {
             None => ("class-orders-to", if hands > 0 { Meaning::Busy } else { Meaning::Muted }),
         };
 
-        (
-            locale.with(id, &[("name", self.targets_text(locale).into()), ("hands", hands.into())]),
-            meaning,
-        )
+        let values = [("name", self.targets_text(locale).into()), ("hands", hands.into())];
+        (locale.with(id, &values), meaning)
     }
 }

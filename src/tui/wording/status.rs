@@ -3,7 +3,7 @@
 
 use podlab_model::core::{Event, Node};
 use podlab_model::node::NodeExt;
-use podlab_model::{Meta, Pod};
+use podlab_model::{Meta, Pod, well_known};
 use podlab_printers::PodSummary;
 
 use crate::theme::Meaning;
@@ -16,7 +16,7 @@ pub fn pod_status(pod: &Pod) -> (String, Meaning) {
         "Running" if summary.ready < summary.containers => Meaning::Busy,
         "Pending" if pod.node_name().is_empty() => Meaning::Warning,
         // All containers exited with 0, but the Pod has failed: it was evicted.
-        "Completed" if pod.status.phase.as_deref() == Some("Failed") => Meaning::Warning,
+        "Completed" if pod.status.expanded().phase.as_deref() == Some("Failed") => Meaning::Warning,
         other => word_meaning(other),
     };
     (summary.status, meaning)
@@ -46,37 +46,45 @@ pub fn word_meaning(status: &str) -> Meaning {
 #[must_use]
 pub fn event_meaning(event: &Event) -> Meaning {
     let reason = event.reason.as_deref().unwrap_or_default();
-    let has = |parts: &[&str]| parts.iter().any(|part| reason.contains(part));
     match event.type_.as_deref().unwrap_or_default() {
         // `NodeHasNoDiskPressure` contains `Pressure`, but is good news.
-        "Normal" if has(&["HasNo"]) => Meaning::Good,
+        "Normal" if reason.contains("HasNo") => Meaning::Good,
         "Normal"
             if is_failure(reason)
-                || has(&["Not", "NoPods", "Pressure", "Insufficient", "Evict", "Preempt"]) =>
+                || contains_any(
+                    reason,
+                    &["Not", "NoPods", "Pressure", "Insufficient", "Evict", "Preempt"],
+                ) =>
         {
             Meaning::Warning
         }
-        "Normal" if has(&["Killing", "Delet", "Removing", "Shutdown"]) => Meaning::Gone,
-        "Normal" if has(&["Pulling", "WaitFor", "External"]) => Meaning::Busy,
+        "Normal" if contains_any(reason, &["Killing", "Delet", "Removing", "Shutdown"]) => {
+            Meaning::Gone
+        }
+        "Normal" if contains_any(reason, &["Pulling", "WaitFor", "External"]) => Meaning::Busy,
         other => word_meaning(other),
     }
 }
 
+fn contains_any(text: &str, parts: &[&str]) -> bool {
+    parts.iter().any(|part| text.contains(part))
+}
+
 fn is_failure(status: &str) -> bool {
-    [
-        "Err",
-        "BackOff",
-        "Fail",
-        "OOMKilled",
-        "Error",
-        "Evicted",
-        "Signal:",
-        "ExitCode:",
-        "Invalid",
-        "NodeLost",
-    ]
-    .iter()
-    .any(|part| status.contains(part))
+    contains_any(
+        status,
+        &[
+            "Err",
+            "BackOff",
+            "Fail",
+            "OOMKilled",
+            "Evicted",
+            "Signal:",
+            "ExitCode:",
+            "Invalid",
+            "NodeLost",
+        ],
+    )
 }
 
 /// The STATUS column of a node: `Ready` or `NotReady`, followed by `SchedulingDisabled` when it is
@@ -103,15 +111,11 @@ pub fn is_terminating(pod: &Pod) -> bool {
     pod.metadata.is_terminating()
 }
 
-/// The annotation of mirror Pods of static Pods. Source: `pkg/kubelet/types/pod_update.go`,
-/// `ConfigMirrorAnnotationKey`.
-const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
-
 /// Whether a Pod is the mirror Pod of a static Pod. Those of the control plane have rows of their
 /// own in the topology.
 #[must_use]
 pub fn is_static_pod(pod: &Pod) -> bool {
-    pod.metadata.annotation(MIRROR_ANNOTATION).is_some()
+    pod.metadata.annotation(well_known::MIRROR_POD_ANNOTATION).is_some()
 }
 
 #[cfg(test)]

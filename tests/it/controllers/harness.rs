@@ -10,10 +10,12 @@ use podlab::client::{
     PatchType, Payload, Request, Subresource, User, Verb,
 };
 use podlab::controllers::{ControllerManager, Options};
-use podlab::engine::{Agenda, CauseId, Seed, SimDuration, SimTime, Stream, Trace};
+use podlab::engine::{Agenda, CauseId, Seed, SimDuration, SimTime, Sort, Stream, Trace};
 use podlab::model::core::{Node, NodeCondition, NodeStatus, PodCondition};
 use podlab::model::{Kind, Meta, Object, ObjectKey, Pod, decode, time};
 use serde_json::{Value, json};
+
+use crate::harness::api_server;
 
 /// One-way latency between the manager and the server.
 const LATENCY: SimDuration = SimDuration::from_millis(2);
@@ -55,7 +57,7 @@ impl Harness {
             host: "master-1".into(),
         };
         let mut harness = Self {
-            server: Standalone::new(SimTime::ZERO),
+            server: api_server(SimTime::ZERO),
             manager: ControllerManager::new(&Options::default()),
             agenda: Agenda::new(),
             effects: EffectBuffer::default(),
@@ -339,7 +341,7 @@ impl Harness {
         let events = self.list(Kind::Event, "").into_iter().map(|event| event.to_value());
         let about = |event: &Value| event["involvedObject"]["kind"] == kind.name();
         let mut events: Vec<_> = events.filter(about).map(plain).collect();
-        events.sort();
+        events.stable_sort();
         events.into_iter().map(|(_, text)| text).collect()
     }
 

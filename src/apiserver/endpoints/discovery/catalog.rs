@@ -1,8 +1,9 @@
 //! The groups of the API in the order in which a real server lists them.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 use std::sync::OnceLock;
+
+use podlab_engine::{Sort, SortedMap};
 
 use super::resource::Resource;
 
@@ -68,21 +69,19 @@ impl Catalog {
     }
 
     fn from_resources(resources: impl Iterator<Item = Resource>) -> Self {
-        let mut groups: BTreeMap<String, BTreeMap<Reverse<VersionRank>, Vec<Resource>>> =
-            BTreeMap::new();
+        let mut groups: SortedMap<String, SortedMap<Reverse<VersionRank>, Vec<Resource>>> =
+            SortedMap::new();
         for resource in resources {
             let versions = groups.entry(resource.group.clone()).or_default();
-            versions
-                .entry(Reverse(VersionRank::parse(&resource.version)))
-                .or_default()
-                .push(resource);
+            let rank = Reverse(VersionRank::parse(&resource.version));
+            versions.entry(rank).or_default().push(resource);
         }
 
         let core = groups.remove("").map(|versions| Group::new(String::new(), versions));
         let mut named: Vec<_> =
             groups.into_iter().map(|(name, versions)| Group::new(name, versions)).collect();
         // The sort is stable: equal groups stay in alphabetical order.
-        named.sort_by_key(|group| Reverse(priority(&group.name)));
+        named.stable_sort_by_key(|group| Reverse(priority(&group.name)));
         Self { core: core.unwrap_or(Group { name: String::new(), versions: Vec::new() }), named }
     }
 
@@ -116,13 +115,11 @@ impl Catalog {
 }
 
 impl Group {
-    fn new(name: String, versions: BTreeMap<Reverse<VersionRank>, Vec<Resource>>) -> Self {
-        let sorted = versions.into_values().map(|mut resources| {
-            resources.sort_by(|one, other| one.plural.cmp(&other.plural));
-            (
-                resources.first().map(|resource| resource.version.clone()).unwrap_or_default(),
-                resources,
-            )
+    fn new(name: String, versions: SortedMap<Reverse<VersionRank>, Vec<Resource>>) -> Self {
+        let sorted = versions.into_iter().map(|(Reverse(rank), mut resources)| {
+            resources.stable_sort_by(|one, other| one.plural.cmp(&other.plural));
+            let Reverse(version) = rank.name;
+            (version, resources)
         });
         Self { name, versions: sorted.collect() }
     }
@@ -146,6 +143,7 @@ fn priority(group: &str) -> u32 {
 /// Source: `apimachinery/pkg/version/helpers.go`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct VersionRank {
+    /// 0 for a name of another form, then alpha, beta and stable.
     maturity: u8,
     major: u32,
     minor: u32,

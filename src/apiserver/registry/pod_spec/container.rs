@@ -3,11 +3,10 @@
 //! Source: `validateContainers`, `validateInitContainers`, `validateContainerCommon`,
 //! `validateContainerOnlyForPod`.
 
-use std::collections::BTreeSet;
-
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 use crate::registry::{probe, resources, volume};
+use podlab_engine::SortedSet;
 use podlab_model::core::{Container, PodSpec};
 use podlab_model::names;
 
@@ -21,14 +20,16 @@ const SIDECAR_ONLY: &str = "may not be set for init containers without restartPo
 pub(super) fn validate_all(
     spec: &PodSpec,
     field: Path<'_>,
-    volumes: &BTreeSet<&str>,
+    volumes: &SortedSet<&str>,
     errors: &mut Errors,
 ) {
     let containers = field.child("containers");
     if spec.containers.is_empty() {
         errors.required(containers, "");
     }
-    let mut seen = BTreeSet::new();
+
+    // A name must be unique among containers and init containers together.
+    let mut seen = SortedSet::new();
     for (index, container) in spec.containers.iter().enumerate() {
         let field = containers.index(index);
         validate(container, field, volumes, errors);
@@ -57,7 +58,12 @@ pub(super) fn validate_all(
 }
 
 /// The rules common to all container types.
-fn validate(container: &Container, field: Path<'_>, volumes: &BTreeSet<&str>, errors: &mut Errors) {
+fn validate(
+    container: &Container,
+    field: Path<'_>,
+    volumes: &SortedSet<&str>,
+    errors: &mut Errors,
+) {
     if container.name.is_empty() {
         errors.required(field.child("name"), "");
     } else {
@@ -108,7 +114,7 @@ fn forbid_probes_and_hooks(container: &Container, field: Path<'_>, errors: &mut 
 }
 
 fn validate_ports(container: &Container, field: Path<'_>, errors: &mut Errors) {
-    let mut seen = BTreeSet::new();
+    let mut seen = SortedSet::new();
     for (index, port) in container.ports.iter().flatten().enumerate() {
         let field = field.index(index);
         if let Some(name) = port.name.as_deref().filter(|name| !name.is_empty()) {
@@ -137,12 +143,13 @@ fn validate_ports(container: &Container, field: Path<'_>, errors: &mut Errors) {
 
 /// Source: `AccumulateUniqueHostPorts`.
 fn validate_unique_host_ports(containers: &[Container], field: Path<'_>, errors: &mut Errors) {
-    let mut seen = BTreeSet::new();
+    let mut seen = SortedSet::new();
     for (index, container) in containers.iter().enumerate() {
         for (port_index, port) in container.ports.iter().flatten().enumerate() {
             let Some(number) = port.host_port.filter(|port| *port != 0) else { continue };
-            let text = |value: &Option<String>| value.clone().unwrap_or_default();
-            let place = format!("{}/{}/{number}", text(&port.protocol), text(&port.host_ip));
+            let protocol = port.protocol.as_deref().unwrap_or_default();
+            let address = port.host_ip.as_deref().unwrap_or_default();
+            let place = format!("{protocol}/{address}/{number}");
             if !seen.insert(place.clone()) {
                 errors.duplicate(
                     field.index(index).child("ports").index(port_index).child("hostPort"),

@@ -1,8 +1,8 @@
 //! Defaulting and validation of the `PodSpec` of Pods and templates. Errors are reported in
 //! upstream's order.
 //!
-//! Source: `pkg/apis/core/validation/validation.go`, `ValidatePodSpec`. Not modelled: Windows,
-//! AppArmor and the validation of the resources of the whole Pod.
+//! Source: `pkg/apis/core/validation/validation.go`, `ValidatePodSpec`. Not modelled: AppArmor,
+//! and most rules for Windows.
 
 mod affinity;
 mod container;
@@ -19,11 +19,11 @@ use crate::field_path::Path;
 use podlab_model::core::PodSpec;
 use podlab_model::names;
 
-use super::volume;
+use super::{resources, volume};
 
 pub(super) use affinity::validate_node_selector;
 pub(super) use container::validate_pod_only;
-pub(super) use defaults::{default_pull_policy, set_defaults};
+pub(super) use defaults::{default_host_ports, default_pull_policy, set_defaults};
 pub(super) use label_keys::fill_in as fill_in_label_keys;
 
 const RESTART_POLICIES: [&str; 3] = ["Always", "OnFailure", "Never"];
@@ -36,6 +36,7 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, is_pod: bool, errors: &m
         errors,
     );
     container::validate_all(spec, field, &volumes, errors);
+    resources::validate_pod_level(spec, field.child("resources"), errors);
     container::validate_host_ports(spec, field, is_pod, errors);
 
     errors.one_of(field.child("restartPolicy"), spec.restart_policy.as_deref(), &RESTART_POLICIES);
@@ -95,6 +96,7 @@ fn validate_gates(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
 }
 
 /// Validates `serviceAccountName`, `nodeName`, `activeDeadlineSeconds`, `hostname` and `subdomain`.
+#[expect(clippy::disallowed_fields, reason = "the spec is a template or complete")]
 fn validate_names(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
     for (name, value) in
         [("serviceAccountName", &spec.service_account_name), ("nodeName", &spec.node_name)]

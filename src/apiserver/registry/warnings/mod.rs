@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use podlab_model::core::{PersistentVolume, Service};
 use podlab_model::metav1::ObjectMeta;
-use podlab_model::{Meta, Object, names};
+use podlab_model::{Meta, Object, names, well_known};
 
 use super::Template;
 
@@ -25,7 +25,7 @@ pub(crate) fn for_object(object: &Object, old: Option<&Object>) -> Vec<Arc<str>>
     // Template warnings are repeated only when the generation changes.
     let is_unchanged = old.is_some_and(|old| old.meta().generation == object.meta().generation);
     match object {
-        Object::Pod(pod) => pod::collect("", &pod.metadata, &pod.spec, &mut warnings),
+        Object::Pod(pod) => pod::collect("", pod.metadata.expanded(), &pod.spec, &mut warnings),
         Object::Service(one) => warn_service(one, &mut warnings),
         Object::PersistentVolume(one) => warn_volume(one, &mut warnings),
         Object::Ingress(one) if old.is_none() => warn_ingress(&one.metadata, &mut warnings),
@@ -65,7 +65,8 @@ fn warn_name(object: &Object, warnings: &mut Vec<String>) {
 /// Source: `pkg/api/service/warnings.go`.
 fn warn_service(service: &Service, warnings: &mut Vec<String>) {
     let Some(spec) = &service.spec else { return };
-    let has = |text: &Option<String>| text.as_ref().is_some_and(|text| !text.is_empty());
+    let has_balancer_ip = spec.load_balancer_ip.as_ref().is_some_and(|ip| !ip.is_empty());
+    let has_external_name = spec.external_name.as_ref().is_some_and(|name| !name.is_empty());
     let has_external_ips = spec.external_ips.as_ref().is_some_and(|ips| !ips.is_empty());
     let is_external = spec.type_.as_deref() == Some("ExternalName");
     let is_headless = spec.cluster_ip.as_deref() == Some("None");
@@ -73,13 +74,15 @@ fn warn_service(service: &Service, warnings: &mut Vec<String>) {
     if is_headless {
         let affinity = spec.session_affinity.as_deref().unwrap_or("None");
         let ignored = [
-            (has(&spec.load_balancer_ip), "spec.loadBalancerIP"),
+            (has_balancer_ip, "spec.loadBalancerIP"),
             (has_external_ips, "spec.externalIPs"),
             (affinity != "None", "spec.SessionAffinity"),
         ];
-        let ignored = ignored.iter().filter(|(is_set, _)| *is_set);
-        warnings
-            .extend(ignored.map(|(_, field)| format!("{field} is ignored for headless services")));
+        for (is_set, field) in ignored {
+            if is_set {
+                warnings.push(format!("{field} is ignored for headless services"));
+            }
+        }
     }
 
     if has_external_ips && !is_headless && !is_external {
@@ -91,7 +94,7 @@ fn warn_service(service: &Service, warnings: &mut Vec<String>) {
     if is_external && has_external_ips {
         warnings.push("spec.externalIPs is ignored when spec.type is \"ExternalName\"".into());
     }
-    if !is_external && has(&spec.external_name) {
+    if !is_external && has_external_name {
         warnings.push("spec.externalName is ignored when spec.type is not \"ExternalName\"".into());
     }
     if spec.traffic_distribution.as_deref() == Some("PreferClose") {
@@ -116,7 +119,7 @@ fn warn_volume(volume: &PersistentVolume, warnings: &mut Vec<String>) {
 }
 
 fn warn_ingress(meta: &ObjectMeta, warnings: &mut Vec<String>) {
-    const CLASS: &str = "kubernetes.io/ingress.class";
+    const CLASS: &str = well_known::INGRESS_CLASS_ANNOTATION;
     if meta.annotation(CLASS).is_some() {
         warnings.push(format!(
             "annotation \"{CLASS}\" is deprecated, please use 'spec.ingressClassName' instead"

@@ -42,6 +42,8 @@ pub(crate) struct Xargs {
     no_run_if_empty: bool,
     /// `-P`
     max_procs: usize,
+    /// `-P` asks for more than [`PARALLELISM_MAX`], and the user has not been told yet.
+    exceeds_limit: bool,
     command: Vec<String>,
     bytes: Vec<u8>,
     is_eof: bool,
@@ -100,6 +102,9 @@ impl Xargs {
             max_procs: arguments.number('P').map_or(1, |count| {
                 if count == 0 { PARALLELISM_MAX } else { count.min(PARALLELISM_MAX) }
             }),
+            exceeds_limit: arguments
+                .number('P')
+                .is_some_and(|count| count == 0 || count > PARALLELISM_MAX),
             command: if command.is_empty() { vec!["echo".to_owned()] } else { command },
             bytes: Vec::new(),
             is_eof: false,
@@ -154,7 +159,8 @@ impl Xargs {
                         Flavour::Busybox => "",
                     };
                     out.eprint(&format!("xargs: unmatched {kind} quote{rest}\n"));
-                    (self.is_stopped, self.status) = (true, 1);
+                    self.is_stopped = true;
+                    self.status = 1;
                 }
             },
             SplitMode::Lines => {
@@ -209,7 +215,8 @@ impl Xargs {
                 Some(ExitStatus::Code(0)) => {}
                 Some(ExitStatus::Code(255)) => {
                     out.eprint(&format!("xargs: {name}: exited with status 255; aborting\n"));
-                    (self.is_stopped, self.status) = (true, 124);
+                    self.is_stopped = true;
+                    self.status = 124;
                 }
                 Some(ExitStatus::Code(_)) => self.status = 123,
                 Some(exit_status) => {
@@ -222,7 +229,8 @@ impl Xargs {
                             format!("xargs: '{name}' terminated by signal {signal}\n")
                         }
                     });
-                    (self.is_stopped, self.status) = (true, 125);
+                    self.is_stopped = true;
+                    self.status = 125;
                 }
             }
         }
@@ -235,6 +243,12 @@ impl Guest for Xargs {
 
         loop {
             self.reap_children(kernel, out);
+            let is_held_back = self.running.len() >= self.max_procs && !self.items.is_empty();
+            if is_held_back && std::mem::take(&mut self.exceeds_limit) {
+                kernel.explain_limit(&format!(
+                    "xargs runs at most {PARALLELISM_MAX} commands at once"
+                ));
+            }
             if self.running.len() >= self.max_procs || (self.is_stopped && !self.running.is_empty())
             {
                 return Step::Wait(WaitReason::Child, None);

@@ -5,7 +5,7 @@
 
 mod conntrack;
 mod http;
-mod listener;
+pub(crate) mod listener;
 mod lookup;
 mod netcat;
 mod options;
@@ -271,7 +271,8 @@ impl NetTool {
                     };
                     match found {
                         Some(address) => {
-                            (self.stage, self.resolved_at) = (Stage::Resolved(address), kernel.now);
+                            self.stage = Stage::Resolved(address);
+                            self.resolved_at = kernel.now;
                         }
                         None => return Ok(self.report_unknown_host(out)),
                     }

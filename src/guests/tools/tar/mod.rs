@@ -5,16 +5,17 @@
 //! root. Programs of the image catalogue have no bytes and are left out.
 
 mod header;
+mod process;
 
-use header::Header;
+pub(crate) use process::start;
 
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Directory, Errno, File, Node, path};
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
 use podlab_model::time;
+use podlab_model::ustar::{BLOCK_SIZE, DIRECTORY, Header, SYMBOLIC_LINK};
 
-const BLOCK_SIZE: usize = 512;
 /// Archives are padded to a multiple of this. Source: `tar -b 20`.
 const RECORD_SIZE: usize = 20 * BLOCK_SIZE;
 
@@ -138,7 +139,7 @@ impl Tar {
         let mut status = 0;
         if self.operands.is_empty() {
             context.print_error("empty archive");
-            return if context.flavour == Flavour::Gnu { 2 } else { 1 };
+            return failure_code(context.flavour);
         }
 
         for operand in &self.operands {
@@ -161,7 +162,7 @@ impl Tar {
                         Flavour::Gnu => format!("{operand}: Cannot stat: {error}"),
                     };
                     context.print_error(&text);
-                    status = if context.flavour == Flavour::Gnu { 2 } else { 1 };
+                    status = failure_code(context.flavour);
                     continue;
                 }
             };
@@ -205,7 +206,7 @@ impl Tar {
         archive: &mut Vec<u8>,
         context: &mut Context<'_, '_>,
     ) {
-        let Some(header) = Header::from_node(member, node) else { return };
+        let Some(header) = header::of_node(member, node) else { return };
         if self.is_verbose {
             context.err.extend(format!("{}\n", header.name).into_bytes());
         }
@@ -237,7 +238,7 @@ impl Tar {
     fn extract(&self, input: &[u8], working_directory: &str, context: &mut Context<'_, '_>) -> i32 {
         let mut rest = input;
         let mut status = 0;
-        while let Some(block) = rest.get(..BLOCK_SIZE) {
+        while let Some(block) = rest.first_chunk() {
             if block.iter().all(|byte| *byte == 0) {
                 return status;
             }
@@ -246,7 +247,7 @@ impl Tar {
                     Flavour::Busybox => "invalid tar magic",
                     Flavour::Gnu => "This does not look like a tar archive",
                 });
-                return if context.flavour == Flavour::Gnu { 2 } else { 1 };
+                return failure_code(context.flavour);
             };
 
             let size = header.size;
@@ -254,11 +255,9 @@ impl Tar {
             rest =
                 rest.get(BLOCK_SIZE + size.div_ceil(BLOCK_SIZE) * BLOCK_SIZE..).unwrap_or_default();
 
-            let is_wanted = self.operands.is_empty()
-                || self.operands.iter().any(|one| {
-                    header.name.trim_end_matches('/').starts_with(one.trim_end_matches('/'))
-                });
-            if !is_wanted {
+            if !self.operands.is_empty()
+                && !self.operands.iter().any(|operand| selects(operand, &header.name))
+            {
                 continue;
             }
 
@@ -273,7 +272,7 @@ impl Tar {
                     Flavour::Gnu => format!("{}: Cannot open: {error}", header.name),
                 };
                 context.print_error(&text);
-                status = if context.flavour == Flavour::Gnu { 2 } else { 1 };
+                status = failure_code(context.flavour);
                 if context.flavour == Flavour::Busybox {
                     return status;
                 }
@@ -289,7 +288,7 @@ impl Tar {
             Flavour::Busybox => "short read",
             Flavour::Gnu => "Unexpected EOF in archive",
         });
-        if context.flavour == Flavour::Gnu { 2 } else { 1 }
+        failure_code(context.flavour)
     }
 
     fn unpack(
@@ -317,18 +316,19 @@ impl Tar {
         }
 
         match header.kind {
-            b'5' => {
+            DIRECTORY => {
                 if !matches!(view.find(&file), Ok(NodeRef::Directory(_))) {
                     view.make_directory(&file, header.mode)?;
                 }
             }
-            b'2' => {
+            SYMBOLIC_LINK => {
                 // Replace an existing file.
                 drop(view.remove(&file));
                 view.make_link(&file, &header.link)?;
             }
             _ => {
-                let modified = if self.touches { now } else { time::sim_time(header.modified) };
+                let modified =
+                    if self.touches { now } else { time::sim_time(header::modified(header)) };
                 let mut extracted = File::new(bytes, header.mode);
                 extracted.meta.modified = modified;
                 (extracted.meta.owner, extracted.meta.group) =
@@ -337,6 +337,19 @@ impl Tar {
             }
         }
         Ok(())
+    }
+}
+
+/// Whether an operand names a member, or a directory above it.
+fn selects(operand: &str, member: &str) -> bool {
+    let rest = member.strip_prefix(operand.trim_end_matches('/'));
+    rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+}
+
+fn failure_code(flavour: Flavour) -> i32 {
+    match flavour {
+        Flavour::Gnu => 2,
+        Flavour::Busybox => 1,
     }
 }
 

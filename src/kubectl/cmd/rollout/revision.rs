@@ -1,11 +1,11 @@
 //! The workloads that `kubectl rollout` supports, and a Deployment's revisions (its ReplicaSets).
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use podlab_model::apps::{DaemonSet, Deployment, ReplicaSet, StatefulSet};
 use podlab_model::core::PodTemplateSpec;
-use podlab_model::{Kind, Meta, Object, Selector};
+use podlab_model::{Kind, Meta, Object, Selector, well_known};
 
 use crate::failure::Failure;
 use crate::flags::{Args, Text, flags};
@@ -14,9 +14,7 @@ use crate::resources::{FetchResult, Query};
 use crate::session::Session;
 
 /// The annotation with the revision number, on ReplicaSets and Deployments.
-pub(super) const REVISION: &str = "deployment.kubernetes.io/revision";
-/// The label that tells ReplicaSets apart.
-const TEMPLATE_HASH: &str = "pod-template-hash";
+pub(super) const REVISION: &str = well_known::REVISION_ANNOTATION;
 
 flags! {
     /// What selects the workloads of every rollout command.
@@ -76,16 +74,19 @@ impl<'o> Workload<'o> {
 pub(super) fn revisions(
     session: &mut Session<'_>,
     deployment: &Deployment,
-) -> Result<BTreeMap<i64, Arc<ReplicaSet>>, Failure> {
+) -> Result<SortedMap<i64, Arc<ReplicaSet>>, Failure> {
     let selector = Selector::from_typed(deployment.spec.as_ref().map(|spec| &spec.selector));
-    let selector = selector.map_err(|error| Failure::client(error.to_string()))?.to_string();
+    let selector = selector.map_err(Failure::from_error)?.to_string();
     let list = session.list(Kind::ReplicaSet, deployment.metadata.namespace(), &selector, "")?;
 
     let uid = deployment.metadata.uid();
     let owned = list.items.iter().filter_map(Object::get::<ReplicaSet>);
     let owned = owned.filter(|set| set.metadata.controller().is_some_and(|owner| owner.uid == uid));
-    let number = |set: &Arc<ReplicaSet>| set.metadata.annotation(REVISION)?.parse().ok();
-    Ok(owned.filter_map(|set| Some((number(set)?, Arc::clone(set)))).collect())
+    Ok(owned.filter_map(|set| Some((revision_number(&set.metadata)?, Arc::clone(set)))).collect())
+}
+
+pub(super) fn revision_number(meta: &impl Meta) -> Option<i64> {
+    meta.annotation(REVISION)?.parse().ok()
 }
 
 /// The template of a ReplicaSet without the label that its Deployment added.
@@ -96,11 +97,15 @@ pub(super) fn template_of(set: &ReplicaSet) -> PodTemplateSpec {
 
 pub(super) fn without_hash(mut template: PodTemplateSpec) -> PodTemplateSpec {
     if let Some(labels) = template.metadata.as_mut().and_then(|meta| meta.labels.as_mut()) {
-        labels.remove(TEMPLATE_HASH);
+        labels.remove(well_known::POD_TEMPLATE_HASH_LABEL);
     }
     template
 }
 
 pub(super) fn restore_error(revision: i64, failure: &Failure) -> Failure {
     Failure::client(format!("failed restoring revision {revision}: {}", failure.message()))
+}
+
+pub(super) fn unknown_revision_error(revision: i64) -> Failure {
+    Failure::client(format!("unable to find specified revision {revision} in history"))
 }

@@ -1,6 +1,6 @@
 //! An iptables table, in the three forms in which iptables 1.8 prints it. Packets are not counted.
 
-use std::collections::BTreeMap;
+use podlab_engine::SortedMap;
 
 const ANYWHERE: &str = "0.0.0.0/0";
 
@@ -100,15 +100,15 @@ impl Rule {
 pub struct Table {
     pub name: &'static str,
     built_in: &'static [&'static str],
-    rules: BTreeMap<String, Vec<Rule>>,
+    rules: SortedMap<String, Vec<Rule>>,
     /// How many rules jump to each chain.
-    references: BTreeMap<String, usize>,
+    references: SortedMap<String, usize>,
 }
 
 impl Table {
     pub(super) fn new(name: &'static str, built_in: &'static [&'static str]) -> Self {
         let rules = built_in.iter().map(|chain| ((*chain).to_owned(), Vec::new())).collect();
-        Self { name, built_in, rules, references: BTreeMap::new() }
+        Self { name, built_in, rules, references: SortedMap::new() }
     }
 
     /// Also creates the chain, and the one that the rule jumps to.
@@ -145,20 +145,23 @@ impl Table {
     /// `iptables-save`
     #[must_use]
     pub fn save(&self) -> String {
-        let declare = |(name, is_built_in)| {
-            format!(":{name} {} [0:0]\n", if is_built_in { "ACCEPT" } else { "-" })
-        };
-        let chains: String = self.chains(None).map(declare).collect();
+        let mut chains = String::new();
+        for (name, is_built_in) in self.chains(None) {
+            let policy = if is_built_in { "ACCEPT" } else { "-" };
+            chains += &format!(":{name} {policy} [0:0]\n");
+        }
         format!("*{}\n{chains}{}COMMIT\n", self.name, self.saved_rules(None))
     }
 
     /// `iptables -S [CHAIN]`
     #[must_use]
     pub fn list_rules(&self, only: Option<&str>) -> String {
-        let declare = |(name, is_built_in)| {
-            if is_built_in { format!("-P {name} ACCEPT\n") } else { format!("-N {name}\n") }
-        };
-        self.chains(only).map(declare).chain([self.saved_rules(only)]).collect()
+        let mut text = String::new();
+        for (name, is_built_in) in self.chains(only) {
+            text +=
+                &if is_built_in { format!("-P {name} ACCEPT\n") } else { format!("-N {name}\n") };
+        }
+        text + &self.saved_rules(only)
     }
 
     /// `iptables -nL [CHAIN]`

@@ -1,7 +1,6 @@
 //! Compares the fast and the slow path: with the same random cluster, both must make the same
 //! decisions. Also checks invariants.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde_json::{Value, json};
@@ -13,7 +12,7 @@ use crate::fixture::{NodeFixture, PodFixture, node, object, pod};
 use crate::framework::{CycleState, FitError, PostFilterOutcome, Profile};
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
-use podlab_engine::{Seed, Stream};
+use podlab_engine::{Seed, SortedMap, SortedSet, Stream};
 use podlab_model::Kind;
 use podlab_model::core::Taint;
 
@@ -135,9 +134,9 @@ struct World {
     demands: Demands,
     random: Stream,
     tie_break: Stream,
-    placed: BTreeMap<String, (Arc<str>, Arc<PodInfo>)>,
+    placed: SortedMap<String, (Arc<str>, Arc<PodInfo>)>,
     history: Vec<String>,
-    bound: BTreeSet<String>,
+    bound: SortedSet<String>,
 }
 
 impl World {
@@ -159,9 +158,9 @@ impl World {
             demands: Demands::default(),
             random,
             tie_break: Seed(seed).stream("ties"),
-            placed: BTreeMap::new(),
+            placed: SortedMap::new(),
             history: Vec::new(),
-            bound: BTreeSet::new(),
+            bound: SortedSet::new(),
         }
     }
 
@@ -303,7 +302,7 @@ impl World {
                 let nth = self.random.below(self.placed.len().max(1) as u64) as usize;
                 if let Some((node, known)) = self.placed.values_mut().nth(nth) {
                     let mut leaving = (*known.pod).clone();
-                    leaving.metadata.deletion_timestamp =
+                    leaving.metadata.make_mut().deletion_timestamp =
                         Some(podlab_model::time::time(podlab_engine::SimTime::ZERO));
                     let renewed = Arc::new(self.demands.renewed(known, Arc::new(leaving)));
                     self.snapshot.replace_pod(node, known, Arc::clone(&renewed));
@@ -321,6 +320,9 @@ fn history(seed: u64, remember_from_nodes: usize, percentage: usize) -> Vec<Stri
     world.history
 }
 
+/// The gate, `.ci/run`, tries further seeds.
+const IS_GATE: bool = option_env!("PODLAB_GATE").is_some();
+
 fn compare(seed: u64, percentage: usize) {
     let plain = history(seed, usize::MAX, percentage);
     let quick = history(seed, 0, percentage);
@@ -332,10 +334,10 @@ fn compare(seed: u64, percentage: usize) {
 
 #[test]
 fn decisions_are_equal_with_and_without_a_cache() {
-    (1..=6).for_each(|seed| compare(seed, 100));
+    (1..=if IS_GATE { 6 } else { 1 }).for_each(|seed| compare(seed, 100));
 }
 
 #[test]
 fn decisions_are_equal_with_and_without_a_cache_when_some_nodes_are_scored() {
-    (11..=14).for_each(|seed| compare(seed, 0));
+    (11..=if IS_GATE { 14 } else { 11 }).for_each(|seed| compare(seed, 0));
 }

@@ -1,0 +1,372 @@
+//! The one task that talks to the database: it appends batches, reads those of other servers,
+//! compacts the log, and notices when the database has lost rows.
+
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+
+use anyhow::{Context, Result, bail, ensure};
+use tokio::sync::{Notify, mpsc};
+use tokio::time::{sleep, timeout};
+
+use podlab_classroom::class::Class;
+use podlab_classroom::event::Event;
+use podlab_classroom::handout::ClassLesson;
+use podlab_classroom::protocol::{Order, Refusal, TeacherAction};
+use podlab_classroom::recovery::WriterId;
+
+use super::record::{Batch, Record, decode, encode};
+use super::{Replica, Setback, Submission, Work};
+use crate::database::{Database, Row, RowHead, Target};
+use crate::secret::random_number;
+use crate::{lock, now};
+
+const BATCH_EVENTS_MAX: usize = 500;
+/// The pause after a batch. It trades a little delay for far fewer commits.
+const BATCH_INTERVAL: Duration = Duration::from_millis(10);
+/// The log is read this often even without a notification.
+const READ_INTERVAL: Duration = Duration::from_secs(1);
+/// A snapshot is written when the events since the last one are larger than this and than that
+/// snapshot.
+const COMPACTION_BYTES_MIN: usize = 8 << 20;
+const APPEND_TRIES_MAX: usize = 100;
+
+/// The task that talks to the database.
+pub struct LogWriter {
+    replica: Arc<Replica>,
+    submissions: mpsc::Receiver<Submission>,
+    target: Target,
+    name: String,
+    id: WriterId,
+    /// `None` after an error.
+    database: Option<Database>,
+    changed: Arc<Notify>,
+    last_row: RowHead,
+    snapshot_bytes: usize,
+    event_bytes: usize,
+    /// What has to be written after a loss, before anything else.
+    recovery: Option<Batch>,
+    has_unreported_loss: bool,
+}
+
+/// The database has a class of this name, but with other secrets.
+#[derive(Debug)]
+struct Replaced;
+
+impl std::fmt::Display for Replaced {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        formatter.write_str("the database now has another class of this name; the same command goes on with that one")
+    }
+}
+
+impl std::error::Error for Replaced {}
+
+impl LogWriter {
+    pub(super) async fn open(
+        target: Target,
+        name: &str,
+        new: Class,
+    ) -> Result<(Arc<Replica>, Self)> {
+        let changed = Arc::new(Notify::new());
+        let mut database = Database::connect(&target, Arc::clone(&changed)).await?;
+        database.delete_expired(now()).await?;
+        database.create(name, &encode(&Record::Snapshot(&new)), new.settings.delete_at).await?;
+        let rows = database.rows(name).await?;
+
+        let lessons = new.lessons.clone();
+        let (sender, submissions) = mpsc::channel(BATCH_EVENTS_MAX);
+        let replica = Arc::new(Replica {
+            class: Mutex::new(new),
+            waiters: Mutex::default(),
+            submissions: sender,
+        });
+        let mut writer = Self {
+            replica: Arc::clone(&replica),
+            submissions,
+            target,
+            name: name.to_owned(),
+            id: random_number(),
+            database: Some(database),
+            changed,
+            last_row: RowHead::default(),
+            snapshot_bytes: 0,
+            event_bytes: 0,
+            recovery: None,
+            has_unreported_loss: false,
+        };
+
+        // The class may be older than this server, so what the database has replaces `new`.
+        let stored = writer.load(&rows)?;
+        let events = lessons_added(&lessons, &stored);
+        *replica.class() = stored;
+
+        writer.exchange(Batch { events, ..Batch::default() }).await?;
+        Ok((replica, writer))
+    }
+
+    /// Runs until the time of the class is over, and then deletes it. `report` is told when the
+    /// database fails or loses rows.
+    ///
+    /// # Errors
+    /// When the class cannot be deleted, or another has taken its place.
+    pub async fn run(mut self, mut report: impl FnMut(&anyhow::Error)) -> Result<()> {
+        let delete_at = self.replica.class().settings.delete_at;
+        while now() < delete_at {
+            let mut submissions = Vec::new();
+            tokio::select! {
+                _ = self.submissions.recv_many(&mut submissions, BATCH_EVENTS_MAX) => {}
+                _ = timeout(READ_INTERVAL, self.changed.notified()) => {}
+            }
+
+            // An outage is reported once, when it begins.
+            let was_connected = self.database.is_some();
+            match self.handle(submissions).await {
+                Ok(()) => {}
+                Err(error) if error.is::<Replaced>() => return Err(error),
+                Err(error) if was_connected => report(&error),
+                Err(_) => sleep(READ_INTERVAL).await,
+            }
+
+            if std::mem::take(&mut self.has_unreported_loss) {
+                report(&anyhow::anyhow!(
+                    "it has fallen back to an older copy, with which the class goes on"
+                ));
+            }
+            sleep(BATCH_INTERVAL).await;
+        }
+
+        self.take_database().await?.delete_expired(now()).await
+    }
+
+    /// A sender that is dropped without an outcome tells its client that the database cannot be
+    /// reached.
+    async fn handle(&mut self, submissions: Vec<Submission>) -> Result<()> {
+        let mut batch = Batch::default();
+        let mut repair_senders = Vec::new();
+        let mut event_senders = Vec::new();
+        let mut readers = Vec::new();
+        for (work, sender) in submissions {
+            match work {
+                Work::Event(_, mark) if !self.replica.class().has_passed(mark) => {
+                    drop(sender.send(Err(Setback::Again)))
+                }
+                Work::Event(event, _) => {
+                    batch.events.push(event);
+                    event_senders.push(sender);
+                }
+                Work::Repair(repair) => {
+                    batch.repairs.push(repair);
+                    repair_senders.push(sender);
+                }
+                Work::Read => readers.push(sender),
+            }
+        }
+        let writers = repair_senders.into_iter().chain(event_senders);
+
+        // A removed seat's name and inputs must leave the log too, which takes a compaction.
+        let has_removal = batch.events.iter().any(is_removal);
+
+        let was_connected = self.database.is_some();
+        let mut outcomes = match self.exchange(batch).await {
+            Ok(outcomes) => outcomes.into_iter(),
+            Err(error) => {
+                // After a failover a new connection works at once.
+                for sender in writers.chain(readers).filter(|_| was_connected) {
+                    drop(sender.send(Err(Setback::Again)));
+                }
+                return Err(error);
+            }
+        };
+
+        for sender in writers {
+            let outcome = match outcomes.next() {
+                Some(outcome) => outcome.map_err(Setback::Refused),
+                None => Err(Setback::Again),
+            };
+            drop(sender.send(outcome));
+        }
+        for sender in readers {
+            drop(sender.send(Ok(())));
+        }
+
+        if has_removal || self.event_bytes > self.snapshot_bytes.max(COMPACTION_BYTES_MIN) {
+            self.compact().await?;
+        }
+        Ok(())
+    }
+
+    async fn compact(&mut self) -> Result<()> {
+        let snapshot = encode(&Record::Snapshot(&self.replica.class()));
+        let mut database = self.take_database().await?;
+        if let Some(written) = database.compact(&self.name, &self.last_row, &snapshot).await? {
+            self.last_row = written;
+            self.snapshot_bytes = snapshot.len();
+            self.event_bytes = 0;
+        }
+        self.database = Some(database);
+        Ok(())
+    }
+
+    /// The caller puts the connection back after success, so that an error drops it.
+    async fn take_database(&mut self) -> Result<Database> {
+        if let Some(database) = self.database.take() {
+            return Ok(database);
+        }
+        // The last append may have been committed, read by others, and lost, without this server
+        // ever seeing it.
+        self.id = random_number();
+        Database::connect(&self.target, Arc::clone(&self.changed)).await
+    }
+
+    /// Appends the batch and applies everything new. Returns its outcomes, or none if it is not
+    /// known that the log has it.
+    async fn exchange(&mut self, batch: Batch) -> Result<Vec<Result<(), Refusal>>> {
+        let mut database = self.take_database().await?;
+        let outcomes = self.append_and_read(&mut database, batch).await?;
+        while let Some(recovery) = self.recovery.take() {
+            self.append_and_read(&mut database, recovery).await?;
+        }
+        self.database = Some(database);
+
+        // Dropping a sender wakes its receiver.
+        let class = self.replica.class();
+        lock(&self.replica.waiters).retain(|(until, sender)| !sender.is_closed() && !until(&class));
+        Ok(outcomes)
+    }
+
+    async fn append_and_read(
+        &mut self,
+        database: &mut Database,
+        batch: Batch,
+    ) -> Result<Vec<Result<(), Refusal>>> {
+        if batch.events.is_empty() && batch.repairs.is_empty() {
+            return self.read(database, None).await;
+        }
+
+        let mark = self.replica.class().mark();
+        let batch = Batch { writer: Some(self.id), at: now(), ..batch };
+        let body = encode(&Record::Batch(&batch));
+        for _ in 0..APPEND_TRIES_MAX {
+            let own_row = database.append(&self.name, &self.last_row, &body).await?;
+            let outcomes = self.read(database, own_row.map(|number| (number, &*body))).await?;
+            if own_row.is_some() && outcomes.is_empty() {
+                // A snapshot has replaced the row, or it is lost already.
+                self.id = random_number();
+            }
+
+            // Try again only if another server was faster and the batch still fits the history.
+            if own_row.is_some()
+                || self.recovery.is_some()
+                || !self.replica.class().has_passed(mark)
+            {
+                return Ok(outcomes);
+            }
+        }
+        bail!("other servers were faster to write, {APPEND_TRIES_MAX} times in a row")
+    }
+
+    /// Applies everything new. Returns the outcomes of the row with this number and body.
+    async fn read(
+        &mut self,
+        database: &mut Database,
+        own: Option<(i64, &str)>,
+    ) -> Result<Vec<Result<(), Refusal>>> {
+        let Some(rows) = database.rows_after(&self.name, &self.last_row).await? else {
+            return self.reload(database).await.map(|()| Vec::new());
+        };
+
+        let replica = Arc::clone(&self.replica);
+        let mut class = replica.class();
+        let mut own_outcomes = Vec::new();
+        for row in rows.iter().filter(|(_, body)| !body.is_empty()) {
+            let outcomes = self.apply(&mut class, row)?;
+            let (number, body) = row;
+            if own == Some((*number, body.as_str())) {
+                own_outcomes = outcomes;
+            }
+        }
+        Ok(own_outcomes)
+    }
+
+    fn apply(&mut self, class: &mut Class, row: &Row) -> Result<Vec<Result<(), Refusal>>> {
+        let (number, body) = row;
+        let outcomes = match decode(row)? {
+            Record::Snapshot(state) => {
+                *class = *state;
+                self.snapshot_bytes = body.len();
+                self.event_bytes = 0;
+                Vec::new()
+            }
+            // A compaction that is under way has emptied the rows before; its snapshot follows.
+            Record::Batch(_) if *number != self.last_row.number + 1 => return Ok(Vec::new()),
+            Record::Batch(batch) => {
+                self.event_bytes += body.len();
+                batch.apply(class)
+            }
+        };
+        self.last_row = RowHead::of(*number, body);
+        Ok(outcomes)
+    }
+
+    /// Builds the class from a whole log, beginning at its first snapshot.
+    fn load(&mut self, rows: &[Row]) -> Result<Class> {
+        let mut class = None;
+        for row in rows.iter().filter(|(_, body)| !body.is_empty()) {
+            if let Some(class) = &mut class {
+                self.apply(class, row)?;
+            } else if let Record::Snapshot(state) = decode(row)? {
+                let (number, body) = row;
+                class = Some(*state);
+                self.last_row = RowHead::of(*number, body);
+                self.snapshot_bytes = body.len();
+                self.event_bytes = 0;
+            }
+        }
+        class.context("the class is no longer in the database")
+    }
+
+    /// Reads the whole log, since the last row that was read is no longer in it.
+    async fn reload(&mut self, database: &mut Database) -> Result<()> {
+        let mut rows = database.rows(&self.name).await?;
+        if rows.is_empty() {
+            // The database has fallen back to a copy from before the class began.
+            let blank = {
+                let class = self.replica.class();
+                Class::new(class.settings.clone(), class.lessons.clone(), class.ends_at)
+            };
+            ensure!(now() < blank.settings.delete_at, "the class is no longer in the database");
+            database
+                .create(&self.name, &encode(&Record::Snapshot(&blank)), blank.settings.delete_at)
+                .await?;
+            rows = database.rows(&self.name).await?;
+        }
+
+        // Rows that were read up to a damaged one are not in the server's copy.
+        let stored = self.load(&rows).inspect_err(|_| self.last_row = RowHead::default())?;
+        let mut class = self.replica.class();
+        ensure!(stored.settings.teacher_secret == class.settings.teacher_secret, Replaced);
+
+        // If the stored class has this server's state, the log was only compacted.
+        if !stored.has_passed(class.mark()) {
+            let events = lessons_added(&class.lessons, &stored);
+            self.recovery = Some(Batch { repairs: vec![class.skip()], events, ..Batch::default() });
+            self.id = random_number();
+            self.has_unreported_loss = true;
+        }
+        *class = stored;
+        Ok(())
+    }
+}
+
+/// The events that add those of `lessons` that the class lacks.
+fn lessons_added(lessons: &[Arc<ClassLesson>], class: &Class) -> Vec<Event> {
+    lessons
+        .iter()
+        .filter(|lesson| !class.has_lesson(lesson))
+        .cloned()
+        .map(Event::LessonAdded)
+        .collect()
+}
+
+fn is_removal(event: &Event) -> bool {
+    matches!(event, Event::Teacher(_, TeacherAction::Order { order: Order::Remove, .. }))
+}

@@ -1,0 +1,308 @@
+//! Runs a tool as a process: starts its code, writes its output and charges for its work.
+
+use std::any::Any;
+use std::sync::Arc;
+
+use crate::filters::Stream;
+use crate::job::Seq;
+use podlab_machine::cri::{HttpRequest, MachineEventKind, SignalOutcome, SocketId};
+use podlab_machine::fs::Errno;
+use podlab_machine::fs::path::base_name;
+use podlab_machine::guest::{Context, Guest, GuestContext, Output, Reply, Run};
+use podlab_machine::image::Tool;
+use podlab_machine::image::executable::Flavour;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::cpu::KIB_COST;
+use podlab_machine::kernel::descriptor::{OpenId, WriteOutcome};
+use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
+use podlab_machine::kernel::run::Step;
+use podlab_machine::signal::Signal;
+
+/// The memory that every tool uses, in bytes.
+const TOOL_MEMORY: u64 = 400 << 10;
+/// Each line costs this many extra bytes: a logger manages half a million lines per second.
+const LINE_WEIGHT: usize = 100;
+/// The CPU time of a read and a write, in microseconds.
+const SYSCALL_COST: u64 = 5;
+/// Bytes that are processed line by line cost this many times as much.
+pub(crate) const LINE_COST_FACTOR: u64 = 8;
+
+/// A running tool.
+#[derive(Clone, Debug)]
+pub struct ToolProcess {
+    tool: Tool,
+    state: State,
+    /// Bytes read and written whose CPU time has not been charged.
+    uncharged_bytes: u64,
+    unwritten: Output,
+}
+
+#[derive(Clone, Debug)]
+enum State {
+    Start,
+    Running(Box<dyn Guest>),
+    /// It exits with this code once its output is written.
+    Done(i32),
+}
+
+impl ToolProcess {
+    #[must_use]
+    pub fn new(tool: Tool) -> Self {
+        Self { tool, state: State::Start, uncharged_bytes: 0, unwritten: Output::default() }
+    }
+
+    /// The process of a guest that a tool has forked.
+    pub(super) fn forked(name: &str, guest: impl Guest) -> Self {
+        let tool = Tool { name: name.into(), flavour: Flavour::Gnu };
+        Self { state: State::Running(Box::new(guest)), ..Self::new(tool) }
+    }
+
+    /// The tool's code, if it is running and is a `T`.
+    pub(crate) fn guest<T: Guest>(&self) -> Option<&T> {
+        let State::Running(guest) = &self.state else { return None };
+        (&**guest as &dyn Any).downcast_ref()
+    }
+
+    pub(crate) fn guest_mut<T: Guest>(&mut self) -> Option<&mut T> {
+        let State::Running(guest) = &mut self.state else { return None };
+        (&mut **guest as &mut dyn Any).downcast_mut()
+    }
+
+    /// Runs until the tool blocks or exits.
+    pub(crate) fn run_until_blocked(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Step {
+        loop {
+            // Even the smallest transfer costs a system call.
+            let uncharged_bytes = std::mem::take(&mut self.uncharged_bytes);
+            let cost = if uncharged_bytes > 0 {
+                SYSCALL_COST + uncharged_bytes * KIB_COST / 1_024
+            } else {
+                0
+            };
+            if let Some(until) = kernel.charge_cpu(host, cost) {
+                return Step::Wait(WaitReason::Time, Some(until));
+            }
+
+            // Output is written before more is made, so a full pipe holds the tool back.
+            match self.flush(host, kernel) {
+                Ok(None) => {}
+                Ok(Some(wait)) => return wait,
+                Err(Errno::BrokenPipe) => return Step::Exit(ExitStatus::Signal(Signal::Pipe)),
+                Err(error) => {
+                    self.unwritten = Output::default();
+                    self.unwritten.eprintln(&format!("{}: write error: {error}", self.tool.name));
+                    self.state = State::Done(1);
+                }
+            }
+
+            if let Some(step) = self.advance(host, kernel) {
+                return step;
+            }
+        }
+    }
+
+    /// Does one unit of work. Returns `None` if the next can follow immediately.
+    fn advance(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
+        match &mut self.state {
+            State::Start => self.start(host, kernel),
+            State::Running(guest) => {
+                let mut ctx =
+                    GuestContext { host, kernel, out: std::mem::take(&mut self.unwritten) };
+                let step = guest.step(&mut ctx);
+                self.unwritten = ctx.out;
+
+                self.uncharged_bytes += self.take_work();
+                self.carry_out(step, host, kernel)
+            }
+            State::Done(code) if self.unwritten.is_empty() => {
+                Some(Step::Exit(ExitStatus::Code(*code)))
+            }
+            State::Done(_) => None,
+        }
+    }
+
+    /// Starts the code that the registry has for the tool.
+    fn start(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
+        if kernel.set_memory_usage(host, TOOL_MEMORY) {
+            return Some(Step::Exit(ExitStatus::OomKilled));
+        }
+
+        let process = kernel.sandbox.processes.get(&host)?;
+        let cause = process.cause;
+        let container = process.container;
+        let env = Arc::clone(&process.env);
+        let argv = self.command_line(&process.argv, kernel);
+
+        let mut context = Context::new(kernel, host, &argv, self.tool.flavour, env);
+        match context.kernel.shared.guests.command(context.name()).map(|command| command.run) {
+            Some(Run::Immediate(run)) => {
+                let code = run(&mut context);
+                self.unwritten = take_output(&mut context);
+                self.finish(code, "")
+            }
+            Some(Run::Guest(start)) => match start(&mut context) {
+                Ok(guest) => {
+                    self.state = State::Running(guest);
+                    None
+                }
+                Err((code, text)) => self.finish(code, &text),
+            },
+            _ => {
+                let note = format!("podlab does not model the command `{}`.", self.tool.name);
+                kernel.emit(
+                    cause,
+                    MachineEventKind::NotModelled { container: container?, note: note.into() },
+                );
+                self.finish(127, "not modelled by podlab")
+            }
+        }
+    }
+
+    /// Tools go by `argv[0]`, so a copy or a link under an unknown name gets the tool's own.
+    fn command_line(&self, argv: &Arc<[String]>, kernel: &Kernel<'_>) -> Arc<[String]> {
+        let name = base_name(argv.first().map_or("", String::as_str));
+        if kernel.shared.guests.command(name).is_some() {
+            return Arc::clone(argv);
+        }
+        std::iter::once(self.tool.name.to_string()).chain(argv.iter().skip(1).cloned()).collect()
+    }
+
+    /// The work of the last step, in bytes read. Most tools pay only for what they write.
+    fn take_work(&mut self) -> u64 {
+        if let Some(stream) = self.guest_mut::<Stream>() {
+            return std::mem::take(&mut stream.uncharged_bytes);
+        }
+        self.guest_mut::<Seq>().map_or(0, |seq| std::mem::take(&mut seq.uncharged_bytes))
+    }
+
+    /// Does what the guest has asked for, with its output written first.
+    fn carry_out(&mut self, step: Step, host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
+        match step {
+            Step::Again if kernel.sandbox.processes.contains_key(&host) => None,
+            Step::Again | Step::Exec => Some(step),
+            Step::Exit(ExitStatus::Code(code)) => self.finish(code, ""),
+            // A filter that waits for input writes its last lines when it is next woken.
+            Step::Wait(..) if self.guest::<Stream>().is_some() => Some(step),
+            Step::Exit(_) | Step::Wait(..) => self.flush_and_wait(step, host, kernel),
+        }
+    }
+
+    fn flush_and_wait(
+        &mut self,
+        wait: Step,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<Step> {
+        match self.flush(host, kernel) {
+            Ok(None) => Some(wait),
+            Ok(Some(other)) => Some(other),
+            Err(_) => Some(Step::Exit(ExitStatus::Signal(Signal::Pipe))),
+        }
+    }
+
+    /// Writes what can be written; `Some` when a pipe is full.
+    fn flush(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Option<Step>, Errno> {
+        let Output { stdout, stderr } = &mut self.unwritten;
+        for (descriptor, bytes) in [(2, stderr), (1, stdout)] {
+            let process = kernel.sandbox.processes.get(&host);
+            let open = process.and_then(|process| process.descriptors.get(&descriptor)).copied();
+            while !bytes.is_empty() {
+                match open.ok_or(Errno::BadDescriptor).and_then(|open| kernel.write(open, bytes)) {
+                    Ok(WriteOutcome::Bytes(count)) => {
+                        let lines = count_lines(&bytes[..count]);
+                        self.uncharged_bytes += (count + lines * LINE_WEIGHT) as u64;
+                        bytes.drain(..count);
+                    }
+                    Ok(WriteOutcome::WouldBlock(pipe)) => {
+                        return Ok(Some(Step::Wait(WaitReason::Pipe(pipe), None)));
+                    }
+                    // There is nowhere to report that an error message cannot be written.
+                    Err(error) if descriptor == 2 && error != Errno::BrokenPipe => bytes.clear(),
+                    Err(error) => {
+                        bytes.clear();
+                        return Err(error);
+                    }
+                }
+            }
+        }
+        Ok(None)
+    }
+
+    /// Exits with `code` once the error message, if any, is written.
+    fn finish(&mut self, code: i32, message: &str) -> Option<Step> {
+        if !message.is_empty() {
+            self.unwritten.eprint(&format!("{}: {message}\n", self.tool.name));
+        }
+        self.state = State::Done(code);
+        None
+    }
+}
+
+impl Guest for ToolProcess {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        self.run_until_blocked(ctx.host, ctx.kernel)
+    }
+
+    fn handles(&self, signal: Signal) -> Option<SignalOutcome> {
+        let State::Running(guest) = &self.state else { return None };
+        guest.handles(signal)
+    }
+
+    fn on_signal(&mut self, signal: Signal) {
+        if let State::Running(guest) = &mut self.state {
+            guest.on_signal(signal);
+        }
+    }
+
+    fn serve(
+        &mut self,
+        socket: SocketId,
+        request: &HttpRequest,
+        ctx: &mut GuestContext<'_, '_>,
+    ) -> Reply {
+        ctx.kernel.sandbox.make_ready(ctx.host);
+        let State::Running(guest) = &mut self.state else { return None };
+        guest.serve(socket, request, ctx)
+    }
+
+    fn held_bytes(&self) -> u64 {
+        let state = match &self.state {
+            State::Running(guest) => guest.held_bytes(),
+            State::Start | State::Done(_) => 0,
+        };
+        state + (self.unwritten.stdout.len() + self.unwritten.stderr.len()) as u64
+    }
+}
+
+/// A tool that did all its work while it started, and has only its output left to hand over.
+#[derive(Clone, Debug)]
+pub(crate) struct Completed {
+    output: Output,
+    code: i32,
+}
+
+impl Completed {
+    /// Takes what has been printed to `context`.
+    pub(crate) fn boxed(context: &mut Context<'_, '_>, code: i32) -> Box<dyn Guest> {
+        Box::new(Self { output: take_output(context), code })
+    }
+}
+
+impl Guest for Completed {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        ctx.out = std::mem::take(&mut self.output);
+        Step::exit(self.code)
+    }
+}
+
+pub(crate) fn take_output(context: &mut Context<'_, '_>) -> Output {
+    Output { stdout: std::mem::take(&mut context.out), stderr: std::mem::take(&mut context.err) }
+}
+
+pub(crate) fn standard_input(host: HostPid, kernel: &Kernel<'_>) -> Result<OpenId, Errno> {
+    let process = kernel.sandbox.processes.get(&host).ok_or(Errno::NoProcess)?;
+    process.descriptors.get(&0).copied().ok_or(Errno::BadDescriptor)
+}
+
+pub(crate) fn count_lines(bytes: &[u8]) -> usize {
+    bytes.iter().filter(|byte| **byte == b'\n').count()
+}
