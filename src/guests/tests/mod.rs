@@ -4,6 +4,7 @@ mod bench;
 mod data_servers;
 mod images;
 mod jobs;
+mod jq;
 mod postgres;
 mod redis;
 mod registry;

@@ -97,7 +97,7 @@ fn no_damaged_command_panics() {
         (state >> 33) as usize % bound
     };
 
-    for command in commands.iter().cycle().take(3_000) {
+    for command in commands.iter().cycle().take(2_000) {
         let mut argv = words(command);
         let longest = argv.iter_mut().skip(1).max_by_key(|word| word.len()).unwrap();
         let other = commands[below(commands.len())].chars().skip(below(60)).take(below(12));

@@ -189,7 +189,8 @@ fn table(tree: &mut Tree, id: Id, separator: char) -> Outcome<String> {
         let mut cells = Vec::new();
         if tree[item].kind != kind {
             let wanted = if kind == Kind::Mapping {
-                "csv object encoding only works for arrays of flat objects (string key => string/numbers/boolean value)"
+                "csv object encoding only works for arrays of flat objects \
+                 (string key => string/numbers/boolean value)"
             } else {
                 "csv encoding only works for arrays of scalars (string/numbers/booleans)"
             };
@@ -215,7 +216,8 @@ fn row(tree: &Tree, cells: &[Id], separator: char) -> Outcome<String> {
         let Node { kind, tag, value, .. } = &tree[*cell];
         if *kind != Kind::Scalar {
             return fail(format!(
-                "csv encoding only works for arrays of scalars (string/numbers/booleans), child[{index}] is a {tag}"
+                "csv encoding only works for arrays of scalars (string/numbers/booleans), \
+                 child[{index}] is a {tag}"
             ));
         }
 

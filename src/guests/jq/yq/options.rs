@@ -235,7 +235,8 @@ impl Flags {
         }
         if in_place && files.first().is_none_or(|first| first == "-") {
             return fail(
-                "write in place flag only applicable when giving an expression and at least one file",
+                "write in place flag only applicable when giving an expression \
+                 and at least one file",
             );
         }
         if null_input && !files.is_empty() {
@@ -281,7 +282,8 @@ fn is_automatic(name: &str) -> bool {
 }
 
 fn format(name: &str) -> Outcome<Format> {
-    const ALL: &str = "yaml|y|kyaml|ky|json|j|props|p|csv|c|tsv|t|xml|x|base64|uri|toml|hcl|h|shell|s|lua|l|ini|i";
+    const ALL: &str = "yaml|y|kyaml|ky|json|j|props|p|csv|c|tsv|t|xml|x|\
+                       base64|uri|toml|hcl|h|shell|s|lua|l|ini|i";
     Format::named(name)?
         .map_or_else(|| fail(format!("unknown format '{name}' please use [{ALL}]")), Ok)
 }
@@ -296,6 +298,7 @@ fn switch(name: &str, value: &str) -> Outcome<bool> {
 
 fn invalid<T>(value: &str, flag: &str, function: &str) -> Outcome<T> {
     fail(format!(
-        "invalid argument {value:?} for {flag:?} flag: strconv.{function}: parsing {value:?}: invalid syntax"
+        "invalid argument {value:?} for {flag:?} flag: \
+         strconv.{function}: parsing {value:?}: invalid syntax"
     ))
 }

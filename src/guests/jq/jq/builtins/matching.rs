@@ -36,7 +36,7 @@ impl Flags {
                 'n' => flags.skips_empty = true,
                 'i' => flags.inline += "(?i)",
                 'x' => flags.inline += "(?x)",
-                // Oniguruma's "multiline" lets a dot match a newline, and "single line" is its default.
+                // In Oniguruma, "multiline" lets a dot match a newline, and `s` is the default.
                 'm' | 'p' => flags.inline += "(?s)",
                 's' => {}
                 'l' => return Err(Refusal::not_modelled("the regex flag `l`").into()),

@@ -162,7 +162,8 @@ fn repeat(text: &str, count: i64) -> Outcome<String> {
     if count.saturating_mul(text.len() as i64) > REPEATED_BYTES {
         let length = text.len();
         return fail(format!(
-            "result of repeating string ({length} bytes) by {count} would exceed {REPEATED_BYTES} bytes"
+            "result of repeating string ({length} bytes) by {count} \
+             would exceed {REPEATED_BYTES} bytes"
         ));
     }
     Ok(text.repeat(count.min(REPEATED_BYTES) as usize))

@@ -185,10 +185,12 @@ fn search(
     let flags = it.text(argument.right(), context)?;
     match flags.replace('g', "") {
         others if others.contains('i') => fail(
-            "'i' is not a valid option for match. To ignore case, use an expression like match(\"(?i)cat\")",
+            "'i' is not a valid option for match. \
+             To ignore case, use an expression like match(\"(?i)cat\")",
         ),
         others if !others.is_empty() => fail(format!(
-            "unrecognised match params '{others}', please see docs at https://mikefarah.gitbook.io/yq/operators/string-operators"
+            "unrecognised match params '{others}', please see docs at \
+             https://mikefarah.gitbook.io/yq/operators/string-operators"
         )),
         _ => Ok((
             compile(it, argument.left(), context)?,
