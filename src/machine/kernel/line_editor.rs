@@ -61,6 +61,13 @@ impl LineEditor {
         self.line.iter().collect::<String>().into_bytes()
     }
 
+    /// Gives up the line that is not complete.
+    pub(super) fn take_line(&mut self) -> String {
+        self.cursor = 0;
+        self.is_editing = false;
+        self.line.drain(..).collect()
+    }
+
     /// Processes one input byte; returns the outcome and the bytes to echo.
     pub fn press(&mut self, byte: u8) -> (KeyOutcome, Vec<u8>) {
         self.partial.push(byte);

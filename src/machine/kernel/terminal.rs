@@ -1,15 +1,15 @@
 //! Terminals (ttys) and their line discipline: echo, erase, Ctrl-C, Ctrl-D and `\r\n` line ends.
 //!
-//! Models the canonical mode of termios(3), with what `ECHO`, `ICRNL`, `ISIG`, `ONLCR` do. **Not
-//! modelled.** Raw mode and everything that `stty` changes; shells with a line editor of their own
-//! get one from [`super::line_editor`].
+//! Models the canonical mode of termios(3), with what `ECHO`, `ICRNL`, `ISIG`, `ONLCR` do, and the
+//! two [modes](TerminalMode) of programs that read single keys. **Not modelled.** What `stty`
+//! changes; shells with a line editor of their own get one from [`super::line_editor`].
 
 use std::collections::VecDeque;
 
 use super::Kernel;
 use super::descriptor::{OpenId, OpenKind, PipeId, ReadOutcome};
 use super::line_editor::{KeyOutcome, LineEditor};
-use super::process::HostPid;
+use super::process::{HostPid, ProcessState};
 use crate::cri::{ContainerId, ExecId, LogStream, SignalSender};
 use crate::signal::Signal;
 use podlab_engine::CauseId;
@@ -21,12 +21,27 @@ pub enum TerminalOwner {
     Container(ContainerId),
 }
 
+/// How a terminal treats what is typed. Output is the same in all modes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TerminalMode {
+    /// It echoes and edits a line, which can be read when it is complete.
+    Lines,
+    /// Each byte can be read at once, without echo. Ctrl-C and Ctrl-\ still send signals.
+    Keys,
+    /// Like `Keys`, and no key sends a signal.
+    Raw,
+}
+
 #[derive(Clone, Debug)]
 pub struct Terminal {
     owner: TerminalOwner,
     editor: LineEditor,
     /// Lines to be read; an empty one is the end of the input.
     lines: VecDeque<Vec<u8>>,
+    /// The process that has taken the terminal out of [`TerminalMode::Lines`], and its mode.
+    holder: Option<(HostPid, TerminalMode)>,
+    /// Bytes that the holder has not read yet.
+    keys: VecDeque<u8>,
     is_hung_up: bool,
     /// Columns and rows.
     size: (u16, u16),
@@ -40,6 +55,8 @@ impl Kernel<'_> {
             owner,
             editor: LineEditor::default(),
             lines: VecDeque::new(),
+            holder: None,
+            keys: VecDeque::new(),
             is_hung_up: false,
             size: (80, 24),
         };
@@ -47,7 +64,47 @@ impl Kernel<'_> {
         id
     }
 
+    /// Sets the mode for as long as `host` runs, so that a program which is killed or stopped does
+    /// not leave the terminal deaf. Typing wakes `host`, whatever it waits for. What was typed
+    /// ahead passes on to the new mode.
+    pub fn set_terminal_mode(&mut self, id: PipeId, mode: TerminalMode, host: HostPid) {
+        let Some(terminal) = self.sandbox.terminals.get_mut(&id) else { return };
+        if mode == TerminalMode::Lines {
+            terminal.holder = None;
+            let mut unread = Vec::from(std::mem::take(&mut terminal.keys));
+            unread.retain(|byte| signal_key(*byte).is_none());
+            return self.terminal_input(id, &unread, CauseId::NONE);
+        }
+
+        terminal.holder = Some((host, mode));
+        let lines = terminal.lines.drain(..).flatten();
+        terminal.keys = lines.map(|byte| if byte == b'\n' { b'\r' } else { byte }).collect();
+        terminal.keys.extend(terminal.editor.take_line().bytes());
+    }
+
+    /// The running process that reads single keys, and its mode.
+    fn terminal_holder(&self, id: PipeId) -> Option<(HostPid, TerminalMode)> {
+        let holder = self.sandbox.terminals.get(&id)?.holder?;
+        (self.sandbox.processes.get(&holder.0)?.state == ProcessState::Alive).then_some(holder)
+    }
+
+    fn key_input(&mut self, id: PipeId, bytes: &[u8], mode: TerminalMode, cause: CauseId) {
+        for byte in bytes {
+            let Some(terminal) = self.sandbox.terminals.get_mut(&id) else { return };
+            let owner = terminal.owner;
+            match signal_key(*byte).filter(|_| mode == TerminalMode::Keys) {
+                Some(signal) => self.signal_from_terminal(owner, signal, cause),
+                None => terminal.keys.push_back(*byte),
+            }
+        }
+    }
+
     pub fn terminal_input(&mut self, id: PipeId, bytes: &[u8], cause: CauseId) {
+        if let Some((host, mode)) = self.terminal_holder(id) {
+            self.key_input(id, bytes, mode, cause);
+            return self.sandbox.make_ready(host);
+        }
+
         for byte in bytes {
             let Some(terminal) = self.sandbox.terminals.get_mut(&id) else { return };
             let (key, echo) = terminal.editor.press(*byte);
@@ -89,7 +146,13 @@ impl Kernel<'_> {
 
     /// Reads at most one line, and at most `limit` bytes.
     pub(super) fn read_terminal(&mut self, id: PipeId, limit: usize) -> ReadOutcome {
+        let has_holder = self.terminal_holder(id).is_some();
         let Some(terminal) = self.sandbox.terminals.get_mut(&id) else { return ReadOutcome::Eof };
+        if has_holder && !terminal.keys.is_empty() {
+            let count = terminal.keys.len().min(limit);
+            return ReadOutcome::Bytes(terminal.keys.drain(..count).collect());
+        }
+
         let Some(mut line) = terminal.lines.pop_front() else {
             return if terminal.is_hung_up {
                 ReadOutcome::Eof
@@ -107,7 +170,11 @@ impl Kernel<'_> {
 
     /// Puts back what was read too far.
     pub(super) fn unread_terminal(&mut self, id: PipeId, bytes: &[u8]) {
-        if let Some(terminal) = self.sandbox.terminals.get_mut(&id).filter(|_| !bytes.is_empty()) {
+        let has_holder = self.terminal_holder(id).is_some();
+        let Some(terminal) = self.sandbox.terminals.get_mut(&id) else { return };
+        if has_holder {
+            terminal.keys = bytes.iter().chain(&terminal.keys).copied().collect();
+        } else if !bytes.is_empty() {
             terminal.lines.push_front(bytes.to_vec());
         }
     }
@@ -179,5 +246,14 @@ impl Kernel<'_> {
         let owner = terminal.owner;
         self.signal_from_terminal(owner, Signal::Hup, cause);
         self.wake_pipe(id);
+    }
+}
+
+/// Source: the defaults of `VINTR` and `VQUIT` in termios(3).
+fn signal_key(byte: u8) -> Option<Signal> {
+    match byte {
+        0x03 => Some(Signal::Int),
+        0x1c => Some(Signal::Quit),
+        _ => None,
     }
 }
