@@ -1,0 +1,93 @@
+//! vim's files, messages and limits. The messages are those of vim 9.0.
+
+use super::vim;
+use crate::file::Files;
+
+#[test]
+fn quitting_needs_a_write_or_a_bang() {
+    let mut desk = vim("f", &[("f", b"one\ntwo\n")]);
+    assert_eq!(desk.row(23), format!("{:62}1,1           All", "\"f\" 2L, 8B"));
+    assert!(
+        desk.press("x:q<CR>")
+            .row(23)
+            .starts_with("E37: No write since last change (add ! to override)")
+    );
+    assert!(desk.press(":w<CR>").row(23).starts_with("\"f\" 2L, 7B written"));
+    assert!(desk.press("xu:q<CR>").has_quit());
+
+    assert!(vim("f", &[]).press("ia<Esc>:q!<CR>").has_quit());
+    let mut desk = vim("f", &[]);
+    assert!(desk.press("ia<Esc>ZZ").has_quit());
+    assert_eq!(desk.file("f"), "a\n");
+}
+
+#[test]
+fn errors_are_vims() {
+    let files: [(&str, &[u8]); 2] = [("f", b"one\n"), ("g", b"two\n")];
+    for (keys, message) in [
+        ("/nope<CR>", "E486: Pattern not found: nope"),
+        (":w g<CR>", "E13: File exists (add ! to override)"),
+        (":w /etc/f<CR>", "\"/etc/f\" E212: Can't open file for writing"),
+        (":W<CR>", "E492: Not an editor command: W"),
+        (":5d<CR>", "E16: Invalid range"),
+        (":r nope<CR>", "E484: Can't open file nope"),
+        (":set foo<CR>", "E518: Unknown option: foo"),
+        (":set ts=0<CR>", "E487: Argument must be positive: ts=0"),
+        ("p", "E353: Nothing in register \""),
+        (":vsplit<CR>", "podlab: its vim does not have :vsplit"),
+        (":set spell nu<CR>", "podlab: its vim does not have :set spell"),
+    ] {
+        let row = vim("f", &files).press(keys).row(23);
+        assert!(row.starts_with(message), "{keys}: {row}");
+    }
+    assert!(
+        vim("-R f", &files).press("x:w<CR>").row(23).starts_with("E45: 'readonly' option is set")
+    );
+}
+
+#[test]
+fn a_file_keeps_its_form() {
+    let cases: [(&[u8], &[u8]); 5] = [
+        (b"xa\r\nb\r\n", b"a\r\nb\r\n"),
+        (b"xa\r\nb\n", b"a\r\nb\n"),
+        (b"\xef\xbb\xbfxa\n", b"\xef\xbb\xbfa\n"),
+        (b"xcaf\xe9\0\n", b"caf\xe9\0\n"),
+        // `fixendofline` is on.
+        (b"xa", b"a\n"),
+    ];
+    for (before, after) in cases {
+        assert_eq!(vim("f", &[("f", before)]).press("x:wq<CR>").files.read("f").unwrap(), after);
+    }
+    assert_eq!(vim("f", &[("f", b"xa")]).press("x:set nofixeol|wq<CR>").file("f"), "a");
+    assert_eq!(vim("f", &[("f", b"a\r\n")]).press(":set ff=unix|x<CR>").file("f"), "a\n");
+    assert_eq!(vim("f", &[("f", b"a\nb\n")]).press("dGZZ").file("f"), "");
+}
+
+#[test]
+fn other_files_are_read_written_and_edited() {
+    let mut desk = vim("+2 f g", &[("f", b"1\n2\n3\n"), ("g", b"g\n"), ("more", b"m\n")]);
+    desk.press(":r mo<Tab><CR>:2,3w part<CR>:w >> part<CR>yy:wn<CR>p:wq<CR>");
+    assert_eq!(desk.file("part"), "2\nm\n1\n2\nm\n3\n");
+    assert_eq!(desk.file("g"), "g\nm\n");
+    assert!(desk.has_quit());
+}
+
+#[test]
+fn a_vimrc_replaces_the_defaults_and_its_gaps_are_named_once() {
+    let vimrc = b"\" exam\nset et ts=2 sw=2 nu\ncolorscheme desert\nsyntax on\n";
+    let mut desk = vim("p.yaml", &[("~/.vimrc", vimrc)]);
+    assert_eq!(desk.row(20), "Error detected while processing ~/.vimrc:");
+    assert_eq!(desk.row(21), "line    3: podlab: its vim does not have :colorscheme");
+    assert_eq!(desk.row(23), "Press ENTER or type command to continue");
+
+    desk.press("<CR>ia:<CR>b:<CR><Tab>c: 1<Esc>:w<CR>");
+    assert_eq!(desk.file("p.yaml"), "a:\nb:\n  c: 1\n");
+    assert_eq!(desk.row(0), "  1 a:");
+}
+
+#[test]
+fn what_does_not_end_or_fit_is_stopped() {
+    let mut desk = vim("f", &[("f", b"ab\n")]);
+    assert_eq!(desk.press("yy99999999p").row(23)[..38], *"podlab: its editors hold at most 4 MiB");
+    assert!(desk.press("qb@bq@b").row(23).starts_with("podlab: stopped"));
+}
