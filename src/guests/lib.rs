@@ -9,6 +9,7 @@
 //! | `program` | programs that an image describes as data, and Prometheus |
 //! | `shell` | dash, bash and ash, with `echo`, `printf`, `test` and `kill` |
 //! | `tools` | the Unix tools, and the runner in which the tools of every crate run |
+//! | `screen` | `vim`, `nano`, `less`, `more`, `watch`, `clear` |
 //! | `sql`, `redis` | PostgreSQL, MySQL and Redis, with their clients |
 //! | `web` | nginx, httpd, HAProxy, Caddy, Envoy |
 //! | `apps` | agnhost, the guestbook, WordPress, ZooKeeper |
@@ -46,6 +47,7 @@ pub fn registry() -> Registry {
         .with_commands(podlab_guest_apps::COMMANDS)
         .with_commands(podlab_guest_program::COMMANDS)
         .with_commands(podlab_guest_redis::COMMANDS)
+        .with_commands(podlab_guest_screen::COMMANDS)
         .with_commands(podlab_guest_shell::COMMANDS)
         .with_commands(podlab_guest_sql::COMMANDS)
         .with_commands(podlab_guest_tools::COMMANDS)

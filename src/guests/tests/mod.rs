@@ -8,6 +8,7 @@ mod postgres;
 mod redis;
 mod registry;
 mod runtime;
+mod screens;
 mod sessions;
 mod shell;
 mod tools;

@@ -11,16 +11,12 @@ use crate::guest::Registry;
 use crate::image::Catalogue;
 use crate::image::executable::{Dialect, Executable, Flavour, Tool};
 
-const SCRIPTS: [(&str, &str); 3] = [
+const SCRIPTS: [(&str, &str); 2] = [
     // Every session is root's already.
     ("sudo", "case $1 in -i|-s|su) exec bash;; esac\nexec env \"$@\""),
     (
         "kubectl",
         "echo 'podlab: kubectl runs at the prompt; leave this machine with exit' >&2\nexit 1",
-    ),
-    (
-        "vi",
-        "echo 'podlab: machines have no editor; use sed -i, or scp the file and edit it at the prompt' >&2\nexit 1",
     ),
 ];
 
