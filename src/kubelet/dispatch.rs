@@ -197,6 +197,8 @@ impl Kubelet {
             }
             MachineEventKind::ContainerStarted { .. }
             | MachineEventKind::Outgoing { .. }
+            | MachineEventKind::ChannelMessage { .. }
+            | MachineEventKind::ChannelClosed { .. }
             | MachineEventKind::Listening { .. } => {}
         }
     }

@@ -4,8 +4,9 @@ use std::sync::Arc;
 
 use super::container::{Exit, LogStream};
 use super::error::RuntimeError;
-use super::id::{ContainerId, ExecId, OutgoingId, PullId, SandboxId, SocketId};
+use super::id::{ChannelId, ContainerId, ExecId, OutgoingId, PullId, SandboxId, SocketId};
 use super::image::ImageInfo;
+use super::message::Message;
 use super::socket::{Outgoing, SocketOutcome};
 use podlab_engine::{CauseId, SimDuration, SimTime};
 
@@ -59,6 +60,11 @@ pub enum MachineEventKind {
     /// A process sent an outbound request; reply with
     /// [`Machine::complete_outgoing`](crate::Machine::complete_outgoing).
     Outgoing { request: OutgoingId, sandbox: SandboxId, what: Outgoing },
+    /// A process sent a message; answer with
+    /// [`Machine::deliver_message`](crate::Machine::deliver_message).
+    ChannelMessage { channel: ChannelId, sandbox: SandboxId, message: Message },
+    /// A process closed a channel, or exited while it had one.
+    ChannelClosed { channel: ChannelId, sandbox: SandboxId },
     /// A container began, or ceased, to listen on a port.
     Listening { sandbox: SandboxId, port: u16, open: bool },
     /// The kernel killed a container because the whole machine had no memory left.

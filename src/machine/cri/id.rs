@@ -50,6 +50,11 @@ id!(
     OutgoingId
 );
 
+id!(
+    /// A channel of a process to the simulation around its machine.
+    ChannelId
+);
+
 /// The name of a volume that containers mount, unique per machine; for a PVC the name of its
 /// PersistentVolume.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

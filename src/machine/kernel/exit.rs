@@ -136,6 +136,7 @@ impl Kernel<'_> {
         }
 
         self.drop_sockets(host, cause, &freed_ports);
+        self.close_channels_of(host, cause);
         self.adopt_orphans(host, namespace);
         match parent {
             Some(parent) => self.notify_parent(host, parent, cause),

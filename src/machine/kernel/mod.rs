@@ -6,6 +6,7 @@
 
 mod body;
 pub mod cgroup;
+pub mod channel;
 pub mod children;
 pub mod container;
 pub mod cpu;

@@ -3,6 +3,7 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+use super::channel::Channel;
 use super::container::Container;
 use super::descriptor::{OpenFile, OpenId, Pipe, PipeId};
 use super::exec::Session;
@@ -10,7 +11,8 @@ use super::process::{HostPid, PidNamespace, Process};
 use super::sockets::{OpenConnection, PendingRequest};
 use super::terminal::Terminal;
 use crate::cri::{
-    Certificate, ContainerId, ExecId, HttpRequest, OutgoingId, SandboxConfig, SandboxId, SocketId,
+    Certificate, ChannelId, ContainerId, ExecId, HttpRequest, OutgoingId, SandboxConfig, SandboxId,
+    SocketId,
 };
 use crate::fs::{Directory, File, Node};
 use podlab_engine::{SimTime, VecMap};
@@ -48,6 +50,7 @@ pub struct Sandbox {
     pub connections: VecMap<SocketId, OpenConnection>,
     /// Outbound requests that await a response.
     pub pending_requests: VecMap<OutgoingId, PendingRequest>,
+    pub channels: VecMap<ChannelId, Channel>,
     /// Commands run by exec.
     pub execs: VecMap<ExecId, Session>,
     /// `/dev/shm`, `/etc/hosts`, `/etc/hostname` and `/etc/resolv.conf`, generated lazily.
@@ -76,6 +79,7 @@ impl Sandbox {
             loopback_ports: Vec::new(),
             connections: VecMap::new(),
             pending_requests: VecMap::new(),
+            channels: VecMap::new(),
             execs: VecMap::new(),
             pod_files: None,
         }

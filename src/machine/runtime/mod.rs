@@ -29,7 +29,7 @@ use super::cri::{
 use super::image::Catalogue;
 use super::image::store::Store;
 use super::kernel::shared::{Shared, Timer};
-use super::kernel::{Kernel, Sandbox};
+use super::kernel::{HostPid, Kernel, Sandbox};
 use podlab_engine::{SimTime, SortedMap, VecMap, fnv};
 
 /// One simulated host.
@@ -55,6 +55,8 @@ pub struct Machine {
     outgoing_requests: SortedMap<OutgoingId, SandboxId>,
     /// The machine's own connections to other addresses, and when each began.
     dialled: SortedMap<OutgoingId, SimTime>,
+    /// The process that [`Self::tell_requester`] has written to last.
+    last_told: Option<HostPid>,
     is_on: bool,
     /// Whether a container has seen the cgroups of Pods in the machine's files.
     has_host_cgroups: bool,
@@ -92,6 +94,7 @@ impl Machine {
             sockets: SortedMap::new(),
             outgoing_requests: SortedMap::new(),
             dialled: SortedMap::new(),
+            last_told: None,
             is_on: true,
             has_host_cgroups: false,
             boots: 0,

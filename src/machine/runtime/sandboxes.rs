@@ -173,6 +173,7 @@ impl Machine {
             sandbox.listeners.clear();
             sandbox.connections.clear();
             sandbox.pending_requests.clear();
+            sandbox.channels.clear();
             sandbox.execs.clear();
         }
 

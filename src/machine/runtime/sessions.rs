@@ -52,6 +52,14 @@ impl Machine {
         }
     }
 
+    /// Kills a command and its descendants, as if its time were up.
+    pub fn kill_exec(&mut self, now: SimTime, exec: ExecId) {
+        self.catch_up(now);
+        if let Some(sandbox) = self.execs.get(&exec).copied() {
+            self.with_kernel(now, sandbox, |kernel| kernel.time_out_exec(exec));
+        }
+    }
+
     /// Handles a client disconnect.
     pub fn hang_up(&mut self, now: SimTime, exec: ExecId, cause: CauseId) {
         self.catch_up(now);

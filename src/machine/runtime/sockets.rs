@@ -2,9 +2,10 @@
 
 use super::Machine;
 use crate::cri::{
-    Connection, HttpRequest, MachineEvent, MachineEventKind, Outgoing, OutgoingId, OutgoingResult,
-    SandboxId, SocketId, SocketOutcome,
+    ChannelId, Connection, HttpRequest, MachineEvent, MachineEventKind, Message, Outgoing,
+    OutgoingId, OutgoingResult, SandboxId, SocketId, SocketOutcome,
 };
+use crate::guest::write_line;
 use podlab_engine::{CauseId, SimDuration, SimTime};
 
 impl Machine {
@@ -145,6 +146,30 @@ impl Machine {
             };
             self.shared.events.push(MachineEvent { at: now, cause: CauseId::NONE, what });
         }
+    }
+
+    /// Writes a remark of podlab's to the standard error of the process that sent a request. A
+    /// process that retries is told only once.
+    pub fn tell_requester(&mut self, now: SimTime, request: OutgoingId, line: &str) {
+        let Some(&sandbox) = self.outgoing_requests.get(&request) else { return };
+        let pending = self.sandbox(sandbox).and_then(|found| found.pending_requests.get(&request));
+        let Some(process) = pending.map(|pending| pending.process) else { return };
+
+        if self.last_told.replace(process) != Some(process) {
+            self.with_kernel(now, sandbox, |kernel| write_line(process, 2, line, kernel));
+        }
+    }
+
+    /// Gives a message to the process that has the channel, if it is still open.
+    pub fn deliver_message(
+        &mut self,
+        now: SimTime,
+        sandbox: SandboxId,
+        channel: ChannelId,
+        message: Message,
+    ) {
+        self.catch_up(now);
+        self.with_kernel(now, sandbox, |kernel| kernel.deliver_message(channel, message));
     }
 
     /// Whether the machine is off, or the sandbox is gone or has lost its network.

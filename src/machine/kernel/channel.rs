@@ -1,0 +1,80 @@
+//! Channels, over which a process exchanges [messages](Message) with the simulation around its
+//! machine.
+
+use std::collections::VecDeque;
+
+use super::Kernel;
+use super::process::HostPid;
+use crate::cri::{ChannelId, MachineEventKind, Message};
+use podlab_engine::CauseId;
+
+/// A process that leaves so many messages unread loses its channel, as a client that does not read
+/// loses its connection. podlab's own limit.
+const UNREAD_MAX: usize = 65_536;
+
+#[derive(Clone, Debug)]
+pub struct Channel {
+    process: HostPid,
+    unread: VecDeque<Message>,
+}
+
+#[derive(Clone, Debug)]
+pub enum Received {
+    Message(Message),
+    /// The process is woken when one comes, whatever else it waits for.
+    Nothing,
+    Closed,
+}
+
+impl Kernel<'_> {
+    /// Opens a channel, which lasts until it is closed or the process exits.
+    pub fn open_channel(&mut self, process: HostPid) -> ChannelId {
+        let id = ChannelId(self.shared.allocate_id());
+        self.sandbox.channels.insert(id, Channel { process, unread: VecDeque::new() });
+        id
+    }
+
+    /// A message to a closed channel is dropped.
+    pub fn send_message(&mut self, id: ChannelId, message: Message) {
+        let Some(channel) = self.sandbox.channels.get(&id) else { return };
+        let cause = self.cause_of(channel.process);
+        let sandbox = self.sandbox.id;
+        self.emit(cause, MachineEventKind::ChannelMessage { channel: id, sandbox, message });
+    }
+
+    pub fn receive_message(&mut self, id: ChannelId) -> Received {
+        match self.sandbox.channels.get_mut(&id) {
+            Some(channel) => {
+                channel.unread.pop_front().map_or(Received::Nothing, Received::Message)
+            }
+            None => Received::Closed,
+        }
+    }
+
+    pub fn close_channel(&mut self, id: ChannelId, cause: CauseId) {
+        if self.sandbox.channels.remove(&id).is_some() {
+            let sandbox = self.sandbox.id;
+            self.emit(cause, MachineEventKind::ChannelClosed { channel: id, sandbox });
+        }
+    }
+
+    pub(super) fn close_channels_of(&mut self, process: HostPid, cause: CauseId) {
+        let own = self.sandbox.channels.iter().filter(|(_, channel)| channel.process == process);
+        let own: Vec<ChannelId> = own.map(|(id, _)| *id).collect();
+        for id in own {
+            self.close_channel(id, cause);
+        }
+    }
+
+    /// Queues a message from outside, and wakes its receiver.
+    pub(crate) fn deliver_message(&mut self, id: ChannelId, message: Message) {
+        let Some(channel) = self.sandbox.channels.get_mut(&id) else { return };
+        let process = channel.process;
+
+        channel.unread.push_back(message);
+        if channel.unread.len() > UNREAD_MAX {
+            self.close_channel(id, CauseId::NONE);
+        }
+        self.sandbox.make_ready(process);
+    }
+}
