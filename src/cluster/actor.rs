@@ -64,6 +64,8 @@ pub enum Role {
     PolicyAgent,
     /// A kubectl process, by invocation number.
     Kubectl(u64),
+    /// A kubectl or helm process on a machine.
+    ApiClient,
     /// An API client outside the cluster.
     External,
 }

@@ -42,6 +42,7 @@ use crate::signal::Signal;
 use crate::spec::{ClusterSpec, NodePool, SpecError};
 use crate::state::Cluster;
 use crate::storage::Storage;
+use crate::workstation::Workstation;
 
 /// When the hooks of kube-apiserver run after its start, and when the other components come up.
 const HOOKS_DELAY: SimDuration = SimDuration::from_millis(5);
@@ -86,6 +87,7 @@ impl Cluster {
             reverse_proxy: ReverseProxy::default(),
             monitoring: Monitoring::default(),
             storage: Storage::new(signing_key(&spec, seed), &spec.disks),
+            workstation: Workstation::new(&catalogue),
             kubectl: Kubectl::new(spec.kubeconfig()),
             external: ExternalClients::default(),
             limits: Limits::default(),

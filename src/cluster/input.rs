@@ -8,10 +8,26 @@ use serde::{Deserialize, Serialize};
 use podlab_apiserver::Request;
 
 use super::fault::Fault;
+use super::workstation::ScriptInput;
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum Input {
+    /// Keystrokes for a terminal of the workstation. They open it if it has no shell.
+    Keys {
+        terminal: u8,
+        /// As an xterm sends them.
+        #[serde(with = "base64_text")]
+        bytes: Vec<u8>,
+    },
+    /// A terminal of the workstation gets a new size, which opens it too.
+    TerminalSize {
+        terminal: u8,
+        columns: u16,
+        rows: u16,
+    },
+    /// Runs a script on the workstation.
+    Script(ScriptInput),
     /// Runs kubectl without a terminal.
     Kubectl {
         /// Identifies the invocation and its output.
@@ -109,17 +125,17 @@ pub struct ForwardedRequest {
 }
 
 /// Bytes as text, so that journals stay small and readable.
-mod base64_text {
+pub(crate) mod base64_text {
     use base64::Engine;
     use base64::engine::general_purpose::STANDARD;
     use serde::de::Error;
     use serde::{Deserialize, Deserializer, Serializer};
 
-    pub(super) fn serialize<S: Serializer>(bytes: &[u8], serializer: S) -> Result<S::Ok, S::Error> {
+    pub(crate) fn serialize<S: Serializer>(bytes: &[u8], serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_str(&STANDARD.encode(bytes))
     }
 
-    pub(super) fn deserialize<'de, D: Deserializer<'de>>(
+    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(
         deserializer: D,
     ) -> Result<Vec<u8>, D::Error> {
         let text = String::deserialize(deserializer)?;

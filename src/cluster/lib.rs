@@ -8,7 +8,7 @@
 //! 1. The cluster and its event loop: [`spec`], [`state`], [`index`], [`actor`], [`signal`],
 //!    [`input`], [`boot`], [`step`].
 //! 2. Its parts, each a field of [`Cluster`]: `control_plane`, `nodes`, `networking`, `monitoring`,
-//!    `storage`, [`kubectl`], [`external`], `pki`, `host`, `limits`, [`hall`]. A part owns its
+//!    `storage`, [`kubectl`], [`external`], `pki`, `host`, `limits`, [`hall`], [`workstation`]. A part owns its
 //!    state and does not know [`Cluster`]. It borrows what else it needs, such as the `Timeline` or
 //!    the `Machines`, and returns what another part has to do. Its file `link` is the
 //!    `impl Cluster` that lends the one and carries the other.
@@ -18,6 +18,7 @@ pub mod access;
 pub mod actor;
 mod addon;
 pub mod boot;
+mod channels;
 mod compat;
 mod control_plane;
 pub mod explain;
@@ -44,6 +45,7 @@ mod timeline;
 pub mod trace;
 mod users;
 pub mod view;
+pub mod workstation;
 
 pub use actor::{Actor, ActorId, Role};
 pub use addon::Addon;

@@ -50,6 +50,8 @@ pub enum Signal {
     },
     /// The machine of the node with this index has work due.
     MachineWake(NodeIndex),
+    /// The workstation has work due.
+    WorkstationWake,
     /// A request between machines makes its next step.
     Hop(Box<Hop>),
     /// The API load balancer runs its health checks.

@@ -26,6 +26,7 @@ use crate::signal::Signal;
 use crate::spec::ClusterSpec;
 use crate::storage::Storage;
 use crate::timeline::Timeline;
+use crate::workstation::Workstation;
 
 /// A whole simulated cluster. A clone is a checkpoint, which runs on independently.
 #[derive(Clone)]
@@ -49,6 +50,7 @@ pub struct Cluster {
     pub(crate) reverse_proxy: ReverseProxy,
     pub(crate) monitoring: Monitoring,
     pub(crate) storage: Storage,
+    pub(crate) workstation: Workstation,
     pub(crate) kubectl: Kubectl,
     pub(crate) external: ExternalClients,
     pub(crate) limits: Limits,

@@ -42,6 +42,7 @@ impl Cluster {
             Signal::WatchBatch { actor, call_id } => self.on_watch_batch(actor, call_id),
             Signal::Start { actor, incarnation } => self.on_start(actor, incarnation),
             Signal::MachineWake(node_index) => self.on_machine_wake(node_index),
+            Signal::WorkstationWake => self.on_workstation_wake(),
             Signal::Hop(hop) => self.on_hop(*hop),
             Signal::BalancerCheck => {
                 self.on_balancer_check();
@@ -109,6 +110,7 @@ impl Cluster {
             // These apply their effects themselves.
             Role::Kubelet(node_index) => return self.call_kubelet(node_index, cause, incoming),
             Role::Kubectl(invocation) => return self.call_kubectl(invocation, incoming),
+            Role::ApiClient => return self.call_api_client(id, incoming),
             Role::External if self.control_plane.https_clients.includes(id) => {
                 return self.finish_https(id, incoming);
             }
@@ -148,6 +150,11 @@ impl Cluster {
         }
 
         match input {
+            Input::Keys { terminal, bytes } => self.on_keys(terminal, &bytes),
+            Input::TerminalSize { terminal, columns, rows } => {
+                self.on_terminal_size(terminal, (columns, rows))
+            }
+            Input::Script(script) => self.on_script(script),
             Input::Kubectl { invocation, line, files, stdin } => {
                 self.run_kubectl(
                     invocation,

@@ -15,6 +15,7 @@
 //! | `apps` | agnhost, the guestbook, WordPress, ZooKeeper |
 //! | `admin` | `crictl`, `etcdctl`, `kubeadm` and the other tools of nodes |
 //! | `jq` | `jq` and `yq` |
+//! | `helm`, `kubectl` | helm; the processes of kubectl and helm |
 //!
 //! A new tool is a file in one of them, and a line in that crate's `COMMANDS`, which also says
 //! which images have it. A crate that stands higher adds its own with [`Registry::with_commands`],
@@ -47,6 +48,7 @@ pub fn registry() -> Registry {
         .with_commands(podlab_guest_admin::COMMANDS)
         .with_commands(podlab_guest_apps::COMMANDS)
         .with_commands(podlab_guest_jq::COMMANDS)
+        .with_commands(podlab_guest_kubectl::COMMANDS)
         .with_commands(podlab_guest_program::COMMANDS)
         .with_commands(podlab_guest_redis::COMMANDS)
         .with_commands(podlab_guest_screen::COMMANDS)

@@ -24,7 +24,8 @@ pub fn hold(bytes: Vec<u8>) -> String {
 }
 
 /// The bytes of a file of the workspace, unchanged.
-pub(crate) fn bytes(held: &str) -> Cow<'_, [u8]> {
+#[must_use]
+pub fn bytes(held: &str) -> Cow<'_, [u8]> {
     match held.strip_prefix(PREFIX).and_then(|encoded| STANDARD.decode(encoded).ok()) {
         Some(bytes) => Cow::Owned(bytes),
         None => Cow::Borrowed(held.as_bytes()),

@@ -24,6 +24,7 @@ mod cmd;
 pub mod commands;
 mod compat;
 pub mod completion;
+pub mod connection;
 pub mod failure;
 pub mod file_content;
 pub mod flags;

@@ -99,6 +99,10 @@ impl Scenario {
         let catalogue = self.image_catalogue().map_err(SpecError::Images)?;
         let mut cluster =
             Cluster::boot(self.spec().cluster.clone(), catalogue, Seed(seed), Recording::On)?;
+        for (name, text) in self.files() {
+            // Where one name is a file's and a folder's, the first is kept.
+            let _skipped = cluster.write_workstation_file(name, text.clone().into_bytes());
+        }
         for load in &self.spec().load {
             let spec = load_spec(load, &cluster)?;
             cluster.add_load(spec);

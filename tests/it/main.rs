@@ -109,3 +109,5 @@ mod why;
 mod wire;
 /// Every workload controller in a whole cluster, under RBAC.
 mod workloads;
+/// The learner's own machine: its shell, kubectl and the other tools.
+mod workstation;

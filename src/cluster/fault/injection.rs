@@ -315,6 +315,7 @@ impl Cluster {
 
         if let Ok(node_index) = self.find_node(node) {
             self.close_ssh_sessions(node_index);
+            self.close_channels_on(node_index);
             let now = self.now;
             let actor = self.nodes[node_index].actor;
             self.transport().stop_actor(actor);

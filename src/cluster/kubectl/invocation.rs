@@ -2,11 +2,12 @@
 
 use podlab_apiserver::{Body, CallId, Request};
 use podlab_client::Incoming;
-use podlab_engine::{CauseId, SimTime, SortedMap};
+use podlab_engine::{CauseId, SimTime};
 use podlab_kubectl::ssh::SshRequest;
 use podlab_kubectl::{Invocation, Reply, Step, StreamName};
 use podlab_model::limits::OUTPUT_BYTES;
 
+use super::request_ids::RequestIds;
 use crate::actor::ActorId;
 use crate::host::ssh;
 
@@ -20,8 +21,7 @@ pub struct RunningInvocation {
     line: String,
     started_at: SimTime,
     program: Invocation,
-    /// The program's own number for each of its calls.
-    request_ids: SortedMap<CallId, u64>,
+    request_ids: RequestIds,
     output: String,
     /// Where in `output` each run of one stream begins.
     stream_starts: Vec<(StreamName, usize)>,
@@ -105,7 +105,7 @@ impl RunningInvocation {
             line,
             started_at: now,
             program,
-            request_ids: SortedMap::new(),
+            request_ids: RequestIds::default(),
             output: String::new(),
             stream_starts: Vec::new(),
             editing: None,
@@ -128,34 +128,18 @@ impl RunningInvocation {
             return vec![Step::Exit { code: INTERRUPTED }];
         }
 
-        match self.translate(incoming) {
+        // The command in the container has ended, so the keys are the prompt's again.
+        if let Incoming::Stream { ticket: call_id, chunk } = &incoming
+            && chunk.exit_code.is_some()
+            && self.foreground == Some(*call_id)
+        {
+            self.foreground = None;
+        }
+
+        match self.request_ids.translate(incoming) {
             Some(reply) => self.resume(reply, now),
             None => Vec::new(),
         }
-    }
-
-    /// Replaces the call ID by the program's own number for the request.
-    fn translate(&mut self, incoming: Incoming) -> Option<Reply> {
-        let ids = &self.request_ids;
-        Some(match incoming {
-            Incoming::Response { ticket: call_id, outcome } => {
-                Reply::Response { id: *ids.get(&call_id)?, outcome }
-            }
-            Incoming::Watch { ticket: call_id, events } => {
-                Reply::Watch { id: *ids.get(&call_id)?, events }
-            }
-            Incoming::WatchClosed { ticket: call_id, status } => {
-                Reply::WatchClosed { id: *ids.get(&call_id)?, status }
-            }
-            Incoming::Stream { ticket: call_id, chunk } => {
-                // The command in the container has ended, so the keys are the prompt's again.
-                if chunk.exit_code.is_some() && self.foreground == Some(call_id) {
-                    self.foreground = None;
-                }
-                Reply::Stream { id: *ids.get(&call_id)?, chunk }
-            }
-            Incoming::Timer(timer) => Reply::Timer { id: timer.number },
-        })
     }
 
     /// Lets the program go on, unless it has exited.
@@ -185,11 +169,11 @@ impl RunningInvocation {
 
     /// The call behind one of the program's requests.
     pub(super) fn call_of(&self, id: u64) -> Option<CallId> {
-        self.request_ids.iter().find(|(_, known)| **known == id).map(|(call_id, _)| *call_id)
+        self.request_ids.call_of(id)
     }
 
     pub(super) fn track_request(&mut self, id: u64, call_id: CallId, takes_terminal: bool) {
-        self.request_ids.insert(call_id, id);
+        self.request_ids.insert(id, call_id);
         if takes_terminal {
             self.foreground = Some(call_id);
         }
@@ -197,7 +181,7 @@ impl RunningInvocation {
 
     /// An `ssh` is no call to the API, so it goes by a fixed call ID.
     pub(super) fn track_ssh(&mut self, id: u64, request: &SshRequest) {
-        self.request_ids.insert(ssh::CALL, id);
+        self.request_ids.insert(id, ssh::CALL);
         self.foreground =
             matches!(request, SshRequest::Run { has_terminal: true, .. }).then_some(ssh::CALL);
     }

@@ -139,7 +139,7 @@ impl Cluster {
         }
 
         let stream = StreamId::of(actor.0, call_id.0);
-        if let Some(node) = self.nodes.position(|node| node.streams.contains_key(&stream)) {
+        if let Some(node) = self.node_with_stream(stream) {
             self.write_to_stream(node, stream, &StreamInput::Bytes(bytes), cause);
         }
     }

@@ -4,9 +4,11 @@
 //! Reading order: this file, `invocation`, `raw`; `link` carries out the steps that a command asks
 //! for.
 
+mod connections;
 mod invocation;
 mod link;
 mod raw;
+mod request_ids;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -15,6 +17,7 @@ use podlab_engine::SortedMap;
 use podlab_kubectl::kubeconfig::Kubeconfig;
 use podlab_kubectl::{Defaults, Invocation, Workspace};
 
+use connections::Connections;
 pub use invocation::RunningInvocation;
 
 /// Invocations from this number on belong to a scenario or a fault. They run as the administrator,
@@ -28,13 +31,19 @@ const FAULT_INVOCATIONS: u64 = u64::MAX / 2;
 pub(crate) struct Kubectl {
     config: Arc<Kubeconfig>,
     invocations: SortedMap<u64, RunningInvocation>,
+    connections: Connections,
     /// Files that commands have written for the learner.
     written_files: Vec<(String, String)>,
 }
 
 impl Kubectl {
     pub(crate) fn new(config: Kubeconfig) -> Self {
-        Self { config: Arc::new(config), invocations: SortedMap::new(), written_files: Vec::new() }
+        Self {
+            config: Arc::new(config),
+            invocations: SortedMap::new(),
+            connections: Connections::default(),
+            written_files: Vec::new(),
+        }
     }
 
     pub(crate) fn config(&self) -> &Kubeconfig {

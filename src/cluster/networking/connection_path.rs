@@ -105,7 +105,7 @@ impl Router<'_> {
         }
     }
 
-    fn address_of(&self, machine: &str) -> Option<IpAddr> {
+    pub(crate) fn address_of(&self, machine: &str) -> Option<IpAddr> {
         let control_plane = self.control_plane.find(machine).map(control_plane_address);
         self.nodes.find(machine).map(|node| self.nodes[node].config.address).or(control_plane)
     }
@@ -226,10 +226,10 @@ impl Router<'_> {
     ) -> Option<AddonIndex> {
         let (index, ..) = self.networking.addons.balancers().find(|(_, placement, balancer)| {
             placement.node == node_index
-&& self.nodes.container(*placement).is_some_and(|container| container.sandbox == sandbox)
-// The health check has its own port and bypasses the routing rules.
-&& balancer.listens(port)
-&& self.nodes.is_running(*placement)
+                && self.nodes.container(*placement).is_some_and(|container| container.sandbox == sandbox)
+                // The health check has its own port and bypasses the routing rules.
+                && balancer.listens(port)
+                && self.nodes.is_running(*placement)
         })?;
         self.nodes[node_index].machine.listening_ports(sandbox).contains(&port).then_some(index)
     }
@@ -253,7 +253,7 @@ impl Router<'_> {
 
     /// The node at which external traffic enters: the one that owns the IP or announces it for a
     /// LoadBalancer Service.
-    fn entry_node(&self, ip: IpAddr) -> Option<Arc<str>> {
+    pub(crate) fn entry_node(&self, ip: IpAddr) -> Option<Arc<str>> {
         if let Some(node) = self.networking.services.node_by_ip(ip) {
             return Some(Arc::clone(node));
         }

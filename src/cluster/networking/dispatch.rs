@@ -129,6 +129,7 @@ impl Dispatcher<'_> {
             Origin::Load(load, _) => load_clients::sender_of(&self.loads.all()[load].spec, router)
                 .and_then(|sender| sender.node),
             Origin::Process(node, _) => Some(Arc::clone(&router.nodes[node].name)),
+            Origin::Workstation(_) => None,
             Origin::Proxied(id, _) => self.reverse_proxy.host_of(id, router),
             Origin::Webhook(server, ..) => Some(Arc::clone(&router.control_plane[server].name)),
         };
@@ -145,6 +146,9 @@ impl Dispatcher<'_> {
             }
             Origin::Webhook(server, request, number) => {
                 traffic.hand_off(Handoff::WebhookResult { server, request, number, result })
+            }
+            Origin::Workstation(request) => {
+                traffic.hand_off(Handoff::WorkstationResult { request, result })
             }
             // Port-forward connections never leave their node.
             Origin::Forward { .. } => {}

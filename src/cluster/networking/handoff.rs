@@ -2,7 +2,7 @@
 
 use podlab_engine::CauseId;
 use podlab_etcd::RequestId;
-use podlab_machine::cri::{HttpRequest, OutgoingResult, SocketOutcome};
+use podlab_machine::cri::{HttpRequest, OutgoingId, OutgoingResult, SocketOutcome};
 use podlab_machine::data::host::HostCall;
 
 use super::hop::Origin;
@@ -30,6 +30,10 @@ pub(super) enum Handoff {
         node: NodeIndex,
         call: HostCall,
         cause: CauseId,
+    },
+    WorkstationResult {
+        request: OutgoingId,
+        result: OutgoingResult,
     },
     WebhookResult {
         server: ControlPlaneIndex,

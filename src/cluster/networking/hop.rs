@@ -15,6 +15,8 @@ pub enum Origin {
     Load(usize, u64),
     /// A process on a machine.
     Process(NodeIndex, OutgoingId),
+    /// A process on the workstation.
+    Workstation(OutgoingId),
     /// An external client, through a forwarded port.
     Forward {
         /// The port-forward request.

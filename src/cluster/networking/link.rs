@@ -1,14 +1,16 @@
 //! Connects the network to the cluster: lends it the machines, passes on its [`Handoff`]s, and
 //! starts the add-ons and plugins that run in Pods.
 
+use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
 use podlab_engine::CauseId;
 use podlab_kubelet::NodeNetwork;
-use podlab_machine::cri::{DnsOutcome, Outgoing, SocketOutcome};
+use podlab_machine::cri::{DnsOutcome, HttpRequest, Outgoing, SocketOutcome};
 use podlab_model::Meta;
 use podlab_network::{CLUSTER_DNS, Load, LoadSpec, Plugin};
 
+use super::connection_path::Sender;
 use super::dispatch::Dispatcher;
 use super::dns::{self, NameServerState, Resolver};
 use super::fabric::MachineNetwork;
@@ -16,7 +18,7 @@ use super::handoff::Handoff;
 use super::hop::{Hop, Origin};
 use super::outgoing::Requester;
 use super::traffic::{Dial, Traffic};
-use super::{load_clients, plugins};
+use super::{load_clients, ping, plugins};
 use crate::actor::Role;
 use crate::fault::Fault;
 use crate::index::NodeIndex;
@@ -98,6 +100,23 @@ impl Cluster {
         });
     }
 
+    pub(crate) fn connect_from_outside(
+        &mut self,
+        origin: Origin,
+        to: SocketAddr,
+        request: Option<HttpRequest>,
+        cause: CauseId,
+    ) {
+        let sender = Sender::external();
+        let request = request.map(|request| HttpRequest { from: sender.ip, ..request });
+        self.open_connection(Dial { origin, sender, to, request, cause });
+    }
+
+    pub(crate) fn ping_from_outside(&mut self, origin: Origin, to: IpAddr) {
+        let sender = Sender::external();
+        self.with_network(|network| ping::send(origin, &sender, to, &mut network.traffic));
+    }
+
     /// Lends the network its parts for one call. What it leaves to other parts is passed on
     /// afterwards, when those borrows have ended.
     fn with_network(&mut self, call: impl FnOnce(&mut Dispatcher<'_>)) {
@@ -123,6 +142,9 @@ impl Cluster {
             Handoff::Etcd { origin, host, body } => self.on_etcd_call(origin, host, &body),
             Handoff::HostCall { origin, node, call, cause } => {
                 self.on_host_call(origin, node, &call, cause)
+            }
+            Handoff::WorkstationResult { request, result } => {
+                self.on_workstation_result(request, result)
             }
             Handoff::WebhookResult { server, request, number, result } => {
                 self.on_webhook_result(server, request, number, &result)

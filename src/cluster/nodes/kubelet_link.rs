@@ -8,6 +8,7 @@ use podlab_kubelet::{Host, Kubelet};
 use podlab_machine::{ContainerId, MachineEvent, MachineEventKind};
 
 use super::Placement;
+use crate::channels::{MachineId, Peer};
 use crate::index::NodeIndex;
 use crate::monitoring::{heapster, metrics_server, prometheus};
 use crate::networking::outgoing::Requester;
@@ -115,6 +116,15 @@ impl Cluster {
             MachineEventKind::Outgoing { request, sandbox, what } => {
                 let requester = Requester { node: index, sandbox, id: request, cause: event.cause };
                 self.on_outgoing(requester, what);
+                None
+            }
+            MachineEventKind::ChannelMessage { channel, sandbox, message } => {
+                let peer = Peer { machine: MachineId::Node(index), sandbox, channel };
+                self.on_channel_message(peer, &message, event.cause);
+                None
+            }
+            MachineEventKind::ChannelClosed { channel, sandbox } => {
+                self.on_channel_closed(Peer { machine: MachineId::Node(index), sandbox, channel });
                 None
             }
             MachineEventKind::SocketDone { socket, ref outcome, .. } => {

@@ -151,7 +151,7 @@ impl Pki {
         let client = match actor.role {
             // These are part of the API server, or make their own TLS connection.
             Role::Bootstrap | Role::ApiServices | Role::External => return Ok(()),
-            Role::Kubectl(_) => Some(Holder::Kubectl),
+            Role::Kubectl(_) | Role::ApiClient => Some(Holder::Kubectl),
             Role::Kubelet(_) | Role::Scheduler(_) | Role::ControllerManager(_) => {
                 Some(Holder::Client(actor.id))
             }

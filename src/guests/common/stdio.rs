@@ -19,6 +19,10 @@ impl OutputQueue {
         self.0.push_back((LogStream::Stdout, text.into()));
     }
 
+    pub fn eprint(&mut self, text: impl Into<String>) {
+        self.0.push_back((LogStream::Stderr, text.into()));
+    }
+
     /// Queues a line for stderr.
     pub fn print_error(&mut self, text: &str) {
         self.0.push_back((LogStream::Stderr, format!("{text}\n")));

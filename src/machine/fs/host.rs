@@ -11,13 +11,9 @@ use crate::guest::Registry;
 use crate::image::Catalogue;
 use crate::image::executable::{Dialect, Executable, Flavour, Tool};
 
-const SCRIPTS: [(&str, &str); 2] = [
+const SCRIPTS: [(&str, &str); 1] = [
     // Every session is root's already.
     ("sudo", "case $1 in -i|-s|su) exec bash;; esac\nexec env \"$@\""),
-    (
-        "kubectl",
-        "echo 'podlab: kubectl runs at the prompt; leave this machine with exit' >&2\nexit 1",
-    ),
 ];
 
 /// Folders that every machine with a kubelet has.

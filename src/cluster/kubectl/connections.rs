@@ -1,0 +1,153 @@
+//! The API connections of the kubectl and helm processes that run on machines.
+
+use std::sync::Arc;
+
+use podlab_apiserver::CallId;
+use podlab_client::Incoming;
+use podlab_engine::{CauseId, SortedMap};
+use podlab_kubectl::connection::{FromServer, RemoteInput, ToServer};
+use podlab_kubectl::{Defaults, Reply};
+use podlab_kubelet::{StreamId, StreamInput};
+use podlab_machine::cri::Message;
+
+use super::raw;
+use super::request_ids::RequestIds;
+use crate::actor::{ActorId, Role};
+use crate::channels::Peer;
+use crate::index::NodeIndex;
+use crate::state::Cluster;
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Connections {
+    open: SortedMap<Peer, Connection>,
+    peers: SortedMap<ActorId, Peer>,
+    /// The actors of processes that have exited. They serve again, so that a loop of commands does
+    /// not make the cluster grow.
+    idle: Vec<ActorId>,
+}
+
+#[derive(Clone, Debug)]
+struct Connection {
+    actor: ActorId,
+    /// The start of the command.
+    cause: CauseId,
+    requests: RequestIds,
+}
+
+impl Cluster {
+    pub(crate) fn on_api_message(&mut self, peer: Peer, message: ToServer, cause: CauseId) {
+        if let ToServer::Connect { program, line } = message {
+            return self.open_api_connection(peer, program, &line, cause);
+        }
+
+        let Some(connection) = self.kubectl.connections.open.get(&peer) else { return };
+        let Connection { actor, cause, .. } = *connection;
+        match message {
+            ToServer::Connect { .. } => unreachable!("it was handled above"),
+            ToServer::Request { id, request } => {
+                let call_id = self.transport().send_as(actor, cause, *request);
+                if let Some(connection) = self.kubectl.connections.open.get_mut(&peer) {
+                    connection.requests.insert(id, call_id);
+                }
+            }
+            ToServer::Document { id, uri, credentials } => {
+                let body = raw::get(self, &uri, &credentials);
+                self.send_to(peer, Message::new(FromServer::Reply(Reply::Document { id, body })));
+            }
+            ToServer::Cancel { id } => {
+                if let Some(call_id) = connection.requests.call_of(id) {
+                    self.close_stream(StreamId::of(actor.0, call_id.0), cause);
+                    self.transport().cancel(actor, call_id);
+                }
+            }
+            ToServer::Input { id, input } => {
+                if let Some(call_id) = connection.requests.call_of(id) {
+                    self.send_remote_input(actor, call_id, input, cause);
+                }
+            }
+            ToServer::Kubeconfig(config) => self.kubectl.config = config,
+        }
+    }
+
+    fn open_api_connection(&mut self, peer: Peer, program: &str, line: &str, parent: CauseId) {
+        let actor = self.kubectl.connections.idle.pop().unwrap_or_else(|| {
+            let groups = ["system:masters"];
+            self.add_actor(Role::ApiClient, "kubectl", "kubectl", "", "kubernetes-admin", &groups)
+        });
+        self.actors[actor].identity.actor = program.into();
+        self.actors[actor].identity.host = self.host_name(peer.machine).into();
+        self.actors[actor].is_up = true;
+
+        let cause = self.record(parent, program, "run", "", line);
+        let connections = &mut self.kubectl.connections;
+        connections.open.insert(peer, Connection { actor, cause, requests: RequestIds::default() });
+        connections.peers.insert(actor, peer);
+
+        let defaults = Defaults {
+            kubeconfig: Arc::clone(&self.kubectl.config),
+            client_version: self.spec.release(None),
+            server_version: self.control_plane.served_version(),
+            ..Defaults::admin()
+        };
+        self.send_to(peer, Message::new(FromServer::Connected(defaults)));
+    }
+
+    pub(crate) fn close_api_connection(&mut self, peer: Peer) {
+        let Some(connection) = self.kubectl.connections.open.remove(&peer) else { return };
+        let Connection { actor, cause, .. } = connection;
+
+        for call_id in connection.requests.calls() {
+            // Only a request that the server passed on to a kubelet is kept with its body.
+            let open = self.control_plane.open_requests.get(actor, call_id);
+            if open.is_some_and(|open| open.request.is_some()) {
+                self.close_stream(StreamId::of(actor.0, call_id.0), cause);
+            }
+        }
+
+        self.transport().stop_actor(actor);
+        self.kubectl.connections.peers.remove(&actor);
+        self.kubectl.connections.idle.push(actor);
+    }
+
+    /// Passes an answer of the API on to the process that waits for it.
+    pub(crate) fn call_api_client(&mut self, actor: ActorId, incoming: Option<Incoming>) {
+        let connections = &self.kubectl.connections;
+        let (Some(&peer), Some(incoming)) = (connections.peers.get(&actor), incoming) else {
+            return;
+        };
+        if let Some(reply) = connections.open[&peer].requests.translate(incoming) {
+            self.send_to(peer, Message::new(FromServer::Reply(reply)));
+        }
+    }
+
+    fn send_remote_input(
+        &mut self,
+        actor: ActorId,
+        call_id: CallId,
+        input: RemoteInput,
+        cause: CauseId,
+    ) {
+        let input = match input {
+            RemoteInput::Bytes(bytes) => StreamInput::Bytes(bytes),
+            RemoteInput::End => StreamInput::Eof,
+            RemoteInput::Resize { columns, rows } => StreamInput::Resize(columns, rows),
+        };
+
+        let stream = StreamId::of(actor.0, call_id.0);
+        if let Some(node) = self.node_with_stream(stream) {
+            self.write_to_stream(node, stream, &input, cause);
+        }
+    }
+
+    /// Tells the kubelet behind a stream that its client has gone.
+    fn close_stream(&mut self, stream: StreamId, cause: CauseId) {
+        if let Some(node) = self.node_with_stream(stream) {
+            self.write_to_stream(node, stream, &StreamInput::Closed, cause);
+            self.nodes[node].streams.remove(&stream);
+        }
+    }
+
+    pub(super) fn node_with_stream(&self, stream: StreamId) -> Option<NodeIndex> {
+        self.nodes.position(|node| node.streams.contains_key(&stream))
+    }
+}

@@ -1,0 +1,57 @@
+//! The workstation's files, as the simulation around it reads and writes them.
+
+use std::sync::Arc;
+
+use podlab_engine::SimTime;
+use podlab_machine::fs::{Directory, Errno, File, Node, path};
+
+use super::Workstation;
+
+/// The learner's home folder.
+pub const HOME: &str = "/root";
+
+/// What every shell of the learner reads first.
+pub(super) const PROFILE: &str = "/etc/profile.d/podlab.sh";
+
+const SYSTEM_FILES: [(&str, &str); 1] =
+    [(PROFILE, include_str!("../../../assets/workstation/profile.sh"))];
+
+pub(super) fn install_profile(root: &mut Directory) {
+    for (name, text) in SYSTEM_FILES {
+        let file = Node::File(File::new(text, 0o644));
+        root.put(&path::parts("/", name), file).expect("only folders are above it");
+    }
+}
+
+impl Workstation {
+    /// The content of a file. A relative path begins in the home folder; links are not followed.
+    #[must_use]
+    pub fn read_file(&self, name: &str) -> Option<Arc<Vec<u8>>> {
+        match self.machine.host_files().get(&parts(name))? {
+            Node::File(file) => Some(file.bytes()),
+            Node::Directory(_) | Node::Link(_) => None,
+        }
+    }
+
+    /// Writes a file, and makes the folders above it. A script may be executed.
+    pub(crate) fn write_file(
+        &mut self,
+        name: &str,
+        bytes: Vec<u8>,
+        now: SimTime,
+    ) -> Result<(), Errno> {
+        let parts = parts(name);
+        if let Some(Node::Directory(_)) = self.machine.host_files().get(&parts) {
+            return Err(Errno::IsDirectory);
+        }
+
+        let mode = if bytes.starts_with(b"#!") { 0o755 } else { 0o644 };
+        let mut file = File::new(bytes, mode);
+        file.meta.modified = now;
+        self.machine_mut().host_files_mut().put(&parts, Node::File(file)).map(drop)
+    }
+}
+
+fn parts(name: &str) -> Vec<String> {
+    path::parts(HOME, name.strip_prefix("~/").unwrap_or(name))
+}

@@ -1,0 +1,169 @@
+//! Connects the workstation to the cluster: its inputs, its timers and its network.
+
+use std::net::{IpAddr, SocketAddr};
+
+use podlab_engine::{CauseId, SimDuration};
+use podlab_machine::cri::{
+    ConntrackTable, DnsOutcome, HttpResponse, Outgoing, OutgoingId, OutgoingResult, RecordType,
+};
+use podlab_machine::data::host::HostReply;
+use podlab_machine::fs::Errno;
+use podlab_machine::{MachineEvent, MachineEventKind};
+
+use super::{ScriptInput, Workstation, network};
+use crate::channels::{MachineId, Peer};
+use crate::networking::hop::Origin;
+use crate::signal::Signal;
+use crate::state::Cluster;
+use crate::timeline::{Timeline, take_due_wake};
+
+impl Cluster {
+    #[must_use]
+    pub fn workstation(&self) -> &Workstation {
+        &self.workstation
+    }
+
+    /// Puts a file on the workstation. A relative path begins in the home folder.
+    ///
+    /// # Errors
+    /// If a folder has that path, or a file is in its way.
+    pub fn write_workstation_file(&mut self, name: &str, bytes: Vec<u8>) -> Result<(), Errno> {
+        self.workstation.write_file(name, bytes, self.now)
+    }
+
+    pub(crate) fn on_keys(&mut self, terminal: u8, bytes: &[u8]) {
+        self.workstation.type_keys(terminal, bytes, self.now);
+        self.wake_workstation();
+    }
+
+    pub(crate) fn on_terminal_size(&mut self, terminal: u8, size: (u16, u16)) {
+        self.workstation.resize_terminal(terminal, size, self.now);
+        self.wake_workstation();
+    }
+
+    pub(crate) fn on_script(&mut self, script: ScriptInput) {
+        self.workstation.run_script(script, self.now);
+        self.wake_workstation();
+    }
+
+    /// Schedules its next step. To be called after anything that may have given it work.
+    pub(crate) fn wake_workstation(&mut self) {
+        let mut timeline = Timeline::new(self.now, &mut self.agenda, &mut self.trace);
+        if self.limits.is_measurement_due(self.workstation.machine()) {
+            self.limits.measure(self.workstation.machine_mut(), &mut timeline);
+        }
+
+        let wanted = self.workstation.machine().next_at();
+        timeline.schedule_wake(&mut self.workstation.wake_at, wanted, Signal::WorkstationWake);
+    }
+
+    pub(crate) fn on_workstation_wake(&mut self) {
+        if !take_due_wake(&mut self.workstation.wake_at, self.now) {
+            return;
+        }
+
+        for event in self.workstation.machine_mut().advance(self.now) {
+            self.on_workstation_event(event);
+        }
+        self.wake_workstation();
+    }
+
+    fn on_workstation_event(&mut self, event: MachineEvent) {
+        let machine = MachineId::Workstation;
+        match event.what {
+            MachineEventKind::ExecOutput { exec, .. }
+            | MachineEventKind::ExecFinished { exec, .. }
+            | MachineEventKind::ExecFailed { exec, .. }
+            | MachineEventKind::ExecTimedOut { exec, .. } => {
+                self.workstation.on_session_event(exec, event.what, self.now)
+            }
+            MachineEventKind::ChannelMessage { channel, sandbox, message } => {
+                self.on_channel_message(Peer { machine, sandbox, channel }, &message, event.cause)
+            }
+            MachineEventKind::ChannelClosed { channel, sandbox } => {
+                self.on_channel_closed(Peer { machine, sandbox, channel })
+            }
+            MachineEventKind::Outgoing { request, what, .. } => {
+                self.send_from_workstation(request, what, event.cause)
+            }
+            _ => {}
+        }
+    }
+
+    fn send_from_workstation(&mut self, request: OutgoingId, what: Outgoing, cause: CauseId) {
+        let origin = Origin::Workstation(request);
+        let (to, http) = match what {
+            Outgoing::Http { to, request } => (to, Some(request)),
+            Outgoing::Tcp { to } => (to, None),
+            Outgoing::Echo { to } => {
+                self.explain_unreachable(request, SocketAddr::new(to, 0));
+                return self.ping_from_outside(origin, to);
+            }
+            Outgoing::Dns { server, name, record, .. } => {
+                return self.resolve_on_workstation(request, server, &name, record);
+            }
+            Outgoing::Conntrack => {
+                let table = OutgoingResult::Conntrack(ConntrackTable::default());
+                return self.on_workstation_result(request, table);
+            }
+            Outgoing::Host(call) => {
+                return self.on_workstation_result(request, no_node(&call.tool));
+            }
+        };
+
+        // The kernel has served every port on which a process of the machine listens.
+        if to.ip().is_loopback() || to.ip().is_unspecified() {
+            return self.on_workstation_result(request, OutgoingResult::Refused);
+        }
+        self.explain_unreachable(request, to);
+        self.connect_from_outside(origin, to, http, cause);
+    }
+
+    fn resolve_on_workstation(
+        &mut self,
+        request: OutgoingId,
+        server: IpAddr,
+        name: &str,
+        record: RecordType,
+    ) {
+        // Any other server is out of reach, and the client waits for its own timeout.
+        if server != network::RESOLVER {
+            return self.explain_unreachable(request, SocketAddr::new(server, 53));
+        }
+
+        let outcome = network::resolve(name, record, self.router());
+        if matches!(outcome, DnsOutcome::NoSuchName(_)) && record == RecordType::A {
+            let text = network::explain_unknown_name(name, self.is_service_name(name));
+            self.workstation.machine_mut().tell_requester(self.now, request, &text);
+        }
+
+        let result = OutgoingResult::Dns(outcome);
+        self.timeline().send_result(Origin::Workstation(request), result, SimDuration::ZERO);
+    }
+
+    /// Whether a Pod could resolve the name, in some namespace.
+    fn is_service_name(&self, name: &str) -> bool {
+        let prefix = format!("{name}.");
+        let is_in_cluster_domain = name.ends_with(".svc") || name.ends_with(&self.spec.dns.domain);
+        is_in_cluster_domain
+            || self.service_names().iter().any(|(full, _)| full.starts_with(&prefix))
+    }
+
+    fn explain_unreachable(&mut self, request: OutgoingId, to: SocketAddr) {
+        if let Some(text) = network::explain_unreachable(to, self.router()) {
+            self.workstation.machine_mut().tell_requester(self.now, request, &text);
+        }
+    }
+
+    pub(crate) fn on_workstation_result(&mut self, request: OutgoingId, result: OutgoingResult) {
+        self.workstation.machine_mut().complete_outgoing(self.now, request, result);
+        self.wake_workstation();
+    }
+}
+
+/// The answer to `kubeadm`, `systemctl` and the other tools that administer a node.
+fn no_node(tool: &str) -> OutgoingResult {
+    let text = format!("podlab: the workstation is not a node. Run {tool} on one, after ssh NODE.");
+    let body = serde_json::to_vec(&HostReply::failed(1, &text)).expect("plain data is valid JSON");
+    OutgoingResult::Http(HttpResponse::plain(200, Vec::new(), body.into()))
+}

@@ -1,0 +1,124 @@
+//! The learner's own machine, with its terminals and the scripts that run on it.
+//!
+//! It stands outside the cluster: it has no kubelet, no fault reaches it, and it has no route to
+//! Pods or Services. It does nothing until it is first used.
+//!
+//! Reading order: this file, `files`, `terminal`, `script`, `network`; `link` connects it to the
+//! cluster.
+
+mod files;
+mod link;
+mod network;
+mod script;
+mod terminal;
+
+use std::sync::Arc;
+
+use podlab_engine::{CauseId, SimTime, SortedMap};
+use podlab_machine::runtime::login::HostEnvironment;
+use podlab_machine::{
+    Catalogue, ContainerId, ContainerState, DnsConfig, ExecConfig, ExecId, Machine, MachineConfig,
+    MachineEventKind,
+};
+
+pub use files::HOME;
+pub use script::{ScriptInput, ScriptRun};
+pub use terminal::{TERMINALS_MAX, Terminal};
+
+use crate::networking::connection_path::EXTERNAL_IP;
+
+const NAME: &str = "workstation";
+
+/// The variables of every session, before its shell has read the profile.
+const VARIABLES: [(&str, &str); 5] = [
+    ("HOME", HOME),
+    ("USER", "root"),
+    ("SHELL", "/bin/bash"),
+    ("LANG", "C.UTF-8"),
+    ("TERM", "xterm-256color"),
+];
+
+#[derive(Clone)]
+pub struct Workstation {
+    /// Shared with checkpoints until it changes.
+    machine: Arc<Machine>,
+    /// All sessions run in one container, so that they see each other's processes and ports.
+    container: Option<ContainerId>,
+    /// The earliest scheduled wake-up.
+    wake_at: Option<SimTime>,
+    terminals: SortedMap<u8, Arc<Terminal>>,
+    scripts: SortedMap<u64, Arc<ScriptRun>>,
+    /// Whose each running exec is.
+    sessions: SortedMap<ExecId, Session>,
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Session {
+    Terminal(u8),
+    Script(u64),
+}
+
+impl Workstation {
+    pub(crate) fn new(catalogue: &Arc<Catalogue>) -> Self {
+        let mut machine = Machine::new(MachineConfig::worker(NAME), Arc::clone(catalogue));
+        files::install_profile(machine.host_files_mut());
+
+        Self {
+            machine: Arc::new(machine),
+            container: None,
+            wake_at: None,
+            terminals: SortedMap::new(),
+            scripts: SortedMap::new(),
+            sessions: SortedMap::new(),
+        }
+    }
+
+    #[must_use]
+    pub fn machine(&self) -> &Machine {
+        &self.machine
+    }
+
+    pub(crate) fn machine_mut(&mut self) -> &mut Machine {
+        Arc::make_mut(&mut self.machine)
+    }
+
+    /// Starts a command. A machine whose programs were deleted reports that like a failed exec.
+    fn start(&mut self, session: Session, command: ExecConfig, now: SimTime) -> ExecId {
+        let container = self.running_container(now);
+        let exec = self.machine_mut().exec(now, container, command, CauseId::NONE);
+        self.sessions.insert(exec, session);
+        exec
+    }
+
+    /// The container ends if it runs out of memory, and the next session then gets a new one.
+    fn running_container(&mut self, now: SimTime) -> ContainerId {
+        let existing = self.container.and_then(|id| self.machine.container(id));
+        match existing.map(|container| (container.id, container.sandbox, container.state)) {
+            Some((id, _, ContainerState::Running)) => return id,
+            Some((_, sandbox, _)) => self.machine_mut().remove_sandbox(now, sandbox, CauseId::NONE),
+            None => {}
+        }
+
+        let environment = HostEnvironment {
+            address: EXTERNAL_IP,
+            dns: DnsConfig { nameservers: vec![network::RESOLVER], ..DnsConfig::default() },
+            env: VARIABLES.map(|(name, value)| (name.to_owned(), value.to_owned())).into(),
+        };
+        let id = self.machine_mut().start_user_space(now, environment);
+        self.container = Some(id);
+        id
+    }
+
+    /// Gives the output or the end of a command to its terminal or script.
+    fn on_session_event(&mut self, exec: ExecId, event: MachineEventKind, now: SimTime) {
+        let Some(session) = self.sessions.get(&exec).copied() else { return };
+        if !matches!(event, MachineEventKind::ExecOutput { .. }) {
+            self.sessions.remove(&exec);
+        }
+
+        match session {
+            Session::Terminal(number) => self.on_terminal_event(number, event),
+            Session::Script(number) => self.on_script_event(number, event, now),
+        }
+    }
+}

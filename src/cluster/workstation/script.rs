@@ -1,0 +1,119 @@
+//! Scripts that run on the workstation without a terminal.
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+
+use podlab_engine::{CauseId, SimTime};
+use podlab_machine::{ExecConfig, ExecId, LogStream, MachineEventKind, StreamOptions};
+use podlab_model::limits::OUTPUT_BYTES;
+
+use super::files::PROFILE;
+use super::{Session, Workstation};
+
+/// The exit code of a shell that could not be started or was killed.
+const NOT_RUN: i32 = 126;
+
+/// A script to run with `bash -c`, after the profile.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct ScriptInput {
+    /// Identifies the script and its output.
+    pub number: u64,
+    pub text: String,
+    /// `$0`, `$1`…
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub arguments: Vec<String>,
+    #[serde(with = "crate::input::base64_text", skip_serializing_if = "Vec::is_empty")]
+    pub stdin: Vec<u8>,
+}
+
+/// A script, while it runs and after it has exited.
+#[derive(Clone, Debug)]
+pub struct ScriptRun {
+    exec: ExecId,
+    output: Vec<u8>,
+    /// Where in `output` each run of one stream begins.
+    stream_starts: Vec<(LogStream, usize)>,
+    exit_code: Option<i32>,
+}
+
+impl ScriptRun {
+    /// Stdout and stderr so far, interleaved.
+    #[must_use]
+    pub fn output(&self) -> &[u8] {
+        &self.output
+    }
+
+    /// The output so far, in pieces that each went to one stream.
+    pub fn output_by_stream(&self) -> impl Iterator<Item = (LogStream, &[u8])> {
+        let later_starts = self.stream_starts.iter().skip(1).map(|(_, start)| *start);
+        let ends = later_starts.chain([self.output.len()]);
+        let runs = self.stream_starts.iter().zip(ends);
+        runs.map(|((stream, start), end)| (*stream, &self.output[*start..end]))
+    }
+
+    /// `None` while it runs.
+    #[must_use]
+    pub fn exit_code(&self) -> Option<i32> {
+        self.exit_code
+    }
+
+    fn print(&mut self, stream: LogStream, bytes: &[u8]) {
+        if self.stream_starts.last().is_none_or(|(last, _)| *last != stream) {
+            self.stream_starts.push((stream, self.output.len()));
+        }
+        self.output.extend_from_slice(bytes);
+    }
+}
+
+impl Workstation {
+    #[must_use]
+    pub fn script(&self, number: u64) -> Option<&ScriptRun> {
+        self.scripts.get(&number).map(|script| &**script)
+    }
+
+    pub(super) fn run_script(&mut self, input: ScriptInput, now: SimTime) {
+        let ScriptInput { number, text, arguments, stdin } = input;
+
+        // On the script's first line, so that errors have the right line numbers.
+        let mut argv = vec!["bash".to_owned(), "-c".to_owned(), format!(". {PROFILE}; {text}")];
+        argv.extend(arguments);
+
+        let live = Some(StreamOptions { stdin: true, tty: false });
+        let command = ExecConfig { argv, stdin: Vec::new(), live, timeout: None };
+        let exec = self.start(Session::Script(number), command, now);
+        self.machine_mut().write_stdin(now, exec, &stdin, CauseId::NONE);
+        self.machine_mut().close_stdin(now, exec);
+
+        let run =
+            ScriptRun { exec, output: Vec::new(), stream_starts: Vec::new(), exit_code: None };
+        self.scripts.insert(number, Arc::new(run));
+    }
+
+    pub(super) fn on_script_event(&mut self, number: u64, event: MachineEventKind, now: SimTime) {
+        let run = Arc::make_mut(self.scripts.get_mut(&number).expect("a session has its script"));
+        match event {
+            MachineEventKind::ExecOutput { .. } if run.output.len() > OUTPUT_BYTES => {}
+            MachineEventKind::ExecOutput { stream, bytes, .. } => {
+                run.print(stream, &bytes);
+                if run.output.len() > OUTPUT_BYTES {
+                    let size = OUTPUT_BYTES >> 20;
+                    let text = format!(
+                        "\npodlab: the script is killed after {size} MiB of output, its own limit\n"
+                    );
+                    run.print(LogStream::Stderr, text.as_bytes());
+
+                    let exec = run.exec;
+                    self.machine_mut().kill_exec(now, exec);
+                }
+            }
+            MachineEventKind::ExecFinished { exit_code, .. } => run.exit_code = Some(exit_code),
+            MachineEventKind::ExecFailed { error, .. } => {
+                run.print(LogStream::Stderr, format!("podlab: {error}\n").as_bytes());
+                run.exit_code = Some(NOT_RUN);
+            }
+            _ => run.exit_code = Some(NOT_RUN),
+        }
+    }
+}

@@ -1,0 +1,32 @@
+//! Scripts on the workstation, and what they print.
+
+mod basics;
+
+use podlab::cluster::workstation::ScriptInput;
+use podlab::cluster::{Cluster, Input};
+
+use crate::harness::{booted, wait_until};
+
+/// One control-plane node and two workers, ready for Pods.
+fn cluster() -> Cluster {
+    booted(1, 2, 30)
+}
+
+/// What a script prints on both streams, followed by `[exit N]` unless it succeeds.
+#[must_use = "look at the output"]
+#[track_caller]
+fn sh(cluster: &mut Cluster, text: &str) -> String {
+    let number = (1..).find(|number| cluster.workstation().script(*number).is_none()).unwrap();
+    let script = ScriptInput { number, text: text.to_owned(), ..ScriptInput::default() };
+    cluster.submit(Input::Script(script));
+    wait_until(cluster, |cluster| {
+        cluster.workstation().script(number).is_some_and(|script| script.exit_code().is_some())
+    });
+
+    let script = cluster.workstation().script(number).unwrap();
+    let output = String::from_utf8_lossy(script.output());
+    match script.exit_code().unwrap() {
+        0 => output.into_owned(),
+        code => format!("{output}[exit {code}]\n"),
+    }
+}
