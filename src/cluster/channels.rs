@@ -35,6 +35,7 @@ impl Cluster {
     /// The process has closed its channel, or has exited.
     pub(crate) fn on_channel_closed(&mut self, peer: Peer) {
         self.close_api_connection(peer);
+        self.close_tunnels(peer);
     }
 
     /// A machine that loses power closes nothing itself.

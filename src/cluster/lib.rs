@@ -36,6 +36,7 @@ mod networking;
 mod node_pool;
 mod nodes;
 mod pki;
+pub mod proxy_backend;
 pub mod signal;
 pub mod spec;
 pub mod state;

@@ -1,14 +1,18 @@
-//! The tar archives of `kubectl cp`, which hold only regular files.
+//! The tar archives of `kubectl cp`.
+
+use std::sync::Arc;
 
 use podlab_model::ustar::{BLOCK_SIZE, Header, REGULAR_FILE};
+
+use crate::system::Member;
 
 /// Pairs of path and content.
 pub type Files = Vec<(String, Vec<u8>)>;
 
-/// Packs files; `None` when a path is too long for the format.
+/// Packs regular files; `None` when a path is too long for the format.
 #[must_use]
 pub fn pack<'a>(files: impl IntoIterator<Item = (&'a str, &'a [u8])>) -> Option<Vec<u8>> {
-    let mut archive = Vec::new();
+    let mut members = Vec::new();
     for (path, bytes) in files {
         let header = Header {
             name: path.to_owned(),
@@ -17,13 +21,25 @@ pub fn pack<'a>(files: impl IntoIterator<Item = (&'a str, &'a [u8])>) -> Option<
             kind: REGULAR_FILE,
             ..Header::default()
         };
+        members.push(Member { header, bytes: Arc::new(bytes.to_vec()) });
+    }
+    pack_members("", &members)
+}
+
+/// Like [`pack`], with `prefix` in front of every name.
+pub(crate) fn pack_members(prefix: &str, members: &[Member]) -> Option<Vec<u8>> {
+    let mut archive = Vec::new();
+    for Member { header, bytes } in members {
+        let header = Header { name: format!("{prefix}{}", header.name), ..header.clone() };
         if !header.name_fits() {
             return None;
         }
 
+        // A file may end with zeros that are not stored.
+        let end = archive.len() + BLOCK_SIZE + header.size;
         archive.extend(header.to_block());
         archive.extend_from_slice(bytes);
-        archive.resize(archive.len().next_multiple_of(BLOCK_SIZE), 0);
+        archive.resize(end.next_multiple_of(BLOCK_SIZE), 0);
     }
 
     // Two blocks of zeros end the archive.
@@ -34,22 +50,24 @@ pub fn pack<'a>(files: impl IntoIterator<Item = (&'a str, &'a [u8])>) -> Option<
 /// Extracts the regular files of an archive. A truncated file is skipped.
 #[must_use]
 pub fn unpack(archive: &[u8]) -> Files {
-    let mut files = Vec::new();
+    // Old archives mark a regular file with a NUL.
+    let members = unpack_members(archive).into_iter();
+    let files = members.filter(|member| matches!(member.header.kind, REGULAR_FILE | 0));
+    files.map(|file| (file.header.name, Arc::unwrap_or_clone(file.bytes))).collect()
+}
+
+pub(crate) fn unpack_members(archive: &[u8]) -> Vec<Member> {
+    let mut members = Vec::new();
     let mut rest = archive;
     while let Some((block, after)) = rest.split_first_chunk::<BLOCK_SIZE>() {
         // The zeros at the end are no valid header either.
         let Some(header) = Header::from_block(block) else { break };
         let Some(bytes) = after.get(..header.size) else { break };
 
-        // Old archives mark a regular file with a NUL.
-        if matches!(header.kind, REGULAR_FILE | 0) {
-            files.push((header.name, bytes.to_vec()));
-        }
-
         rest = after.get(header.size.next_multiple_of(BLOCK_SIZE)..).unwrap_or_default();
+        members.push(Member { header, bytes: Arc::new(bytes.to_vec()) });
     }
-
-    files
+    members
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! Tab completion of kubectl command lines.
+//! Tab completion of a line for a kubectl without a machine. A shell calls `kubectl __complete`.
 
 use podlab_engine::Sort;
 use podlab_model::Kind;
@@ -14,7 +14,7 @@ const SCALABLE: &[Kind] =
     &[Kind::Deployment, Kind::StatefulSet, Kind::ReplicaSet, Kind::ReplicationController];
 
 /// What the arguments of a command are.
-enum Arguments {
+pub(crate) enum Arguments {
     /// The name of one object of this kind.
     Name(Kind),
     /// `KIND NAME` or `KIND/NAME`.
@@ -22,7 +22,7 @@ enum Arguments {
     Other,
 }
 
-fn arguments(command: &CommandSpec) -> Arguments {
+pub(crate) fn arguments(command: &CommandSpec) -> Arguments {
     Arguments::Objects(match command.path {
         "logs" | "exec" | "attach" | "debug" | "top pod" => return Arguments::Name(Kind::Pod),
         "cordon" | "uncordon" | "drain" | "top node" => return Arguments::Name(Kind::Node),
@@ -91,6 +91,7 @@ fn candidates(words: &[&str], current: &str, namespace: &str, lister: Lister<'_>
     if path.is_empty() {
         return commands::all_commands()
             .filter_map(|command| command.path.split(' ').next())
+            .filter(|name| !commands::needs_process(name))
             .map(str::to_owned)
             .collect();
     }

@@ -9,6 +9,7 @@ use podlab_apiserver::{Credentials, Request};
 
 use crate::invocation::{Defaults, Reply};
 use crate::kubeconfig::Kubeconfig;
+use crate::system::Tunnel;
 
 /// Ids are those of the invocation's steps.
 #[derive(Clone, Debug)]
@@ -37,6 +38,11 @@ pub enum ToServer {
     Input {
         id: u64,
         input: RemoteInput,
+    },
+    /// Answered with [`Reply::System`].
+    Tunnel {
+        id: u64,
+        tunnel: Box<Tunnel>,
     },
     Kubeconfig(Arc<Kubeconfig>),
 }

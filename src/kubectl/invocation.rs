@@ -11,6 +11,7 @@ use super::failure::Failure;
 use super::journal::{Arrival, Handle, Journal};
 use super::kubeconfig::Kubeconfig;
 use super::session::Session;
+use super::system::{Answer, SystemCall};
 
 pub use super::workspace::Workspace;
 
@@ -91,6 +92,11 @@ pub enum Step {
         file: String,
         text: String,
     },
+    /// Ask the machine; answer with [`Reply::System`].
+    System {
+        id: u64,
+        call: SystemCall,
+    },
     Exit {
         code: i32,
     },
@@ -127,6 +133,10 @@ pub enum Reply {
     },
     /// The editor was closed: the saved text, or `None` if nothing was saved.
     Edited(Option<String>),
+    System {
+        id: u64,
+        answer: Answer,
+    },
     /// Ctrl-C.
     Interrupt,
 }
@@ -156,6 +166,13 @@ impl Invocation {
             journal,
             is_done: false,
         }
+    }
+
+    /// For a host that is a process of a machine, and carries out [`Step::System`].
+    #[must_use]
+    pub fn in_process(mut self) -> Self {
+        self.journal.is_process = true;
+        self
     }
 
     pub fn set_versions(&mut self, client: Version, server: Version) {
@@ -203,6 +220,7 @@ impl Invocation {
             Reply::WatchClosed { id, status } => (id, Arrival::Closed(status)),
             Reply::Stream { id, chunk } => (id, Arrival::Chunk(chunk)),
             Reply::Timer { id } => (id, Arrival::Timer),
+            Reply::System { id, answer } => (id, Arrival::System(answer)),
             Reply::Edited(text) => (Journal::EDITOR_ID, Arrival::Edited(text)),
         };
 

@@ -12,10 +12,15 @@
 //! A verb need not tell `Suspended` from other failures: once a reply has been missing, the session
 //! drops whatever else that run prints or sends, and its result.
 //!
-//! Behaviour and texts are those of kubectl v1.36. **Not modelled:** plugins, proxy, port-forward,
-//! certificates, a kubeconfig with more than one cluster; each says so.
+//! **With a machine and without.** On a simulated machine kubectl is a process
+//! ([`Invocation::in_process`]). It then makes [`system`] calls for files, the editor, ports and the
+//! streams of containers; the verbs that do are in `cmd/process/`. The commands of scenarios and of
+//! older attempts have no machine. What they send must never change, so a correction that would
+//! change it asks `Session::is_process` first.
 //!
-//! Reading order: [`invocation`], [`session`], [`journal`], [`failure`], [`words`], [`flags`],
+//! Behaviour and texts are those of kubectl v1.36. What is not modelled says so.
+//!
+//! Reading order: [`invocation`], [`session`], [`journal`], [`system`], [`failure`], [`words`], [`flags`],
 //! [`commands`], [`manifests`], [`workspace`], [`file_content`], `kustomize`, [`resources`],
 //! [`output`], [`go_template`], `cmd` (the verbs), [`completion`].
 
@@ -39,6 +44,7 @@ pub mod output;
 pub mod resources;
 pub mod session;
 pub mod ssh;
+pub mod system;
 pub mod words;
 pub mod workspace;
 

@@ -15,6 +15,7 @@ use super::file_content;
 use super::flags::{List, Text, flags};
 use super::session::Session;
 use super::workspace::{Reading, join};
+use crate::cmd::process::url;
 use crate::json::text_at;
 
 pub use crate::compat::manifests::*;
@@ -192,7 +193,7 @@ fn labels_of(object: &Value) -> BTreeMap<String, String> {
 
 /// The names and contents of the files that one `-f` value refers to.
 fn resolve_path(
-    session: &Session<'_>,
+    session: &mut Session<'_>,
     path: &str,
     is_recursive: bool,
 ) -> Result<Vec<(String, Arc<str>)>, Failure> {
@@ -206,7 +207,10 @@ fn resolve_path(
         return Ok(vec![(STDIN.into(), stdin)]);
     }
     if path.starts_with("http://") || path.starts_with("https://") {
-        return Err(Failure::not_modelled("reading manifests from the network"));
+        if !session.is_process() {
+            return Err(Failure::not_modelled("reading manifests from the network"));
+        }
+        return Ok(vec![(path.to_owned(), url::fetch(session, path)?)]);
     }
 
     // A file that is named is read whatever its extension; only those of a folder are filtered.
@@ -223,7 +227,7 @@ fn resolve_path(
 }
 
 /// Replaces a `List`, `PodList` and so on by its items, at any depth.
-fn flatten(mut value: Value) -> Vec<Value> {
+pub(crate) fn flatten(mut value: Value) -> Vec<Value> {
     let is_list = value["kind"].as_str().is_some_and(|kind| kind.ends_with("List"));
     match value.get_mut("items").and_then(Value::as_array_mut).filter(|_| is_list) {
         Some(items) => items.drain(..).flat_map(flatten).collect(),
@@ -240,13 +244,7 @@ fn parse_manifest(
     let version = text_at(&value, "/apiVersion").to_owned();
     let kind = text_at(&value, "/kind").to_owned();
 
-    let unset: Vec<&str> = [("apiVersion not set", &version), ("kind not set", &kind)]
-        .into_iter()
-        .filter_map(|(message, value)| value.is_empty().then_some(message))
-        .collect();
-    if !unset.is_empty() {
-        let unset =
-            if unset.len() > 1 { format!("[{}]", unset.join(", ")) } else { unset.concat() };
+    if let Some(unset) = unset_type(&value) {
         return Err(Failure::client(format!(
             "error validating {source:?}: error validating data: {unset}; if you choose to ignore \
              these errors, turn validation off with --validate=false"
@@ -297,12 +295,7 @@ fn parse_manifest(
         && !given_namespace.is_empty()
         && *given_namespace != *session.namespace()
     {
-        let here = session.namespace();
-        return Err(Failure::client(format!(
-            "the namespace from the provided object {given_namespace:?} does not match the \
-             namespace {here:?}. You must pass '--namespace={given_namespace}' to perform this \
-             operation."
-        )));
+        return Err(namespace_error(&given_namespace, &session.namespace()));
     }
 
     let namespace: Arc<str> =
@@ -315,6 +308,26 @@ fn parse_manifest(
         }
     }
     Ok(Manifest { kind: known, namespace, name, source: source.to_owned(), value })
+}
+
+/// What the validation says if an object lacks its `apiVersion` or `kind`.
+pub(crate) fn unset_type(object: &Value) -> Option<String> {
+    let has_version = !text_at(object, "/apiVersion").is_empty();
+    let has_kind = !text_at(object, "/kind").is_empty();
+    let message = match (has_version, has_kind) {
+        (true, true) => return None,
+        (true, false) => "kind not set",
+        (false, true) => "apiVersion not set",
+        (false, false) => "[apiVersion not set, kind not set]",
+    };
+    Some(message.to_owned())
+}
+
+pub(crate) fn namespace_error(given: &str, expected: &str) -> Failure {
+    Failure::client(format!(
+        "the namespace from the provided object {given:?} does not match the namespace \
+         {expected:?}. You must pass '--namespace={given}' to perform this operation."
+    ))
 }
 
 flags! {

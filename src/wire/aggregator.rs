@@ -16,6 +16,7 @@ use tokio::time::timeout;
 use podlab_apiserver::authorization::Attributes;
 use podlab_apiserver::endpoints::route::Route;
 use podlab_apiserver::{Reason, Status};
+use podlab_cluster::proxy_backend::{self, Backend};
 use podlab_cluster::streams::{ForwardOutcome, HttpResponse};
 use podlab_cluster::{Cluster, ForwardedRequest};
 use podlab_engine::Sort;
@@ -25,7 +26,7 @@ use podlab_model::metrics;
 use super::discovery::Catalog;
 use super::handler::session_gone;
 use super::path::ResourcePath;
-use super::proxy::{self, Backend};
+use super::proxy;
 use super::session_channel::SessionSender;
 
 /// Source: the timeout of the availability check, `kube-aggregator/pkg/controllers/status/remote`.
@@ -69,7 +70,7 @@ impl RemoteApi {
             name: format!("{}:{}", reference.name.as_ref()?, reference.port.unwrap_or(443)),
             ..ResourcePath::default()
         };
-        Some(Self { group, version, backend: proxy::resolve_backend(cluster, &target).ok() })
+        Some(Self { group, version, backend: proxy_backend::resolve(cluster, &target).ok() })
     }
 
     /// Authorizes a request for a resource, and forwards it.

@@ -44,7 +44,7 @@ pub async fn handle(
     let requested = target.clone();
     let answer = sender.read(move |session| {
         authorize(session.cluster(), &credentials, &requested)?;
-        let (name, _) = super::proxy::split_name_and_port(&requested.name);
+        let (name, _) = podlab_cluster::proxy_backend::split_name_and_port(&requested.name);
         query_kubelet(session.cluster(), name, &format!("/{}", requested.rest))
     });
     let Some(result) = answer.await else {

@@ -111,7 +111,7 @@ impl Cluster {
 
 /// Source: containerd's `internal/cri/server/sandbox_portforward_linux.go`, as its streaming server
 /// reports it.
-fn refused_text(port: u16, sandbox: &str) -> String {
+pub(crate) fn refused_text(port: u16, sandbox: &str) -> String {
     let namespace = format!("/var/run/netns/cni-{}", sandbox.get(..36).unwrap_or(sandbox));
     format!(
         "error forwarding port {port} to pod {sandbox}, uid : failed to execute portforward in network namespace \

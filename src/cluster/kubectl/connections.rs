@@ -54,6 +54,7 @@ impl Cluster {
                 let body = raw::get(self, &uri, &credentials);
                 self.send_to(peer, Message::new(FromServer::Reply(Reply::Document { id, body })));
             }
+            ToServer::Tunnel { id, tunnel } => self.open_tunnel(peer, id, *tunnel, cause),
             ToServer::Cancel { id } => {
                 if let Some(call_id) = connection.requests.call_of(id) {
                     self.close_stream(StreamId::of(actor.0, call_id.0), cause);
@@ -78,7 +79,8 @@ impl Cluster {
         self.actors[actor].identity.host = self.host_name(peer.machine).into();
         self.actors[actor].is_up = true;
 
-        let cause = self.record(parent, program, "run", "", line);
+        let is_shown = !podlab_kubectl::commands::is_completion(line);
+        let cause = if is_shown { self.record(parent, program, "run", "", line) } else { parent };
         let connections = &mut self.kubectl.connections;
         connections.open.insert(peer, Connection { actor, cause, requests: RequestIds::default() });
         connections.peers.insert(actor, peer);

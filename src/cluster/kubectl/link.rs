@@ -120,6 +120,7 @@ impl Cluster {
                     running.track_ssh(id, &request);
                     self.on_ssh_request(actor, request, cause);
                 }
+                Step::System { .. } => unreachable!("only a process calls its machine"),
                 Step::Exit { code } => {
                     running.exit(code);
                     self.end_ssh_session(actor);

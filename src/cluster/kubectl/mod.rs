@@ -9,6 +9,7 @@ mod invocation;
 mod link;
 mod raw;
 mod request_ids;
+pub(crate) mod tunnels;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -19,6 +20,7 @@ use podlab_kubectl::{Defaults, Invocation, Workspace};
 
 use connections::Connections;
 pub use invocation::RunningInvocation;
+use tunnels::Tunnels;
 
 /// Invocations from this number on belong to a scenario or a fault. They run as the administrator,
 /// whoever the learner is.
@@ -32,6 +34,7 @@ pub(crate) struct Kubectl {
     config: Arc<Kubeconfig>,
     invocations: SortedMap<u64, RunningInvocation>,
     connections: Connections,
+    tunnels: Tunnels,
     /// Files that commands have written for the learner.
     written_files: Vec<(String, String)>,
 }
@@ -42,6 +45,7 @@ impl Kubectl {
             config: Arc::new(config),
             invocations: SortedMap::new(),
             connections: Connections::default(),
+            tunnels: Tunnels::default(),
             written_files: Vec::new(),
         }
     }

@@ -22,6 +22,7 @@ use super::{load_clients, ping, plugins};
 use crate::actor::Role;
 use crate::fault::Fault;
 use crate::index::NodeIndex;
+use crate::kubectl::tunnels;
 use crate::nodes::Placement;
 use crate::nodes::machines::Machines;
 use crate::state::Cluster;
@@ -148,6 +149,9 @@ impl Cluster {
             }
             Handoff::WebhookResult { server, request, number, result } => {
                 self.on_webhook_result(server, request, number, &result)
+            }
+            Handoff::PortForwardResult { call: tunnels::CALL, connection, outcome, .. } => {
+                self.on_tunnel_done(connection, outcome)
             }
             Handoff::PortForwardResult { call, connection, port, outcome } => {
                 self.external.on_forwarded(call, connection, port, outcome, self.now);

@@ -3,20 +3,24 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use podlab_apiserver::Body;
+use podlab_apiserver::{Subresource, Verb};
 use podlab_engine::SimTime;
-use podlab_guest_common::stdio::{self, LineReader, OutputQueue};
+use podlab_guest_common::stdio::OutputQueue;
 use podlab_kubectl::connection::{FromServer, ToServer};
+use podlab_kubectl::system::SystemCall;
 use podlab_kubectl::{Defaults, Invocation, Reply, StreamName, Workspace, words};
-use podlab_machine::cri::{ChannelId, Message};
-use podlab_machine::guest::{Context, Guest, GuestContext, Step};
+use podlab_machine::cri::{ChannelId, HttpRequest, Message, SignalOutcome, SocketId};
+use podlab_machine::guest::{self, Context, Guest, GuestContext, Step};
 use podlab_machine::kernel::channel::Received;
+use podlab_machine::kernel::process::WaitReason;
 use podlab_machine::ready;
+use podlab_machine::signal::Signal;
 
-use crate::editor::Editor;
 use crate::files;
 use crate::helm::Helm;
-use crate::remote_terminal::RemoteTerminal;
+use crate::inputs::Inputs;
+use crate::stream::{Progress, Stream};
+use crate::system::System;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Client {
@@ -25,13 +29,27 @@ pub(crate) struct Client {
     line: String,
     channel: ChannelId,
     stage: Stage,
+    inputs: Inputs,
     /// The steps that the invocation has asked for and that have not been carried out.
     steps: VecDeque<podlab_kubectl::Step>,
     output: OutputQueue,
     /// When each timer of the invocation expires.
     timers: Vec<(u64, SimTime)>,
-    editor: Option<Editor>,
-    terminal: Option<RemoteTerminal>,
+    system: System,
+    stream: Option<Stream>,
+    handler: SignalHandler,
+    /// The exit code that a signal has brought about.
+    stopped_with: Option<i32>,
+}
+
+/// What the real kubectl does with signals depends on what it waits for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum SignalHandler {
+    None,
+    /// It exits with 1. Source: `kubectl/pkg/util/interrupt`.
+    Interrupt,
+    /// Ctrl-C is the normal end.
+    PortForward,
 }
 
 #[derive(Clone, Debug)]
@@ -42,9 +60,8 @@ enum Program {
 
 #[derive(Clone, Debug)]
 enum Stage {
-    ReadingInput(LineReader),
-    /// With the standard input, if the command reads it.
-    Connecting(Option<Vec<u8>>),
+    ReadingInput,
+    Connecting,
     Running(Box<Invocation>),
 }
 
@@ -59,16 +76,25 @@ impl Client {
 
     fn new(program: Program, context: &mut Context<'_, '_>) -> Self {
         let words: Vec<String> = context.argv[1..].iter().map(|word| words::quoted(word)).collect();
+        let line = words.join(" ");
+        let inputs = match &program {
+            Program::Kubectl => Inputs::named_in(&line),
+            Program::Helm(helm) => Inputs::standard_if(helm.reads_input()),
+        };
+
         Self {
             program,
-            line: words.join(" "),
+            line,
+            inputs,
             channel: context.kernel.open_channel(context.host),
-            stage: Stage::ReadingInput(LineReader::default()),
+            stage: Stage::ReadingInput,
             steps: VecDeque::new(),
             output: OutputQueue::default(),
             timers: Vec::new(),
-            editor: None,
-            terminal: None,
+            system: System::default(),
+            stream: None,
+            handler: SignalHandler::None,
+            stopped_with: None,
         }
     }
 
@@ -76,34 +102,34 @@ impl Client {
         ctx.kernel.send_message(self.channel, Message::new(message));
     }
 
-    /// Reads standard input to its end if the command needs it, and connects.
+    /// Reads the pipes that the command names to their ends, and connects.
     fn connect(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<(), Step> {
-        let Stage::ReadingInput(reader) = &mut self.stage else { return Ok(()) };
+        let Stage::ReadingInput = self.stage else { return Ok(()) };
+        self.inputs.read(ctx)?;
 
-        let (program, reads_input) = match &self.program {
-            Program::Kubectl => ("kubectl", files::reads_input(&self.line, ctx)),
-            Program::Helm(helm) => ("helm", helm.reads_input()),
+        let program = match &self.program {
+            Program::Kubectl => "kubectl",
+            Program::Helm(_) => "helm",
         };
-        let input = reads_input.then(|| reader.read_to_end(ctx.host, ctx.kernel)).transpose()?;
-
-        self.stage = Stage::Connecting(input);
+        self.stage = Stage::Connecting;
         self.send(ToServer::Connect { program, line: self.line.clone() }, ctx);
         Ok(())
     }
 
     fn start(&mut self, defaults: Defaults, ctx: &mut GuestContext<'_, '_>) {
-        let Stage::Connecting(input) = &mut self.stage else { return };
-        let input = input.take();
+        let Stage::Connecting = self.stage else { return };
+        let mut inputs = std::mem::take(&mut self.inputs);
 
         let mut invocation;
         match &mut self.program {
             Program::Kubectl => {
-                let workspace = files::workspace(&self.line, input, ctx);
-                invocation = Invocation::new(format!("kubectl {}", self.line), workspace, defaults);
+                let workspace = files::workspace(&self.line, inputs, ctx);
+                invocation = Invocation::new(format!("kubectl {}", self.line), workspace, defaults)
+                    .in_process();
                 self.steps.extend(invocation.start(ctx.now()));
             }
             Program::Helm(helm) => {
-                helm.input = Arc::from(input.unwrap_or_default());
+                helm.input = Arc::from(inputs.take("-").unwrap_or_default());
                 invocation = Invocation::new(self.line.as_str(), Workspace::default(), defaults);
                 self.steps.extend(helm.run(&mut invocation, None, ctx));
             }
@@ -111,14 +137,18 @@ impl Client {
         self.stage = Stage::Running(Box::new(invocation));
     }
 
+    fn on_reply(&mut self, reply: Reply, ctx: &mut GuestContext<'_, '_>) {
+        let for_verb = match &mut self.stream {
+            Some(stream) => stream.take(reply),
+            None => Some(reply),
+        };
+        if let Some(reply) = for_verb {
+            self.resume(reply, ctx);
+        }
+    }
+
     fn resume(&mut self, reply: Reply, ctx: &mut GuestContext<'_, '_>) {
         let Stage::Running(invocation) = &mut self.stage else { return };
-        if let Some(terminal) = &mut self.terminal
-            && !terminal.on_reply(&reply, ctx)
-        {
-            self.terminal = None;
-        }
-
         self.steps.extend(match &self.program {
             Program::Kubectl => invocation.on(reply, ctx.now()),
             Program::Helm(helm) => helm.run(invocation, Some(reply), ctx),
@@ -137,12 +167,12 @@ impl Client {
             Asked::Output { stream: StreamName::Stdout, text } => self.output.print(text),
             Asked::Output { stream: StreamName::Stderr, text } => self.output.eprint(text),
             Asked::Request { id, request } => {
-                if let Body::Exec(options) | Body::Attach(options) = &request.body
-                    && options.tty
-                    && options.takes_stdin
-                {
-                    let own = stdio::terminal(0, ctx.host, ctx.kernel);
-                    self.terminal = own.map(|own| RemoteTerminal::new(id, own));
+                if let Program::Kubectl = self.program {
+                    self.handler = match (request.verb, request.subresource) {
+                        (_, Subresource::PortForward) => SignalHandler::PortForward,
+                        (Verb::Watch, _) | (_, Subresource::Log) => SignalHandler::Interrupt,
+                        _ => SignalHandler::None,
+                    };
                 }
                 self.send(ToServer::Request { id, request }, ctx);
             }
@@ -152,16 +182,22 @@ impl Client {
             Asked::Cancel { id } => self.send(ToServer::Cancel { id }, ctx),
             Asked::Kubeconfig(config) => self.send(ToServer::Kubeconfig(config), ctx),
             Asked::Timer { id, after } => self.timers.push((id, ctx.now() + after)),
-            Asked::Edit { text } => {
-                self.editor = Some(Editor::open(&text, ctx).map_err(|error| fail(&error, ctx))?);
+            Asked::System { call: SystemCall::Join { request, input }, .. } => {
+                self.stream = Some(Stream::new(request, self.channel, input));
             }
+            Asked::System { id, call: SystemCall::Tunnel(tunnel) } => {
+                self.send(ToServer::Tunnel { id, tunnel }, ctx)
+            }
+            Asked::System { id, call } => self.system.call(id, call, ctx),
             Asked::Write { file, text } => {
                 let bytes = podlab_kubectl::file_content::bytes(&text);
                 files::write(&file, &bytes, ctx).map_err(|error| {
                     fail(&format!("open {file}: {}", error.to_string().to_lowercase()), ctx)
                 })?;
             }
-            Asked::Ssh { .. } => unreachable!("ssh is a program of its own"),
+            Asked::Edit { .. } | Asked::Ssh { .. } => {
+                unreachable!("they are programs of their own")
+            }
             Asked::Exit { code } => return Err(Step::exit(code)),
         }
         Ok(())
@@ -169,10 +205,8 @@ impl Client {
 
     /// Gives the invocation the next thing that has happened. An error says what to wait for.
     fn advance(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<(), Step> {
-        if let Some(editor) = &self.editor {
-            let text = editor.poll(ctx)?.map_err(|error| fail(&error, ctx))?;
-            self.editor = None;
-            self.resume(Reply::Edited(Some(text)), ctx);
+        if let Some(reply) = self.system.poll(ctx)? {
+            self.resume(reply, ctx);
             return Ok(());
         }
 
@@ -180,7 +214,7 @@ impl Client {
             Received::Message(message) => {
                 match message.get::<FromServer>().expect("the API sends nothing else").clone() {
                     FromServer::Connected(defaults) => self.start(defaults, ctx),
-                    FromServer::Reply(reply) => self.resume(reply, ctx),
+                    FromServer::Reply(reply) => self.on_reply(reply, ctx),
                 }
                 return Ok(());
             }
@@ -194,15 +228,38 @@ impl Client {
             return Ok(());
         }
 
-        if let Some(terminal) = &mut self.terminal {
-            terminal.forward_keys(self.channel, ctx);
+        let reason = match self.stream.as_mut().map(|stream| stream.pump(ctx)).transpose()? {
+            Some(Progress::Ended(last)) => {
+                self.stream = None;
+                self.resume(last, ctx);
+                return Ok(());
+            }
+            Some(Progress::Waiting(reason)) => reason,
+            None => WaitReason::Time,
+        };
+        Err(Step::Wait(reason, self.timers.iter().map(|(_, at)| *at).min()))
+    }
+
+    /// The exit code after a signal that kubectl catches.
+    fn exit_code_after(&self, signal: Signal) -> Option<i32> {
+        let guards_terminal =
+            self.system.has_child() || self.stream.as_ref().is_some_and(Stream::is_raw);
+
+        match (if guards_terminal { SignalHandler::Interrupt } else { self.handler }, signal) {
+            (SignalHandler::PortForward, Signal::Int) => Some(0),
+            (SignalHandler::Interrupt, Signal::Hup | Signal::Int | Signal::Term | Signal::Quit) => {
+                Some(1)
+            }
+            _ => None,
         }
-        Err(Step::until(self.timers.iter().map(|(_, at)| *at).min()))
     }
 }
 
 impl Guest for Client {
     fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        if let Some(code) = self.stopped_with {
+            return Step::exit(code);
+        }
         ready!(self.connect(ctx));
 
         loop {
@@ -217,6 +274,30 @@ impl Guest for Client {
                 None => ready!(self.advance(ctx)),
             }
         }
+    }
+
+    fn handles(&self, signal: Signal) -> Option<SignalOutcome> {
+        // A new size of the terminal is passed on in the next step.
+        let is_resize = signal == Signal::Winch && self.stream.is_some();
+        (is_resize || self.exit_code_after(signal).is_some()).then_some(SignalOutcome::Handled)
+    }
+
+    fn on_signal(&mut self, signal: Signal) {
+        self.stopped_with = self.stopped_with.or(self.exit_code_after(signal));
+    }
+
+    fn serve(
+        &mut self,
+        socket: SocketId,
+        request: &HttpRequest,
+        _: &mut GuestContext<'_, '_>,
+    ) -> guest::Reply {
+        self.system.accept(socket, request);
+        None
+    }
+
+    fn held_bytes(&self) -> u64 {
+        self.stream.as_ref().map_or(0, Stream::held_bytes)
     }
 }
 

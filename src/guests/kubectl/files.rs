@@ -2,40 +2,35 @@
 
 use std::collections::BTreeMap;
 
-use podlab_engine::SortedSet;
+use podlab_engine::{SortedSet, fnv};
 use podlab_guest_common::stdio;
-use podlab_kubectl::{Workspace, workspace};
+use podlab_kubectl::workspace::{self, Reading, Workspace};
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::GuestContext;
 
-/// Whether the command needs all of its standard input before it starts.
-pub(crate) fn reads_input(line: &str, ctx: &mut GuestContext<'_, '_>) -> bool {
-    if workspace::named_paths(line).iter().any(|(path, _)| path == "-") {
-        return true;
-    }
-
-    let argv = ctx.argv();
-    let mut own = argv.iter().take_while(|word| *word != "--");
-    let passes_input = own.any(|word| matches!(word.as_str(), "-i" | "-it" | "-ti" | "--stdin"));
-    passes_input && stdio::terminal(0, ctx.host, ctx.kernel).is_none()
-}
+use crate::inputs::Inputs;
+use crate::tree;
 
 pub(crate) fn workspace(
     line: &str,
-    input: Option<Vec<u8>>,
+    mut inputs: Inputs,
     ctx: &mut GuestContext<'_, '_>,
 ) -> Workspace {
+    let stdin = inputs.take("-").map(|bytes| workspace::hold(bytes).into());
     let mut files = BTreeMap::new();
-    let mut paths = workspace::named_paths(line);
     let mut seen = SortedSet::new();
+
+    // `cp` reads its folder itself, with owners and permissions.
+    let mut paths = workspace::named_paths(line);
+    paths.retain(|(_, reading)| *reading != Reading::Files { is_recursive: true });
 
     while let Some((name, reading)) = paths.pop() {
         if !seen.insert((name.clone(), reading)) {
             continue;
         }
 
-        if let Ok(bytes) = ctx.read(&name) {
-            let held = workspace::hold(bytes.to_vec());
+        if let Some(bytes) = inputs.take(&name).or_else(|| Some(ctx.read(&name).ok()?.to_vec())) {
+            let held = workspace::hold(bytes);
             // A kustomization names further files.
             paths.extend(reading.paths_in(&name, &held));
             files.insert(name, held.into());
@@ -43,19 +38,45 @@ pub(crate) fn workspace(
             files.insert(format!("{name}/"), "".into());
             for entry in entries {
                 let path = workspace::join(&name, &entry);
-                let is_folder = ctx.list(&path).is_ok();
-                if if is_folder { reading.is_recursive() } else { reading.includes(&entry) } {
-                    paths.push((path, reading));
-                }
+                // As in Go's `filepath.Walk`, links to folders are not followed.
+                let is_read = match ctx.list(&path) {
+                    Ok(_) => reading.is_recursive() && tree::is_folder(&path, ctx),
+                    Err(_) => reading.includes(&entry),
+                };
+                paths.extend(is_read.then_some((path, reading)));
             }
         }
     }
 
-    Workspace {
-        files,
-        stdin: input.map(|bytes| String::from_utf8_lossy(&bytes).into()),
-        has_terminal: stdio::terminal(0, ctx.host, ctx.kernel).is_some(),
-    }
+    Workspace { files, stdin, has_terminal: stdio::terminal(0, ctx.host, ctx.kernel).is_some() }
+}
+
+/// Makes a file that only its owner can read, with a number in place of the last `*`. Returns its
+/// path. Source: Go's `os.CreateTemp`.
+pub(crate) fn write_temporary(
+    pattern: &str,
+    bytes: &[u8],
+    ctx: &mut GuestContext<'_, '_>,
+) -> Result<String, Errno> {
+    let (start, end) = pattern.rsplit_once('*').unwrap_or((pattern, ""));
+    let mut number = random_number(ctx);
+    let path = loop {
+        let path = ctx.absolute_path(&format!("{start}{number}{end}"));
+        if ctx.view()?.find(&path).is_err() {
+            break path;
+        }
+        number = number.wrapping_add(1);
+    };
+
+    ctx.view()?.truncate(&path)?;
+    ctx.view()?.set_meta(&path, |meta| meta.mode = 0o600)?;
+    ctx.append(&path, bytes)?;
+    Ok(path)
+}
+
+/// It depends on the process and the instant.
+pub(crate) fn random_number(ctx: &GuestContext<'_, '_>) -> u32 {
+    fnv::extend_32a(fnv::hash_32a(&ctx.pid().to_le_bytes()), &ctx.now().as_micros().to_le_bytes())
 }
 
 /// Writes a file, and makes the folders above it.

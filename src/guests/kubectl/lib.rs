@@ -1,15 +1,19 @@
 //! kubectl and helm as programs of a simulated machine.
 //!
 //! What they do is in `podlab_kubectl` and `podlab_guest_helm`. This crate gives them a process:
-//! files, standard streams, a terminal, an editor, and a channel to the cluster's API.
+//! files, standard streams, a terminal, children, ports, and a channel to the cluster's API.
 //!
-//! Reading order: `client`, `files`, `editor`, `remote_terminal`, `helm`, `implied`.
+//! Reading order: `client`, `files`, `inputs`, `stream`, `system`, `tree`, `download`,
+//! `helm`, `implied`.
 
 mod client;
-mod editor;
+mod download;
 mod files;
 mod helm;
-mod remote_terminal;
+mod inputs;
+mod stream;
+mod system;
+mod tree;
 
 use podlab_machine::guest::{Command, Installed};
 

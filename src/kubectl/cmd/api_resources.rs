@@ -43,7 +43,8 @@ pub(crate) fn resources(
         return Err(Failure::client(message));
     }
 
-    let mut kinds: Vec<ApiResource> = Kind::all()
+    let mut kinds: Vec<ApiResource> = served_kinds(session)?
+        .into_iter()
         .flat_map(api_resources_of)
         .filter(|served| matches_filters(flags, served))
         .collect();
@@ -86,6 +87,11 @@ pub(crate) fn resources(
 
     session.out(&TableWriter::new().rows(&rows));
     Ok(())
+}
+
+fn served_kinds(session: &mut Session<'_>) -> Result<Vec<Kind>, Failure> {
+    let custom = if session.is_process() { session.custom_kinds()? } else { Vec::new() };
+    Ok(Kind::all().chain(custom).collect())
 }
 
 /// A kind under one of its groups.
@@ -145,7 +151,8 @@ pub(crate) fn versions(session: &mut Session<'_>, args: &Args) -> Result<(), Fai
         return Err(Failure::usage("api-versions", &format!("unexpected arguments: [{arg}]")));
     }
 
-    let versions: SortedSet<String> = Kind::all().flat_map(versions_of).collect();
+    let versions: SortedSet<String> =
+        served_kinds(session)?.into_iter().flat_map(versions_of).collect();
     for version in &versions {
         session.line(version);
     }

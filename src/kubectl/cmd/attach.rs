@@ -12,7 +12,7 @@ use crate::failure::Failure;
 use crate::flags::{Args, Ignored, Text, flags};
 use crate::session::Session;
 
-const RECORDING_NOTICE: &str = "All commands and output from this session will be recorded in \
+pub(super) const RECORDING_NOTICE: &str = "All commands and output from this session will be recorded in \
     container logs, including credentials and sensitive information passed through the command \
     prompt.\n\
     If you don't see a command prompt, try pressing enter.";
@@ -29,7 +29,7 @@ flags! {
 
 flags! {
     /// The flags of every verb that connects to a container.
-    pub(super) struct TerminalFlags {
+    pub(crate) struct TerminalFlags {
         pub(super) stdin: bool as 'i',
         pub(super) tty: bool as 't',
         pub(super) quiet: bool as 'q',
@@ -75,6 +75,10 @@ pub(super) fn to_container(
     pod: &Pod,
     container: &str,
 ) -> Result<(), Failure> {
+    if session.is_process() {
+        return super::process::streams::attach(session, flags, pod, container);
+    }
+
     let takes_stdin = flags.stdin;
     let has_terminal = session.workspace().has_terminal && takes_stdin;
     let tty = has_terminal && containers::has_tty(pod, container);
@@ -105,19 +109,22 @@ pub(super) fn to_container(
     exec::stream_output(session, handle)?;
 
     if tty && !flags.quiet {
-        let name = pod.metadata.name();
-        let namespace = pod.metadata.namespace();
-        let command = format!("'kubectl attach {name} -c {container} -n {namespace} -i -t'");
-        let is_ephemeral =
-            pod.spec.ephemeral_containers.iter().flatten().any(|own| own.name == *container);
-        session.line(&if is_ephemeral {
-            format!(
-                "Session ended, the ephemeral container will not be restarted but may be \
-                 reattached using {command} if it is still running"
-            )
-        } else {
-            format!("Session ended, resume using {command} command")
-        });
+        session.line(&session_ended(pod, container));
     }
     Ok(())
+}
+
+pub(super) fn session_ended(pod: &Pod, container: &str) -> String {
+    let name = pod.metadata.name();
+    let namespace = pod.metadata.namespace();
+    let command = format!("'kubectl attach {name} -c {container} -n {namespace} -i -t'");
+
+    if pod.spec.ephemeral_containers.iter().flatten().any(|own| own.name == *container) {
+        format!(
+            "Session ended, the ephemeral container will not be restarted but may be reattached \
+             using {command} if it is still running"
+        )
+    } else {
+        format!("Session ended, resume using {command} command")
+    }
 }

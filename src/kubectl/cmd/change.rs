@@ -37,7 +37,7 @@ impl ChangeFlags {
 pub(crate) struct Patcher<'f> {
     pub(crate) dry_run: DryRun,
     pub(crate) subresource: Subresource,
-    /// Without one, the server takes the user agent.
+    /// Without one, that of the session, or else the user agent.
     pub(crate) field_manager: Option<&'f str>,
     pub(crate) validation: FieldValidation,
 }
@@ -61,24 +61,10 @@ impl Patcher<'_> {
         object: &Object,
         changed: &Value,
     ) -> Result<Option<Value>, Failure> {
-        let old = printed::value(object);
-        let schema = Schema::for_kind(object.kind().name());
-        let is_custom = matches!(object.kind(), Kind::Custom(_));
-        // Custom objects have no merge keys.
-        let patch = if is_custom {
-            merge_two_way(&old, changed)
-        } else {
-            two_way(&old, changed, schema).map_err(Failure::from_error)?
-        };
-
-        if patch == json!({}) {
-            return Ok(None);
-        }
+        let Some((type_, patch)) = difference(object, changed)? else { return Ok(None) };
         if self.dry_run == DryRun::Client {
             return Ok(Some(changed.clone()));
         }
-
-        let type_ = if is_custom { PatchType::Merge } else { PatchType::Strategic };
         self.send_patch(session, &object.key(), type_, patch).map(Some)
     }
 
@@ -91,13 +77,32 @@ impl Patcher<'_> {
     ) -> Result<Value, Failure> {
         let mut request = session.request_for(Verb::Patch, key);
         request.options.dry_run = self.dry_run == DryRun::Server;
-        request.options.field_manager = self.field_manager.map(Into::into);
+        if let Some(manager) = self.field_manager {
+            request.options.field_manager = Some(manager.into());
+        }
         request.options.field_validation = self.validation;
 
         let response =
             session.call(request.part(self.subresource).body(Body::Patch(type_, patch)))?;
         into_object(response).map(|object| printed::value(&object))
     }
+}
+
+/// The patch that turns `object` into `changed`; `None` if they are the same.
+pub(super) fn difference(
+    object: &Object,
+    changed: &Value,
+) -> Result<Option<(PatchType, Value)>, Failure> {
+    let old = printed::value(object);
+    let (type_, patch) = match object.kind() {
+        // Custom objects have no merge keys.
+        Kind::Custom(_) => (PatchType::Merge, merge_two_way(&old, changed)),
+        kind => {
+            let patch = two_way(&old, changed, Schema::for_kind(kind.name()));
+            (PatchType::Strategic, patch.map_err(Failure::from_error)?)
+        }
+    };
+    Ok((patch != json!({})).then_some((type_, patch)))
 }
 
 /// Parses `--subresource`.

@@ -7,8 +7,10 @@ use std::sync::Arc;
 use podlab_apiserver::{Body, ExecOptions, Subresource, Verb};
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 
-use super::{containers, exec};
+use super::containers;
+use super::exec::{self, exit_failure};
 use crate::archive;
+use crate::commands::warn_ignored;
 use crate::failure::Failure;
 use crate::flags::{Args, Ignored, Text, flags};
 use crate::session::Session;
@@ -16,8 +18,8 @@ use crate::session::Session;
 flags! {
     pub(crate) struct CpFlags {
         args: Args,
-        container: Text as 'c',
-        _no_preserve: Ignored<bool>,
+        pub(super) container: Text as 'c',
+        pub(super) no_preserve: bool,
         _retries: Ignored<Option<i64>>,
     }
 }
@@ -32,6 +34,13 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &CpFlags) -> Result<(), Fail
     let [from, to] = &flags.args[..] else {
         return Err(Failure::client("source and destination are required"));
     };
+    if session.is_process() {
+        return super::process::cp::run(session, flags, from, to);
+    }
+
+    if flags.no_preserve {
+        warn_ignored(session, "no-preserve");
+    }
     match (parse_file_spec(from)?, parse_file_spec(to)?) {
         (FileSpec::Remote { .. }, FileSpec::Remote { .. }) => {
             Err(Failure::client("one of src or dest must be a local file specification"))
@@ -197,9 +206,4 @@ impl RemoteContainer {
         }
         Ok(())
     }
-}
-
-fn exit_failure(session: &mut Session<'_>, code: i32) -> Failure {
-    session.err_line(&format!("command terminated with exit code {code}"));
-    Failure::Exit(code)
 }

@@ -411,6 +411,10 @@ pub(super) fn attach_when_ready(
                 Some(state) if state.terminated.is_some() => {
                     return print_log(session, &event.object.key(), name);
                 }
+                Some(state) if state.running.is_some() && session.is_process() => {
+                    session.cancel(watch);
+                    return super::process::run::attach_or_print_log(session, flags, pod, name);
+                }
                 Some(state) if state.running.is_some() => {
                     return attach::to_container(session, flags, pod, name);
                 }
@@ -428,7 +432,11 @@ fn container_status<'p>(pod: &'p Pod, name: &str) -> Option<&'p ContainerStatus>
     lists.into_iter().flatten().flatten().find(|status| status.name == name)
 }
 
-fn print_log(session: &mut Session<'_>, pod: &ObjectKey, name: &str) -> Result<(), Failure> {
+pub(super) fn print_log(
+    session: &mut Session<'_>,
+    pod: &ObjectKey,
+    name: &str,
+) -> Result<(), Failure> {
     let options = LogOptions { container: Some(name.into()), ..LogOptions::default() };
     let request = session.request_for(Verb::Get, pod);
     let handle = session.send(request.part(Subresource::Log).body(Body::Log(options)));

@@ -15,6 +15,7 @@ use crate::manifests::FileFlags;
 use crate::output::{DryRun, DryRunFlag};
 use crate::resources::{Query, Selection};
 use crate::session::Session;
+use crate::system::SystemCall;
 
 flags! {
     pub(crate) struct DeleteFlags {
@@ -53,9 +54,9 @@ impl DeleteFlags {
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<(), Failure> {
     let grace = grace_period(session, flags)?;
-    let propagation = propagation(flags)?;
+    let propagation = propagation(&flags.cascade)?;
     let dry_run = flags.dry_run.parse()?;
-    validate(flags)?;
+    validate(session, flags)?;
 
     let selection = flags.query().select(session, &flags.args, false)?;
     let by_selector = matches!(selection, Selection::Kinds(_));
@@ -63,6 +64,11 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<(), 
         session.once(|session| targets(session, flags, selection.clone()))?;
     // An object that a selector found may be gone by the time it is deleted; that is no error.
     let ignores_missing = flags.ignore_not_found.unwrap_or(by_selector);
+
+    if flags.interactive && !session.once(|session| confirm(session, &targets))? {
+        session.line("deletion is cancelled");
+        return Ok(());
+    }
 
     // The warning about `-n` is printed once, before the first cluster-scoped object.
     let warns_at = session.once(|session| {
@@ -106,6 +112,17 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<(), 
     Ok(())
 }
 
+fn confirm(session: &mut Session<'_>, targets: &[Target]) -> Result<bool, Failure> {
+    session.line(&format!("You are about to delete the following {} resource(s):", targets.len()));
+    for Target { key, .. } in targets {
+        session.line(&format!("{}/{}", key.kind.qualified_singular(), key.name));
+    }
+
+    session.out("Do you want to continue? (y/N): ");
+    let answer = session.system_call(SystemCall::ReadLine)?.into_text();
+    Ok(answer.trim().eq_ignore_ascii_case("y"))
+}
+
 /// The options with which every object of a command line is deleted.
 struct Deletion<'f> {
     flags: &'f DeleteFlags,
@@ -147,7 +164,7 @@ impl Deletion<'_> {
             }
         }
 
-        session.line(&deleted_line(self.flags, key, self.grace, self.dry_run));
+        session.line(&deleted_line(self.flags.output.get(), key, self.grace, self.dry_run));
         Ok(Some(Deleted { key: key.clone(), uid }))
     }
 }
@@ -206,7 +223,7 @@ fn targets(
     }
 }
 
-fn validate(flags: &DeleteFlags) -> Result<(), Failure> {
+fn validate(session: &Session<'_>, flags: &DeleteFlags) -> Result<(), Failure> {
     if let Some(other) = flags.output.get().filter(|&output| output != "name" && !output.is_empty())
     {
         let message = format!("unexpected -o output mode: {other}. We only support '-o name'");
@@ -222,7 +239,7 @@ fn validate(flags: &DeleteFlags) -> Result<(), Failure> {
     if flags.raw.is_given() {
         return Err(Failure::not_modelled("delete --raw"));
     }
-    if flags.interactive {
+    if flags.interactive && !session.is_process() {
         return Err(Failure::not_modelled("delete --interactive"));
     }
     Ok(())
@@ -264,8 +281,8 @@ fn grace_period(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<Option
     Ok((grace >= 0).then_some(grace))
 }
 
-fn propagation(flags: &DeleteFlags) -> Result<Option<Propagation>, Failure> {
-    match flags.cascade.get().unwrap_or("background") {
+pub(super) fn propagation(cascade: &Text) -> Result<Option<Propagation>, Failure> {
+    match cascade.get().unwrap_or("background") {
         // `true` and `false` are deprecated spellings that kubectl still takes.
         "background" | "true" => Ok(Some(Propagation::Background)),
         "foreground" => Ok(Some(Propagation::Foreground)),
@@ -276,14 +293,14 @@ fn propagation(flags: &DeleteFlags) -> Result<Option<Propagation>, Failure> {
     }
 }
 
-fn deleted_line(
-    flags: &DeleteFlags,
+pub(super) fn deleted_line(
+    output: Option<&str>,
     key: &ObjectKey,
     grace: Option<i64>,
     dry_run: DryRun,
 ) -> String {
     let kind = key.kind.qualified_singular();
-    if flags.output.get() == Some("name") {
+    if output == Some("name") {
         return format!("{kind}/{}", key.name);
     }
     let operation = if grace == Some(0) { "force deleted" } else { "deleted" };

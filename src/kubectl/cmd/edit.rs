@@ -8,14 +8,15 @@ use podlab_model::yaml;
 use podlab_printers::manifest as printed;
 
 use super::change::{self, Patcher};
+use crate::commands::warn_ignored;
 use crate::failure::Failure;
-use crate::flags::{Args, Ignored, Text, flags};
+use crate::flags::{Args, Text, flags};
 use crate::manifests::{FileFlags, ValidateFlag};
 use crate::output::{self, DryRun, OutputFlag};
 use crate::resources::{FetchedObject, Query};
 use crate::session::Session;
 
-const HEADER: &str = "# Please edit the object below. Lines beginning with a '#' will be ignored,\n\
+pub(super) const HEADER: &str = "# Please edit the object below. Lines beginning with a '#' will be ignored,\n\
     # and an empty file will abort the edit. If an error occurs while saving this file will be\n\
     # reopened with the relevant failures.\n\
     #\n";
@@ -24,10 +25,10 @@ flags! {
     pub(crate) struct EditFlags {
         args: Args,
         files: FileFlags,
-        output: OutputFlag,
-        _save_config: Ignored<bool>,
-        _windows_line_endings: Ignored<bool>,
-        _output_patch: Ignored<bool>,
+        pub(super) output: OutputFlag,
+        pub(super) save_config: bool,
+        pub(super) windows_line_endings: bool,
+        pub(super) output_patch: bool,
         subresource: Text,
         validate: ValidateFlag,
         field_manager: Text,
@@ -51,7 +52,21 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &EditFlags) -> Result<(), Fa
         return Err(Failure::client("edit cancelled, no objects found"));
     }
 
-    // kubectl opens one file for all of them; here each has its own, one after the other.
+    if session.is_process() {
+        return super::process::edit::run(session, flags, patcher, &found.items);
+    }
+
+    for (name, is_given) in [
+        ("save-config", flags.save_config),
+        ("windows-line-endings", flags.windows_line_endings),
+        ("output-patch", flags.output_patch),
+    ] {
+        if is_given {
+            warn_ignored(session, name);
+        }
+    }
+
+    // Without a machine, each object has its own text, one after the other.
     for item in &found.items {
         edit(session, flags, patcher, item)?;
     }

@@ -6,9 +6,10 @@ use std::sync::Arc;
 
 use podlab_apiserver::{Body, ExecOptions, Payload, StreamChunk, Subresource, Verb};
 use podlab_engine::SimDuration;
-use podlab_model::{Kind, Meta, ObjectKey};
+use podlab_model::{Kind, Meta, ObjectKey, Pod};
 
 use super::attach::TerminalFlags;
+use super::process::streams;
 use super::{containers, target_pods};
 use crate::failure::Failure;
 use crate::flags::{Args, Ignored, List, Text, flags};
@@ -52,14 +53,13 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ExecFlags) -> Result<(), Fa
     let Some(pod) = target_pods::best(pods) else {
         return Err(Failure::client("no Pod is there to run it in"));
     };
-    if pod.is_terminal() {
-        let phase = pod.phase();
-        let message =
-            format!("cannot exec into a container in a completed pod; current phase is {phase}");
-        return Err(Failure::client(message));
-    }
+    check_is_not_completed(&pod)?;
 
     let container = containers::choose(session, &pod, flags.container.get(), flags.terminal.quiet)?;
+    if session.is_process() {
+        return streams::exec(session, &flags.terminal, &pod, &container, command);
+    }
+
     let has_terminal = flags.terminal.tty && session.workspace().has_terminal;
     if flags.terminal.tty && !has_terminal {
         session.err_line("Unable to use a TTY - input is not a terminal or the right kind of file");
@@ -78,6 +78,16 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ExecFlags) -> Result<(), Fa
         .named(pod.metadata.name());
     let handle = session.send(request.part(Subresource::Exec).body(Body::Exec(options)));
     stream_output(session, handle)
+}
+
+pub(super) fn check_is_not_completed(pod: &Pod) -> Result<(), Failure> {
+    if !pod.is_terminal() {
+        return Ok(());
+    }
+    let phase = pod.phase();
+    let message =
+        format!("cannot exec into a container in a completed pod; current phase is {phase}");
+    Err(Failure::client(message))
 }
 
 fn key_from_file(session: &mut Session<'_>, filename: &List) -> Result<ObjectKey, Failure> {
@@ -101,12 +111,14 @@ pub(super) fn stream_output(session: &mut Session<'_>, handle: Handle) -> Result
         match chunk.exit_code {
             None => session.save_checkpoint(&()),
             Some(0) => return Ok(()),
-            Some(code) => {
-                session.err_line(&format!("command terminated with exit code {code}"));
-                return Err(Failure::Exit(code));
-            }
+            Some(code) => return Err(exit_failure(session, code)),
         }
     }
+}
+
+pub(super) fn exit_failure(session: &mut Session<'_>, code: i32) -> Failure {
+    session.err_line(&format!("command terminated with exit code {code}"));
+    Failure::Exit(code)
 }
 
 /// Returns a command's standard output and exit code.

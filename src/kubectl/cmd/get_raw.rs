@@ -29,6 +29,13 @@ pub(super) fn run(session: &mut Session<'_>, flags: &GetFlags, uri: &str) -> Res
         )));
     }
 
+    if session.is_process()
+        && let Some(body) = super::process::proxy::get_through_proxy(session, uri)?
+    {
+        session.out(&body);
+        return Ok(());
+    }
+
     let (path, query) = uri.split_once('?').unwrap_or((uri, ""));
     let body = match path::parse(path).filter(|target| target.subresource != "proxy") {
         Some(target) => resource(session, target, Query::parse(Some(query)))?,
@@ -48,18 +55,22 @@ pub fn not_found() -> Failure {
     ))
 }
 
+pub(super) fn kind_at(session: &mut Session<'_>, target: &ResourcePath) -> Result<Kind, Failure> {
+    let is_meant = |kind: &Kind| {
+        kind.plural() == target.resource && kind.info().is_served_as(&target.group, &target.version)
+    };
+    match Kind::all().find(is_meant) {
+        Some(kind) => Ok(kind),
+        None => session.custom_kinds()?.into_iter().find(is_meant).ok_or_else(not_found),
+    }
+}
+
 fn resource(
     session: &mut Session<'_>,
     target: ResourcePath,
     query: Query,
 ) -> Result<String, Failure> {
-    let is_meant = |kind: &Kind| {
-        kind.plural() == target.resource && kind.info().is_served_as(&target.group, &target.version)
-    };
-    let kind = match Kind::all().find(is_meant) {
-        Some(kind) => kind,
-        None => session.custom_kinds()?.into_iter().find(is_meant).ok_or_else(not_found)?,
-    };
+    let kind = kind_at(session, &target)?;
     let subresource = path::subresource(&target.subresource).ok_or_else(not_found)?;
 
     let route = Route {

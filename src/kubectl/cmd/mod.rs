@@ -30,6 +30,7 @@ pub(crate) mod last_applied;
 pub(crate) mod logs;
 pub(crate) mod patch;
 pub(crate) mod port_forward;
+pub(crate) mod process;
 pub(crate) mod record;
 pub(crate) mod replace;
 pub(crate) mod rolling_update;

@@ -1,5 +1,5 @@
-//! `kubectl port-forward`. The in-process kubectl has no local ports, so it validates the command
-//! and suggests alternatives.
+//! `kubectl port-forward`. Without a machine there are no local ports, so it then validates the
+//! command and suggests alternatives.
 //!
 //! Source of the checks: `kubectl/pkg/cmd/portforward/portforward.go`.
 
@@ -15,13 +15,12 @@ use crate::session::Session;
 
 flags! {
     pub(crate) struct PortForwardFlags {
-        args: Args,
-        _address: Ignored<List>,
+        pub(super) args: Args,
+        pub(super) address: List,
         _pod_running_timeout: Ignored<Option<SimDuration>>,
     }
 }
 
-/// Always fails: with kubectl's error if the command is invalid, otherwise with the alternatives.
 pub(crate) fn run(session: &mut Session<'_>, flags: &PortForwardFlags) -> Result<(), Failure> {
     let [arg, port, ..] = &flags.args[..] else {
         return Err(Failure::usage(
@@ -42,6 +41,10 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &PortForwardFlags) -> Result
             pod.phase()
         );
         return Err(Failure::client(message));
+    }
+
+    if session.is_process() {
+        return super::process::port_forward::run(session, flags, &object, &pod);
     }
 
     let remote = port.rsplit(':').next().unwrap_or_default();

@@ -5,10 +5,12 @@
 use serde_json::json;
 
 use podlab_apiserver::{Body, Verb};
+use podlab_engine::SimDuration;
 use podlab_model::Meta;
 use podlab_printers::manifest as printed;
 
 use super::apply::with_last_applied;
+use super::process;
 use crate::failure::Failure;
 use crate::flags::{Text, flags};
 use crate::json::text_at;
@@ -18,25 +20,36 @@ use crate::session::{Session, into_object};
 
 flags! {
     pub(crate) struct ReplaceFlags {
-        files: FileFlags,
-        output: OutputFlag,
-        dry_run: DryRunFlag,
-        validate: ValidateFlag,
-        save_config: bool,
-        force: bool,
+        pub(super) files: FileFlags,
+        pub(super) output: OutputFlag,
+        pub(super) dry_run: DryRunFlag,
+        pub(super) validate: ValidateFlag,
+        pub(super) save_config: bool,
+        pub(super) force: bool,
+        pub(super) grace_period: Option<i64>,
+        pub(super) timeout: Option<SimDuration>,
+        pub(super) cascade: Text => "background",
+        pub(super) wait: bool,
+        field_manager: Text,
         subresource: Text,
     }
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &ReplaceFlags) -> Result<(), Failure> {
-    if !flags.files.are_given() {
-        return Err(Failure::usage("replace", "Must specify --filename to replace"));
-    }
-    if flags.force {
-        return Err(Failure::not_modelled("replace --force"));
+    if session.is_process() {
+        process::replace::validate(flags)?;
+    } else {
+        validate_without_process(flags)?;
     }
     if flags.subresource.is_given() {
         return Err(Failure::not_modelled("replace --subresource"));
+    }
+
+    if let Some(manager) = flags.field_manager.non_empty() {
+        session.set_field_manager(manager);
+    }
+    if flags.force {
+        return process::replace::force(session, flags);
     }
 
     let (manifests, mut failures) = flags.files.manifests(session, None)?;
@@ -45,6 +58,26 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ReplaceFlags) -> Result<(),
             .map_err(|failure| failure.with_source("replacing", &manifest.source))
     })?;
     Failure::aggregate(failures)
+}
+
+/// Lines with these flags have failed in saved attempts, and must go on failing.
+fn validate_without_process(flags: &ReplaceFlags) -> Result<(), Failure> {
+    if !flags.files.are_given() {
+        return Err(Failure::usage("replace", "Must specify --filename to replace"));
+    }
+
+    let refused = [
+        ("force", flags.force),
+        ("grace-period", flags.grace_period.is_some()),
+        ("timeout", flags.timeout.is_some()),
+        ("cascade", flags.cascade.is_given()),
+        ("wait", flags.wait),
+        ("field-manager", flags.field_manager.is_given()),
+    ];
+    match refused.into_iter().find(|(_, is_given)| *is_given) {
+        Some((name, _)) => Err(Failure::not_modelled(&format!("replace --{name}"))),
+        None => Ok(()),
+    }
 }
 
 fn replace(

@@ -12,8 +12,10 @@ use podlab_model::{Kind, ObjectKey, Pod, yaml};
 use super::attach::TerminalFlags;
 use super::create::{self, CreateFlags};
 use super::debug;
+use super::process::run::Attachment;
+use crate::commands::warn_ignored;
 use crate::failure::Failure;
-use crate::flags::{Args, Ignored, List, Text, flags};
+use crate::flags::{Args, List, Text, flags};
 use crate::journal::Arrival;
 use crate::json::text_at;
 use crate::output;
@@ -41,11 +43,14 @@ flags! {
         leave_stdin_open: bool,
         quiet: bool as 'q',
         create: CreateFlags,
-        _pod_running_timeout: Ignored<Option<SimDuration>>,
+        pod_running_timeout: Option<SimDuration>,
     }
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &RunFlags) -> Result<(), Failure> {
+    if flags.pod_running_timeout.is_some() && !session.is_process() {
+        warn_ignored(session, "pod-running-timeout");
+    }
     if !flags.image.is_given() {
         return Err(Failure::client("required flag(s) \"image\" not set"));
     }
@@ -88,27 +93,16 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &RunFlags) -> Result<(), Fai
         pod = apply_overrides(&pod, text, flags.override_type.get().unwrap_or("merge"))?;
     }
 
+    if attaches && session.is_process() {
+        return run_in_process(session, flags, name, pod);
+    }
     if attaches {
         return run_attached(session, flags, pod);
     }
     // The Pod is created before the Service but printed after it.
     let created = create::create_object(session, &flags.create, Kind::Pod, pod, None)?;
     if flags.expose {
-        let port = parse_int(flags.port.or_empty())?;
-        let mut service = json!({
-            "apiVersion": "v1", "kind": "Service", "metadata": {"name": name},
-            "spec": {
-                "ports": [{"port": port, "protocol": "TCP", "targetPort": port}],
-                "selector": {"run": name},
-            },
-        });
-        // `--labels` replaces the Pod's label `run`, so the Service has to select by them.
-        if let Some(labels) = flags.labels.non_empty() {
-            let labels = parse_pairs(labels, "label")?;
-            service["metadata"]["labels"] = labels.clone();
-            service["spec"]["selector"] = labels;
-        }
-        create::submit(session, &flags.create, Kind::Service, service, None)?;
+        expose(session, flags, name)?;
     }
 
     output::print_changed(
@@ -119,6 +113,57 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &RunFlags) -> Result<(), Fai
         "created",
         flags.create.dry_run.parse()?,
     )
+}
+
+fn expose(session: &mut Session<'_>, flags: &RunFlags, name: &str) -> Result<(), Failure> {
+    let port = parse_int(flags.port.or_empty())?;
+    let mut service = json!({
+        "apiVersion": "v1", "kind": "Service", "metadata": {"name": name},
+        "spec": {
+            "ports": [{"port": port, "protocol": "TCP", "targetPort": port}],
+            "selector": {"run": name},
+        },
+    });
+    // `--labels` replaces the Pod's label `run`, so the Service has to select by them.
+    if let Some(labels) = flags.labels.non_empty() {
+        let labels = parse_pairs(labels, "label")?;
+        service["metadata"]["labels"] = labels.clone();
+        service["spec"]["selector"] = labels;
+    }
+    create::submit(session, &flags.create, Kind::Service, service, None)?;
+    if session.is_process() && flags.create.output.get() == Some("yaml") {
+        session.line("---");
+    }
+    Ok(())
+}
+
+fn run_in_process(
+    session: &mut Session<'_>,
+    flags: &RunFlags,
+    name: &str,
+    pod: Value,
+) -> Result<(), Failure> {
+    let pod = create::create_object(session, &flags.create, Kind::Pod, pod, None)?;
+    let key = ObjectKey::new(Kind::Pod, session.namespace(), text_at(&pod, "/metadata/name"));
+
+    // The real kubectl attaches even if the Service cannot be created, and says nothing of it.
+    let is_exposed = flags.expose && expose(session, flags, name).is_ok();
+    let service = is_exposed.then(|| ObjectKey::new(Kind::Service, session.namespace(), name));
+
+    let has_ended: Option<fn(&Pod) -> bool> = match flags.restart.get() {
+        _ if flags.leave_stdin_open => None,
+        Some("Never") => Some(|pod| pod.is_terminal()),
+        Some("OnFailure") => Some(|pod| pod.phase() == "Succeeded"),
+        _ => None,
+    };
+    let created = std::iter::once(key.clone()).chain(service);
+    let attachment = Attachment {
+        terminal: TerminalFlags { stdin: flags.stdin, tty: flags.tty, quiet: flags.quiet },
+        timeout: flags.pod_running_timeout,
+        has_ended,
+        removed: created.filter(|_| flags.rm).collect(),
+    };
+    attachment.run(session, &key)
 }
 
 /// Creates the Pod and attaches to it; with `--rm`, deletes it afterwards.

@@ -62,8 +62,14 @@ pub(super) fn for_command(command: &CommandSpec) -> String {
     }
 
     text.push_str("\nOptions:\n");
-    let (modelled, others): (Vec<_>, Vec<_>) =
-        manual::flags(command).into_iter().partition(FlagHelp::is_modelled);
+    text.push_str(&options(manual::flags(command)));
+    text.push_str(&format!("\nUsage:\n  kubectl {} {} [options]\n", command.path, command.usage));
+    text
+}
+
+pub(crate) fn options(flags: Vec<FlagHelp>) -> String {
+    let mut text = String::new();
+    let (modelled, others): (Vec<_>, Vec<_>) = flags.into_iter().partition(FlagHelp::is_modelled);
     for FlagHelp { spec, value, description } in modelled {
         let name = spec.name;
         let shorthand = spec.shorthand.map_or_else(String::new, |letter| format!("-{letter}, "));
@@ -76,7 +82,5 @@ pub(super) fn for_command(command: &CommandSpec) -> String {
             others.iter().map(|flag| format!("--{}", flag.spec.name)).collect();
         text.push_str(&format!("\nNot modelled by podlab: {}\n", names.join(", ")));
     }
-
-    text.push_str(&format!("\nUsage:\n  kubectl {} {} [options]\n", command.path, command.usage));
     text
 }

@@ -1,6 +1,6 @@
 //! The examples of commands and the meaning of their flags, from `assets/kubectl-help.txt`.
 
-use super::global::NamespaceFlag;
+use super::global::{GlobalFlags, NamespaceFlag};
 use super::{CommandSpec, find};
 use crate::flags::{FlagSet, FlagSpec};
 
@@ -28,7 +28,7 @@ impl FlagHelp {
 }
 
 /// Both columns of the lines in the sections of a command.
-fn entries(command: &CommandSpec) -> Vec<(&'static str, &'static str)> {
+fn entries(command: &str) -> Vec<(&'static str, &'static str)> {
     let mut entries = Vec::new();
     let mut applies = false;
     for line in TEXT.lines() {
@@ -44,16 +44,22 @@ fn entries(command: &CommandSpec) -> Vec<(&'static str, &'static str)> {
 }
 
 /// A section is for a command, for a group with all its subcommands, or for `*`.
-fn covers(path: &str, command: &CommandSpec) -> bool {
-    path == "*" || format!("{} ", command.path).starts_with(&format!("{path} "))
+fn covers(path: &str, command: &str) -> bool {
+    path == "*" || format!("{command} ").starts_with(&format!("{path} "))
 }
 
 pub(crate) fn flags(command: &CommandSpec) -> Vec<FlagHelp> {
-    let entries = entries(command);
+    let entries = entries(command.path);
     let mut specs = (command.flags)();
     NamespaceFlag::declare_all(&mut specs);
 
     specs.into_iter().map(|spec| flag_help(spec, &entries)).collect()
+}
+
+/// The flags of every command, which the section `[global]` describes.
+pub(crate) fn global_flags() -> Vec<FlagHelp> {
+    let entries = entries("global");
+    GlobalFlags::specs().into_iter().map(|spec| flag_help(spec, &entries)).collect()
 }
 
 fn flag_help(spec: FlagSpec, entries: &[(&'static str, &'static str)]) -> FlagHelp {
@@ -72,7 +78,7 @@ fn flag_help(spec: FlagSpec, entries: &[(&'static str, &'static str)]) -> FlagHe
 /// Command lines without `kubectl`, and what they do.
 pub(super) fn examples(command: &CommandSpec) -> Vec<(&'static str, &'static str)> {
     let mut examples = Vec::new();
-    for (line, purpose) in entries(command) {
+    for (line, purpose) in entries(command.path) {
         let Some(line) = line.strip_prefix("$ ") else { continue };
 
         // The section of a group has the examples of all its subcommands.
@@ -103,6 +109,13 @@ mod tests {
             missing.extend(flags.map(|flag| format!("{} --{}", command.path, flag.spec.name)));
         }
         assert_eq!(missing, [""; 0], "add these to assets/kubectl-help.txt");
+    }
+
+    #[test]
+    fn every_global_flag_has_a_description() {
+        for flag in global_flags().into_iter().filter(FlagHelp::is_modelled) {
+            assert!(!flag.description.is_empty(), "--{}", flag.spec.name);
+        }
     }
 
     #[test]

@@ -7,6 +7,7 @@ use std::fmt::Display;
 use podlab_engine::Sort;
 use podlab_model::suggest::edit_distance;
 
+use super::cmd::process::{complete, plugin};
 use super::failure::Failure;
 use super::flags::{FlagSet, FlagSpec, Flags};
 use super::session::Session;
@@ -14,8 +15,9 @@ use super::words;
 
 mod create_table;
 pub(crate) mod global;
-mod help;
+pub(crate) mod help;
 pub(crate) mod manual;
+mod process_table;
 mod table;
 
 pub use crate::compat::commands::*;
@@ -73,12 +75,26 @@ use command;
 
 /// All runnable commands, in the order of `kubectl --help`.
 pub(crate) fn all_commands() -> impl Iterator<Item = &'static CommandSpec> {
-    create_table::COMMANDS.iter().chain(table::COMMANDS)
+    create_table::COMMANDS.iter().chain(table::COMMANDS).chain(process_table::COMMANDS)
 }
 
 /// Commands of kubectl that podlab does not have.
-const NOT_MODELLED: &[&str] =
-    &["alpha", "certificate", "completion", "kuberc", "options", "plugin", "proxy"];
+const NOT_MODELLED: &[&str] = &["alpha", "certificate", "kuberc"];
+
+/// The verbs whose field manager is `kubectl-VERB`. Source: their calls of `AddFieldManagerFlagVar`.
+const NAMED_MANAGERS: &[&str] = &[
+    "annotate",
+    "autoscale",
+    "edit",
+    "expose",
+    "label",
+    "patch",
+    "replace",
+    "rollout",
+    "run",
+    "set",
+    "taint",
+];
 
 /// Flags with which no command changes anything.
 const HARMLESS_FLAGS: &[&str] = &["-h", "--help", "--dry-run=client", "--dry-run=server"];
@@ -87,6 +103,7 @@ const READ_ONLY_COMMANDS: &[&str] = &[
     "api-resources",
     "api-versions",
     "cluster-info",
+    "completion",
     "describe",
     "diff",
     "events",
@@ -95,6 +112,7 @@ const READ_ONLY_COMMANDS: &[&str] = &[
     "help",
     "kustomize",
     "logs",
+    "options",
     "top",
     "version",
     "wait",
@@ -107,6 +125,10 @@ pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
         return crate::ssh::run(&words, session);
     }
 
+    if session.is_process() && words.first().is_some_and(|word| complete::is_request(word)) {
+        return complete::run(session, &words);
+    }
+
     let (path, rest) = split_command_path(&words);
     let Some(first) = path.first() else {
         session.out(&help::overview());
@@ -116,13 +138,40 @@ pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
         session.out(&help::for_path(&path[1..].join(" ")));
         return Ok(());
     }
-    if NOT_MODELLED.contains(&first.as_str()) {
+    if NOT_MODELLED.contains(&first.as_str()) || needs_process(first) && !session.is_process() {
         return Err(Failure::not_modelled(&format!("kubectl {first}")));
     }
 
-    let Some((command, depth)) = find(&path) else { return report_unknown_command(session, &path) };
+    let Some((command, depth)) = find(&path) else {
+        let may_be_plugin = session.is_process() && names().all(|name| name != first);
+        return match may_be_plugin.then(|| plugin::run(session, &words)).transpose()?.flatten() {
+            Some(code) => Err(Failure::Exit(code)),
+            None => report_unknown_command(session, &path),
+        };
+    };
+
     let words: Vec<String> = path[depth..].iter().cloned().chain(rest).collect();
-    let flags = command.parse_flags(&words)?;
+    match run_command(session, command, &words) {
+        // For `diff`, the exit code 1 means that there are differences.
+        Err(failure) if session.is_process() && command.path == "diff" => match failure {
+            Failure::Exit(_) => Err(failure),
+            _ => Err(session.fail_with_code(&failure, 2)),
+        },
+        result => result,
+    }
+}
+
+/// Whether the commands with this first word exist only on a machine.
+pub(crate) fn needs_process(name: &str) -> bool {
+    process_table::COMMANDS.iter().any(|command| command.path.split(' ').next() == Some(name))
+}
+
+fn run_command(
+    session: &mut Session<'_>,
+    command: &CommandSpec,
+    words: &[String],
+) -> Result<(), Failure> {
+    let flags = command.parse_flags(words)?;
 
     // A command may have a flag with the name of a global one, such as `create rolebinding --user`.
     let global = GlobalFlags::from_parsed(&flags.without(&(command.flags)()));
@@ -136,8 +185,18 @@ pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
         warn_ignored(session, flag.name);
     }
 
+    let verb = command.path.split(' ').next().unwrap_or_default();
+    if session.is_process() && NAMED_MANAGERS.contains(&verb) {
+        session.set_field_manager(&format!("kubectl-{verb}"));
+    }
+
     let flags = super::output::with_template_inline(flags, session.workspace())?;
     (command.run)(session, &flags)
+}
+
+/// Gives the session the credentials and the namespace of a line that is not run.
+pub(crate) fn apply_global_flags(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
+    global::apply(session, &GlobalFlags::from_parsed(flags))
 }
 
 /// Says that a flag has no effect here, although it has one in the real kubectl.
@@ -147,10 +206,27 @@ pub(crate) fn warn_ignored(session: &mut Session<'_>, flag: impl Display) {
 
 /// The command and the flags of a valid line.
 pub(crate) fn parse(line: &str) -> Option<(&'static CommandSpec, Flags)> {
-    let (path, rest) = split_command_path(&words::split(line).ok()?);
+    let words = words::split(line).ok()?;
+    match &words[..] {
+        // A request for completions stands for the line so far, whose last flag may lack its value.
+        [request, finished @ .., _] if complete::is_request(request) => {
+            parse_words(finished).or_else(|| parse_words(finished.split_last()?.1))
+        }
+        words => parse_words(words),
+    }
+}
+
+fn parse_words(words: &[String]) -> Option<(&'static CommandSpec, Flags)> {
+    let (path, rest) = split_command_path(words);
     let (command, depth) = find(&path)?;
     let flags = command.parse_flags(&[&path[depth..], &rest].concat()).ok()?;
     Some((command, flags))
+}
+
+/// Whether the line comes from the Tab key, and not from the user.
+#[must_use]
+pub fn is_completion(line: &str) -> bool {
+    line.trim_start_matches("kubectl ").split(' ').next().is_some_and(complete::is_request)
 }
 
 /// Whether the line only looks at the cluster.
@@ -173,7 +249,7 @@ pub fn is_read_only(line: &str) -> bool {
 
 /// Splits into the words before the command's first flag, and the rest, which includes flags that
 /// precede the command.
-fn split_command_path(words: &[String]) -> (Vec<String>, Vec<String>) {
+pub(crate) fn split_command_path(words: &[String]) -> (Vec<String>, Vec<String>) {
     let mut path = Vec::new();
     let mut flags = Vec::new();
     let mut words = words.iter();

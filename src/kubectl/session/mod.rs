@@ -3,6 +3,7 @@
 
 mod by_key;
 mod loops;
+mod system;
 #[cfg(test)]
 mod tests;
 
@@ -44,6 +45,8 @@ pub struct Session<'r> {
     loops: usize,
     /// Whether requests ask for `managedFields`.
     managed_fields: bool,
+    /// That of every write for which the verb names none.
+    field_manager: Option<Arc<str>>,
     /// Whether a reply has been missing. From then on this run has no effect, so that a verb which
     /// takes [`Failure::Suspended`] for an error neither prints nor sends anything because of it.
     is_suspended: bool,
@@ -71,6 +74,7 @@ impl<'r> Session<'r> {
             loop_start: 0,
             loops: 0,
             managed_fields: false,
+            field_manager: None,
             is_suspended: false,
         }
     }
@@ -206,6 +210,9 @@ impl<'r> Session<'r> {
         let mut request =
             Request::new(&self.credentials.user, &USER_AGENT.into(), verb, kind, namespace);
         request.options.managed_fields = self.managed_fields;
+        if matches!(verb, Verb::Create | Verb::Update | Verb::Patch) {
+            request.options.field_manager.clone_from(&self.field_manager);
+        }
         request.bearer.clone_from(&self.credentials.bearer);
         request.impersonate.clone_from(&self.credentials.impersonate);
         request
@@ -289,7 +296,8 @@ impl<'r> Session<'r> {
     }
 
     /// Replaces the journal entries since [`Session::restore_checkpoint`] with `state`, so that
-    /// long watches stay cheap to replay. No step may have been issued in between.
+    /// long watches stay cheap to replay. The handles of steps that were issued in between are lost
+    /// unless `state` holds them.
     pub fn save_checkpoint<S: Clone + Send + Sync + 'static>(&mut self, state: &S) {
         if self.is_suspended {
             return;

@@ -100,7 +100,7 @@ impl Console {
             Step::Write { file, text } => drop(self.files.insert(file, text.into())),
             Step::Document { id, .. } => replies
                 .push_back(Reply::Document { id, body: Err(crate::cmd::get_raw::not_found()) }),
-            Step::Cancel { .. } | Step::Ssh { .. } => {}
+            Step::Cancel { .. } | Step::Ssh { .. } | Step::System { .. } => {}
             Step::Edit { text } => {
                 let edited = self.editor.pop_front().map(|edit| edit(&text));
                 replies.push_back(Reply::Edited(edited));

@@ -142,6 +142,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &FromFileFlags) -> Result<()
             value = with_last_applied(&value);
         }
         if dry_run != DryRun::Client {
+            clear_resource_version(session, &mut value);
             let mut request = session.request(Verb::Create, manifest.kind, &manifest.namespace);
             request.options.dry_run = dry_run == DryRun::Server;
             request.options.field_validation = validation;
@@ -234,8 +235,10 @@ pub(crate) fn create_object(
     let mut request = session.request(Verb::Create, kind, &namespace);
     request.options.dry_run = dry_run == DryRun::Server;
     request.options.field_validation = flags.validate.parse()?;
+    // `run` and `expose` may have a field manager of their own.
+    let default = request.options.field_manager.take().unwrap_or_else(|| FIELD_MANAGER.into());
     request.options.field_manager =
-        Some(flags.field_manager.non_empty().unwrap_or(FIELD_MANAGER).into());
+        Some(flags.field_manager.non_empty().map_or(default, Into::into));
 
     let response = match (session.call(request.body(Body::Manifest(value))), error_prefix) {
         (Ok(response), _) => response,
@@ -247,8 +250,18 @@ pub(crate) fn create_object(
     into_object(response).map(|object| printed::value(&object))
 }
 
+/// The server refuses to create an object that has one, as those from `get -o yaml` do.
+/// Source: `resource.Helper.CreateWithOptions`.
+pub(super) fn clear_resource_version(session: &Session<'_>, value: &mut Value) {
+    if let Some(metadata) = value.get_mut("metadata").and_then(Value::as_object_mut)
+        && session.is_process()
+    {
+        metadata.remove("resourceVersion");
+    }
+}
+
 /// A file or `--overrides` can put anything where kubectl adds a namespace or an annotation.
-fn check_shape(value: &Value) -> Result<(), Failure> {
+pub(super) fn check_shape(value: &Value) -> Result<(), Failure> {
     let metadata = &value["metadata"];
     if value.is_object() && (metadata.is_object() || metadata.is_null()) {
         return Ok(());

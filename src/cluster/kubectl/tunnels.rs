@@ -1,0 +1,154 @@
+//! Carries the requests of `kubectl port-forward` and of the `proxy` subresource into Pods, for a
+//! kubectl that runs on a machine.
+
+use std::net::{IpAddr, Ipv4Addr};
+
+use podlab_engine::{CauseId, SortedMap};
+use podlab_kubectl::Reply;
+use podlab_kubectl::connection::FromServer;
+use podlab_kubectl::system::{Answer, Destination, Tunnel, TunnelError};
+use podlab_machine::cri::{HttpRequest, Message, SandboxId, SocketId, SocketOutcome};
+use podlab_model::{Kind, Meta, ObjectKey, Pod};
+
+use crate::channels::Peer;
+use crate::external::streams::refused_text;
+use crate::index::{ControlPlaneIndex, NodeIndex};
+use crate::networking::hop::Origin;
+use crate::nodes::hardware::control_plane_address;
+use crate::proxy_backend::{self, Backend};
+use crate::state::Cluster;
+
+/// What stands in [`Origin::Forward`] in place of the call of an external client.
+pub(crate) const CALL: u64 = u64::MAX;
+
+/// The requests that wait for their Pods.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Tunnels {
+    open: SortedMap<u32, OpenTunnel>,
+    last_number: u32,
+}
+
+#[derive(Clone, Debug)]
+struct OpenTunnel {
+    peer: Peer,
+    /// The process's own number for it.
+    id: u64,
+    node: NodeIndex,
+    socket: SocketId,
+    /// What the process is told if nobody listens.
+    if_refused: TunnelError,
+}
+
+/// Where a request enters its Pod.
+struct Entrance {
+    node: NodeIndex,
+    sandbox: SandboxId,
+    port: u16,
+    /// The client's address, as the Pod sees it.
+    from: IpAddr,
+    if_refused: TunnelError,
+}
+
+impl Cluster {
+    pub(crate) fn open_tunnel(&mut self, peer: Peer, id: u64, tunnel: Tunnel, cause: CauseId) {
+        let Entrance { node, sandbox, port, from, if_refused } = match self.entrance(&tunnel) {
+            Ok(entrance) => entrance,
+            Err(error) => return self.answer_tunnel(peer, id, Answer::TunnelFailed(error)),
+        };
+
+        let tunnels = &mut self.kubectl.tunnels;
+        tunnels.last_number = tunnels.last_number.wrapping_add(1);
+        let connection = tunnels.last_number;
+
+        let request = HttpRequest { port, from: Some(from), ..tunnel.request };
+        let entry = &mut self.nodes[node];
+        let socket = entry.machine.http_request(self.now, sandbox, request, cause);
+        entry.sockets.insert(socket, Origin::Forward { call: CALL, connection, port });
+
+        tunnels.open.insert(connection, OpenTunnel { peer, id, node, socket, if_refused });
+        self.machines().wake(node);
+    }
+
+    pub(crate) fn on_tunnel_done(&mut self, connection: u32, outcome: SocketOutcome) {
+        let Some(tunnel) = self.kubectl.tunnels.open.remove(&connection) else { return };
+        let answer = match outcome {
+            SocketOutcome::Answered(response) => Answer::Response(response),
+            SocketOutcome::Refused | SocketOutcome::Unreachable => {
+                Answer::TunnelFailed(tunnel.if_refused)
+            }
+            SocketOutcome::Connected | SocketOutcome::Reset => {
+                Answer::TunnelFailed(TunnelError::Closed)
+            }
+        };
+        self.answer_tunnel(tunnel.peer, tunnel.id, answer);
+    }
+
+    /// Drops the requests of a process that has gone.
+    pub(crate) fn close_tunnels(&mut self, peer: Peer) {
+        let open = &mut self.kubectl.tunnels.open;
+        let own = open.values().filter(|tunnel| tunnel.peer == peer);
+        let sockets: Vec<_> = own.map(|tunnel| (tunnel.node, tunnel.socket)).collect();
+        open.retain(|_, tunnel| tunnel.peer != peer);
+
+        for (node, socket) in sockets {
+            self.nodes[node].sockets.remove(&socket);
+            self.nodes[node].machine.close_socket(self.now, socket);
+            self.machines().wake(node);
+        }
+    }
+
+    fn answer_tunnel(&mut self, peer: Peer, id: u64, answer: Answer) {
+        self.send_to(peer, Message::new(FromServer::Reply(Reply::System { id, answer })));
+    }
+
+    fn entrance(&self, tunnel: &Tunnel) -> Result<Entrance, TunnelError> {
+        match &tunnel.destination {
+            Destination::Pod { key, uid } => {
+                let port = tunnel.request.port;
+                let (node, sandbox) = self.sandbox_of(key, Some(uid))?.ok_or_else(|| {
+                    // Source: containerd's `internal/cri/server/sandbox_portforward.go`. It names
+                    // the sandbox, which podlab has forgotten by then.
+                    TunnelError::Runtime(format!(
+                        "error forwarding port {port} to pod {uid}, uid : failed to find sandbox \
+                         {uid:?} in store: not found"
+                    ))
+                })?;
+
+                let if_refused = TunnelError::Runtime(refused_text(port, &sandbox.to_string()));
+                Ok(Entrance { node, sandbox, port, from: Ipv4Addr::LOCALHOST.into(), if_refused })
+            }
+            Destination::Proxy { credentials, path } => {
+                let method = &tunnel.request.method;
+                let backend = proxy_backend::authorize(self, credentials, method, path)
+                    .and_then(|()| proxy_backend::resolve(self, path));
+                self.proxy_entrance(&backend.map_err(TunnelError::Rejected)?)
+            }
+        }
+    }
+
+    fn proxy_entrance(&self, backend: &Backend) -> Result<Entrance, TunnelError> {
+        let if_refused = TunnelError::Rejected(backend.refused());
+        let key = ObjectKey::new(Kind::Pod, backend.namespace.as_str(), backend.pod.as_str());
+        let Ok(Some((node, sandbox))) = self.sandbox_of(&key, None) else { return Err(if_refused) };
+
+        let from = control_plane_address(ControlPlaneIndex(0));
+        Ok(Entrance { node, sandbox, port: backend.port, from, if_refused })
+    }
+
+    /// `None` if the Pod has no sandbox, or is gone.
+    fn sandbox_of(
+        &self,
+        key: &ObjectKey,
+        uid: Option<&str>,
+    ) -> Result<Option<(NodeIndex, SandboxId)>, TunnelError> {
+        let object = self.object(key).filter(|object| uid.is_none_or(|uid| object.uid() == uid));
+        let Some(pod) = object.as_ref().and_then(|object| object.get::<Pod>()) else {
+            return Ok(None);
+        };
+
+        let node = self.nodes.find(pod.node_name()).filter(|node| self.is_kubelet_reachable(*node));
+        let node = node.ok_or(TunnelError::Lost)?;
+        let sandbox = self.nodes[node].kubelet.forward(&key.namespace, &key.name);
+        Ok(sandbox.ok().map(|sandbox| (node, sandbox)))
+    }
+}

@@ -1,0 +1,60 @@
+//! The pipes that a command line names as files: `-f -`, `/dev/stdin` and `<(…)`.
+//!
+//! They are read before the command starts. No other command touches its standard input until it
+//! needs it, so a loop that reads lines keeps them.
+
+use podlab_guest_common::stdio::LineReader;
+use podlab_kubectl::{commands, workspace};
+use podlab_machine::guest::{GuestContext, Step};
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Inputs {
+    unread: Vec<(String, LineReader)>,
+    contents: Vec<(String, Vec<u8>)>,
+}
+
+impl Inputs {
+    pub(crate) fn named_in(line: &str) -> Self {
+        let mut inputs = Self::default();
+        if commands::is_completion(line) {
+            return inputs;
+        }
+
+        for (path, _) in workspace::named_paths(line) {
+            if let Some(number) = descriptor_of(&path)
+                && inputs.unread.iter().all(|(known, _)| *known != path)
+            {
+                inputs.unread.push((path, LineReader::from_fd(number)));
+            }
+        }
+        inputs
+    }
+
+    /// Only standard input, as `-`.
+    pub(crate) fn standard_if(is_read: bool) -> Self {
+        let unread = is_read.then(|| ("-".to_owned(), LineReader::default()));
+        Self { unread: unread.into_iter().collect(), contents: Vec::new() }
+    }
+
+    /// An error says what to wait for.
+    pub(crate) fn read(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<(), Step> {
+        while let Some((path, reader)) = self.unread.last_mut() {
+            let bytes = reader.read_to_end(ctx.host, ctx.kernel)?;
+            self.contents.push((std::mem::take(path), bytes));
+            self.unread.pop();
+        }
+        Ok(())
+    }
+
+    pub(crate) fn take(&mut self, path: &str) -> Option<Vec<u8>> {
+        let index = self.contents.iter().position(|(known, _)| known == path)?;
+        Some(self.contents.remove(index).1)
+    }
+}
+
+fn descriptor_of(path: &str) -> Option<i32> {
+    if matches!(path, "-" | "/dev/stdin") {
+        return Some(0);
+    }
+    path.strip_prefix("/dev/fd/").or(path.strip_prefix("/proc/self/fd/"))?.parse().ok()
+}

@@ -1,0 +1,96 @@
+//! Which requests `kubectl proxy` passes on.
+//!
+//! Source: `kubectl/pkg/proxy/proxy_server.go`, `FilterServer`.
+
+use std::sync::Arc;
+
+use regex::Regex;
+
+use podlab_machine::cri::HttpRequest;
+use podlab_machine::http;
+
+use crate::failure::Failure;
+use crate::flags::{Text, flags};
+use crate::session::Session;
+
+const ACCEPTED_HOSTS: &str = r"^localhost$,^127\.0\.0\.1$,^\[::1\]$";
+const ACCEPTED_PATHS: &str = "^.*";
+const REJECTED_PATHS: &str = "^/api/.*/pods/.*/exec,^/api/.*/pods/.*/attach";
+const REJECTED_METHODS: &str = "^$";
+
+flags! {
+    pub(super) struct FilterFlags {
+        accept_hosts: Text,
+        accept_paths: Text,
+        reject_paths: Text,
+        reject_methods: Text,
+        disable_filter: bool,
+    }
+}
+
+#[derive(Clone)]
+pub(super) enum Filter {
+    Disabled,
+    Enabled(Arc<Rules>),
+}
+
+pub(super) struct Rules {
+    accepted_hosts: Patterns,
+    accepted_paths: Patterns,
+    rejected_paths: Patterns,
+    rejected_methods: Patterns,
+}
+
+impl Filter {
+    pub(super) fn new(session: &mut Session<'_>, flags: &FilterFlags) -> Result<Self, Failure> {
+        if flags.disable_filter {
+            session.warn(
+                "Request filter disabled, your proxy is vulnerable to XSRF attacks, please be \
+                 cautious",
+            );
+            return Ok(Self::Disabled);
+        }
+
+        let rules = Rules {
+            accepted_hosts: Patterns::parse(&flags.accept_hosts, ACCEPTED_HOSTS)?,
+            accepted_paths: Patterns::parse(&flags.accept_paths, ACCEPTED_PATHS)?,
+            rejected_paths: Patterns::parse(&flags.reject_paths, REJECTED_PATHS)?,
+            rejected_methods: Patterns::parse(&flags.reject_methods, REJECTED_METHODS)?,
+        };
+        Ok(Self::Enabled(rules.into()))
+    }
+
+    pub(super) fn accepts(&self, request: &HttpRequest) -> bool {
+        let Self::Enabled(rules) = self else { return true };
+        let (path, _) = http::split_target(&request.path);
+
+        // A header from the client's command line comes after the client's own.
+        let header = request.headers.iter().rfind(|(name, _)| name.eq_ignore_ascii_case("host"));
+        let place = header.map_or("", |(_, value)| value.trim());
+        let host = place.rsplit_once(':').map_or(place, |(host, _)| host);
+
+        !rules.rejected_paths.matches(path)
+            && !rules.rejected_methods.matches(&request.method)
+            && rules.accepted_paths.matches(path)
+            && rules.accepted_hosts.matches(host)
+    }
+}
+
+struct Patterns(Vec<Regex>);
+
+impl Patterns {
+    /// Regular expressions with commas between them.
+    fn parse(flag: &Text, default: &str) -> Result<Self, Failure> {
+        let text = flag.get().unwrap_or(default);
+        let patterns = text.split(',').filter(|_| !text.is_empty()).map(|pattern| {
+            Regex::new(pattern).map_err(|_| {
+                Failure::Plain(format!("Error compiling re: error parsing regexp: `{pattern}`"))
+            })
+        });
+        patterns.collect::<Result<_, _>>().map(Self)
+    }
+
+    fn matches(&self, text: &str) -> bool {
+        self.0.iter().any(|pattern| pattern.is_match(text))
+    }
+}

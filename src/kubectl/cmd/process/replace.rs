@@ -1,0 +1,116 @@
+//! `kubectl replace --force`: deletes the objects, waits until they are gone, and creates them.
+//!
+//! Source: `kubectl/pkg/cmd/replace/replace.go`, `forceReplace`.
+
+use podlab_apiserver::{Body, DeleteOptions, Reason, Verb};
+use podlab_engine::SimDuration;
+use podlab_model::ObjectKey;
+use podlab_printers::manifest as printed;
+
+use crate::cmd::apply::{LAST_APPLIED, with_last_applied};
+use crate::cmd::replace::ReplaceFlags;
+use crate::cmd::{create, delete};
+use crate::failure::Failure;
+use crate::output::{self, DryRun};
+use crate::session::{Session, into_object};
+
+/// How long the objects may take to go, without `--timeout`.
+const TIMEOUT: SimDuration = SimDuration::from_secs(5 * 60);
+const POLL_PERIOD: SimDuration = SimDuration::from_secs(1);
+
+pub(crate) fn validate(flags: &ReplaceFlags) -> Result<(), Failure> {
+    let message = if !flags.files.are_given() {
+        "must specify one of -f and -k"
+    } else if flags.force && flags.dry_run.parse()? != DryRun::None {
+        "--dry-run can not be used when --force is set"
+    } else if !flags.force && flags.grace_period.is_some_and(|seconds| seconds >= 0) {
+        "--grace-period must have --force specified"
+    } else if !flags.force && timeout(flags).is_some() {
+        "--timeout must have --force specified"
+    } else {
+        return Ok(());
+    };
+    Err(Failure::client(message))
+}
+
+pub(crate) fn force(session: &mut Session<'_>, flags: &ReplaceFlags) -> Result<(), Failure> {
+    let format = flags.output.format()?;
+    let validation = flags.validate.parse()?;
+    let grace_period = flags.grace_period.filter(|seconds| *seconds >= 0);
+    let options = DeleteOptions {
+        // Unlike `delete --force`, it never skips the grace period.
+        grace_period_seconds: grace_period.map(|seconds| seconds.max(1)),
+        propagation: delete::propagation(&flags.cascade)?,
+        ..DeleteOptions::default()
+    };
+
+    let (manifests, mut failures) = flags.files.manifests(session, None)?;
+    if manifests.is_empty() && failures.is_empty() {
+        return Err(Failure::client("no objects passed to replace"));
+    }
+
+    session.each(&manifests, &mut failures, |session, manifest| {
+        let key = manifest.key();
+        match session.write(Verb::Delete, &key, Body::Delete(options.clone()), false) {
+            Ok(_) => {
+                session.line(&delete::deleted_line(flags.output.get(), &key, None, DryRun::None))
+            }
+            Err(failure) if failure.is(Reason::NotFound) => {}
+            Err(failure) => return Err(failure.with_source("deleting", &manifest.source)),
+        }
+        Ok(())
+    })?;
+    Failure::aggregate(std::mem::take(&mut failures))?;
+
+    let waits_by_watch = flags.wait || flags.grace_period == Some(0);
+    session.try_each(&manifests, |session, manifest| {
+        let key = manifest.key();
+        if waits_by_watch {
+            let deadline = session.deadline(timeout(flags));
+            delete::wait_deleted(session, &key, "", deadline)?;
+        }
+        poll_until_gone(session, &key, timeout(flags).unwrap_or(TIMEOUT))
+    })?;
+
+    session.each(&manifests, &mut failures, |session, manifest| {
+        let mut value = manifest.value.clone();
+        if flags.save_config || value["metadata"]["annotations"].get(LAST_APPLIED).is_some() {
+            create::check_shape(&value)?;
+            value = with_last_applied(&value);
+        }
+        create::clear_resource_version(session, &mut value);
+
+        let mut request = session.request(Verb::Create, manifest.kind, &manifest.namespace);
+        request.options.field_validation = validation;
+        let created = into_object(session.call(request.body(Body::Manifest(value)))?)?;
+        let value = printed::value(&created);
+        output::print_changed(session, &format, manifest.kind, &value, "replaced", DryRun::None)
+    })?;
+    Failure::aggregate(failures)
+}
+
+fn timeout(flags: &ReplaceFlags) -> Option<SimDuration> {
+    flags.timeout.filter(|timeout| *timeout != SimDuration::ZERO)
+}
+
+/// It asks for the name and not for the UID, so it waits in vain if a controller is quicker.
+fn poll_until_gone(
+    session: &mut Session<'_>,
+    key: &ObjectKey,
+    timeout: SimDuration,
+) -> Result<(), Failure> {
+    let start = session.now();
+    session.restore_checkpoint::<()>();
+
+    loop {
+        match session.get(key) {
+            Err(failure) if failure.is(Reason::NotFound) => return Ok(()),
+            Err(failure) => return Err(failure),
+            Ok(_) if session.now().since(start) >= timeout => {
+                return Err(Failure::client("context deadline exceeded"));
+            }
+            Ok(_) => session.sleep(POLL_PERIOD)?,
+        }
+        session.save_checkpoint(&());
+    }
+}
