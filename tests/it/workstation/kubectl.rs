@@ -158,3 +158,17 @@ fn completions_follow_the_namespace_of_the_line() {
     :4
     "#);
 }
+
+#[test]
+fn diff_finds_nothing_after_apply() {
+    let script = r#"
+        kubectl create configmap a --dry-run=client -o yaml > a.yaml
+        kubectl apply -f a.yaml && kubectl diff -f a.yaml; echo "exit $?"
+        echo 'data: {key: value}' >> a.yaml
+        kubectl diff -f a.yaml > /dev/null; echo "exit $?""#;
+    insta::assert_snapshot!(sh(&mut cluster(), script), @r#"
+    configmap/a created
+    exit 0
+    exit 1
+    "#);
+}

@@ -19,9 +19,6 @@ const ATTEMPTS: usize = 3;
 const RETRY_PAUSE: SimDuration = SimDuration::from_secs(1);
 const REDIRECTS_MAX: usize = 10;
 
-const NO_INTERNET: &str = "podlab: this machine has no internet; put the manifest into a file, \
-    for example with `cat > FILE` and a paste";
-
 /// The file, as a workspace would hold it.
 pub(crate) fn fetch(session: &mut Session<'_>, url: &str) -> Result<Arc<str>, Failure> {
     let mut result = follow_redirects(session, url);
@@ -33,16 +30,12 @@ pub(crate) fn fetch(session: &mut Session<'_>, url: &str) -> Result<Arc<str>, Fa
         result = follow_redirects(session, url);
     }
 
-    match result {
-        Ok(HttpResponse { status: 200, body, .. }) => Ok(file_content::hold(body.to_vec()).into()),
-        Ok(HttpResponse { status, .. }) => Err(Failure::client(format!(
+    match result? {
+        HttpResponse { status: 200, body, .. } => Ok(file_content::hold(body.to_vec()).into()),
+        HttpResponse { status, .. } => Err(Failure::client(format!(
             "unable to read URL {url:?}, server reported {status} {}, status code={status}",
             http::reason_phrase(status)
         ))),
-        Err(failure) if failure.message().ends_with("no such host") => {
-            Err(Failure::Plain(failure.stderr_text() + NO_INTERNET))
-        }
-        Err(failure) => Err(failure),
     }
 }
 

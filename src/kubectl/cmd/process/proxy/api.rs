@@ -2,12 +2,15 @@
 
 use std::sync::Arc;
 
+use serde_json::{Value, json};
+
 use podlab_apiserver::endpoints::accept::{Accept, Encoding};
 use podlab_apiserver::endpoints::path::{self, ResourcePath};
 use podlab_apiserver::endpoints::query::Query;
 use podlab_apiserver::endpoints::rendering::Rendering;
 use podlab_apiserver::endpoints::route::Route;
 use podlab_apiserver::{Body, Payload, Reason, Status, Verb};
+use podlab_engine::Sort;
 use podlab_machine::cri::{HttpRequest, HttpResponse};
 use podlab_machine::http;
 use podlab_model::json_text;
@@ -16,11 +19,15 @@ use super::{page_not_found, plain_error};
 use crate::cmd::get_raw;
 use crate::failure::Failure;
 use crate::journal::{Arrival, Handle};
+use crate::json::text_at;
 use crate::session::Session;
 use crate::system::{Answer, Destination, SystemCall, Tunnel, TunnelError};
 
 /// Headers that concern only the connection to the proxy.
 const HOP_HEADERS: [&str; 4] = ["authorization", "connection", "host", "upgrade"];
+
+const FIXED_PATHS: [&str; 8] =
+    ["/api", "/api/v1", "/apis", "/apis/", "/healthz", "/livez", "/readyz", "/version"];
 
 pub(super) enum Progress {
     Done(HttpResponse),
@@ -140,7 +147,7 @@ fn resource(
     // A simulated connection carries one response, so only a log that ends can be served.
     let is_whole_log = matches!(&built.body, Body::Log(options) if !options.follow);
     if verb == Verb::Watch || subresource.is_stream() && !is_whole_log {
-        return Err(Failure::not_modelled("a watch or stream through kubectl proxy"));
+        return Err(not_served("a watch or stream"));
     }
     Ok(Progress::Sent(session.send(built), Awaited::Api { accept, rendering, verb }))
 }
@@ -155,7 +162,10 @@ fn document(
         return Ok(plain_error(405, "405: Method Not Allowed"));
     }
 
-    let body = match session.document(&request.path) {
+    let (path, _) = http::split_target(&request.path);
+    let body = if path == "/" { index(session) } else { session.document(&request.path) };
+    let body = match body {
+        Err(Failure::Client(_)) => return Err(not_served(path)),
         Err(failure) if failure.is(Reason::NotFound) => return Ok(page_not_found()),
         body => body?,
     };
@@ -167,6 +177,26 @@ fn document(
     let indents = is_compact && encoding == Encoding::IndentedJson;
     let body = if indents { json_text::indent(body.trim_end()) } else { body };
     Ok(response(200, "application/json", body.as_bytes()))
+}
+
+/// The paths that are served. Source: `apiserver/pkg/server/routes/index.go`.
+fn index(session: &mut Session<'_>) -> Result<String, Failure> {
+    let discovery: Value = serde_json::from_str(&session.document("/apis")?).unwrap_or_default();
+
+    let mut paths = FIXED_PATHS.map(str::to_owned).to_vec();
+    for group in discovery["groups"].as_array().into_iter().flatten() {
+        let versions = group["versions"].as_array().into_iter().flatten();
+        paths.push(format!("/apis/{}", text_at(group, "/name")));
+        paths
+            .extend(versions.map(|version| format!("/apis/{}", text_at(version, "/groupVersion"))));
+    }
+
+    paths.stable_sort();
+    Ok(json_text::indent(&json!({"paths": paths}).to_string()))
+}
+
+fn not_served(what: &str) -> Failure {
+    Failure::Plain(format!("podlab: {what} is not modelled through kubectl proxy"))
 }
 
 impl Awaited {
@@ -211,8 +241,7 @@ fn error_response(failure: &Failure, encoding: Encoding) -> HttpResponse {
             let content_type = Accept { encoding, ..Accept::default() }.content_type();
             response(status.code, content_type, encoding.encode(&status.to_value()).as_bytes())
         }
-        // All that the proxy itself refuses is not modelled.
-        other => plain_error(501, &format!("podlab: {}", other.message())),
+        other => plain_error(501, &other.message()),
     }
 }
 
