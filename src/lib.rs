@@ -29,6 +29,7 @@
 //! | [`etcd`] | keys, revisions, transactions, leases, and the Raft group that replicates them |
 //! | [`printers`] | objects to table rows and `describe` text |
 //! | `gotemplate` | Go's `text/template`, for kubectl and helm |
+//! | `terminal` | an xterm as a value: what a terminal of the workstation shows, and the commands run in it |
 //! | [`apiserver`] | the Kubernetes API; the only client of etcd |
 //! | [`client`] | what every component holds: informer, work queue, recorder, lease lock |
 //! | [`machine`] | the computer under the kubelet: kernel, files, images, container runtime; it knows no program |

@@ -287,7 +287,9 @@ impl Lesson {
     pub fn apply_input(&mut self, input: &Input, now: SimTime) {
         if let Some(act) = LessonAction::of_input(input) {
             self.act(act, now);
-        } else if matches!(input, Input::AtTerminal { .. } | Input::Fault(_)) {
+        } else if matches!(input, Input::AtTerminal { .. } | Input::Fault(_))
+            || matches!(input, Input::Keys { bytes, .. } if bytes.contains(&b'\r'))
+        {
             self.has_just_answered = false;
         }
     }

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use podlab_apiserver::Verb;
 use podlab_cluster::Input;
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, Sort};
 use podlab_scenario::{GoalState, Language, Lesson};
 
 use super::attempt::{Attempt, ClassRecord, scenario_hash};
@@ -185,9 +185,20 @@ fn add_actions(goals: &mut [GoalGrade], session: &Session) {
     }
 
     let mut typed = Vec::new();
+    let mut lines = Vec::new();
     for entry in session.learner_inputs() {
-        if let Some(goal) = goal_of_step(goals, next_goal_step(lesson, entry.at)) {
-            goal.commands.extend(commands(&entry.input, &mut typed));
+        lines.extend(commands(&entry.input, &mut typed).into_iter().map(|line| (entry.at, line)));
+    }
+    for (terminal, command) in session.shell_commands() {
+        lines.push((command.started_at, command.line.to_string()));
+        let replies = terminal.replies(command).into_iter();
+        lines.extend(replies.map(|(at, line)| (at, format!("$ {line}"))));
+    }
+
+    lines.stable_sort_by_key(|(at, _)| *at);
+    for (at, line) in lines {
+        if let Some(goal) = goal_of_step(goals, next_goal_step(lesson, at)) {
+            goal.commands.push(line);
         }
     }
 }

@@ -7,7 +7,7 @@
 //! **Invariants.** A session is `(scenario, seed, journal)`: opening the same three again gives the
 //! same history. Viewing the past changes nothing; rewinding truncates the journal.
 //!
-//! Reading order: [`session`], `note`, `time_travel`, [`checkpoints`], [`pace`], [`attempt`],
+//! Reading order: [`session`], `note`, `terminal`, `time_travel`, [`checkpoints`], [`pace`], [`attempt`],
 //! [`grade`]; measurements: [`time_series`], [`usage`], [`releases`]; then [`progress`].
 
 pub mod attempt;
@@ -25,6 +25,7 @@ pub mod releases;
 mod reload;
 pub mod script;
 pub mod session;
+mod terminal;
 pub mod time_series;
 mod time_travel;
 pub mod usage;
@@ -44,6 +45,7 @@ pub use podlab_cluster::trace::{
     Source as TraceSource, Target as TraceTarget, Trace as RequestTrace, TraceHop, Waypoint,
 };
 pub use podlab_cluster::view::ComponentState;
+pub use podlab_cluster::workstation;
 pub use podlab_cluster::{
     Cluster, ComponentName, ControlPlaneNode, ExceededLimit, Fault, Input, MachineNetwork,
     NameServerState,

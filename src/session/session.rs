@@ -16,10 +16,10 @@ use super::releases::ReleaseHistory;
 use super::usage::UsageHistory;
 
 /// While time is paused, a command still runs for up to this long, so that it can answer.
-const PAUSED_COMMAND_TIME_MAX: SimDuration = SimDuration::from_secs(2);
+pub(super) const PAUSED_COMMAND_TIME_MAX: SimDuration = SimDuration::from_secs(2);
 /// While time is paused, a key typed into a shell of a container is followed by this much simulated
 /// time.
-const PAUSED_KEY_TIME: SimDuration = SimDuration::from_millis(50);
+pub(super) const PAUSED_KEY_TIME: SimDuration = SimDuration::from_millis(50);
 const OBSERVE_INTERVAL: SimDuration = SimDuration::from_millis(100);
 
 /// The instants after `now`, up to `until`, at which the lesson is evaluated. They do not depend on
@@ -199,13 +199,22 @@ impl Session {
 
     /// The instants just before each action of the learner on the cluster, oldest first.
     pub fn learner_actions(&self) -> impl Iterator<Item = SimTime> {
-        let learner_actions = self.learner_inputs().filter(|entry| match &entry.input {
+        let mut line_began_at = None;
+        let instants = self.learner_inputs().filter_map(move |entry| match &entry.input {
+            // A line counts from its first key, so that a rewind leaves nothing of it at the prompt.
+            Input::Keys { bytes, .. } => {
+                line_began_at.get_or_insert(entry.at);
+                line_began_at.take_if(|_| bytes.contains(&b'\r'))
+            }
             // Keys in a container's shell count once per line.
-            Input::Typed { bytes, .. } => bytes.contains(&b'\r'),
-            Input::Note(_) => false,
-            _ => true,
+            Input::Typed { bytes, .. } => bytes.contains(&b'\r').then_some(entry.at),
+            Input::Note(_) | Input::TerminalSize { .. } => None,
+            _ => {
+                line_began_at = None;
+                Some(entry.at)
+            }
         });
-        learner_actions.map(|entry| entry.at.saturating_sub(SimDuration::from_micros(1)))
+        instants.map(|at| at.saturating_sub(SimDuration::from_micros(1)))
     }
 
     #[must_use]
@@ -369,7 +378,7 @@ impl Session {
     }
 
     /// While time stands still no regular evaluation comes, but a goal that is reached has to show.
-    fn observe_if_paused(&mut self) {
+    pub(super) fn observe_if_paused(&mut self) {
         if self.pace.is_paused() {
             self.submit(Note::Evaluate.to_input());
         }

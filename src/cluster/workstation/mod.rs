@@ -117,7 +117,7 @@ impl Workstation {
         }
 
         match session {
-            Session::Terminal(number) => self.on_terminal_event(number, event),
+            Session::Terminal(number) => self.on_terminal_event(number, event, now),
             Session::Script(number) => self.on_script_event(number, event, now),
         }
     }

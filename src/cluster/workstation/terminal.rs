@@ -11,14 +11,14 @@ use super::{Session, Workstation};
 /// Terminals are numbered from 0, below this. podlab's own limit.
 pub const TERMINALS_MAX: u8 = 9;
 
-const USUAL_SIZE: (u16, u16) = (80, 24);
+/// A new shell begins on an empty screen. The commands of the one before stay known.
+const CLEAR: &[u8] = b"\x1bc\x1b[3J";
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Terminal {
     /// `None` once its shell has exited.
     shell: Option<ExecId>,
-    size: (u16, u16),
-    output: Vec<u8>,
+    screen: podlab_terminal::Terminal,
 }
 
 impl Terminal {
@@ -28,9 +28,10 @@ impl Terminal {
         self.shell.is_some()
     }
 
+    /// What it shows, and the commands that were run in it.
     #[must_use]
-    pub fn output(&self) -> &[u8] {
-        &self.output
+    pub fn screen(&self) -> &podlab_terminal::Terminal {
+        &self.screen
     }
 }
 
@@ -41,8 +42,20 @@ impl Workstation {
         self.terminals.get(&number).map(|terminal| &**terminal)
     }
 
+    /// Whether a line was typed at a terminal that no program has read yet.
+    #[must_use]
+    pub fn has_unread_line(&self, number: u8) -> bool {
+        let shell = self.terminal(number).and_then(|terminal| terminal.shell);
+        shell.is_some_and(|shell| self.machine.sandboxes().any(|it| it.has_unread_line(shell)))
+    }
+
+    fn terminal_mut(&mut self, number: u8) -> &mut Terminal {
+        Arc::make_mut(self.terminals.entry(number).or_default())
+    }
+
     pub(super) fn type_keys(&mut self, number: u8, bytes: &[u8], now: SimTime) {
         if let Some(shell) = self.open_terminal(number, None, now) {
+            self.terminal_mut(number).screen.note_keys(now);
             self.machine_mut().write_stdin(now, shell, bytes, CauseId::NONE);
         }
     }
@@ -69,25 +82,25 @@ impl Workstation {
 
         let shell =
             running.unwrap_or_else(|| self.start(Session::Terminal(number), shell_command(), now));
-        let terminal = self.terminals.entry(number).or_insert_with(|| {
-            Arc::new(Terminal { shell: None, size: USUAL_SIZE, output: Vec::new() })
-        });
-        let terminal = Arc::make_mut(terminal);
-        terminal.shell = Some(shell);
-        terminal.size = new_size.unwrap_or(terminal.size);
+        let terminal = self.terminal_mut(number);
+        if terminal.shell.replace(shell).is_none() {
+            terminal.screen.write(CLEAR, now);
+        }
+        if let Some((columns, rows)) = new_size {
+            terminal.screen.resize(columns, rows);
+        }
 
-        let size = terminal.size;
+        let size = terminal.screen.size();
         self.machine_mut().resize(now, shell, size, CauseId::NONE);
         Some(shell)
     }
 
-    pub(super) fn on_terminal_event(&mut self, number: u8, event: MachineEventKind) {
-        let terminal = self.terminals.get_mut(&number).expect("a session has its terminal");
-        let terminal = Arc::make_mut(terminal);
+    pub(super) fn on_terminal_event(&mut self, number: u8, event: MachineEventKind, now: SimTime) {
+        let terminal = self.terminal_mut(number);
         match event {
-            MachineEventKind::ExecOutput { bytes, .. } => terminal.output.extend_from_slice(&bytes),
+            MachineEventKind::ExecOutput { bytes, .. } => terminal.screen.write(&bytes, now),
             MachineEventKind::ExecFailed { error, .. } => {
-                terminal.output.extend_from_slice(format!("podlab: {error}\r\n").as_bytes());
+                terminal.screen.write(format!("podlab: {error}\r\n").as_bytes(), now);
                 terminal.shell = None;
             }
             _ => terminal.shell = None,

@@ -249,6 +249,16 @@ impl Kernel<'_> {
     }
 }
 
+impl super::sandbox::Sandbox {
+    /// Whether a complete line waits in the terminal of this session.
+    #[must_use]
+    pub fn has_unread_line(&self, exec: ExecId) -> bool {
+        let owner = TerminalOwner::Exec(exec);
+        let terminal = self.terminals.values().find(|terminal| terminal.owner == owner);
+        terminal.is_some_and(|terminal| terminal.lines.iter().any(|line| line.len() > 1))
+    }
+}
+
 /// Source: the defaults of `VINTR` and `VQUIT` in termios(3).
 fn signal_key(byte: u8) -> Option<Signal> {
     match byte {

@@ -66,14 +66,26 @@ impl Attempt {
             .enumerate()
             .filter_map(|(index, entry)| Some((index, entry.input.as_ref()?)))
             .collect();
-        let suspects: Vec<usize> = inputs
-            .iter()
-            .take(crash.position.inputs)
-            .filter(|(_, input)| Note::of(input) != Some(Note::Evaluate))
-            .map(|(index, _)| *index)
-            // The last input has crashed before it was saved: its place is at the end.
-            .chain((crash.position.inputs > inputs.len()).then_some(self.entries.len()))
-            .collect();
+
+        // The keys of a line count as one input, or the line would wait at the prompt.
+        let mut suspects = Vec::new();
+        let mut is_within_line = false;
+        for (index, input) in inputs.iter().take(crash.position.inputs) {
+            let keys = match input {
+                Input::Keys { bytes, .. } => Some(bytes),
+                _ if Note::of(input) == Some(Note::Evaluate) => continue,
+                _ => None,
+            };
+            if !is_within_line || keys.is_none() {
+                suspects.push(*index);
+            }
+            is_within_line = keys.is_some_and(|bytes| !bytes.ends_with(b"\r"));
+        }
+
+        // The last input has crashed before it was saved: its place is at the end.
+        if crash.position.inputs > inputs.len() && !is_within_line {
+            suspects.push(self.entries.len());
+        }
 
         let count = 2_usize.saturating_pow(crash.repeats);
         let Some(&first_dropped) = suspects.get(suspects.len().saturating_sub(count)) else {

@@ -7,13 +7,14 @@ use serde_json::{Value, json};
 
 use podlab_apiserver::Verb;
 use podlab_cluster::{Cluster, Fault, Input};
-use podlab_engine::{SimTime, SortedMap, SortedSet};
+use podlab_engine::{SimTime, Sort, SortedMap, SortedSet};
 use podlab_kubectl::commands::is_read_only;
 use podlab_kubectl::words::{self, quoted};
 use podlab_model::patch::{Schema, merge_two_way, two_way};
 use podlab_model::{Kind, Meta, ObjectKey, Pod, well_known, yaml};
 use podlab_scenario::{Command, LessonAction, fault_syntax};
 
+use super::shell;
 use crate::session::Session;
 
 pub(super) struct Action {
@@ -42,10 +43,7 @@ pub(super) fn of(session: &Session) -> (Vec<Action>, Vec<String>) {
         .take_while(|entry| session.lesson.solved_at().is_none_or(|end| entry.at <= end))
     {
         let at = entry.at;
-        let step = steps
-            .iter()
-            .rposition(|step| step.began_at.is_some_and(|began| began <= at))
-            .unwrap_or(0);
+        let step = step_at(session, at);
         let mut add = |command| actions.push(Action { at, step, command, is_answer: false });
 
         match &entry.input {
@@ -100,15 +98,42 @@ pub(super) fn of(session: &Session) -> (Vec<Action>, Vec<String>) {
             _ => {}
         }
     }
+
+    for (terminal, command) in session.shell_commands() {
+        let at = command.started_at;
+        if session.lesson.solved_at().is_some_and(|end| at > end) {
+            break;
+        }
+
+        let step = step_at(session, at);
+        match shell::lines(&mut past, terminal, command) {
+            Some(lines) => actions.extend(lines.into_iter().map(|command| Action {
+                at,
+                step,
+                command,
+                is_answer: false,
+            })),
+            None => _ = omitted.insert(format!("what was typed into `{}`", command.line)),
+        }
+    }
+
+    actions.stable_sort_by_key(|action| action.at);
     (actions, omitted.into_iter().collect())
+}
+
+fn step_at(session: &Session, at: SimTime) -> usize {
+    let mut steps = session.lesson.steps().iter();
+    steps.rposition(|step| step.began_at.is_some_and(|began| began <= at)).unwrap_or(0)
 }
 
 /// A command that fails halfway has reported what it did before its error.
 fn was_refused(session: &Session, invocation: u64) -> bool {
     let outcome = session.cluster.outcome_of(invocation);
-    outcome.is_some_and(|(code, output)| {
-        code == 1 && ["error", "Error", "The "].iter().any(|start| output.starts_with(start))
-    })
+    outcome.is_some_and(|(code, output)| code == 1 && is_refusal(output))
+}
+
+pub(super) fn is_refusal(output: &str) -> bool {
+    ["error", "Error", "The "].iter().any(|start| output.starts_with(start))
 }
 
 /// `cluster` is as it was when the command began.
@@ -136,26 +161,29 @@ fn kubectl(session: &Session, cluster: &Cluster, number: u64, line: &str) -> Opt
         vec![words::split(line).ok()?]
     };
 
+    Some(lines.iter().map(|words| portable_command(words, cluster)).collect())
+}
+
+/// The command with these arguments of kubectl, or with these words of `ssh`.
+pub(super) fn portable_command(words: &[String], cluster: &Cluster) -> String {
     let pods = cluster.all::<Pod>();
-    let mut commands = Vec::new();
-    for words in &lines {
-        let words: Vec<String> = words.iter().map(|word| portable_word(word, &pods)).collect();
-        commands.push(Command::Kubectl(words.join(" ")).to_string());
-    }
-    Some(commands)
+    let words: Vec<String> = words.iter().map(|word| portable_word(word, &pods)).collect();
+    Command::Kubectl(words.join(" ")).to_string()
 }
 
 /// A quoted word, with `$(pod SELECTOR)` in place of a Pod's name that depends on the seed.
 fn portable_word(word: &str, pods: &[Arc<Pod>]) -> String {
     let pod =
         pods.iter().find(|pod| word.split(['/', ':']).any(|part| part == pod.metadata.name()));
-    let Some((pod, selector)) = pod.and_then(|pod| Some((pod, selector_of(pod)?))) else {
-        return quoted(word);
-    };
+    pod.map_or_else(|| quoted(word), |pod| without_name_of(pod, &quoted(word)))
+}
 
+/// A text with `$(pod SELECTOR)` in place of this Pod's name, if that depends on the seed.
+pub(super) fn without_name_of(pod: &Pod, text: &str) -> String {
+    let Some(selector) = selector_of(pod) else { return text.to_owned() };
     let reference = format!("{}/{selector}", pod.metadata.namespace());
     let placeholder = format!("$(pod {})", reference.trim_start_matches("default/"));
-    quoted(word).replace(pod.metadata.name(), &placeholder)
+    text.replace(pod.metadata.name(), &placeholder)
 }
 
 /// `kubectl patch` for the text that `kubectl edit` saved; `None` if it is invalid or changes
@@ -174,7 +202,13 @@ fn as_patch(cluster: &Cluster, text: &str) -> Option<(ObjectKey, Vec<String>)> {
         meta["name"].as_str()?,
     );
 
-    let [before, after] = [cluster.object(&key)?.to_value(), edited].map(|mut object| {
+    Some((key.clone(), patch_to(cluster, &key, edited)?))
+}
+
+/// The arguments of the `kubectl patch` that turns an object into `edited`.
+pub(super) fn patch_to(cluster: &Cluster, key: &ObjectKey, edited: Value) -> Option<Vec<String>> {
+    let kind = key.kind;
+    let [before, after] = [cluster.object(key)?.to_value(), edited].map(|mut object| {
         // These change by themselves, and must not end up in the patch.
         object["status"] = Value::Null;
         for field in ["resourceVersion", "managedFields"] {
@@ -196,12 +230,12 @@ fn as_patch(cluster: &Cluster, text: &str) -> Option<(ObjectKey, Vec<String>)> {
         two_way(&before, &after, Schema::for_kind(kind.name())).ok()?
     };
     words.extend(["-p".to_owned(), patch.to_string()]);
-    (patch != json!({})).then_some((key, words))
+    (patch != json!({})).then_some(words)
 }
 
 /// `exec -it POD -- sh` or `ssh NODE`, with its keys as a script; `None` for other programs, and
 /// for keys like tab and up.
-fn with_script(mut words: Vec<String>, keys: &[u8]) -> Option<Vec<String>> {
+pub(super) fn with_script(mut words: Vec<String>, keys: &[u8]) -> Option<Vec<String>> {
     let mut script = String::new();
     for key in String::from_utf8_lossy(keys).chars() {
         match key {

@@ -1,8 +1,10 @@
 //! Turns what was done in a session into the commands of a solution.
 //!
-//! Reading order: this file (order and waiting), `actions` (one input as a command).
+//! Reading order: this file (order and waiting), `actions` (one input as a command), `shell`
+//! (a command of the workstation).
 
 mod actions;
+mod shell;
 
 use std::sync::Arc;
 

@@ -1,0 +1,93 @@
+//! A command that was entered at the workstation's shell as lines of a solution.
+
+use podlab_cluster::Cluster;
+use podlab_engine::SimDuration;
+use podlab_kubectl::commands::is_read_only;
+use podlab_kubectl::completion::complete;
+use podlab_kubectl::words;
+use podlab_model::{Kind, ObjectKey, Pod};
+use podlab_terminal::{Command, Terminal};
+
+use super::actions::{is_refusal, patch_to, portable_command, with_script, without_name_of};
+use crate::session::Session;
+
+const EDITORS: [&str; 3] = ["vi", "vim", "nano"];
+/// Programs that leave nothing behind, unless their output is redirected.
+const READERS: [&str; 12] =
+    ["ls", "cat", "less", "watch", "clear", "history", "exit", "pwd", "grep", "head", "tail", "jq"];
+/// The status of a command that bash has not found.
+const NOT_FOUND: u8 = 127;
+
+/// `None` if no line can express what was typed into the command. `past` is a copy of the session,
+/// to look back with.
+pub(super) fn lines(
+    past: &mut Session,
+    terminal: &Terminal,
+    command: &Command,
+) -> Option<Vec<String>> {
+    let output = terminal.output(command);
+    let status = command.ending.and_then(|ending| ending.status);
+    let was_refused = status == Some(NOT_FOUND) || status == Some(1) && is_refusal(&output);
+    if was_refused && !command.has_got_keys || only_reads(&command.line) {
+        return Some(Vec::new());
+    }
+
+    past.look_at(command.ending.map_or(past.present(), |ending| ending.at));
+    let after = past.cluster().clone();
+    // Pod names are random, so they are looked up as they were at that instant.
+    past.look_at(command.started_at.saturating_sub(SimDuration::from_micros(1)));
+    let before = past.cluster();
+
+    let words = words::split(without_kubectl(&command.line)).unwrap_or_default();
+    let replies: String =
+        terminal.replies(command).into_iter().map(|(_, line)| line + "\n").collect();
+    match words.first().map_or("", String::as_str) {
+        program if EDITORS.contains(&program) => {
+            let name = words.last()?;
+            let text = String::from_utf8(after.workstation().read_file(name)?.to_vec()).ok()?;
+            Some(vec![format!("write {name}\n{text}")])
+        }
+        "edit" => {
+            let edited = output.lines().filter_map(|line| line.strip_suffix(" edited"));
+            edited.map(|object| patch(object, &words, before, &after)).collect()
+        }
+        _ if !replies.is_empty() => {
+            Some(vec![portable_command(&with_script(words, replies.as_bytes())?, before)])
+        }
+        _ => {
+            let pods = before.all::<Pod>();
+            let line = command.line.to_string();
+            Some(vec![pods.iter().fold(line, |line, pod| without_name_of(pod, &line))])
+        }
+    }
+}
+
+fn without_kubectl(line: &str) -> &str {
+    line.strip_prefix("kubectl ").or(line.strip_prefix("k ")).unwrap_or(line)
+}
+
+fn only_reads(line: &str) -> bool {
+    !line.contains(['>', ';', '&', '\n']) && line.split('|').map(str::trim).all(is_reader)
+}
+
+fn is_reader(stage: &str) -> bool {
+    let arguments = without_kubectl(stage);
+    let first = arguments.split(' ').next().unwrap_or_default();
+    let verbs = complete(first, first.len(), "", &|_, _| Vec::new());
+    let is_kubectl = arguments != stage || verbs.iter().any(|verb| verb == first);
+    if is_kubectl { is_read_only(arguments) } else { READERS.contains(&first) }
+}
+
+/// `object` is as kubectl reports it: `deployment.apps/web`.
+fn patch(object: &str, words: &[String], before: &Cluster, after: &Cluster) -> Option<String> {
+    let (kind, name) = object.split_once('/')?;
+    let kind = Kind::from_word(kind.split('.').next()?)?;
+    let named = words.windows(2).find(|pair| pair[0] == "-n" || pair[0] == "--namespace");
+    let namespace = named.map_or(before.namespace(), |pair| &pair[1]);
+
+    let key = ObjectKey::new(kind, if kind.is_namespaced() { namespace } else { "" }, name);
+    let mut edited = after.object(&key)?.to_value();
+    edited["metadata"]["generation"] =
+        before.object(&key)?.to_value()["metadata"]["generation"].take();
+    Some(portable_command(&patch_to(before, &key, edited)?, before))
+}

@@ -1,0 +1,117 @@
+//! Typing at the terminals of the workstation.
+
+use std::sync::Arc;
+
+use podlab_cluster::Input;
+use podlab_cluster::workstation::{ScriptInput, TERMINALS_MAX};
+use podlab_engine::{SimDuration, Sort};
+use podlab_terminal::{Command, ShellState, Terminal};
+
+use super::session::{PAUSED_COMMAND_TIME_MAX, PAUSED_KEY_TIME, Session};
+
+const ENTER: u8 = b'\r';
+/// Ctrl-c, ctrl-d, ctrl-z and ctrl-\.
+const ENDING_KEYS: [u8; 4] = [0x03, 0x04, 0x1a, 0x1c];
+
+impl Session {
+    /// Sends keys, as an xterm encodes them, and ends the view of the past. If time is paused, a
+    /// command that they start or end runs on until it has answered.
+    pub fn type_keys(&mut self, terminal: u8, bytes: Vec<u8>) {
+        let written = self.screen(terminal).map(Terminal::written);
+        let was_full_screen = self.screen(terminal).is_some_and(Terminal::is_full_screen);
+        let ends_line = bytes.iter().any(|byte| *byte == ENTER || ENDING_KEYS.contains(byte));
+
+        self.submit(Input::Keys { terminal, bytes });
+        self.advance(self.present());
+        if !self.pace.is_paused() {
+            return;
+        }
+
+        // The echo of a program in a container or on a node takes time to arrive.
+        if self.screen(terminal).is_some_and(|screen| screen.running().is_some()) {
+            self.run_screen(terminal, PAUSED_KEY_TIME, &|screen| Some(screen.written()) != written);
+        }
+
+        // An editor may save with any key, and a goal may read the file.
+        let is_full_screen = self.screen(terminal).is_some_and(Terminal::is_full_screen);
+        if ends_line || was_full_screen && !is_full_screen {
+            self.run_until_answered(terminal);
+            self.observe_if_paused();
+        }
+    }
+
+    /// Gives a terminal a size, and opens it if it has no shell. Ends the view of the past.
+    pub fn resize_terminal(&mut self, terminal: u8, columns: u16, rows: u16) {
+        if self.cluster.workstation().terminal(0).is_none() {
+            self.bring_files();
+        }
+
+        let is_new = self.screen(terminal).is_none();
+        self.submit(Input::TerminalSize { terminal, columns, rows });
+        self.advance(self.present());
+
+        // Keys that came before the first prompt would be shown twice.
+        if is_new {
+            self.run_until_answered(terminal);
+        }
+    }
+
+    /// Runs until a terminal waits for keys, for two seconds at most.
+    pub fn run_until_answered(&mut self, terminal: u8) {
+        self.run_screen(terminal, PAUSED_COMMAND_TIME_MAX, &|screen| match screen.shell_state() {
+            ShellState::Prompt | ShellState::Continuation => true,
+            ShellState::Running => screen.is_full_screen() || screen.is_at_prompt_of_program(),
+            ShellState::Busy => false,
+        });
+    }
+
+    /// The commands of all terminals up to the present, oldest first.
+    pub(super) fn shell_commands(&self) -> Vec<(&Terminal, &Command)> {
+        let workstation = self.cluster.workstation();
+        let mut commands = Vec::new();
+        for terminal in (0..TERMINALS_MAX).filter_map(|number| workstation.terminal(number)) {
+            let screen = terminal.screen();
+            commands.extend(screen.commands().iter().map(|command| (screen, command)));
+        }
+        commands.stable_sort_by_key(|(_, command)| command.started_at);
+        commands
+    }
+
+    /// Copies to the workstation what the learner has written without it, as in an attempt of an
+    /// earlier version.
+    fn bring_files(&mut self) {
+        let files = Arc::clone(&self.files);
+        let scenario = Arc::clone(&self.scenario);
+        let changed = files.iter().filter(|(name, text)| scenario.files().get(*name) != Some(text));
+
+        // Other scripts are numbered from 0.
+        for (number, (name, text)) in (u64::from(u32::MAX)..).zip(changed) {
+            self.submit(Input::Script(ScriptInput {
+                number,
+                text: r#"cd; mkdir -p -- "$(dirname -- "$0")"; cat > "$0""#.to_owned(),
+                arguments: vec![name.clone()],
+                stdin: text.clone().into_bytes(),
+            }));
+        }
+    }
+
+    /// The present screen of a terminal that is open.
+    fn screen(&self, terminal: u8) -> Option<&Terminal> {
+        let terminal = self.cluster.workstation().terminal(terminal)?;
+        terminal.is_open().then(|| terminal.screen())
+    }
+
+    fn run_screen(
+        &mut self,
+        terminal: u8,
+        time_limit: SimDuration,
+        is_done: &dyn Fn(&Terminal) -> bool,
+    ) {
+        let end = self.present() + time_limit;
+        while self.screen(terminal).is_some_and(|screen| !is_done(screen))
+            && let Some(at) = self.cluster.next_at().filter(|at| *at <= end)
+        {
+            self.advance(at);
+        }
+    }
+}
