@@ -54,7 +54,18 @@ pub enum Action {
     /// Drop the other copy.
     DropBranch,
     View(View),
+    /// Open the shell's pane.
     Prompt,
+    /// Close that pane, also while a program has the key esc.
+    LeaveShell,
+    /// Open another terminal.
+    NewTab,
+    NextTab,
+    /// Give the shell the whole screen, or take it back.
+    WholeScreen,
+    /// The mouse wheel in the shell's pane, where up and down mean the history.
+    WheelUp,
+    WheelDown,
     /// Open the command line for the name of a kind or view.
     Command,
     /// Filter a list, or search a text.

@@ -81,6 +81,12 @@ impl<'a> ScreenContext<'a> {
         self.locale.text(id)
     }
 
+    /// Whether the keys go to a program like vim in the shell's pane.
+    pub(crate) fn is_beside_program(&self) -> bool {
+        self.front == ScreenName::Prompt
+            && self.active.is_some_and(ActiveSession::has_full_screen_program)
+    }
+
     /// The text `id` with its variables filled in.
     pub(crate) fn sentence(&self, id: &str, variables: &[(&'static str, &str)]) -> String {
         let variables: Vec<_> =

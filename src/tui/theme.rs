@@ -136,6 +136,48 @@ impl Theme {
         }
     }
 
+    /// The style of what a program has printed. Text without a colour has that of `meaning`.
+    pub(crate) fn printed(&self, printed: podlab_terminal::Style, meaning: Meaning) -> Style {
+        if printed == podlab_terminal::Style::default() {
+            return self.style(meaning);
+        }
+
+        let mut style = self.style(Meaning::Text);
+        if let Some(background) = printed.background {
+            style = match (self.of_palette(background), self.colour(NIGHT)) {
+                // The theme's colours are light, except for black.
+                (Some(colour), _) if background == 0 => style.bg(colour),
+                (Some(colour), Some(dark)) => style.bg(colour).fg(dark),
+                _ => style.add_modifier(Modifier::REVERSED),
+            };
+        }
+        style.fg = printed.foreground.and_then(|index| self.of_palette(index)).or(style.fg);
+
+        for (is_on, modifier) in [
+            (printed.is_bold, Modifier::BOLD),
+            (printed.is_dim, Modifier::DIM),
+            (printed.is_italic, Modifier::ITALIC),
+            (printed.is_underlined, Modifier::UNDERLINED),
+            (printed.is_reversed, Modifier::REVERSED),
+        ] {
+            style.add_modifier.set(modifier, is_on || style.add_modifier.contains(modifier));
+        }
+        style
+    }
+
+    /// A colour of xterm's palette. The first sixteen become the theme's.
+    fn of_palette(&self, index: u8) -> Option<Color> {
+        match index {
+            8 => self.colour(GREY),
+            ..16 => {
+                let shades = [NIGHT, RED, GREEN, YELLOW, BLUE, VIOLET, BLUE, INK];
+                self.colour(shades[usize::from(index % 8)])
+            }
+            _ => matches!(self.colours, Colours::True | Colours::Indexed)
+                .then_some(Color::Indexed(index)),
+        }
+    }
+
     fn foreground(&self, shade: Shade) -> Style {
         self.colour(shade).map_or(Style::new(), |colour| Style::new().fg(colour))
     }

@@ -92,11 +92,11 @@ export class TerminalView {
     this.#terminal.options.theme = { background, foreground, cursor: foreground, cursorAccent: background, selectionBackground, extendedAnsi };
   }
 
-  /** Copy, paste, zoom, reload, the function keys, and the way out of the terminal. */
+  /** Copy, paste, zoom, reload, the function keys but those of the shell, and the way out of the terminal. */
   #isForBrowser({ key, ctrlKey, altKey, shiftKey }) {
     const isCopy = key === "c" && this.#terminal.hasSelection();
     const isShortcut = ctrlKey && !altKey && (isCopy || /^[vV0=+-]$/.test(key));
-    return isShortcut || /^F\d+$/.test(key) || (shiftKey && key === "Tab");
+    return isShortcut || /^F(?![234]$)\d+$/.test(key) || (shiftKey && key === "Tab");
   }
 
   #click({ button, clientX, clientY }) {

@@ -31,12 +31,10 @@ fn single(character: char) -> Option<KeyEvent> {
         '\x1b' => KeyCode::Esc,
         '\x7f' => KeyCode::Backspace,
         '\x08' => return Some(DELETE_WORD),
-        // ctrl-a to ctrl-z are the letters' codes without their upper bits.
-        '\x01'..='\x1a' => {
-            return Some(KeyEvent::new(
-                KeyCode::Char(char::from(character as u8 | 0x60)),
-                KeyModifiers::CONTROL,
-            ));
+        // ctrl-a to ctrl-_ are the characters' codes without their upper bits.
+        '\x01'..='\x1f' => {
+            let letter = char::from(character as u8 | 0x40).to_ascii_lowercase();
+            return Some(KeyEvent::new(KeyCode::Char(letter), KeyModifiers::CONTROL));
         }
         _ if character.is_control() => return None,
         _ => KeyCode::Char(character),
@@ -56,6 +54,9 @@ fn control_sequence(sequence: &str) -> Option<KeyEvent> {
         (_, "D") => KeyCode::Left,
         (_, "H") => KeyCode::Home,
         (_, "F") => KeyCode::End,
+        (_, "Q") => KeyCode::Function(2),
+        (_, "R") => KeyCode::Function(3),
+        (_, "S") => KeyCode::Function(4),
         ("3", "~") => KeyCode::Delete,
         ("5", "~") => KeyCode::PageUp,
         ("6", "~") => KeyCode::PageDown,
@@ -86,6 +87,8 @@ mod tests {
             [KeyCode::Esc, KeyCode::Up, KeyCode::PageDown].map(plain)
         );
         assert_eq!(parse("\x1b[1;5D"), [KeyEvent::new(KeyCode::Left, KeyModifiers::CONTROL)]);
+        assert_eq!(parse("\x1d"), [KeyEvent::new(KeyCode::Char(']'), KeyModifiers::CONTROL)]);
+        assert_eq!(parse("\x1bOQ"), [plain(KeyCode::Function(2))]);
         assert_eq!(["\x17", "\x08", "\x1b\x7f"].map(parse).concat(), [DELETE_WORD; 3]);
         assert_eq!(["\x1b[15~", "\x1b[叢", "\x1b[1;0A", "\0"].map(parse).concat(), []);
     }

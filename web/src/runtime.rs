@@ -63,7 +63,10 @@ impl Runtime {
 
         // A hidden tab sends no ticks.
         self.app.sync_class(0);
-        self.app.refuse_shell_request();
+        match self.view {
+            Some(View::Terminal(_)) => self.app.redirect_shell_request(),
+            _ => self.app.refuse_shell_request(),
+        }
         self.app.go_home_if_over();
 
         match &mut self.view {

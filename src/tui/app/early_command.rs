@@ -1,18 +1,21 @@
 //! A command that is typed before the prompt is open. Its first letter acts as a key; when the next
 //! ones show that it began a command, that is undone and the prompt opens.
 
-use podlab_session::complete;
+use podlab_session::{Pace, Session, complete};
 
-use super::editing;
+use super::shell;
 use super::ui::Ui;
 use crate::action::{Action, View};
 use crate::event::{KeyCode, KeyEvent};
 use crate::guidance::completion::OWN_WORDS;
 use crate::keymap;
-use crate::screen::ui_command::UiCommand;
+use crate::screen::ScreenName;
 
 /// After a longer pause, two letters are two keys.
 const PAUSE_MAX_MICROS: u64 = 1_500_000;
+/// The programs of the workstation that commands often begin with, besides those of [`OWN_WORDS`].
+const PROGRAMS: [&str; 11] =
+    ["kubectl", "help", "helm", "vim", "nano", "curl", "echo", "export", "alias", "watch", "sudo"];
 
 #[derive(Default)]
 pub(super) struct EarlyCommand {
@@ -24,7 +27,8 @@ struct Candidate {
     letters: String,
     view: Option<View>,
     screens: usize,
-    invocation: Option<u64>,
+    /// If `k` and a space came before the letters: the pace that the space may have changed.
+    pace_before_alias: Option<Pace>,
     pause_micros: u64,
 }
 
@@ -44,11 +48,24 @@ impl EarlyCommand {
     pub(super) fn take_key(&mut self, ui: &mut Ui, key: &KeyEvent) -> bool {
         let candidate = self.candidate.take();
         let front = ui.stack.front().name();
+        if key.code == KeyCode::Char(' ') {
+            self.candidate = candidate.filter(|it| it.letters == "k").map(|candidate| Candidate {
+                letters: String::new(),
+                pace_before_alias: ui.session().map(Session::pace).copied(),
+                ..candidate
+            });
+            return false;
+        }
+
         let (KeyCode::Char(letter @ 'a'..='z'), false) = (key.code, key.modifiers.ctrl) else {
             return false;
         };
 
-        if let Some(mut candidate) = candidate {
+        let pace_before_alias = candidate
+            .as_ref()
+            .filter(|it| it.letters.is_empty())
+            .and_then(|it| it.pace_before_alias);
+        if let Some(mut candidate) = candidate.filter(|it| !it.letters.is_empty()) {
             candidate.letters.push(letter);
             candidate.pause_micros = 0;
             let words = first_words(&candidate.letters);
@@ -57,7 +74,7 @@ impl EarlyCommand {
             // only a whole word tells.
             if words.iter().any(|word| !front.takes_text() || *word == candidate.letters) {
                 candidate.undo_first_letter(ui);
-                ui.stack.open_prompt(&candidate.letters);
+                candidate.type_letters(ui);
                 return true;
             }
             self.candidate = (!words.is_empty()).then_some(candidate);
@@ -68,7 +85,7 @@ impl EarlyCommand {
                 letters: letter.into(),
                 view: ui.stack.view(),
                 screens: ui.stack.screens().len(),
-                invocation: ui.last_invocation(),
+                pace_before_alias,
                 pause_micros: 0,
             });
         }
@@ -78,13 +95,9 @@ impl EarlyCommand {
 
 impl Candidate {
     fn undo_first_letter(&self, ui: &mut Ui) {
-        // `e` starts `kubectl edit`.
-        if self.letters.starts_with('e') && ui.last_invocation() != self.invocation {
-            if ui.is_command_running() {
-                ui.execute(UiCommand::Interrupt);
-            } else {
-                editing::close(ui, None);
-            }
+        // `e` has started `kubectl edit`, and `s` has begun a line.
+        if ui.stack.front().name() == ScreenName::Prompt {
+            shell::take_back(ui);
         }
 
         ui.stack.truncate(self.screens);
@@ -96,12 +109,24 @@ impl Candidate {
             ui.dispatch(&Action::UndoMove);
         }
     }
+
+    fn type_letters(&self, ui: &mut Ui) {
+        let mut text = self.letters.clone();
+        if let (Some(pace), Some(session)) = (self.pace_before_alias, ui.session_mut()) {
+            *session.pace_mut() = pace;
+            text.insert_str(0, "k ");
+        }
+
+        if shell::open_for_typing(ui) {
+            shell::type_keys(ui, text.into_bytes());
+        }
+    }
 }
 
 /// The first words of commands that begin with `letters`.
 fn first_words(letters: &str) -> Vec<String> {
     let mut words = complete(letters, letters.len(), "", &|_, _| Vec::new());
-    let others = OWN_WORDS.into_iter().chain(["kubectl", "help"]);
+    let others = OWN_WORDS.into_iter().chain(PROGRAMS);
     words.extend(others.filter(|word| word.starts_with(letters)).map(str::to_owned));
     words
 }

@@ -5,7 +5,7 @@ use ratatui::layout::{Position, Rect};
 use ratatui::style::Modifier;
 use ratatui::widgets::{Clear, Widget};
 
-use super::layout::covered;
+use super::layout::{behind, covered};
 use super::ui::Ui;
 use crate::class::Role;
 use crate::guidance::assessment;
@@ -102,11 +102,7 @@ fn draw_screens(ui: &Ui, context: &ScreenContext<'_>, buffer: &mut Buffer) -> Op
     let first = screens.iter().rposition(|screen| covers_all(screen.cover(context), context.body));
     let first = first.unwrap_or(0);
 
-    // The screen behind a bottom pane gets the rows above it, so that both are visible.
-    let mut above = context.body;
-    if matches!(front_cover, Cover::Bottom(_)) {
-        above.height -= covered(context.body, front_cover).height;
-    }
+    let above = behind(context.body, ui.stack.front(), context);
 
     let mut cursor = None;
     for (place, screen) in screens.iter().enumerate().skip(first) {
@@ -117,7 +113,7 @@ fn draw_screens(ui: &Ui, context: &ScreenContext<'_>, buffer: &mut Buffer) -> Op
             continue;
         }
 
-        let area = covered(if is_bottom { context.body } else { above }, cover);
+        let area = covered(if is_bottom || place == front { context.body } else { above }, cover);
         let context = ScreenContext { body: area, is_front: place == front, ..*context };
         screen.draw(&context, area, buffer);
         cursor = screen.cursor(&context, area);

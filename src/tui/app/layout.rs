@@ -2,7 +2,8 @@
 
 use ratatui::layout::Rect;
 
-use crate::screen::{BESIDE_MIN, Cover, halves};
+use crate::screen::{BESIDE_MIN, Cover, Screen, ScreenName, halves};
+use crate::screen_context::ScreenContext;
 
 /// The rows that the screens keep, however long a message is.
 const BODY_ROWS_MIN: u16 = 4;
@@ -28,6 +29,18 @@ impl Layout {
 
         let body = Rect { y: area.y + top, height: height - message_rows, ..area };
         Self { body, message: Rect { y: body.bottom(), height: message_rows, ..area } }
+    }
+}
+
+/// The part of the body that is left for the screens behind the one in front.
+pub(super) fn behind(body: Rect, front: &dyn Screen, context: &ScreenContext<'_>) -> Rect {
+    match front.cover(context) {
+        cover @ Cover::Bottom(_) => {
+            Rect { height: body.height - covered(body, cover).height, ..body }
+        }
+        // The task has to be wrapped to the half that an editor leaves.
+        Cover::Beside if front.name() == ScreenName::Prompt => halves(body).0,
+        _ => body,
     }
 }
 

@@ -8,13 +8,15 @@
 //! | `notifier` | which message is shown, and what the user has been told |
 //! | `default_action` | what a key does if the screen in front has no use for it |
 //! | `burst` `early_command` | keys that turn out to be a paste, or a command for the prompt |
-//! | `editing` | carries a text to the editor and back |
-//! | `class_sync` `class_command` | follows the server of a class; carries out the class's menu |
+//! | `shell` | types into the workstation's terminals, and gives them their size |
+//! | `editing` | carries the text of an earlier version's `kubectl edit` to the editor and back |
+//! | `class` `class_sync` `class_command` | enters a class; follows its server; carries out the class's menu |
 //! | `layout` `frame` | where the bars and screens are; draws them |
 //! | [`author_pane`] | the parts of the goal, for the author of a lesson |
 
 pub mod author_pane;
 mod burst;
+mod class;
 mod class_command;
 mod class_sync;
 mod default_action;
@@ -24,6 +26,7 @@ mod frame;
 mod layout;
 mod notifier;
 mod screen_stack;
+mod shell;
 pub(crate) mod ui;
 
 use std::sync::Arc;
@@ -31,20 +34,18 @@ use std::sync::Arc;
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
-use podlab_classroom::seat_client::SeatClient;
-use podlab_classroom::teacher_client::TeacherClient;
 use podlab_scenario::{Language, Scenario};
 use podlab_session::attempt::{Attempt, AttemptStore};
 use podlab_session::{Progress, Session, SessionError};
 
 use crate::action::Action;
-use crate::class::{ClassLink, SaveSeat};
+use crate::class::ClassLink;
 use crate::event::{Event, KeyCode, KeyEvent};
 use crate::host_services::{ForegroundProcess, HostServices, NO_HOST};
 use crate::keymap;
 use crate::locale::Locale;
-use crate::screen::PastedKeys;
 use crate::screen::ui_command::UiCommand;
+use crate::screen::{PastedKeys, ScreenName};
 use crate::state::attempts::Opening;
 use crate::state::lesson_list::LessonList;
 use crate::state::loading::Loading;
@@ -88,6 +89,7 @@ impl App {
 
     pub fn on(&mut self, event: impl Into<Event>) {
         let is_loading = self.ui.loading.is_some();
+        let is_in_shell = self.ui.stack.front().name() == ScreenName::Prompt;
         match event.into() {
             Event::Resize(width, height) => self.ui.area = Rect::new(0, 0, width, height),
             // During a replay, esc and any ctrl key cancel it, and all other input is dropped.
@@ -99,6 +101,8 @@ impl App {
             Event::Key(key) => self.with_layout_seen(|app| app.key(&key)),
             Event::Paste(text) => self.ui.dispatch(&Action::Paste(text)),
             Event::Click { column, row } => self.with_layout_seen(|app| app.click(column, row)),
+            Event::ScrollUp if is_in_shell => self.ui.dispatch(&Action::WheelUp),
+            Event::ScrollDown if is_in_shell => self.ui.dispatch(&Action::WheelDown),
             Event::ScrollUp => self.ui.dispatch(&Action::Up),
             Event::ScrollDown => self.ui.dispatch(&Action::Down),
             Event::Ignored => return,
@@ -126,7 +130,7 @@ impl App {
         if self.early_command.is_pending() {
             PastedKeys::None
         } else {
-            self.ui.stack.front().pasted_keys()
+            shell::pasted_keys(&self.ui)
         }
     }
 
@@ -456,6 +460,15 @@ impl App {
         }
     }
 
+    /// For callers without a shell of the user's: the workstation's takes its place.
+    pub fn redirect_shell_request(&mut self) {
+        if self.take_shell_request() {
+            self.ui.dispatch(&Action::Prompt);
+            self.ui.is_dirty = true;
+            self.settle();
+        }
+    }
+
     /// Starts the user's shell, or shows why it cannot.
     pub fn start_shell(&mut self) -> Option<Box<dyn ForegroundProcess>> {
         let ui = &mut self.ui;
@@ -470,30 +483,5 @@ impl App {
                 None
             }
         }
-    }
-
-    // A class.
-
-    pub fn join_class(&mut self, client: SeatClient, save: SaveSeat) {
-        class_sync::enter(&mut self.ui, ClassLink::of_seat(client, save));
-    }
-
-    pub fn teach_class(&mut self, client: TeacherClient) {
-        class_sync::enter(&mut self.ui, ClassLink::of_teacher(client));
-    }
-
-    /// Records the session, takes the server's answers, follows them, and sends what is due.
-    pub fn sync_class(&mut self, wall_micros: u64) {
-        class_sync::sync(&mut self.ui, wall_micros);
-    }
-
-    /// Whether this is a seat with inputs that the server has not got yet.
-    #[must_use]
-    pub fn has_unsent_inputs(&self) -> bool {
-        self.ui
-            .class
-            .as_ref()
-            .and_then(ClassLink::seat)
-            .is_some_and(|seat| seat.has_unsent_inputs())
     }
 }

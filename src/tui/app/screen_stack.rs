@@ -60,9 +60,13 @@ impl ScreenStack {
         self.screens.push(screen);
     }
 
-    /// Opens the prompt with the beginning of a line.
+    /// Opens the shell's pane with the beginning of a line.
     pub(crate) fn open_prompt(&mut self, line: &str) {
         self.push(Box::new(screen::prompt::Prompt::new(line)));
+    }
+
+    pub(super) fn take_beginning(&mut self) -> Option<String> {
+        self.screens.last_mut()?.take_beginning()
     }
 
     pub(super) fn pop(&mut self) -> Option<Box<dyn Screen>> {

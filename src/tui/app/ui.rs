@@ -10,7 +10,7 @@ use podlab_session::{Fault, Session, SessionError};
 use super::layout::{Layout, covered};
 use super::notifier::Notifier;
 use super::screen_stack::{ScreenStack, home};
-use super::{Start, class_command, default_action, editing};
+use super::{Start, class_command, default_action, editing, shell};
 use crate::action::{Action, ClassCommand, TimeCommand, View};
 use crate::class::ClassLink;
 use crate::guidance::assessment;
@@ -23,6 +23,7 @@ use crate::screen::ui_command::UiCommand;
 use crate::screen_context::ScreenContext;
 use crate::state::active_session::ActiveSession;
 use crate::state::attempts::{Attempts, Opening};
+use crate::state::command_line;
 use crate::state::console::{ConsoleOutput, Origin};
 use crate::state::lesson_list::LessonList;
 use crate::state::loading::Loading;
@@ -152,8 +153,9 @@ impl Ui {
             Action::Serve => self.serve(),
             // A paste outside the prompt is most likely a command, so it opens the prompt.
             Action::Paste(_) if keymap::has_prompt(name) => {
-                self.stack.open_prompt("");
-                self.dispatch(action);
+                if shell::open_for_typing(self) {
+                    self.dispatch(action);
+                }
             }
             _ => commands.extend(default_action::command(self, action)),
         }
@@ -204,7 +206,10 @@ impl Ui {
             UiCommand::Leave if self.ends_on_leave => self.is_over = true,
             UiCommand::Leave => self.leave(),
 
-            UiCommand::Kubectl(line) => self.kubectl(line),
+            UiCommand::Kubectl(line) => {
+                shell::run(self, &format!("kubectl {}", command_line::without_kubectl(&line)))
+            }
+            UiCommand::Shell(command) => shell::execute(self, command),
             UiCommand::Interrupt => self.interrupt(),
             UiCommand::InjectFault(fault) => self.inject(fault),
             UiCommand::FinishEdit(edited) => editing::finish(self, edited),
@@ -233,6 +238,7 @@ impl Ui {
 
     /// See [`App::settle`](super::App::settle).
     pub(super) fn settle(&mut self) {
+        shell::settle(self);
         let Some(active) = &mut self.active else { return };
         active.console.run_queued(&mut active.session);
         active.refresh();
@@ -391,24 +397,11 @@ impl Ui {
         self.save_progress();
     }
 
-    /// Runs or queues a kubectl line and shows the prompt with its output.
-    fn kubectl(&mut self, line: String) {
-        let Some(active) = &mut self.active else { return };
-        active.session.look_at_present();
-        active.console.enqueue(line, Origin::Typed);
-        active.console.run_queued(&mut active.session);
-
-        if self.stack.front().name() != ScreenName::Prompt {
-            self.stack.open_prompt("");
-        }
-        // kubectl answers while time is paused, but controllers do not react. The user has to know.
-        if active.session.pace().is_paused() {
-            self.notifier.show_persistent(self.locale.text("said-still"), Meaning::Warning);
-        }
-    }
-
     fn interrupt(&mut self) {
-        if let Some(active) = &mut self.active
+        let terminal = self.active.as_ref().and_then(ActiveSession::terminal);
+        if terminal.is_some_and(|it| it.running().is_some() && !it.is_full_screen()) {
+            shell::type_keys(self, vec![shell::CTRL_C]);
+        } else if let Some(active) = &mut self.active
             && let Some(number) = active.console.running(&active.session)
         {
             active.console.clear_queue();

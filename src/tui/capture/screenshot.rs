@@ -34,7 +34,7 @@ pub struct Screenshot {
 #[derive(Debug, thiserror::Error)]
 pub enum ScreenshotError {
     #[error(
-        "\"{word}\" is no key; write letters, words in quotes, or enter, esc, tab, space, up, down, left, right, pgup, pgdn, home, end, backspace, ctrl-x, wait:2s"
+        "\"{word}\" is no key; write letters, words in quotes, or enter, esc, tab, space, up, down, left, right, pgup, pgdn, home, end, backspace, f2, ctrl-x, alt-x, shift-up, wait:2s"
     )]
     Key { word: String },
     #[error(transparent)]
@@ -89,7 +89,7 @@ pub fn run_keys(app: &mut App, keys: Keys, (width, height): (u16, u16)) -> Buffe
         if app.is_over() {
             break;
         }
-        // The editor scrolls while it is drawn, so every key gets its frame.
+        // Some screens scroll while they are drawn, so every key gets its frame.
         frame = draw(app, area);
     }
     frame
@@ -149,11 +149,14 @@ fn step(word: &str) -> Option<KeyStep> {
         return SimDuration::parse(span).map(KeyStep::Wait);
     }
 
-    if let Some(letter) = word.strip_prefix("ctrl-").and_then(single_char) {
-        return Some(KeyStep::Key(KeyEvent::new(KeyCode::Char(letter), KeyModifiers::CONTROL)));
-    }
+    let (modifiers, name) = match word.split_once('-') {
+        Some(("ctrl", name)) => (KeyModifiers::CONTROL, name),
+        Some(("alt", name)) => (KeyModifiers { alt: true, ..KeyModifiers::NONE }, name),
+        Some(("shift", name)) => (KeyModifiers { shift: true, ..KeyModifiers::NONE }, name),
+        _ => (KeyModifiers::NONE, word),
+    };
 
-    let code = match word {
+    let code = match name {
         "enter" => KeyCode::Enter,
         "esc" => KeyCode::Esc,
         "tab" => KeyCode::Tab,
@@ -168,9 +171,12 @@ fn step(word: &str) -> Option<KeyStep> {
         "end" => KeyCode::End,
         "backspace" => KeyCode::Backspace,
         "delete" => KeyCode::Delete,
+        _ if let Some(Ok(number @ 1..=12)) = name.strip_prefix('f').map(str::parse) => {
+            KeyCode::Function(number)
+        }
         other => KeyCode::Char(single_char(other)?),
     };
-    Some(KeyStep::Key(plain(code)))
+    Some(KeyStep::Key(KeyEvent::new(code, modifiers)))
 }
 
 fn single_char(word: &str) -> Option<char> {

@@ -26,7 +26,12 @@ impl From<source::Event> for Event {
 }
 
 fn key_event(key: source::KeyEvent) -> Option<KeyEvent> {
+    let is_ctrl = key.modifiers.contains(source::KeyModifiers::CONTROL);
     let code = match key.code {
+        // These have the same bytes as ctrl-4 to ctrl-7, and crossterm reports the digits.
+        source::KeyCode::Char(digit @ '4'..='7') if is_ctrl => {
+            KeyCode::Char(['\\', ']', '^', '_'][usize::from(digit as u8 - b'4')])
+        }
         source::KeyCode::Char(letter) => KeyCode::Char(letter),
         source::KeyCode::Enter => KeyCode::Enter,
         source::KeyCode::Esc => KeyCode::Esc,
@@ -41,10 +46,11 @@ fn key_event(key: source::KeyEvent) -> Option<KeyEvent> {
         source::KeyCode::End => KeyCode::End,
         source::KeyCode::PageUp => KeyCode::PageUp,
         source::KeyCode::PageDown => KeyCode::PageDown,
+        source::KeyCode::F(number) => KeyCode::Function(number),
         _ => return None,
     };
     let modifiers = KeyModifiers {
-        ctrl: key.modifiers.contains(source::KeyModifiers::CONTROL),
+        ctrl: is_ctrl,
         alt: key.modifiers.contains(source::KeyModifiers::ALT),
         shift: key.modifiers.contains(source::KeyModifiers::SHIFT),
     };

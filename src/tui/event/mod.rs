@@ -50,6 +50,8 @@ pub enum KeyCode {
     End,
     PageUp,
     PageDown,
+    /// F1 to F12.
+    Function(u8),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

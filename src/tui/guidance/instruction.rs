@@ -27,6 +27,7 @@ pub fn text(
     // The first case that applies wins: which key reaches the story comes before what to do there.
     context.text(match context.front {
         ScreenName::Editor => "lesson-do-save",
+        _ if context.is_beside_program() => "lesson-do-scroll",
         _ if !context.is_front && has_question => "lesson-do-esc-answer",
         _ if !context.is_front && (awaits_key(lesson) || lesson.is_lost()) => "lesson-do-esc",
         _ if !has_focus && awaits_key(lesson) => "lesson-do-tab",

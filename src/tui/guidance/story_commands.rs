@@ -4,9 +4,13 @@ use podlab_scenario::spec::Step;
 use podlab_session::Session;
 
 use crate::screen_context::ScreenContext;
+use crate::state::command_line;
 
-/// The prompt adds this itself, while the story writes it in full.
-const KUBECTL: &str = "kubectl ";
+/// A line of code in a story is a command for the workstation if it begins with one of these.
+const PROGRAMS: [&str; 14] = [
+    "kubectl", "k", "helm", "vi", "vim", "nano", "cat", "ssh", "scp", "dcim", "watch", "openssl",
+    "jq", "yq",
+];
 /// Commands that change nothing.
 const READ_ONLY: [&str; 6] = ["get ", "describe ", "logs ", "events", "top ", "rollout status "];
 const READ_ONLY_DCIM: [&str; 5] =
@@ -47,11 +51,13 @@ pub fn all(context: &ScreenContext<'_>) -> Vec<String> {
 pub fn next(context: &ScreenContext<'_>, typed: &str) -> Option<usize> {
     let commands = all(context);
 
-    let last = context
-        .active
-        .and_then(|active| active.console.queued().last().or(active.console.last_run()));
-    let behind =
-        commands.iter().position(|command| Some(command.trim_end()) == last).map(|place| place + 1);
+    let last = context.active.and_then(|active| {
+        let latest = active.commands().max_by_key(|command| command.started_at);
+        latest.map(|command| &*command.line).or(active.console.last_run())
+    });
+    let behind = last
+        .and_then(|last| commands.iter().position(|command| command_line::is_same(command, last)))
+        .map(|place| place + 1);
     let again = behind.filter(|place| {
         commands.get(*place).is_some_and(|next| extends(next, typed) && !is_read_only(next))
     });
@@ -62,14 +68,15 @@ pub fn next(context: &ScreenContext<'_>, typed: &str) -> Option<usize> {
 }
 
 fn extends(command: &str, typed: &str) -> bool {
-    command.len() > typed.len() && command.starts_with(typed)
+    command_line::rest(command, typed).is_some()
 }
 
 fn has_run(context: &ScreenContext<'_>, command: &str) -> bool {
-    let command = command.trim_end();
-    context.active.is_some_and(|active| {
-        active.console.has_run(command) || active.console.queued().any(|line| line == command)
-    })
+    let Some(active) = context.active else { return false };
+    // A pasted block is one command for the shell.
+    let mut lines = active.commands().flat_map(|command| command.line.lines());
+    lines.any(|line| command_line::is_same(line, command))
+        || active.console.has_run(command_line::without_kubectl(command.trim_end()))
 }
 
 fn commands_of(context: &ScreenContext<'_>, step: &Step) -> Vec<String> {
@@ -82,13 +89,13 @@ fn commands_of(context: &ScreenContext<'_>, step: &Step) -> Vec<String> {
 /// Whether a line of code in a story is meant for the prompt.
 #[must_use]
 pub fn is_command(line: &str) -> bool {
-    [KUBECTL, "vi ", "cat ", "ssh ", "scp ", "dcim "].iter().any(|word| line.starts_with(word))
+    line.split_once(' ').is_some_and(|(program, _)| PROGRAMS.contains(&program))
 }
 
 fn parse_commands<'l>(lines: impl Iterator<Item = &'l str>) -> Vec<String> {
     // From an ellipsis on, the learner has to complete the command.
     let commands = lines.filter(|line| is_command(line)).filter_map(|line| line.split('…').next());
-    commands.map(|line| line.strip_prefix(KUBECTL).unwrap_or(line).to_owned()).collect()
+    commands.map(str::to_owned).collect()
 }
 
 /// The read-only commands of a step after the last one that was run.
@@ -101,6 +108,7 @@ fn skipped_commands(context: &ScreenContext<'_>, step: &Step) -> Vec<String> {
 }
 
 fn is_read_only(command: &str) -> bool {
+    let command = command_line::without_kubectl(command);
     if command.contains(" --dry-run") {
         return true;
     }

@@ -34,6 +34,7 @@ impl Chord {
             KeyCode::Right => "right".to_owned(),
             KeyCode::PageUp => "pgup".to_owned(),
             KeyCode::PageDown => "pgdn".to_owned(),
+            KeyCode::Function(number) => format!("f{number}"),
             other => format!("{other:?}").to_lowercase(),
         };
         if self.ctrl == Ctrl::Held { format!("ctrl-{name}") } else { name }

@@ -39,7 +39,6 @@ pub(super) const FRONT: &[S] = &[
     S::Namespaces,
     S::Menu,
 ];
-pub(super) const TYPED: &[S] = &[S::Prompt, S::Command, S::Filter];
 
 /// The views: screens with only home behind them.
 pub(super) const BASES: &[S] = &[

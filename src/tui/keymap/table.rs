@@ -6,7 +6,7 @@ use super::chord::{Chord, ctrl, letter};
 use super::entry::{Entry, Scope, entry};
 use super::{lists, objects, session, typing};
 use crate::action::Action;
-use crate::event::KeyEvent;
+use crate::event::{KeyCode, KeyEvent};
 use crate::screen_name::ScreenName;
 
 #[must_use]
@@ -29,6 +29,11 @@ pub fn entries() -> Vec<Entry> {
 /// What a key does on a screen. A screen that takes text also gets the keys without an entry.
 #[must_use]
 pub fn action(screen: ScreenName, event: &KeyEvent) -> Option<Action> {
+    // A chord does not know these two modifiers, but a terminal does.
+    if screen == ScreenName::Prompt && (event.modifiers.alt || is_shifted_arrow(event)) {
+        return Some(Action::Key(*event));
+    }
+
     let chord = Chord::of(event);
     let found = entries().into_iter().find(|entry| entry.chord == chord && entry.holds_on(screen));
     match found {
@@ -36,6 +41,10 @@ pub fn action(screen: ScreenName, event: &KeyEvent) -> Option<Action> {
         None if screen.takes_text() => Some(Action::Key(*event)),
         None => None,
     }
+}
+
+fn is_shifted_arrow(event: &KeyEvent) -> bool {
+    event.modifiers.shift && matches!(event.code, KeyCode::Up | KeyCode::Down)
 }
 
 #[must_use]

@@ -153,10 +153,7 @@ fn run_at_prompt(app: &mut App, line: &str) -> Option<String> {
         app.ui.execute(UiCommand::Interrupt);
     }
 
-    // The line goes through the prompt, so that `ls`, `cat` and `vi` work as on the screens.
-    app.ui.stack.open_prompt("");
-    app.ui.dispatch(&Action::Paste(line.to_owned()));
-    app.ui.dispatch(&Action::Enter);
+    super::prompt::enter(&mut app.ui, line.trim());
 
     if is_queued {
         return Some(app.ui.locale.text("plain-queued"));

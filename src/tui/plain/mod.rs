@@ -6,6 +6,7 @@
 
 mod block;
 mod commands;
+mod prompt;
 mod story;
 #[cfg(test)]
 mod tests;

@@ -1,4 +1,5 @@
-//! The text editor, for `kubectl edit` and the learner's files.
+//! The editor for a `kubectl edit` that an attempt of an earlier version has left open. The shell's
+//! editors are programs of the workstation.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
@@ -194,6 +195,7 @@ fn text_area_input(event: &KeyEvent) -> Input {
         KeyCode::End => Key::End,
         KeyCode::PageUp => Key::PageUp,
         KeyCode::PageDown => Key::PageDown,
+        KeyCode::Function(number) => Key::F(number),
     };
     Input {
         key,

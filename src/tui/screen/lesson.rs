@@ -47,12 +47,14 @@ impl LessonScreen {
 
     /// The areas of the story and of the cluster. A narrow terminal has only the one with the
     /// focus.
-    fn halves(&self, area: Rect) -> (Option<Rect>, Option<Rect>) {
+    fn halves(&self, context: &ScreenContext<'_>, area: Rect) -> (Option<Rect>, Option<Rect>) {
         if area.width >= BESIDE_MIN {
             let (story, cluster) = halves(area);
             return (Some(story), Some(cluster));
         }
         match self.half {
+            // Whoever writes in an editor needs the task.
+            _ if context.is_beside_program() => (Some(area), None),
             Half::Story => (Some(area), None),
             Half::Cluster => (None, Some(area)),
         }
@@ -69,11 +71,17 @@ impl Screen for LessonScreen {
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
-        let (story, cluster) = self.halves(context.body);
+        let (story, cluster) = self.halves(context, context.body);
         // `g` and `k` scroll, but may turn out to be the first letter of a command.
         let before = std::mem::replace(&mut self.story_before, self.story);
         match action {
             Action::UndoMove => self.story = before,
+            // The shell's pane passes on the keys that scroll the task.
+            _ if context.front == ScreenName::Prompt => {
+                return Vec::from_iter(
+                    story.and_then(|area| self.story.handle(action, context, area)),
+                );
+            }
             Action::NextPane => {
                 self.half = if self.half == Half::Story { Half::Cluster } else { Half::Story };
                 return vec![UiCommand::Handled];
@@ -135,7 +143,7 @@ impl Screen for LessonScreen {
     }
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
-        let (story, cluster) = self.halves(area);
+        let (story, cluster) = self.halves(context, area);
         if let Some(area) = story {
             self.story.draw(context, area, pane::Focus::here_if(self.half == Half::Story), buffer);
             // On a narrow terminal, a strip in the frame stands in for the topology.

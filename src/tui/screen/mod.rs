@@ -108,6 +108,11 @@ pub trait Screen {
     /// Receives the text typed into a screen in front, such as a filter.
     fn receive_text(&mut self, _word: &str) {}
 
+    /// Once after the shell's pane was opened: the text that it is to begin with.
+    fn take_beginning(&mut self) -> Option<String> {
+        None
+    }
+
     fn pasted_keys(&self) -> PastedKeys {
         if self.name().takes_text() { PastedKeys::Line } else { PastedKeys::None }
     }

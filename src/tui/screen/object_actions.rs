@@ -1,6 +1,7 @@
 //! The actions on a selected object, the same on all screens.
 
 use podlab_model::{Kind, ObjectKey};
+use podlab_session::quoted;
 
 use super::confirm::Confirm;
 use super::inspect::InspectScreen;
@@ -37,7 +38,7 @@ pub fn commands(action: &Action, key: &ObjectKey, context: &ScreenContext<'_>) -
             open(Box::new(Confirm::new(question, UiCommand::Kubectl(command("delete", key)))))
         }
         Action::Shell if is_pod => {
-            let line = format!("exec {}{} -- ", key.name, in_namespace(key));
+            let line = format!("kubectl exec {}{} -- ", key.name, in_namespace(key));
             open(Box::new(Prompt::new(&line)))
         }
         Action::OwnerTree => open(Box::new(Tree::new(key.clone()))),
@@ -75,5 +76,6 @@ fn in_namespace(key: &ObjectKey) -> String {
 
 /// `edit deployments.apps/web -n shop`.
 fn command(verb: &str, key: &ObjectKey) -> String {
-    format!("{verb} {}/{}{}", key.kind.group_resource(), key.name, in_namespace(key))
+    let object = quoted(&format!("{}/{}", key.kind.group_resource(), key.name));
+    format!("{verb} {object}{}", in_namespace(key))
 }

@@ -38,6 +38,11 @@ enum Position {
     Newest,
     Explanation,
     Line(usize),
+    /// It was scrolled from the shell's pane, after this many commands. The next one ends that.
+    FromShell {
+        top: usize,
+        commands: usize,
+    },
 }
 
 /// The story as it is on the screen.
@@ -74,8 +79,7 @@ impl Page {
         context: &ScreenContext<'_>,
         lesson: &Lesson,
     ) -> Option<Range<usize>> {
-        let last_entry = context.active?.console.shown().last()?;
-        if last_entry.step != lesson.shown() {
+        if context.active?.shell.step_of_last_command? != lesson.shown() {
             return None;
         }
 
@@ -91,10 +95,13 @@ impl Page {
     }
 }
 
+fn command_count(context: &ScreenContext<'_>) -> usize {
+    context.active.map_or(0, |active| active.commands().count())
+}
+
 /// Whether a rendered line is the first of this command's block of code.
 fn begins_command(context: &ScreenContext<'_>, line: &str, command: &str) -> bool {
     let Some(code) = line.strip_prefix(context.theme.pick("▏ ", "| ")) else { return false };
-    let code = code.trim_start_matches("kubectl ");
     command.starts_with(code.split_once('…').map_or(code, |(start, _)| start))
 }
 
@@ -127,11 +134,14 @@ impl StoryPane {
 
         let RenderedStory { remark, explanation, question, .. } = &page.story;
         let part = match self.position {
+            Position::FromShell { top, commands } if commands == command_count(context) => {
+                Some(top..top + page.height)
+            }
             // The keys go to the prompt, so the story has to scroll by itself.
             _ if context.front == ScreenName::Prompt => {
                 remark.clone().or_else(|| page.part_for_prompt(context, lesson))
             }
-            Position::Line(top) => Some(top..top + page.height),
+            Position::Line(top) | Position::FromShell { top, .. } => Some(top..top + page.height),
             Position::Explanation => explanation.clone(),
             Position::Newest
                 if lesson.is_behind() && page.part_for_prompt(context, lesson).is_some() =>
@@ -186,7 +196,10 @@ impl StoryPane {
             }
         };
 
-        self.position = Position::Line(top);
+        self.position = match context.front {
+            ScreenName::Prompt => Position::FromShell { top, commands: command_count(context) },
+            _ => Position::Line(top),
+        };
         Some(UiCommand::Handled)
     }
 

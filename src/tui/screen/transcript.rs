@@ -1,9 +1,8 @@
-//! What the prompt shows above its input: the typed lines with their output, and the lines that
-//! wait.
+//! The commands that ran without the workstation, with their output. The shell's pane shows those
+//! of an attempt of an earlier version above its first prompt.
 
 use ratatui::text::Line;
 
-use super::prompt::PROMPT;
 use super::terminal_io;
 use crate::guidance::waits;
 use crate::screen_context::ScreenContext;
@@ -12,6 +11,7 @@ use crate::state::console::{ConsoleEntry, ConsoleOutput};
 use crate::theme::Meaning;
 use crate::widget::{output, text};
 
+const PROMPT: &str = "kubectl ";
 /// Older commands are not laid out once there are this many lines, for speed.
 const LINES_MAX: usize = 2_000;
 /// A longer command is shown without its middle, since it is wrapped for every frame.

@@ -9,7 +9,7 @@ use podlab_session::Fault;
 
 use super::Screen;
 pub use crate::action::TimeCommand;
-use crate::action::{ClassCommand, View};
+use crate::action::{Action, ClassCommand, View};
 
 /// What a screen asks the app to do.
 pub enum UiCommand {
@@ -35,8 +35,9 @@ pub enum UiCommand {
     Restart,
     Leave,
     Quit,
-    /// Run a kubectl line in the prompt.
+    /// Run kubectl with these arguments in a terminal that is free.
     Kubectl(String),
+    Shell(ShellCommand),
     /// Send bytes to the terminal of a running kubectl invocation.
     TypeAtTerminal(u64, Vec<u8>),
     /// Run a kubectl line after those before it.
@@ -48,7 +49,7 @@ pub enum UiCommand {
     InjectFault(Fault),
     Time(TimeCommand),
     Lesson(LessonAction),
-    /// Send Ctrl-C to the running kubectl.
+    /// Send Ctrl-C to the running command.
     Interrupt,
     FinishEdit(EditResult),
     NextLanguage,
@@ -56,6 +57,19 @@ pub enum UiCommand {
     ShowMessage(String),
     /// The action is handled: only the state of the screen has changed.
     Handled,
+}
+
+/// What the shell's pane asks for.
+pub enum ShellCommand {
+    /// Send these bytes to its terminal.
+    Keys(Vec<u8>),
+    /// Change to a terminal that is free, and handle the action there.
+    InFreeTab(Action),
+    NewTab,
+    SelectTab(u8),
+    ToggleWholeScreen,
+    /// Give the action to the screen behind the pane.
+    ForTask(Action),
 }
 
 pub struct EditResult {

@@ -255,11 +255,9 @@ impl Screen for UsersScreen {
         }
 
         match action {
-            Action::Enter => identities[self.cursor]
-                .commands(cluster)
-                .into_iter()
-                .map(UiCommand::Kubectl)
-                .collect(),
+            Action::Enter => {
+                vec![UiCommand::Kubectl(identities[self.cursor].commands(cluster).join(" && "))]
+            }
             _ => Vec::new(),
         }
     }

@@ -6,6 +6,7 @@ use podlab_session::Session;
 
 use super::console::Console;
 use super::object_cache::ObjectCache;
+use super::terminals::ShellPane;
 use crate::action::TimeCommand;
 
 /// The smallest step of `[` and `]`.
@@ -20,8 +21,9 @@ pub struct ActiveSession {
     pub other: Option<Session>,
     /// After a fork: whether the session in front is the fork (B) and not the original (A).
     pub is_fork: bool,
-    /// The kubectl prompt with its output.
+    /// What ran without the workstation.
     pub console: Console,
+    pub(crate) shell: ShellPane,
     pub object_cache: ObjectCache,
     /// The selected task of an exam.
     pub task: usize,
@@ -37,10 +39,12 @@ impl ActiveSession {
             other: None,
             is_fork: false,
             console,
+            shell: ShellPane::default(),
             object_cache: ObjectCache::default(),
             task: 0,
             epoch: 1,
         };
+        active.shell.follow(&active.session);
         active.refresh();
         active
     }
@@ -50,6 +54,7 @@ impl ActiveSession {
     pub fn replace(&mut self, mut session: Session) {
         session.look_as(&self.session);
         self.console = Console::of(&session);
+        self.shell.follow(&session);
         self.session = session;
         self.epoch += 1;
         self.refresh();

@@ -1,9 +1,11 @@
-//! The lines typed at the kubectl prompt, and where their output is. It outlives the prompt's
-//! screen.
+//! The kubectl lines that ran without the workstation, as in attempts of earlier versions, and where
+//! their output is.
 
 use std::collections::VecDeque;
 
 use podlab_session::{Input, Session};
+
+use super::command_line::is_endless;
 
 /// The length of the history.
 const ENTRIES_MAX: usize = 500;
@@ -213,15 +215,6 @@ impl Console {
 
 fn starts(input: &Input, invocation: u64) -> bool {
     matches!(input, Input::AtTerminal { invocation: started, .. } if *started == invocation)
-}
-
-fn is_endless(line: &str) -> bool {
-    let has = |words: &[&str]| {
-        line.split_whitespace().any(|word| words.contains(&word.trim_end_matches("=true")))
-    };
-    has(&["get", "events"]) && has(&["-w", "--watch", "--watch-only"])
-        || has(&["logs"]) && has(&["-f", "--follow"])
-        || has(&["port-forward"])
 }
 
 #[cfg(test)]

@@ -14,7 +14,7 @@ const RUN_HELLO: &str = "'run hello --image=nginx:1.27' enter esc";
 
 /// Presses the keys on a small screen, which then has to show all of `expected`.
 #[track_caller]
-fn expect(app: &mut App, keys: &str, expected: &[&str]) -> String {
+pub(super) fn expect(app: &mut App, keys: &str, expected: &[&str]) -> String {
     let shown = picture::text(&frame(app, keys, SMALL));
     for text in expected {
         assert!(shown.contains(text), "after {keys}: {text} is missing\n{shown}");

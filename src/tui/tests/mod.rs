@@ -22,6 +22,7 @@ mod fit;
 mod hall;
 mod message;
 mod newcomer;
+mod shell;
 mod story;
 mod users;
 

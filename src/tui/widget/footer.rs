@@ -5,6 +5,7 @@ use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
 use podlab_session::Session;
+use podlab_terminal::Terminal;
 
 use super::text;
 use crate::action::Action;
@@ -22,17 +23,13 @@ pub fn draw(context: &ScreenContext<'_>, screen: ScreenName, area: Rect, buffer:
     buffer.set_style(area, context.style(Meaning::Bar));
     let is_past = context.session().is_some_and(Session::is_in_the_past);
     let is_paused = !is_past && context.session().is_some_and(|session| session.pace().is_paused());
-    let is_in_shell = screen == ScreenName::Prompt
-        && context.active.is_some_and(|active| active.console.is_in_shell(&active.session));
+    let terminal =
+        context.active.filter(|_| screen == ScreenName::Prompt).and_then(|it| it.terminal());
 
     let mut help = Vec::new();
     let mut urgent = Vec::new();
     let mut rest = Vec::new();
     for entry in keymap::on(screen) {
-        // A shell in a container has its own history and commands.
-        let is_for_prompt_only =
-            is_in_shell && matches!(entry.hint, "key-from-story" | "key-clear");
-
         if entry.hint == "key-help" {
             help.push(entry);
         } else if is_past && keymap::is_of_the_past(&entry)
@@ -41,7 +38,7 @@ pub fn draw(context: &ScreenContext<'_>, screen: ScreenName, area: Rect, buffer:
             // The keys that lead back to a running present come right after the help.
             urgent.push(entry);
         } else if entry.rank < RANK_HELP_ONLY
-            && !is_for_prompt_only
+            && terminal.is_none_or(|terminal| is_of_use(&entry.action, terminal))
             && !is_useless(context, screen, &entry.action)
         {
             rest.push(entry);
@@ -50,13 +47,19 @@ pub fn draw(context: &ScreenContext<'_>, screen: ScreenName, area: Rect, buffer:
 
     let mut hints =
         Hints { line: Line::default(), available: usize::from(area.width).saturating_sub(1) };
-    if is_in_shell {
+    if terminal.is_some_and(Terminal::is_full_screen) {
+        hints.add(context, "ctrl-]", "key-leave-shell", Meaning::Muted);
+        hints.add(context, "shift-up/down", "key-scroll-task", Meaning::Muted);
+    } else if terminal.is_some_and(Terminal::is_at_prompt_of_program) {
         hints.add(context, "exit", "key-exit", Meaning::Muted);
     }
     for entry in help.into_iter().chain(urgent).chain(rest) {
         let is_way_back = is_past && entry.action == Action::Back && keymap::is_base(screen);
         let hint = match entry.action {
             Action::TogglePause if is_paused => "key-resume",
+            Action::WholeScreen if context.active.is_some_and(|it| it.shell.has_whole_screen) => {
+                "key-part-of-screen"
+            }
             _ if is_way_back => "key-present",
             _ => entry.hint,
         };
@@ -87,6 +90,17 @@ impl Hints {
     }
 }
 
+/// Whether a key of the shell's pane needs its hint with what this terminal is doing.
+fn is_of_use(action: &Action, terminal: &Terminal) -> bool {
+    match action {
+        Action::NewTab | Action::NextTab | Action::WholeScreen => true,
+        _ if terminal.is_full_screen() => false,
+        Action::Interrupt => !terminal.is_free() && terminal.typed().is_none(),
+        Action::Back | Action::LeaveShell | Action::PageUp => true,
+        _ => terminal.is_at_prompt(),
+    }
+}
+
 /// Whether an action would do nothing now, so that its key needs no hint.
 fn is_useless(context: &ScreenContext<'_>, screen: ScreenName, action: &Action) -> bool {
     let session = context.session();
@@ -105,6 +119,7 @@ fn is_useless(context: &ScreenContext<'_>, screen: ScreenName, action: &Action) 
         Action::Enter => lesson.is_some_and(|lesson| !instruction::awaits_key(lesson)),
         Action::Back => screen == ScreenName::Lesson,
         Action::Hint => lesson.is_some_and(|lesson| lesson.hints_left() == 0 || lesson.is_behind()),
+        Action::NextTab => context.active.is_none_or(|active| active.tabs().count() < 2),
         Action::HandIn => session.and_then(assessment::running).is_none(),
         _ => false,
     }

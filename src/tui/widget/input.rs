@@ -41,10 +41,6 @@ impl Input {
         self.text[..self.text.floor_char_boundary(SEARCH_BYTES_MAX)].to_owned()
     }
 
-    pub(crate) fn is_at_end(&self) -> bool {
-        self.cursor == self.text.len()
-    }
-
     /// The text before the cursor.
     #[must_use]
     pub fn before(&self) -> String {

@@ -13,8 +13,11 @@ const LINE_BYTES_MAX: usize = 32 * 1024;
 
 #[must_use]
 pub fn fitted(output: &str, columns: usize, locale: &Locale) -> Vec<String> {
-    let lines: Vec<&str> = output.lines().collect();
-    let mut rest = lines.as_slice();
+    fitted_lines(&output.lines().collect::<Vec<_>>(), columns, locale)
+}
+
+pub(crate) fn fitted_lines(lines: &[&str], columns: usize, locale: &Locale) -> Vec<String> {
+    let mut rest = lines;
     let mut fitted = Vec::new();
     while !rest.is_empty() {
         let table = Table::parse(rest);

@@ -1,0 +1,204 @@
+//! Carries out what the shell's pane asks for, and keeps its terminal as large as the pane.
+
+use podlab_terminal::Terminal;
+
+use super::layout::{behind, covered};
+use super::ui::Ui;
+use crate::action::Action;
+use crate::screen::ui_command::ShellCommand;
+use crate::screen::{PastedKeys, ScreenName, prompt};
+use crate::state::active_session::ActiveSession;
+use crate::theme::Meaning;
+
+pub(super) const CTRL_C: u8 = 0x03;
+/// It deletes the line before the cursor.
+const CTRL_U: u8 = 0x15;
+
+pub(super) fn execute(ui: &mut Ui, command: ShellCommand) {
+    let Some(active) = &mut ui.active else { return };
+    match command {
+        ShellCommand::Keys(bytes) => type_keys(ui, bytes),
+        ShellCommand::InFreeTab(action) => {
+            if use_free_tab(ui) {
+                ui.dispatch(&action);
+            }
+        }
+        ShellCommand::NewTab => {
+            active.session.look_at_present();
+            let unused = active.unused_tab();
+            use_tab(ui, unused);
+        }
+        ShellCommand::SelectTab(number) => active.shell.chosen = number,
+        ShellCommand::ToggleWholeScreen => active.shell.has_whole_screen ^= true,
+        ShellCommand::ForTask(action) => give_to_screen_behind(ui, &action),
+    }
+}
+
+/// Shows the pane, and types the beginning of a command into a terminal that is free. Returns
+/// whether there was one.
+pub(super) fn type_text(ui: &mut Ui, text: &str) -> bool {
+    open(ui);
+    let has_tab = use_free_tab(ui);
+    if has_tab {
+        // The name of an object must not press keys.
+        type_keys(ui, text.replace(char::is_control, "?").into_bytes());
+    }
+    has_tab
+}
+
+/// Shows the pane, and runs a command in a terminal that is free.
+pub(super) fn run(ui: &mut Ui, line: &str) {
+    if type_text(ui, line) {
+        type_keys(ui, b"\r".to_vec());
+    }
+}
+
+/// Shows the pane for what the learner has begun to type or has pasted on another screen. That is
+/// meant for the shell of a node or a container, if one is waiting. Returns whether a terminal is
+/// ready for it.
+pub(super) fn open_for_typing(ui: &mut Ui) -> bool {
+    let Some(active) = &mut ui.active else { return false };
+    active.session.look_at_present();
+    let is_waiting = active.terminal().is_some_and(Terminal::is_at_prompt_of_program);
+
+    open(ui);
+    is_waiting || use_free_tab(ui)
+}
+
+fn open(ui: &mut Ui) {
+    if ui.stack.front().name() != ScreenName::Prompt {
+        ui.stack.open_prompt("");
+        ui.stack.take_beginning();
+    }
+}
+
+/// Follows the pane: starts its shell, types the line that it was opened with, gives the terminal
+/// its size, and closes the pane when the last shell has exited.
+pub(super) fn settle(ui: &mut Ui) {
+    if ui.stack.front().name() != ScreenName::Prompt {
+        return;
+    }
+
+    let beginning = ui.stack.take_beginning();
+    if let Some(text) = beginning.as_deref().filter(|text| !text.is_empty()) {
+        type_text(ui, text);
+    }
+
+    // Whoever only looks, at the past or at somebody else's session, must not change it.
+    let Some(active) = &ui.active else { return };
+    if ui.attempts.is_viewing || active.session.is_in_the_past() {
+        return;
+    }
+
+    let has_had_shell = active.session.cluster().workstation().terminal(active.tab()).is_some();
+    if beginning.is_none() && has_had_shell && active.terminal().is_none() {
+        ui.stack.pop();
+    } else {
+        fit(ui, active.tab());
+    }
+}
+
+pub(super) fn type_keys(ui: &mut Ui, bytes: Vec<u8>) {
+    let Some(active) = &mut ui.active else { return };
+    active.session.look_at_present();
+    let tab = active.tab();
+    fit(ui, tab);
+
+    let Some(active) = &mut ui.active else { return };
+    let step = active.session.lesson().shown();
+    let last_number = |terminal: &Terminal| terminal.commands().back().map(|last| last.number);
+    let before = active.terminal().and_then(last_number);
+    active.session.type_keys(tab, bytes);
+
+    let Some(terminal) = active.terminal().filter(|it| last_number(it) != before) else { return };
+    let takes_space = terminal.is_full_screen() || terminal.is_at_prompt_of_program();
+    active.shell.step_of_last_command = Some(step);
+
+    // kubectl answers while time is paused, but controllers do not react. The user has to know.
+    if active.session.pace().is_paused() && !takes_space {
+        ui.notifier.show_persistent(ui.locale.text("said-still"), Meaning::Warning);
+    }
+}
+
+/// Which keys of a burst are a paste. Several lines are one in an editor, which would indent them.
+pub(super) fn pasted_keys(ui: &Ui) -> PastedKeys {
+    let front = ui.stack.front();
+    let has_program = ui.active.as_ref().is_some_and(ActiveSession::has_full_screen_program);
+    if front.name() == ScreenName::Prompt && has_program {
+        PastedKeys::Lines
+    } else {
+        front.pasted_keys()
+    }
+}
+
+/// Takes back what a key of another screen has typed or started in the pane.
+pub(super) fn take_back(ui: &mut Ui) {
+    // An editor is left without saving, be it nano or vim.
+    for keys in ["\x18", "n", "\x1b", ":q!\r"] {
+        if ui.active.as_ref().is_some_and(ActiveSession::has_full_screen_program) {
+            type_and_wait(ui, keys.as_bytes());
+        }
+    }
+
+    match ui.active.as_ref().and_then(ActiveSession::terminal) {
+        Some(terminal) if terminal.is_free() => {}
+        Some(terminal) if terminal.is_at_prompt() => type_and_wait(ui, &[CTRL_U]),
+        _ => type_and_wait(ui, &[CTRL_C]),
+    }
+}
+
+fn type_and_wait(ui: &mut Ui, bytes: &[u8]) {
+    type_keys(ui, bytes.to_vec());
+    if let Some(active) = &mut ui.active {
+        let tab = active.tab();
+        active.session.run_until_answered(tab);
+    }
+}
+
+fn use_free_tab(ui: &mut Ui) -> bool {
+    let Some(active) = &mut ui.active else { return false };
+    active.session.look_at_present();
+    let free = active.free_tab();
+    use_tab(ui, free)
+}
+
+/// `None` stands for a terminal that was not to be had.
+fn use_tab(ui: &mut Ui, number: Option<u8>) -> bool {
+    match (&mut ui.active, number) {
+        (Some(active), Some(number)) => {
+            active.shell.chosen = number;
+            fit(ui, number);
+        }
+        _ => ui.notifier.show(ui.locale.text("said-no-tab"), Meaning::Warning),
+    }
+    number.is_some()
+}
+
+/// Opens a terminal, or journals its size if that is not the pane's.
+fn fit(ui: &mut Ui, number: u8) {
+    let Some(active) = &ui.active else { return };
+    let terminal = active.tabs().find(|(open, _)| *open == number).map(|(_, terminal)| terminal);
+
+    let context = ui.context(ScreenName::Prompt);
+    let inside = prompt::inside(covered(context.body, prompt::cover(&context, terminal)));
+    let (columns, rows) = Terminal::possible_size(inside.width, inside.height);
+
+    if terminal.map(Terminal::size) != Some((columns, rows))
+        && let Some(active) = &mut ui.active
+    {
+        active.session.resize_terminal(number, columns, rows);
+    }
+}
+
+fn give_to_screen_behind(ui: &mut Ui, action: &Action) {
+    let pane = ui.stack.pop().expect("the pane has asked for this");
+    let mut screen = ui.stack.pop().expect("home is always open");
+
+    let mut context = ui.context(ScreenName::Prompt);
+    context.body = behind(context.body, pane.as_ref(), &context);
+    context.is_front = false;
+    screen.update(action, &context);
+
+    ui.stack.push(screen);
+    ui.stack.push(pane);
+}

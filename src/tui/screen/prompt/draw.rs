@@ -1,0 +1,218 @@
+//! Paints the shell's pane: the frame with the tabs, the terminal, and what the app adds to it.
+
+use ratatui::buffer::Buffer;
+use ratatui::layout::{Position, Rect};
+use ratatui::text::{Line, Span};
+use ratatui::widgets::{Clear, Widget};
+
+use podlab_terminal::Terminal;
+
+use super::page::{Anchor, Page, Row};
+use super::{FRAMED_ROWS_MIN, inside, suggestion};
+use crate::guidance::waits;
+use crate::screen::ui_command::ShellCommand;
+use crate::screen_context::ScreenContext;
+use crate::state::active_session::ActiveSession;
+use crate::state::command_line;
+use crate::theme::Meaning;
+use crate::widget::{pane, scroll, text};
+
+/// The column of the pane at which its caption begins.
+const CAPTION_COLUMN: u16 = 2;
+/// The columns of a tab's title, if there is room for all tabs.
+const TITLE_COLUMNS_MAX: usize = 18;
+/// Of a running command's output, only the last lines are searched for what it waits for.
+const WAIT_LINES_MAX: u64 = 100;
+
+pub(super) fn pane(
+    context: &ScreenContext<'_>,
+    area: Rect,
+    anchor: Option<Anchor>,
+    buffer: &mut Buffer,
+) {
+    let Some(active) = context.active else { return };
+    let inside = inside(area);
+    let caption_width = frame(context, active, area, buffer);
+
+    let note = match active.terminal().filter(|terminal| terminal.is_full_screen()) {
+        Some(terminal) => {
+            program(context, terminal, inside, buffer);
+            // A message may cover the footer, and esc does not lead out of here.
+            Some(format!("ctrl-] {}", context.text("key-leave-shell")))
+        }
+        None => {
+            let page = Page::new(context, inside, anchor);
+            transcript(context, active, &page, inside, buffer);
+            page.has_more.then(|| context.text("prompt-more"))
+        }
+    };
+
+    if let Some(note) = note.map(|note| format!(" {note} "))
+        && let column = area.width.saturating_sub(text::width(&note) as u16 + 2)
+        && usize::from(column) > usize::from(CAPTION_COLUMN) + caption_width
+    {
+        text::put_at(buffer, area, (column, 0), &note, context.style(Meaning::Key));
+    }
+}
+
+/// Returns the width of the caption.
+fn frame(
+    context: &ScreenContext<'_>,
+    active: &ActiveSession,
+    area: Rect,
+    buffer: &mut Buffer,
+) -> usize {
+    let mut caption = Line::default();
+    for (number, label) in labels(context, active, area.width) {
+        let meaning = if number == active.tab() { Meaning::Accent } else { Meaning::Muted };
+        caption.push_span(Span::styled(label, context.style(meaning)));
+    }
+    let namespace = format!(" ({})", active.session.cluster().namespace());
+    caption.push_span(Span::styled(namespace, context.style(Meaning::Accent)));
+
+    Clear.render(area, buffer);
+    let draw = if area.height >= FRAMED_ROWS_MIN { pane::framed } else { pane::open_below };
+    draw(buffer, area, context.theme, &caption, context.style(Meaning::FocusFrame));
+    caption.width()
+}
+
+/// The number and the label of each tab. The label of the one in front has brackets.
+fn labels(context: &ScreenContext<'_>, active: &ActiveSession, width: u16) -> Vec<(u8, String)> {
+    let count = active.tabs().count();
+    if count <= 1 {
+        return vec![(active.tab(), format!("{} ", context.text("key-prompt")))];
+    }
+
+    let columns = (usize::from(width) * 2 / 3 / count).saturating_sub(4).min(TITLE_COLUMNS_MAX);
+    let labels = active.tabs().map(|(number, terminal)| {
+        let line = terminal.running().and_then(|command| command.line.lines().next());
+        let title = command_line::without_kubectl(line.unwrap_or("bash"));
+        let label =
+            format!("{} {}", number + 1, text::cut(title, columns, context.theme.ellipsis()));
+        (number, if number == active.tab() { format!("[{label}]") } else { format!(" {label} ") })
+    });
+    labels.collect()
+}
+
+/// What a click asks for. `context.body` is the pane.
+pub(super) fn clicked(
+    context: &ScreenContext<'_>,
+    active: &ActiveSession,
+    position: Position,
+) -> Option<ShellCommand> {
+    let area = context.body;
+    let mut rest = usize::from(position.x.checked_sub(area.x + CAPTION_COLUMN)?);
+    for (number, label) in labels(context, active, area.width) {
+        if position.y == area.y && rest < text::width(&label) {
+            return Some(ShellCommand::SelectTab(number));
+        }
+        rest = rest.checked_sub(text::width(&label))?;
+    }
+    None
+}
+
+/// The first visible row of a program's screen. In the past, and in somebody else's session, the
+/// screen may be larger than the pane.
+fn first_row(terminal: &Terminal, area: Rect) -> u16 {
+    (terminal.screen_cursor().1 + 1).saturating_sub(area.height.max(1))
+}
+
+fn program(context: &ScreenContext<'_>, terminal: &Terminal, area: Rect, buffer: &mut Buffer) {
+    let lines = terminal.screen().into_iter().skip(first_row(terminal, area).into());
+    for (row, line) in (0..area.height).zip(lines) {
+        let bytes = 0..line.text().len();
+        text::put(buffer, area, row, &Row::Exact(line, bytes, Meaning::Text).styled(context.theme));
+    }
+}
+
+fn transcript(
+    context: &ScreenContext<'_>,
+    active: &ActiveSession,
+    page: &Page,
+    area: Rect,
+    buffer: &mut Buffer,
+) {
+    let visible = page.visible();
+    for (row, number) in (0..).zip(&visible) {
+        text::put(buffer, area, row, &page.rows[*number].styled(context.theme));
+    }
+    let count = page.rows.len().max(page.usual_top + page.height);
+    scroll::bar(buffer, area, context.theme, page.skipped + page.top, page.skipped + count);
+
+    if let Some(cursor) = cursor_on(page, area) {
+        // After a character in the last column, the cursor stands on that character.
+        let rest = Rect { x: cursor.x, y: cursor.y, width: area.right() - cursor.x, height: 1 };
+        if rest.width > 1 {
+            text::put(buffer, rest, 0, &behind_cursor(context, active, rest.width.into()));
+        }
+    }
+
+    if active.commands().next().is_none() && active.console.shown().is_empty() {
+        let columns = usize::from(area.width).saturating_sub(1);
+        let hint =
+            text::paragraph(&context.text("prompt-empty"), columns, context.style(Meaning::Muted));
+        if let Some(free) = page.height.checked_sub(hint.len()).filter(|free| *free > visible.len())
+        {
+            let below = Rect { y: area.y + free as u16, height: hint.len() as u16, ..area };
+            text::put_lines(buffer, below, &hint);
+        }
+    }
+}
+
+/// The rest of the command that the story suggests, or what a running command is waiting for.
+fn behind_cursor(
+    context: &ScreenContext<'_>,
+    active: &ActiveSession,
+    columns: usize,
+) -> Line<'static> {
+    if let Some(status) = status(context, active) {
+        return context.line(status, Meaning::Busy);
+    }
+    let Some(rest) = suggestion::rest(context) else { return Line::default() };
+
+    // A hint follows, so that the suggestion differs from typed text even without colours.
+    let hint = format!("  {}", context.text("prompt-offered"));
+    let available = columns.saturating_sub(text::width(&hint));
+    let rest = text::cut(&rest, available, context.theme.ellipsis());
+    context.spans(vec![(rest, Meaning::Gone), (hint, Meaning::Key)])
+}
+
+fn status(context: &ScreenContext<'_>, active: &ActiveSession) -> Option<String> {
+    let terminal = active.terminal()?;
+    let command = terminal.running()?;
+    if terminal.cursor_line() != (String::new(), String::new()) {
+        return None;
+    }
+
+    let end = terminal.line_numbers().end;
+    let output = terminal.text(command.output_start.max(end.saturating_sub(WAIT_LINES_MAX))..end);
+    let status = match waits::grace_period(context, &output) {
+        Some(seconds) => context.locale.with("prompt-grace", &[("seconds", seconds.into())]),
+        None if command_line::is_endless(&command.line) => context.text("prompt-endless"),
+        None => context.text("prompt-running"),
+    };
+
+    let is_queued = active.session.cluster().workstation().has_unread_line(active.tab());
+    Some(if is_queued { format!("{} {status}", context.text("prompt-queued")) } else { status })
+}
+
+fn cursor_on(page: &Page, area: Rect) -> Option<Position> {
+    let (column, row) = page.cursor;
+    let row = page.visible().iter().position(|number| *number == row)?;
+    Some(Position::new(area.x + column as u16, area.y + row as u16)).filter(|it| area.contains(*it))
+}
+
+pub(super) fn cursor(
+    context: &ScreenContext<'_>,
+    area: Rect,
+    anchor: Option<Anchor>,
+) -> Option<Position> {
+    let terminal = context.active?.terminal().filter(|terminal| terminal.modes().shows_cursor)?;
+    if !terminal.is_full_screen() {
+        return cursor_on(&Page::new(context, area, anchor), area);
+    }
+
+    let (column, row) = terminal.screen_cursor();
+    let position = Position::new(area.x + column, area.y + row - first_row(terminal, area));
+    area.contains(position).then_some(position)
+}

@@ -1,0 +1,114 @@
+//! The bytes that an xterm sends for keys and pastes.
+//!
+//! Source: "XTerm Control Sequences", sections "PC-Style Function Keys" and "Bracketed Paste Mode".
+
+use podlab_terminal::Modes;
+
+use crate::action::Action;
+use crate::event::{KeyCode, KeyEvent, KeyModifiers};
+
+/// `None` for actions that are no key of a terminal.
+pub(super) fn bytes(action: &Action, modes: Modes) -> Option<Vec<u8>> {
+    let plain = |code| KeyEvent::new(code, KeyModifiers::NONE);
+    let key = match action {
+        Action::Paste(text) => return Some(pasted(text, modes).into_bytes()),
+        Action::Key(key) => *key,
+        Action::Enter => plain(KeyCode::Enter),
+        Action::Back => plain(KeyCode::Esc),
+        Action::Complete => plain(KeyCode::Tab),
+        Action::Up | Action::WheelUp => plain(KeyCode::Up),
+        Action::Down | Action::WheelDown => plain(KeyCode::Down),
+        Action::PageUp => plain(KeyCode::PageUp),
+        Action::PageDown => plain(KeyCode::PageDown),
+        Action::Interrupt => KeyEvent::new(KeyCode::Char('c'), KeyModifiers::CONTROL),
+        Action::Wide => KeyEvent::new(KeyCode::Char('l'), KeyModifiers::CONTROL),
+        _ => return None,
+    };
+    encoded(key, modes).map(String::into_bytes)
+}
+
+/// Control characters are left out, so that a text can neither end its brackets nor press keys.
+fn pasted(text: &str, modes: Modes) -> String {
+    let mut text = text.replace("\r\n", "\r").replace('\n', "\r");
+    text.retain(|letter| !letter.is_control() || matches!(letter, '\r' | '\t'));
+    if modes.brackets_pastes { format!("\x1b[200~{text}\x1b[201~") } else { text }
+}
+
+fn encoded(KeyEvent { code, modifiers }: KeyEvent, modes: Modes) -> Option<String> {
+    let KeyModifiers { ctrl, alt, shift } = modifiers;
+    let held = u8::from(shift) + 2 * u8::from(alt) + 4 * u8::from(ctrl);
+    let parameter = if held == 0 { String::new() } else { format!(";{}", held + 1) };
+
+    let letter = match code {
+        KeyCode::Char(letter) if ctrl => with_ctrl(letter)?,
+        KeyCode::Char(letter) => letter,
+        KeyCode::Enter => '\r',
+        KeyCode::Esc => '\x1b',
+        KeyCode::Tab => '\t',
+        KeyCode::Backspace => '\x7f',
+        KeyCode::Delete => return Some(format!("\x1b[3{parameter}~")),
+        KeyCode::PageUp => return Some(format!("\x1b[5{parameter}~")),
+        KeyCode::PageDown => return Some(format!("\x1b[6{parameter}~")),
+        KeyCode::Up => return Some(cursor_key('A', &parameter, modes)),
+        KeyCode::Down => return Some(cursor_key('B', &parameter, modes)),
+        KeyCode::Right => return Some(cursor_key('C', &parameter, modes)),
+        KeyCode::Left => return Some(cursor_key('D', &parameter, modes)),
+        KeyCode::End => return Some(cursor_key('F', &parameter, modes)),
+        KeyCode::Home => return Some(cursor_key('H', &parameter, modes)),
+        // No program of the workstation has a use for them.
+        KeyCode::Function(_) => return None,
+    };
+    Some(if alt { format!("\x1b{letter}") } else { letter.to_string() })
+}
+
+fn cursor_key(last: char, parameter: &str, modes: Modes) -> String {
+    match parameter {
+        "" if modes.has_application_keys => format!("\x1bO{last}"),
+        "" => format!("\x1b[{last}"),
+        _ => format!("\x1b[1{parameter}{last}"),
+    }
+}
+
+/// Ctrl clears the upper bits of a letter's code.
+fn with_ctrl(letter: char) -> Option<char> {
+    match letter {
+        ' ' | '@'..='_' | 'a'..='z' => Some(char::from(letter as u8 & 0x1f)),
+        '/' => Some('\x1f'),
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn sent(action: &Action, modes: Modes) -> String {
+        String::from_utf8(bytes(action, modes).unwrap()).unwrap()
+    }
+
+    #[test]
+    fn keys_are_sent_with_their_modifiers() {
+        let alt = KeyModifiers { alt: true, ..KeyModifiers::NONE };
+        for (code, modifiers, expected) in [
+            (KeyCode::Char('節'), KeyModifiers::NONE, "節"),
+            (KeyCode::Char('r'), KeyModifiers::CONTROL, "\x12"),
+            (KeyCode::Char('_'), KeyModifiers::CONTROL, "\x1f"),
+            (KeyCode::Char('.'), alt, "\x1b."),
+            (KeyCode::Left, KeyModifiers::CONTROL, "\x1b[1;5D"),
+            (KeyCode::Delete, KeyModifiers::NONE, "\x1b[3~"),
+        ] {
+            let key = Action::Key(KeyEvent::new(code, modifiers));
+            assert_eq!(sent(&key, Modes::default()), expected);
+        }
+    }
+
+    #[test]
+    fn a_paste_cannot_leave_its_brackets() {
+        let mut modes = Modes::default();
+        let paste = Action::Paste("a\r\n\x1b[201~\x03b\n".to_owned());
+        assert_eq!(sent(&paste, modes), "a\r[201~b\r");
+
+        modes.brackets_pastes = true;
+        assert_eq!(sent(&paste, modes), "\x1b[200~a\r[201~b\r\x1b[201~");
+    }
+}

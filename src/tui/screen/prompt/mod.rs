@@ -1,0 +1,238 @@
+//! The shell's pane: a terminal on the workstation's bash, below the cluster.
+//!
+//! This file decides which keys are the app's and which the terminal's. `keys` encodes the latter,
+//! `suggestion` offers the commands of the story, `page` lays out the text, and `draw` paints it.
+
+mod draw;
+mod keys;
+mod page;
+mod suggestion;
+
+use ratatui::buffer::Buffer;
+use ratatui::layout::{Position, Rect};
+
+use podlab_terminal::{ShellState, Terminal};
+
+use super::ui_command::{ShellCommand, TimeCommand, UiCommand};
+use super::{BESIDE_MIN, Cover, Screen, ScreenName, instruction};
+use crate::action::Action;
+use crate::event::{KeyCode, KeyEvent, KeyModifiers};
+use crate::screen_context::ScreenContext;
+use crate::state::active_session::ActiveSession;
+use crate::state::command_line;
+use crate::widget::{pane, scroll};
+use page::{Anchor, Page};
+
+/// A lower pane has no lower edge, which gives the terminal one more row.
+const FRAMED_ROWS_MIN: u16 = 14;
+const ROWS_MIN: u16 = 8;
+/// The rows that one step of the mouse wheel scrolls.
+const WHEEL_ROWS: usize = 3;
+
+pub struct Prompt {
+    /// What it was opened with, until the app has typed that.
+    beginning: Option<String>,
+    /// The first visible row, once the user has scrolled.
+    top: Option<Anchor>,
+    /// Which command of the story the key down has typed last.
+    story_place: Option<usize>,
+}
+
+/// The part of the screen for this terminal. It does not depend on what a command has printed.
+pub(crate) fn cover(context: &ScreenContext<'_>, terminal: Option<&Terminal>) -> Cover {
+    let body = context.body;
+    if context.active.is_some_and(|active| active.shell.has_whole_screen) {
+        return Cover::Whole;
+    }
+
+    let Some(terminal) = terminal.filter(|terminal| terminal.is_full_screen()) else {
+        return Cover::Bottom((body.height * 11 / 20).max(ROWS_MIN));
+    };
+    // An editor needs rows, and the tables of `watch` need columns.
+    let is_watch = terminal.running().is_some_and(|command| command.line.starts_with("watch "));
+    if body.width >= BESIDE_MIN && !is_watch {
+        Cover::Beside
+    } else {
+        Cover::Bottom((body.height * 3 / 5).max(ROWS_MIN))
+    }
+}
+
+/// The area of the terminal in a pane.
+pub(crate) fn inside(area: Rect) -> Rect {
+    let inside = pane::inside(area);
+    if area.height >= FRAMED_ROWS_MIN {
+        inside
+    } else {
+        Rect { height: area.height.saturating_sub(1), ..inside }
+    }
+}
+
+impl Prompt {
+    /// A pane that begins by typing `line` into a terminal that is free.
+    #[must_use]
+    pub fn new(line: &str) -> Self {
+        Self { beginning: Some(line.to_owned()), top: None, story_place: None }
+    }
+
+    /// The keys that are the app's, whatever runs in the terminal.
+    fn arrange(
+        &mut self,
+        action: &Action,
+        context: &ScreenContext<'_>,
+        active: &ActiveSession,
+    ) -> Option<UiCommand> {
+        let command = match action {
+            Action::LeaveShell => return Some(UiCommand::Close),
+            Action::NewTab => ShellCommand::NewTab,
+            Action::NextTab => {
+                let later = active.tabs().find(|(number, _)| *number > active.tab());
+                ShellCommand::SelectTab(later.map_or(0, |(number, _)| number))
+            }
+            Action::WholeScreen => ShellCommand::ToggleWholeScreen,
+            Action::Click { column, row } => {
+                match draw::clicked(context, active, Position::new(*column, *row)) {
+                    Some(command) => command,
+                    None => return Some(UiCommand::Handled),
+                }
+            }
+            Action::Key(KeyEvent { code: code @ (KeyCode::Up | KeyCode::Down), modifiers })
+                if modifiers.shift =>
+            {
+                let page = if *code == KeyCode::Up { Action::PageUp } else { Action::PageDown };
+                return Some(UiCommand::Shell(ShellCommand::ForTask(page)));
+            }
+            _ => return None,
+        };
+
+        self.top = None;
+        Some(UiCommand::Shell(command))
+    }
+
+    fn scroll(&mut self, action: &Action, context: &ScreenContext<'_>) {
+        let page = Page::new(context, inside(context.body), self.top);
+        let last = page.last_top().max(page.usual_top);
+        let top = match action {
+            Action::WheelUp => page.top.saturating_sub(WHEEL_ROWS),
+            Action::WheelDown => (page.top + WHEEL_ROWS).min(last),
+            // The line that is being typed covers the last row of each page.
+            _ => scroll::moved(page.top, action, last + 1, page.height - 1).unwrap_or(page.top),
+        };
+
+        // Back at the usual place, the view follows new output again.
+        self.top = (top != page.usual_top).then(|| page.anchor(top));
+    }
+
+    /// The keys that are the app's while the shell waits for a command.
+    fn at_prompt(
+        &mut self,
+        action: &Action,
+        context: &ScreenContext<'_>,
+        active: &ActiveSession,
+    ) -> Option<UiCommand> {
+        if let Some(bytes) = suggestion::keys(action, &mut self.story_place, context) {
+            return Some(UiCommand::Shell(ShellCommand::Keys(bytes)));
+        }
+        if !active.terminal().is_none_or(Terminal::is_free) {
+            return None;
+        }
+
+        match action {
+            // Enter in an empty line leads back to a story that waits for a key.
+            Action::Enter if instruction::awaits_key(active.session.lesson()) => {
+                Some(UiCommand::Close)
+            }
+            // Space resumes time, as on other screens. `;` opens the pane, which is open.
+            _ if is_letter(action, ' ') && active.session.pace().is_paused() => {
+                Some(UiCommand::Time(TimeCommand::TogglePause))
+            }
+            _ if is_letter(action, ' ') || is_letter(action, ';') => Some(UiCommand::Handled),
+            _ => None,
+        }
+    }
+
+    fn type_key(&mut self, action: &Action, active: &ActiveSession) -> UiCommand {
+        let terminal = active.terminal();
+        let modes = terminal.map(Terminal::modes).unwrap_or_default();
+        let Some(bytes) = keys::bytes(action, modes) else { return UiCommand::Handled };
+
+        // While a command is being typed, what was scrolled to can be copied from.
+        let is_editing = matches!(action, Action::Key(_) | Action::Paste(_))
+            && terminal.is_some_and(Terminal::is_at_prompt);
+        if !is_editing {
+            self.top = None;
+        }
+        UiCommand::Shell(ShellCommand::Keys(bytes))
+    }
+}
+
+fn is_letter(action: &Action, letter: char) -> bool {
+    *action == Action::Key(KeyEvent::new(KeyCode::Char(letter), KeyModifiers::NONE))
+}
+
+/// The keys that are the app's while a command runs that has not asked for any.
+fn while_running(action: &Action, active: &ActiveSession) -> Option<UiCommand> {
+    let terminal = active.terminal().filter(|terminal| !terminal.is_at_prompt_of_program())?;
+    let command = terminal.running()?;
+    if is_letter(action, ' ') && active.session.pace().is_paused() && !command.has_got_keys {
+        return Some(UiCommand::Time(TimeCommand::TogglePause));
+    }
+
+    // The next command would wait for ever behind a watch, so it gets another tab.
+    let begins_command = match action {
+        Action::Key(KeyEvent { code: KeyCode::Char(letter), modifiers }) => {
+            letter.is_alphabetic() && !modifiers.ctrl && !modifiers.alt
+        }
+        Action::Key(key) => key.code == KeyCode::Right,
+        _ => matches!(action, Action::Paste(_) | Action::Down),
+    };
+    (begins_command && command_line::is_endless(&command.line))
+        .then(|| UiCommand::Shell(ShellCommand::InFreeTab(action.clone())))
+}
+
+impl Screen for Prompt {
+    fn name(&self) -> ScreenName {
+        ScreenName::Prompt
+    }
+
+    fn title(&self, context: &ScreenContext<'_>) -> String {
+        context.text("key-prompt")
+    }
+
+    fn cover(&self, context: &ScreenContext<'_>) -> Cover {
+        cover(context, context.active.and_then(ActiveSession::terminal))
+    }
+
+    fn take_beginning(&mut self) -> Option<String> {
+        self.beginning.take()
+    }
+
+    fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
+        let Some(active) = context.active else { return vec![UiCommand::Close] };
+        if let Some(command) = self.arrange(action, context, active) {
+            return vec![command];
+        }
+        if active.has_full_screen_program() {
+            return vec![self.type_key(action, active)];
+        }
+
+        let state = active.terminal().map_or(ShellState::Prompt, Terminal::shell_state);
+        let own = match action {
+            Action::Back => Some(UiCommand::Close),
+            Action::PageUp | Action::PageDown | Action::WheelUp | Action::WheelDown => {
+                self.scroll(action, context);
+                Some(UiCommand::Handled)
+            }
+            _ if state == ShellState::Prompt => self.at_prompt(action, context, active),
+            _ => while_running(action, active),
+        };
+        vec![own.unwrap_or_else(|| self.type_key(action, active))]
+    }
+
+    fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
+        draw::pane(context, area, self.top, buffer);
+    }
+
+    fn cursor(&self, context: &ScreenContext<'_>, area: Rect) -> Option<Position> {
+        draw::cursor(context, inside(area), self.top)
+    }
+}

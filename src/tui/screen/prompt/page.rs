@@ -1,0 +1,262 @@
+//! The text of a terminal as the rows of the pane, and which of them are visible.
+//!
+//! The text is laid out in sections: the output of each command, and the prompts between. Output
+//! that is too wide is fitted to the pane. Only the sections around the visible rows are laid out.
+
+use std::ops::Range;
+
+use ratatui::layout::Rect;
+use ratatui::text::{Line, Span};
+
+use podlab_engine::SimDuration;
+use podlab_terminal::{self as emulator, Command, Terminal};
+
+use crate::screen::transcript::Transcript;
+use crate::screen_context::ScreenContext;
+use crate::state::command_line;
+use crate::theme::{Meaning, Theme};
+use crate::widget::{output, text};
+
+/// Output that took longer was watched as it came, so the view stays at its end.
+const AT_ONCE: SimDuration = SimDuration::from_secs(2);
+/// Of a longer command only the last row is shown above the beginning of its output.
+const COMMAND_ROWS_MAX: usize = 3;
+
+/// A row, in terms that hold while output is added.
+#[derive(Clone, Copy)]
+pub(super) struct Anchor {
+    /// The first line of its section; `None` for what an earlier version of podlab has run.
+    line: Option<u64>,
+    row: usize,
+}
+
+pub(super) enum Row {
+    /// These bytes of a line, as a terminal shows them.
+    Exact(emulator::Line, Range<usize>, Meaning),
+    Fitted(Line<'static>),
+}
+
+impl Row {
+    pub(super) fn styled(&self, theme: Theme) -> Line<'_> {
+        match self {
+            Self::Exact(line, bytes, meaning) => {
+                let pieces = line.pieces(bytes.clone()).into_iter();
+                pieces
+                    .map(|(text, style)| Span::styled(text, theme.printed(style, *meaning)))
+                    .collect()
+            }
+            Self::Fitted(line) => line.clone(),
+        }
+    }
+}
+
+#[derive(Default)]
+pub(super) struct Page {
+    pub(super) rows: Vec<Row>,
+    /// The first line of each section, and its first row.
+    sections: Vec<(Option<u64>, usize)>,
+    /// How many lines before the first row are not laid out.
+    pub(super) skipped: usize,
+    pub(super) height: usize,
+    /// The first visible row.
+    pub(super) top: usize,
+    /// That row if the user has not scrolled.
+    pub(super) usual_top: usize,
+    /// The column and the row of the cursor.
+    pub(super) cursor: (usize, usize),
+    /// The rows of the line at the prompt, which stay in view.
+    input: Range<usize>,
+    /// Whether the last output is higher than the pane.
+    pub(super) has_more: bool,
+}
+
+impl Page {
+    pub(super) fn new(context: &ScreenContext<'_>, area: Rect, anchor: Option<Anchor>) -> Self {
+        let columns = usize::from(area.width).max(2);
+        let mut page = Self { height: usize::from(area.height).max(1), ..Self::default() };
+        let unopened = Terminal::default();
+        let terminal = context.active.and_then(|active| active.terminal()).unwrap_or(&unopened);
+
+        page.lay_out(context, terminal, columns, anchor);
+        page.find_cursor(terminal, columns);
+        page.find_usual_top(terminal);
+
+        let scrolled_to = anchor.map(|anchor| page.row_of(anchor.line) + anchor.row);
+        let last = page.last_top().max(page.usual_top);
+        page.top = scrolled_to.map_or(page.usual_top, |top| top.min(last));
+        page
+    }
+
+    fn lay_out(
+        &mut self,
+        context: &ScreenContext<'_>,
+        terminal: &Terminal,
+        columns: usize,
+        anchor: Option<Anchor>,
+    ) {
+        // Enough rows to turn back a page from the anchor, or from the top of the last output.
+        let last_output = terminal.commands().back().map(|command| command.output_start);
+        let needed = anchor.map_or(last_output, |anchor| anchor.line.min(last_output));
+        let mut spare_rows = 0;
+
+        let mut laid_out = Vec::new();
+        for (numbers, command) in sections(terminal) {
+            if spare_rows > 2 * self.height {
+                self.skipped = (numbers.end - terminal.line_numbers().start) as usize;
+                break;
+            }
+
+            let line = Some(numbers.start);
+            let lines = terminal.lines(numbers);
+            let rows = match command {
+                Some(command) => output_rows(context, &lines, command, columns),
+                None if laid_out.is_empty() => exact_rows(&lines, columns, Meaning::Input),
+                None => exact_rows(&lines, columns, Meaning::Accent),
+            };
+            spare_rows += if line < needed { rows.len() } else { 0 };
+            laid_out.push((line, rows));
+        }
+
+        if self.skipped == 0 && context.active.is_some_and(|active| active.tab() == 0) {
+            let earlier = Transcript::new(context, columns).lines;
+            laid_out.push((None, earlier.into_iter().map(Row::Fitted).collect()));
+        }
+        for (line, rows) in laid_out.into_iter().rev() {
+            self.sections.push((line, self.rows.len()));
+            self.rows.extend(rows);
+        }
+    }
+
+    /// The cursor's line and those below it are always laid out exactly.
+    fn find_cursor(&mut self, terminal: &Terminal, columns: usize) {
+        let cursor = terminal.cursor();
+        let lines = terminal.lines(cursor.line..u64::MAX);
+        let count: usize = lines.iter().map(|line| line.rows(columns).len()).sum();
+        let first = self.rows.len().saturating_sub(count);
+
+        let rows = lines[0].rows(columns);
+        let row = rows.iter().rposition(|row| row.start <= cursor.byte).unwrap_or(0);
+        let column = text::width(&lines[0].text()[rows[row].start..cursor.byte]);
+        self.cursor = (column.min(columns - 1), first + row);
+
+        if terminal.is_at_prompt() {
+            let start = first.max((self.cursor.1 + 1).saturating_sub(self.height / 2));
+            self.input = start..self.cursor.1 + 1;
+        }
+    }
+
+    fn find_usual_top(&mut self, terminal: &Terminal) {
+        let cleared = match terminal.cleared_at() {
+            0 => 0,
+            line => self.row_of(Some(line)),
+        };
+        self.usual_top = self.last_top().min(self.cursor.1).max(cleared);
+
+        let Some(command) = terminal.commands().back() else { return };
+        let start = self.row_of(Some(command.output_start));
+        self.has_more = start.max(cleared) < self.usual_top;
+
+        // A list of completions or a second line of the next command brings the end into view.
+        let is_prompt_alone = command
+            .ending
+            .is_some_and(|ending| ending.output_end + 1 == terminal.line_numbers().end);
+        if self.has_more && is_prompt_alone && is_read_from_top(command) {
+            let before = self.sections.iter().map(|(_, row)| *row).rfind(|row| *row < start);
+            let command_start = before.filter(|row| start - row <= COMMAND_ROWS_MAX);
+            self.usual_top = command_start.unwrap_or(start.saturating_sub(1)).max(cleared);
+        }
+    }
+
+    /// The first row of the first section that begins at this line or after it.
+    fn row_of(&self, line: Option<u64>) -> usize {
+        let section = self.sections.iter().find(|(first, _)| *first >= line);
+        section.map_or(self.rows.len(), |(_, row)| *row)
+    }
+
+    pub(super) fn anchor(&self, row: usize) -> Anchor {
+        let section = self.sections.iter().rfind(|(_, first)| *first <= row);
+        let (line, first) = section.copied().unwrap_or_default();
+        Anchor { line, row: row - first }
+    }
+
+    /// The first visible row when the last one is at the bottom.
+    pub(super) fn last_top(&self) -> usize {
+        self.rows.len().saturating_sub(self.height)
+    }
+
+    /// The numbers of the rows in the pane, from its top.
+    pub(super) fn visible(&self) -> Vec<usize> {
+        let end = self.rows.len().min(self.top + self.height);
+        if self.input.end <= end {
+            return (self.top..end).collect();
+        }
+        (self.top..end - self.input.len()).chain(self.input.clone()).collect()
+    }
+}
+
+fn is_read_from_top(command: &Command) -> bool {
+    let came_at_once = command.ending.is_some_and(|ending| {
+        ending.status == Some(0) && ending.at.since(command.started_at) <= AT_ONCE
+    });
+    came_at_once && !command.has_got_keys && !command_line::has_news_at_end(&command.line)
+}
+
+/// The lines of each section, the newest first, and the command whose output it is.
+fn sections(terminal: &Terminal) -> Vec<(Range<u64>, Option<&Command>)> {
+    let kept = terminal.line_numbers();
+    let cursor = terminal.cursor().line;
+    let mut starts = Vec::new();
+    for command in terminal.commands().iter().rev() {
+        let output_end = command.ending.map_or(cursor, |ending| ending.output_end.min(cursor));
+        starts.extend([(output_end, None), (command.output_start, Some(command))]);
+    }
+    starts.push((kept.start, None));
+
+    let cleared = terminal.cleared_at();
+    let mut sections = Vec::new();
+    let mut end = kept.end;
+    for (start, command) in starts {
+        // What was cleared away ends a section too, so that the view can begin after it.
+        for start in [cleared.max(start), start].map(|start| start.max(kept.start)) {
+            if start < end {
+                sections.push((start..end, command));
+                end = start;
+            }
+        }
+    }
+    sections
+}
+
+fn exact_rows(lines: &[emulator::Line], columns: usize, meaning: Meaning) -> Vec<Row> {
+    let mut rows = Vec::new();
+    for line in lines {
+        let ranges = line.rows(columns).into_iter();
+        rows.extend(ranges.map(|bytes| Row::Exact(line.clone(), bytes, meaning)));
+    }
+    rows
+}
+
+fn output_rows(
+    context: &ScreenContext<'_>,
+    lines: &[emulator::Line],
+    command: &Command,
+    columns: usize,
+) -> Vec<Row> {
+    // From 128 on, a signal has ended it, and that is mostly the user's ctrl-c.
+    let status = command.ending.and_then(|ending| ending.status);
+    let has_failed = matches!(status, Some(1..128)) && !command.has_got_keys;
+    let meaning = if has_failed { Meaning::Warning } else { Meaning::Text };
+
+    let mut rows = Vec::new();
+    // Text in colours of its own stays as it was printed.
+    for block in lines.chunk_by(|one, next| one.is_styled() == next.is_styled()) {
+        if block[0].is_styled() || block.iter().all(|line| line.width() <= columns) {
+            rows.extend(exact_rows(block, columns, meaning));
+        } else {
+            let texts: Vec<&str> = block.iter().map(emulator::Line::text).collect();
+            let fitted = output::fitted_lines(&texts, columns, context.locale);
+            rows.extend(fitted.into_iter().map(|row| Row::Fitted(context.line(row, meaning))));
+        }
+    }
+    rows
+}

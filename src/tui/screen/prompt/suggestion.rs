@@ -1,0 +1,54 @@
+//! The commands of the story at the prompt: the key right completes the next one, and the key down
+//! steps through all of them.
+
+use podlab_terminal::{ShellState, Terminal};
+
+use crate::action::Action;
+use crate::event::KeyCode;
+use crate::guidance::story_commands;
+use crate::screen_context::ScreenContext;
+use crate::state::command_line;
+
+/// It deletes the line before the cursor.
+const CTRL_U: char = '\x15';
+
+/// The line at the shell's prompt, if the cursor is at its end.
+fn typed(context: &ScreenContext<'_>) -> Option<String> {
+    let Some(terminal) = context.active?.terminal() else { return Some(String::new()) };
+    let typed = Terminal::typed(terminal).filter(|typed| typed.is_cursor_at_end)?;
+    (terminal.shell_state() == ShellState::Prompt).then_some(typed.text)
+}
+
+/// If what is typed is the beginning of the next command of the story: the rest of that command.
+pub(super) fn rest(context: &ScreenContext<'_>) -> Option<String> {
+    let typed = typed(context)?;
+    let command = story_commands::all(context).swap_remove(story_commands::next(context, &typed)?);
+    command_line::rest(&command, &typed).map(str::to_owned)
+}
+
+/// What to type for an action that asks for a command of the story. `place` is the command that the
+/// key down has typed last.
+pub(super) fn keys(
+    action: &Action,
+    place: &mut Option<usize>,
+    context: &ScreenContext<'_>,
+) -> Option<Vec<u8>> {
+    let last = place.take();
+    if matches!(action, Action::Key(key) if key.code == KeyCode::Right) {
+        return rest(context).map(|rest| rest.replace(char::is_control, " ").into_bytes());
+    }
+
+    // Otherwise these keys move through the shell's history.
+    let commands = story_commands::all(context);
+    *place = match (action, last) {
+        (Action::Down, Some(last)) => Some((last + 1).min(commands.len().checked_sub(1)?)),
+        (Action::Down, None) if !commands.is_empty() && typed(context)?.is_empty() => {
+            Some(story_commands::next(context, "").unwrap_or(0))
+        }
+        (Action::Up, Some(last)) => last.checked_sub(1),
+        _ => return None,
+    };
+
+    let command = place.and_then(|place| commands.get(place)).map_or("", String::as_str);
+    Some(format!("{CTRL_U}{}", command.replace(char::is_control, " ")).into_bytes())
+}

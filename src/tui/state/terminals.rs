@@ -1,0 +1,79 @@
+//! The workstation's terminals as the tabs of the shell's pane. What they show is in the cluster.
+
+use podlab_session::workstation::TERMINALS_MAX;
+use podlab_session::{Input, Session};
+use podlab_terminal::{Command, Terminal};
+
+use super::active_session::ActiveSession;
+
+/// What the app remembers of the pane while it is closed.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct ShellPane {
+    /// The terminal that was chosen last. It may have been closed since.
+    pub(crate) chosen: u8,
+    pub(crate) has_whole_screen: bool,
+    /// The step of the lesson that was shown when the last command was entered.
+    pub(crate) step_of_last_command: Option<usize>,
+}
+
+impl ShellPane {
+    /// Goes to where the learner of a replayed session has typed last.
+    pub(super) fn follow(&mut self, session: &Session) {
+        for entry in session.journal().entries().iter().rev() {
+            match entry.input {
+                Input::Keys { terminal, .. } => self.chosen = terminal,
+                Input::AtTerminal { .. } => {}
+                _ => continue,
+            }
+            self.step_of_last_command = Some(session.lesson().shown());
+            return;
+        }
+    }
+}
+
+/// All of these look at the viewed instant.
+impl ActiveSession {
+    /// The terminals whose shell runs.
+    pub(crate) fn tabs(&self) -> impl Iterator<Item = (u8, &Terminal)> {
+        let workstation = self.session.cluster().workstation();
+        (0..TERMINALS_MAX).filter_map(|number| {
+            let terminal = workstation.terminal(number).filter(|terminal| terminal.is_open())?;
+            Some((number, terminal.screen()))
+        })
+    }
+
+    /// The number of the terminal in the pane: the chosen one, or else its neighbour.
+    pub(crate) fn tab(&self) -> u8 {
+        let open = self.tabs().map(|(number, _)| number);
+        open.min_by_key(|number| number.abs_diff(self.shell.chosen)).unwrap_or(0)
+    }
+
+    /// The terminal in the pane. `None` while none is open.
+    pub(crate) fn terminal(&self) -> Option<&Terminal> {
+        let tab = self.tab();
+        self.tabs().find(|(number, _)| *number == tab).map(|(_, terminal)| terminal)
+    }
+
+    pub(crate) fn has_full_screen_program(&self) -> bool {
+        self.terminal().is_some_and(Terminal::is_full_screen)
+    }
+
+    /// The lowest number of a terminal without a shell.
+    pub(crate) fn unused_tab(&self) -> Option<u8> {
+        (0..TERMINALS_MAX).find(|number| self.tabs().all(|(open, _)| open != *number))
+    }
+
+    /// Where a command can be typed: the terminal in the pane, another free one, or a new one.
+    pub(crate) fn free_tab(&self) -> Option<u8> {
+        let tab = self.tab();
+        let free = self.tabs().filter(|(_, terminal)| terminal.is_free()).map(|(number, _)| number);
+        free.min_by_key(|number| *number != tab).or_else(|| self.unused_tab())
+    }
+
+    /// The commands of all terminals, also of closed ones.
+    pub(crate) fn commands(&self) -> impl Iterator<Item = &Command> {
+        let workstation = self.session.cluster().workstation();
+        let terminals = (0..TERMINALS_MAX).filter_map(|number| workstation.terminal(number));
+        terminals.flat_map(|terminal| terminal.screen().commands())
+    }
+}

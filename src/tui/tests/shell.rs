@@ -1,0 +1,241 @@
+//! Tests of the shell's pane: its keys, tabs, sizes and scrolling, and how it goes with time travel.
+
+use ratatui::style::{Color, Modifier};
+
+use podlab_engine::SimDuration;
+use podlab_scenario::{Language, draw};
+use podlab_session::attempt::Attempt;
+use podlab_session::{Input, Session};
+
+use super::first_hour::expect;
+use super::newcomer::hello;
+use super::{LARGE, SANDBOX, SMALL, app, frame, plain, sandbox, seen};
+use crate::app::App;
+use crate::capture::picture;
+use crate::event::Event;
+use crate::state::attempts::Opening;
+use crate::theme::{Colours, Meaning, Theme};
+
+fn shell() -> App {
+    let mut app = sandbox(plain(), Language::English);
+    frame(&mut app, ";", SMALL);
+    app
+}
+
+fn session(app: &App) -> &Session {
+    app.session().unwrap()
+}
+
+fn sizes(app: &App) -> Vec<(u16, u16)> {
+    let inputs = session(app).learner_inputs().filter_map(|entry| match entry.input {
+        Input::TerminalSize { columns, rows, .. } => Some((columns, rows)),
+        _ => None,
+    });
+    inputs.collect()
+}
+
+#[test]
+fn an_empty_pane_says_what_it_is_and_pipes_work() {
+    let mut app = shell();
+    expect(&mut app, "", &["This is bash", " esc close ", " f2 new tab ", " f4 whole screen "]);
+
+    let shown = expect(&mut app, "'kubectl get nodes -o name | grep -c node-' enter", &["│3 "]);
+    assert!(!shown.contains("This is bash"), "{shown}");
+}
+
+#[test]
+fn the_size_is_journalled_only_when_it_changes() {
+    let mut app = shell();
+    frame(&mut app, "'seq 40' enter 'true' enter esc ; pgup", SMALL);
+    assert_eq!(sizes(&app), [(78, 10)]);
+
+    frame(&mut app, "f4 f4", SMALL);
+    frame(&mut app, "", LARGE);
+    assert_eq!(sizes(&app), [(78, 10), (78, 18), (78, 10), (118, 15)]);
+    assert_eq!(session(&app).learner_actions().count(), 2);
+}
+
+#[test]
+fn while_time_is_paused_typing_takes_none() {
+    let mut app = shell();
+    let start = session(&app).present();
+    frame(&mut app, "'kubectl get pods' left backspace ctrl-a ctrl-k 'sleep 100'", SMALL);
+    assert_eq!(session(&app).present(), start);
+
+    expect(&mut app, "enter", &["running; ctrl-c interrupts", "Time is paused"]);
+    assert!(session(&app).present().since(start) <= SimDuration::from_secs(2));
+    frame(&mut app, "space", SMALL);
+    assert!(app.is_running());
+}
+
+#[test]
+fn esc_belongs_to_vim_and_another_key_leaves_it_open() {
+    let mut app = shell();
+    expect(&mut app, "'vi note' enter 'ihello' esc", &["│hello", " ctrl-] leave "]);
+    assert!(!expect(&mut app, "ctrl-]", &["yours to experiment"]).contains("│hello"));
+    expect(&mut app, "; ':wq' enter 'wc -c note' enter", &["│6 note"]);
+}
+
+#[test]
+fn keys_of_other_screens_never_type_into_an_editor_or_half_a_line() {
+    for busy in ["'vi note' enter 'ihalf'", "'echo half'"] {
+        let mut app = shell();
+        expect(&mut app, &format!("{busy} ctrl-] 3 ctrl-d enter"), &["deleted", "[2 "]);
+        let shown = expect(&mut app, "f3", &["half", "[1 "]);
+        assert!(!shown.contains("delete pods"), "{shown}");
+    }
+}
+
+#[test]
+fn exit_closes_the_tab_and_the_last_one_the_pane() {
+    let mut app = shell();
+    expect(&mut app, "'echo one' enter f2 'echo two' enter", &[" 1 bash [2 bash]", "│two"]);
+    let shown = expect(&mut app, "'exit' enter", &["│one"]);
+    assert!(!shown.contains("2 bash"), "{shown}");
+
+    assert!(!expect(&mut app, "ctrl-d", &[]).contains("› shell"));
+    assert!(!expect(&mut app, "; 'echo three' enter", &["│three"]).contains("│one"));
+}
+
+#[test]
+fn a_tab_can_be_clicked_and_there_are_nine() {
+    let mut app = shell();
+    expect(&mut app, &"f2 ".repeat(9), &["[9 ", "All nine terminals"]);
+    app.on(Event::Click { column: 3, row: 11 });
+    expect(&mut app, "", &["[1 "]);
+}
+
+#[test]
+fn the_command_after_a_watch_gets_another_tab() {
+    let mut app = shell();
+    expect(&mut app, "space 'kubectl get ns -w' enter wait:1s", &["gets another tab"]);
+    expect(&mut app, "'kubectl create ns tea' enter wait:1s", &["1 get ns -w", "tea created"]);
+    expect(&mut app, "f3", &["│tea "]);
+}
+
+#[test]
+fn a_long_output_is_read_from_its_top_while_the_next_command_is_typed() {
+    let mut app = shell();
+    let shown =
+        expect(&mut app, "'seq 101 140' enter 'echo next'", &["│101", "echo next", "pgup, pgdn"]);
+    assert!(shown.contains("seq 101 140") && !shown.contains("│140"), "{shown}");
+
+    // No line is skipped from page to page.
+    let pages = shown + &["pgdn"; 5].map(|key| expect(&mut app, key, &["echo next"])).concat();
+    assert!((101..=140).all(|number| pages.contains(&format!("│{number}"))), "{pages}");
+
+    expect(&mut app, "enter", &["│140", "│next"]);
+    app.on(Event::ScrollUp);
+    assert!(!expect(&mut app, "", &["│131"]).contains("│next"));
+}
+
+#[test]
+fn the_events_of_describe_are_in_view() {
+    expect(&mut shell(), "'kubectl describe deployment web' enter", &["ScalingReplicaSet"]);
+}
+
+#[test]
+fn a_cleared_pane_begins_at_its_top() {
+    let mut app = shell();
+    let shown = expect(&mut app, "'seq 101 103' enter ctrl-l", &[]);
+    assert!(!shown.contains("101"), "{shown}");
+    expect(&mut app, "pgup", &["│101"]);
+}
+
+#[test]
+fn output_without_a_line_break_does_not_run_into_the_prompt() {
+    expect(&mut shell(), "'printf abc' enter", &["│abc   "]);
+}
+
+#[test]
+fn colours_are_those_of_the_theme_and_sequences_stay_in_the_pane() {
+    let keys = r#"; "printf '\033]0;title\a\033[1;31m\121\033[m\n'" enter"#;
+    for colours in [Colours::True, Colours::Sixteen, Colours::None] {
+        let theme = Theme { colours, ..plain() };
+        let buffer = frame(&mut sandbox(theme, Language::English), keys, SMALL);
+        let cell = buffer.content().iter().rfind(|cell| cell.symbol() == "Q").unwrap();
+
+        assert_eq!(cell.fg, theme.style(Meaning::Bad).fg.unwrap_or(Color::Reset));
+        assert_eq!(cell.modifier, Modifier::BOLD);
+        assert!(!buffer.content().iter().any(|cell| cell.symbol().contains(char::is_control)));
+    }
+}
+
+#[test]
+fn the_past_shows_the_terminal_as_it_was_and_typing_ends_the_view() {
+    let mut app = shell();
+    frame(&mut app, "'echo early' enter esc > > > ; 'echo late' enter esc > [ [ ;", SMALL);
+    let inputs = session(&app).journal().len();
+
+    let shown = picture::text(&frame(&mut app, "", LARGE));
+    assert!(shown.contains("│early") && !shown.contains("late"), "{shown}");
+    assert!(session(&app).is_in_the_past() && session(&app).journal().len() == inputs);
+
+    expect(&mut app, "e", &["│late"]);
+    assert!(!session(&app).is_in_the_past());
+}
+
+#[test]
+fn an_open_editor_is_there_again_when_the_attempt_is_resumed() {
+    let mut first = shell();
+    frame(&mut first, "f2 'vi note' enter 'iunsaved'", SMALL);
+
+    let mut second = app(Language::English, plain());
+    let attempt = Attempt::parse("attempt", &session(&first).attempt_text()).unwrap();
+    second.load(attempt, Opening::Continued).unwrap();
+    second.finish_loading();
+    expect(&mut second, ";", &["│unsaved"]);
+}
+
+#[test]
+fn commands_from_before_the_workstation_stand_above_the_first_prompt() {
+    let mut earlier = SANDBOX.clone();
+    earlier.kubectl_at_terminal("create namespace tea");
+    let mut app = app(Language::English, plain());
+    app.attach(earlier);
+
+    expect(
+        &mut app,
+        "; 'echo new' enter",
+        &["$ kubectl create namespace tea", "tea created", "│new"],
+    );
+}
+
+#[test]
+fn the_task_of_an_exam_is_whole_beside_or_above_an_editor() {
+    let name = draw::exam_name(
+        podlab_scenario::learning_path::all().iter().find(|path| path.pass_mark.is_some()).unwrap(),
+        1,
+    );
+    let mut app = app(Language::English, plain());
+    let scenario = app.lesson_list().find(&name).unwrap();
+    let task = scenario.spec().steps[0].say.get(Language::English).replace('`', "");
+    app.open(scenario).unwrap();
+    frame(&mut app, "; 'vi a.yaml' enter wait:100ms", SMALL);
+
+    for size in [SMALL, (100, 30), LARGE] {
+        let shown = picture::text(&frame(&mut app, "", size));
+        assert!(task.split_whitespace().all(|word| shown.contains(word)), "{task}\n{shown}");
+    }
+}
+
+#[test]
+fn the_alias_of_kubectl_opens_the_pane_and_its_space_pauses_nothing() {
+    let mut app = hello();
+    expect(&mut app, "space 'k get pods' enter wait:100ms", &[" k get pods", "│greeter"]);
+    assert!(app.is_running());
+}
+
+#[test]
+fn a_page_without_a_shell_of_its_own_opens_the_workstation() {
+    let mut app = sandbox(plain(), Language::English);
+    app.ui.dispatch(&crate::action::Action::OwnShell);
+    app.redirect_shell_request();
+    expect(&mut app, "'echo here' enter", &["│here"]);
+}
+
+#[test]
+fn the_key_that_edits_starts_the_editor_of_the_shell() {
+    let shown = seen("; 'export KUBE_EDITOR=vim' enter esc 3 e", LARGE);
+    assert!(shown.contains("kind: Pod") && shown.contains("ctrl-] leave"), "{shown}");
+}
