@@ -25,6 +25,7 @@ use crate::external::ExternalClients;
 use crate::fast_start::FastStart;
 use crate::host::Hosts;
 use crate::host::ssh::Sessions;
+use crate::host::sshd::SshServers;
 use crate::index::{ControlPlaneIndex, IndexVec, NodeIndex};
 use crate::kubectl::Kubectl;
 use crate::limits::Limits;
@@ -82,6 +83,7 @@ impl Cluster {
             pki: Pki::new(spec.control_planes as usize, spec.start_time()),
             hosts: Hosts::default(),
             ssh: Sessions::default(),
+            sshd: SshServers::default(),
             networking: Networking::new(&spec, seed),
             loads: LoadClients::new(&spec.dns.domain),
             reverse_proxy: ReverseProxy::default(),

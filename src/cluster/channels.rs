@@ -6,6 +6,7 @@ use podlab_engine::CauseId;
 use podlab_kubectl::connection::ToServer;
 use podlab_machine::Machine;
 use podlab_machine::cri::{ChannelId, Message, SandboxId};
+use podlab_machine::data::ssh::ToSshServer;
 
 use crate::index::NodeIndex;
 use crate::state::Cluster;
@@ -29,12 +30,15 @@ impl Cluster {
     pub(crate) fn on_channel_message(&mut self, peer: Peer, message: &Message, cause: CauseId) {
         if let Some(message) = message.get::<ToServer>() {
             self.on_api_message(peer, message.clone(), cause);
+        } else if let Some(message) = message.get::<ToSshServer>() {
+            self.on_ssh_message(peer, message.clone(), cause);
         }
     }
 
     /// The process has closed its channel, or has exited.
     pub(crate) fn on_channel_closed(&mut self, peer: Peer) {
         self.close_api_connection(peer);
+        self.hang_up_ssh_session(peer);
     }
 
     /// A machine that loses power closes nothing itself.

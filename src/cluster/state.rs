@@ -12,6 +12,7 @@ use crate::fast_start::FastStart;
 use crate::hall::Hall;
 use crate::host::Hosts;
 use crate::host::ssh::Sessions;
+use crate::host::sshd::SshServers;
 use crate::kubectl::Kubectl;
 use crate::limits::Limits;
 use crate::monitoring::Monitoring;
@@ -45,6 +46,7 @@ pub struct Cluster {
     pub(crate) pki: Pki,
     pub(crate) hosts: Hosts,
     pub(crate) ssh: Sessions,
+    pub(crate) sshd: SshServers,
     pub(crate) networking: Networking,
     pub(crate) loads: LoadClients,
     pub(crate) reverse_proxy: ReverseProxy,

@@ -316,6 +316,7 @@ impl Cluster {
         if let Ok(node_index) = self.find_node(node) {
             self.close_ssh_sessions(node_index);
             self.close_channels_on(node_index);
+            self.stop_sshd(node_index);
             let now = self.now;
             let actor = self.nodes[node_index].actor;
             self.transport().stop_actor(actor);

@@ -5,7 +5,7 @@
 //! `ssh_link` carry calls to them, and apply what they ask for.
 //!
 //! Reading order: this file, `systemd`, `journal`, `kube_proxy`, `apt`, `kubeadm`, `link`; `ssh`,
-//! `scp`, `ssh_link`.
+//! `scp`, `sshd`, `ssh_link`.
 
 mod apt;
 mod journal;
@@ -15,6 +15,7 @@ mod link;
 mod scp;
 pub(crate) mod ssh;
 mod ssh_link;
+pub(crate) mod sshd;
 pub(crate) mod systemd;
 
 use std::sync::Arc;

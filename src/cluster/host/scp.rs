@@ -1,4 +1,4 @@
-//! `scp`: copies one file between machines, or between a machine and the learner's files.
+//! `scp`: reads and writes the files of a machine for a client.
 
 use podlab_machine::fs::{Directory, File, Node, path};
 
@@ -21,26 +21,48 @@ pub(super) fn download(files: &Directory, source: &str) -> Result<File, String> 
     }
 }
 
-/// Writes the file to `target` or, if that is a directory, into it as `name`.
+/// What is at a path. A link in its last place is followed once.
+pub(super) fn read(files: &Directory, source: &str) -> Option<Node> {
+    let parts = remote_parts(source);
+    let Some((_, folder)) = parts.split_last() else { return Some(Node::Directory(files.clone())) };
+    match files.get(&parts)? {
+        Node::Link(target) => files.get(&path::parts(&format!("/{}", folder.join("/")), target)),
+        other => Some(other),
+    }
+    .cloned()
+}
+
+/// Writes a file or folder to `target` or, if that is a directory, into it as `name`.
 pub(super) fn upload(
     files: &mut Directory,
     target: &str,
     name: &str,
-    file: File,
+    content: Node,
 ) -> Result<(), String> {
     let mut parts = remote_parts(target);
     if is_directory(files, &parts) || target.ends_with('/') {
         parts.push(name.to_owned());
     }
 
-    if is_directory(files, &parts) {
-        return Err(format!("scp: /{}: Is a directory", parts.join("/")));
-    }
     if !is_directory(files, &parts[..parts.len() - 1]) {
         return Err(not_found(target));
     }
+    put(files, &mut parts, content)
+}
 
-    files.put(&parts, Node::File(file)).expect("its parent is a directory");
+/// A folder that exists keeps its other files.
+fn put(files: &mut Directory, parts: &mut Vec<String>, content: Node) -> Result<(), String> {
+    match (content, is_directory(files, parts)) {
+        (Node::Directory(entries), true) => {
+            for (name, node) in entries.iter() {
+                parts.push(name.to_string());
+                put(files, parts, node.clone())?;
+                parts.pop();
+            }
+        }
+        (_, true) => return Err(format!("scp: /{}: Is a directory", parts.join("/"))),
+        (content, false) => drop(files.put(parts, content).expect("its parent is a directory")),
+    }
     Ok(())
 }
 

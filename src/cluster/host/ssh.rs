@@ -72,8 +72,7 @@ impl Sessions {
         cause: CauseId,
     ) -> Result<(), String> {
         let NewSession { client, node, is_control_plane, command } = session;
-        let variables: &[_] = if is_control_plane { &ETCDCTL_ENV } else { &[] };
-        let env = variables.iter().map(|&(name, value)| (name.into(), value.into())).collect();
+        let env = variables(is_control_plane);
         let config = &nodes[node].config;
         let login = Login { address: config.address, dns: config.host_dns.clone(), env, command };
 
@@ -107,6 +106,12 @@ impl Sessions {
         nodes[node].machine.remove_sandbox(now, sandbox, CauseId::NONE);
         Some(node)
     }
+}
+
+/// The variables with which a session starts.
+pub(super) fn variables(is_control_plane: bool) -> Vec<(String, String)> {
+    let variables: &[_] = if is_control_plane { &ETCDCTL_ENV } else { &[] };
+    variables.iter().map(|&(name, value)| (name.into(), value.into())).collect()
 }
 
 /// What the server runs: a shell, with the command if there is one.

@@ -4,7 +4,7 @@ use podlab_apiserver::StreamChunk;
 use podlab_client::Incoming;
 use podlab_engine::{CauseId, SimDuration};
 use podlab_kubectl::ssh::{Location, SshRequest};
-use podlab_machine::fs::{File, path};
+use podlab_machine::fs::{File, Node, path};
 use podlab_machine::{ExecConfig, ExecId, MachineEventKind};
 
 use super::scp;
@@ -35,12 +35,14 @@ impl Cluster {
         self.send_ssh_output(client, last);
     }
 
-    /// The machine with this name or address, if it can be reached from outside.
-    fn connect_ssh(&self, host: &str) -> Result<NodeIndex, String> {
+    /// The machine with this name or address, if it can be reached from the machine `from`, which is
+    /// empty outside the cluster.
+    pub(super) fn connect_ssh(&self, from: &str, host: &str) -> Result<NodeIndex, String> {
         let by_address = || self.nodes.position(|node| host.parse() == Ok(node.config.address));
         match self.nodes.find(host).or_else(by_address) {
             Some(node)
-                if self.nodes[node].is_on && !self.is_partitioned(&self.nodes[node].name) =>
+                if self.nodes[node].is_on
+                    && self.networking.fabric.can_reach(from, &self.nodes[node].name) =>
             {
                 Ok(node)
             }
@@ -61,7 +63,7 @@ impl Cluster {
         command: ExecConfig,
         cause: CauseId,
     ) -> Result<(), String> {
-        let node = self.connect_ssh(host)?;
+        let node = self.connect_ssh("", host)?;
         let is_control_plane = self.control_plane_of(node).is_some();
         let session = NewSession { client, node, is_control_plane, command };
 
@@ -81,15 +83,20 @@ impl Cluster {
         let mut file = match &from.host {
             None => File::new(local_text.ok_or_else(|| scp::not_found(&from.path))?, 0o644),
             Some(host) => {
-                let node = self.connect_ssh(host)?;
+                let node = self.connect_ssh("", host)?;
                 scp::download(self.nodes[node].machine.host_files(), &from.path)?
             }
         };
 
         if let Some(host) = &to.host {
-            let node = self.connect_ssh(host)?;
+            let node = self.connect_ssh("", host)?;
             file.meta.modified = self.now;
-            scp::upload(self.nodes[node].machine.host_files_mut(), &to.path, name, file)?;
+            scp::upload(
+                self.nodes[node].machine.host_files_mut(),
+                &to.path,
+                name,
+                Node::File(file),
+            )?;
             self.notice_changed_files(node);
             return Ok(());
         }

@@ -99,7 +99,7 @@ impl Cluster {
         }
 
         // Somebody who is logged in may have edited a manifest or a certificate.
-        if self.ssh.has_any_on(index) {
+        if self.ssh.has_any_on(index) || self.sshd.was_used_on(index) {
             self.notice_changed_files(index);
         }
 
@@ -146,6 +146,7 @@ impl Cluster {
             | MachineEventKind::ExecFinished { exec, .. }
             | MachineEventKind::ExecFailed { exec, .. } => {
                 self.on_ssh_event(index, exec, &event.what);
+                self.on_sshd_event(index, exec, &event.what);
                 Some(event)
             }
             MachineEventKind::NotModelled { container, ref note } => {

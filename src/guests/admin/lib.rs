@@ -5,9 +5,11 @@ pub mod crictl;
 mod etcdctl;
 mod host_tool;
 mod openssl;
+mod ssh;
 
 use self::etcdctl::Etcdctl;
 use self::host_tool::HostTool;
+use self::ssh::{Scp, Ssh};
 use podlab_machine::guest::Installed::Nodes;
 use podlab_machine::guest::{Command, CommandError, Context, Guest, boxed, boxed_or_message};
 
@@ -18,6 +20,7 @@ pub const COMMANDS: &[Command] = &[
     Command::guest("apt-get", Nodes, host_tool),
     Command::guest("apt-mark", Nodes, host_tool),
     Command::immediate("crictl", Nodes, crictl::crictl),
+    Command::guest("dcim", Nodes, |context| Ok(Box::new(Ssh::dcim(context)))),
     Command::guest("etcdctl", Nodes, etcdctl),
     Command::guest("etcdutl", Nodes, etcdctl),
     Command::guest("iptables", Nodes, host_tool),
@@ -28,6 +31,8 @@ pub const COMMANDS: &[Command] = &[
     Command::guest("kubelet", Nodes, host_tool),
     Command::immediate("openssl", Nodes, openssl::openssl),
     Command::guest("systemctl", Nodes, host_tool),
+    Command::guest("scp", Nodes, |context| boxed_or_message(Scp::new(context))),
+    Command::guest("ssh", Nodes, |context| boxed_or_message(Ssh::new(context))),
 ];
 
 fn host_tool(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {

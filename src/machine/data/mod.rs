@@ -2,6 +2,7 @@
 
 pub mod etcd;
 pub mod host;
+pub mod ssh;
 
 #[expect(deprecated, reason = "an old name")]
 pub use crate::compat::Kept;
