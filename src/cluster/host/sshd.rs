@@ -164,7 +164,7 @@ impl Cluster {
         let message = match event {
             MachineEventKind::ExecOutput { stream, bytes, .. } => {
                 let output = FromSshServer::Output(*stream, bytes.clone());
-                return self.send_to(client, Message::new(output));
+                return self.send_to(client, Message::with_size(output, bytes.len()));
             }
             MachineEventKind::ExecFinished { exit_code, .. } => FromSshServer::Exited(*exit_code),
             _ => self.closed_by(node),

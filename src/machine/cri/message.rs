@@ -9,24 +9,33 @@ use std::sync::Arc;
 
 /// A value of any type. Its receiver asks for the types that it knows.
 #[derive(Clone)]
-pub struct Message(Arc<dyn Any + Send + Sync>);
+pub struct Message {
+    value: Arc<dyn Any + Send + Sync>,
+    /// The bytes of data that it carries, if they are many.
+    pub(crate) size: usize,
+}
 
 impl Message {
     pub fn new(value: impl Any + Send + Sync) -> Self {
-        Self(Arc::new(value))
+        Self::with_size(value, 0)
+    }
+
+    /// A message with a piece of a stream, which counts towards what may stay unread.
+    pub fn with_size(value: impl Any + Send + Sync, size: usize) -> Self {
+        Self { value: Arc::new(value), size }
     }
 
     /// The value, if it is a `T`.
     #[must_use]
     pub fn get<T: Any>(&self) -> Option<&T> {
-        self.0.downcast_ref()
+        self.value.downcast_ref()
     }
 }
 
 /// A message is equal only to its own copies.
 impl PartialEq for Message {
     fn eq(&self, other: &Self) -> bool {
-        Arc::ptr_eq(&self.0, &other.0)
+        Arc::ptr_eq(&self.value, &other.value)
     }
 }
 

@@ -8,14 +8,17 @@ use super::process::HostPid;
 use crate::cri::{ChannelId, MachineEventKind, Message};
 use podlab_engine::CauseId;
 
-/// A process that leaves so many messages unread loses its channel, as a client that does not read
+/// A process that leaves so many bytes unread loses its channel, as a client that does not read
 /// loses its connection. podlab's own limit.
-const UNREAD_MAX: usize = 65_536;
+const UNREAD_BYTES_MAX: usize = 64 << 20;
+/// What a message counts besides its data.
+const MESSAGE_BYTES: usize = 256;
 
 #[derive(Clone, Debug)]
 pub struct Channel {
     process: HostPid,
     unread: VecDeque<Message>,
+    unread_bytes: usize,
 }
 
 #[derive(Clone, Debug)]
@@ -30,7 +33,7 @@ impl Kernel<'_> {
     /// Opens a channel, which lasts until it is closed or the process exits.
     pub fn open_channel(&mut self, process: HostPid) -> ChannelId {
         let id = ChannelId(self.shared.allocate_id());
-        self.sandbox.channels.insert(id, Channel { process, unread: VecDeque::new() });
+        self.sandbox.channels.insert(id, Channel { process, unread: VecDeque::new(), unread_bytes: 0 });
         id
     }
 
@@ -43,12 +46,10 @@ impl Kernel<'_> {
     }
 
     pub fn receive_message(&mut self, id: ChannelId) -> Received {
-        match self.sandbox.channels.get_mut(&id) {
-            Some(channel) => {
-                channel.unread.pop_front().map_or(Received::Nothing, Received::Message)
-            }
-            None => Received::Closed,
-        }
+        let Some(channel) = self.sandbox.channels.get_mut(&id) else { return Received::Closed };
+        let Some(message) = channel.unread.pop_front() else { return Received::Nothing };
+        channel.unread_bytes -= MESSAGE_BYTES + message.size;
+        Received::Message(message)
     }
 
     pub fn close_channel(&mut self, id: ChannelId, cause: CauseId) {
@@ -71,8 +72,9 @@ impl Kernel<'_> {
         let Some(channel) = self.sandbox.channels.get_mut(&id) else { return };
         let process = channel.process;
 
+        channel.unread_bytes += MESSAGE_BYTES + message.size;
         channel.unread.push_back(message);
-        if channel.unread.len() > UNREAD_MAX {
+        if channel.unread_bytes > UNREAD_BYTES_MAX {
             self.close_channel(id, CauseId::NONE);
         }
         self.sandbox.make_ready(process);
