@@ -26,6 +26,12 @@ pub enum Input {
         columns: u16,
         rows: u16,
     },
+    /// Puts a file on the workstation. A relative path begins in the home folder.
+    WriteFile {
+        name: String,
+        #[serde(with = "base64_text")]
+        bytes: Vec<u8>,
+    },
     /// Runs a script on the workstation.
     Script(ScriptInput),
     /// Runs kubectl without a terminal.

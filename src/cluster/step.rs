@@ -154,6 +154,11 @@ impl Cluster {
             Input::TerminalSize { terminal, columns, rows } => {
                 self.on_terminal_size(terminal, (columns, rows))
             }
+            Input::WriteFile { name, bytes } => {
+                if let Err(error) = self.write_workstation_file(&name, bytes) {
+                    self.record(CauseId::NONE, "podlab", "note", "", &format!("{name}: {error}"));
+                }
+            }
             Input::Script(script) => self.on_script(script),
             Input::Kubectl { invocation, line, files, stdin } => {
                 self.run_kubectl(

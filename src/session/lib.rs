@@ -15,6 +15,7 @@ pub mod bench;
 pub mod checkpoints;
 mod compat;
 mod external_requests;
+mod files;
 pub mod grade;
 pub mod history;
 mod note;

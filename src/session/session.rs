@@ -60,6 +60,8 @@ pub struct Session {
     pub(super) checkpoints: Checkpoints,
     pub(super) pace: Pace,
     pub(super) files: Arc<BTreeMap<String, String>>,
+    /// `files` as they were when they were last compared with the workstation's copies.
+    pub(super) copied_files: Arc<BTreeMap<String, String>>,
     pub(super) next_invocation: u64,
     pub(super) next_call: u64,
     /// The past state that is viewed, if any.
@@ -103,6 +105,7 @@ impl Session {
             timeline_entries: SortedSet::new(),
             checkpoints: Checkpoints::default(),
             pace: Pace::default(),
+            copied_files: Arc::clone(&files),
             files,
             next_invocation: 1,
             next_call: 0,
@@ -206,15 +209,6 @@ impl Session {
             _ => true,
         });
         learner_actions.map(|entry| entry.at.saturating_sub(SimDuration::from_micros(1)))
-    }
-
-    #[must_use]
-    pub fn files(&self) -> &BTreeMap<String, String> {
-        &self.files
-    }
-
-    pub fn write_file(&mut self, name: &str, text: &str) {
-        Arc::make_mut(&mut self.files).insert(name.to_owned(), text.to_owned());
     }
 
     #[must_use]
@@ -327,6 +321,10 @@ impl Session {
 
     /// Journals an input and gives it to the cluster. Ends the view of the past.
     pub fn submit(&mut self, input: Input) {
+        if matches!(input, Input::Keys { .. } | Input::TerminalSize { .. } | Input::Script(_)) {
+            self.copy_files_to_workstation();
+        }
+
         self.past = None;
         let now = self.cluster.now();
         // An input comes after everything else that is due at its instant, in a replay too.

@@ -48,6 +48,7 @@ impl Session {
         self.cluster.take_external_messages();
         self.cluster.take_written();
         self.lesson = past.lesson;
+        self.copied_files = Arc::default();
 
         self.journal.truncate(past.journal_len);
         self.timeline_entries.retain(|index| *index < past.journal_len);

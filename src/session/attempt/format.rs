@@ -14,7 +14,8 @@ use podlab_engine::SimDuration;
 use podlab_scenario::Scenario;
 
 const FORMAT: &str = "podlab.dev/attempt";
-const VERSION: u32 = 1;
+/// Version 2 adds the inputs of the workstation, so it reads version 1 as it is.
+const VERSION: u32 = 2;
 
 pub(super) type Files = Arc<BTreeMap<String, String>>;
 
@@ -119,7 +120,7 @@ impl Header {
             serde_json::from_str::<Value>(line).ok().filter(|value| value["format"] == FORMAT);
         let value = value.ok_or(HeaderError::NoAttempt)?;
         // Checked before decoding, since another version may have other fields.
-        if value["version"] != VERSION {
+        if !(1..=VERSION).any(|version| value["version"] == version) {
             return Err(HeaderError::Version(value["version"].clone()));
         }
 

@@ -91,8 +91,8 @@ fn a_damaged_attempt_is_refused_with_its_line() {
     let error = |text: &str| Attempt::parse("a.jsonl", text).err().unwrap();
     assert_eq!(error(""), "a.jsonl:1: this is no attempt of podlab");
     assert_eq!(
-        error(&SAMPLE.replace("\"version\":1", "\"version\":2")),
-        "a.jsonl:1: an attempt of version 2 needs a newer podlab"
+        error(&SAMPLE.replace("\"version\":1", "\"version\":3")),
+        "a.jsonl:1: an attempt of version 3 needs a newer podlab"
     );
     assert_eq!(
         error(&SAMPLE.replace("1500000", "5")),
