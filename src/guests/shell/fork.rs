@@ -17,7 +17,7 @@ use podlab_machine::signal::Signal;
 
 impl Shell {
     /// Forks a subshell that runs `frames`.
-    fn fork(
+    pub(crate) fn fork(
         &mut self,
         frames: Vec<Frame>,
         host: HostPid,

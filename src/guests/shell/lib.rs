@@ -14,10 +14,12 @@
 pub mod arithmetic;
 pub mod assign;
 pub mod ast;
+mod bash_state;
 pub mod builtin;
 mod compat;
 pub mod compound;
 pub mod expand;
+mod fallback;
 pub mod fork;
 pub mod frame;
 pub mod interactive;

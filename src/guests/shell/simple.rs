@@ -36,7 +36,7 @@ impl Shell {
         kernel: &mut Kernel<'_>,
     ) -> Flow {
         self.state.line = command.line;
-        let expanded = match self.expand(&command, &mut memo, host, kernel) {
+        let mut expanded = match self.expand(&command, &mut memo, host, kernel) {
             Ok(expanded) => expanded,
             Err(pause) => {
                 let frame = Frame::Simple { command, memo, substituted };
@@ -62,8 +62,12 @@ impl Shell {
 
         // A function hides a builtin of the same name.
         let function = self.state.functions.get(name.as_str()).cloned();
-        if function.is_none() && builtin::is_builtin(&name, self.state.dialect) {
-            return self.dispatch_builtin(expanded, saved, host, kernel);
+        if function.is_none() {
+            if let Some(program) = self.implied_program(&expanded.argv, kernel) {
+                expanded.argv.insert(0, program.to_owned());
+            } else if builtin::is_builtin(&name, self.state.dialect) {
+                return self.dispatch_builtin(expanded, saved, host, kernel);
+            }
         }
 
         let mut saved = saved;
@@ -329,6 +333,10 @@ impl Shell {
                 let shell = self.state.by_dialect("sh", "bash", "sh").to_owned();
                 let argv: Vec<String> = [shell].into_iter().chain(argv.iter().cloned()).collect();
                 self.run_external(text, &argv, host, kernel)
+            }
+            Err(Errno::NotFound) if self.handles_unknown(&argv[0]) => {
+                self.handle_unknown(text, argv, host, kernel);
+                Flow::Continue
             }
             Err(error) => self.cannot_run("", &argv[0], error, host, kernel),
         }

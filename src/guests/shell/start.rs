@@ -98,6 +98,7 @@ impl Shell {
 
         let state = State {
             dialect,
+            bash: Default::default(),
             name: name.into(),
             pid,
             positional: operands.into(),

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use super::arithmetic::Variables;
 use super::ast::Function;
+use super::bash_state::BashState;
 use super::positional::Positional;
 use podlab_engine::SimTime;
 use podlab_machine::image::Dialect;
@@ -175,6 +176,7 @@ pub struct Job {
 #[derive(Clone, Debug)]
 pub struct State {
     pub dialect: Dialect,
+    pub(crate) bash: BashState,
     /// `$0`
     pub name: Arc<str>,
     /// `$$`: the PID of the top-level shell, in subshells too.

@@ -86,3 +86,30 @@ fn the_files_of_every_image_fit_in_with_the_tools() {
     // Adding an image builds its files at once, those of its Alpine variant too.
     assert_eq!(Catalogue::new(crate::registry()).overlay(specs), Ok(()));
 }
+
+#[test]
+fn a_shell_that_asks_for_it_runs_the_program_that_a_command_implies() {
+    let registry = crate::registry().with_implied_commands(|words| {
+        words.get(1).is_some_and(|word| word == "pods").then_some("echo")
+    });
+    let catalogue = Arc::new(Catalogue::new(registry).with_built_in_images().unwrap());
+    let machine = Machine::new(MachineConfig::worker("node-1"), catalogue);
+    let mut bench = Bench { machine, ..Bench::new() };
+    let id = bench.start(config("ubuntu:24.04", &["sleep", "1000"]));
+
+    let script = r#"get pods; shopt -s podlab_implied
+        kind=pods; get $kind | cat; (set pods); set -- a; echo $1
+        command get pods; builtin pods; bash -c 'get pods'
+        get() { echo function; }; get pods"#;
+    insta::assert_snapshot!(exec(&mut bench, id, &["bash", "-c", script]), @r"
+    bash: line 1: get: command not found
+    get pods
+    set pods
+    a
+    bash: line 3: get: command not found
+    bash: line 3: builtin: pods: not a shell builtin
+    bash: line 1: get: command not found
+    function
+    [exit 0]
+    ");
+}

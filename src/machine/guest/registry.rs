@@ -15,12 +15,15 @@ pub struct Registry {
     load: Load,
     start_builtin: StartBuiltin,
     commands: SortedMap<&'static str, Command>,
+    imply: Imply,
 }
 
 /// Makes the guest of a new process.
 type Load = fn(&Launch<'_>) -> Box<dyn Guest>;
 /// Starts the code that a program of the catalogue names in `builtin`.
 type StartBuiltin = fn(BuiltinKind, &mut GuestContext<'_, '_>) -> Box<dyn Guest>;
+/// Names the program that the words of a command leave out.
+type Imply = fn(&[String]) -> Option<&'static str>;
 /// Reads the command line of a tool that takes time.
 type StartCommand = fn(&mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError>;
 
@@ -68,7 +71,7 @@ pub enum Run {
 impl Registry {
     #[must_use]
     pub fn new(load: Load, start_builtin: StartBuiltin) -> Self {
-        Self { load, start_builtin, commands: SortedMap::new() }
+        Self { load, start_builtin, commands: SortedMap::new(), imply: |_| None }
     }
 
     /// Adds tools, which replace those of the same names.
@@ -76,6 +79,21 @@ impl Registry {
     pub fn with_commands(mut self, commands: &[Command]) -> Self {
         self.commands.extend(commands.iter().map(|command| (command.name, *command)));
         self
+    }
+
+    /// Lets a command leave out its program, as `get pods` does. A shell asks `imply` after
+    /// `shopt -s podlab_implied`: later than aliases and functions, earlier than builtins and
+    /// `$PATH`.
+    #[must_use]
+    pub fn with_implied_commands(mut self, imply: Imply) -> Self {
+        self.imply = imply;
+        self
+    }
+
+    /// The program to put in front of the expanded words of a command.
+    #[must_use]
+    pub fn implied_command(&self, words: &[String]) -> Option<&'static str> {
+        (self.imply)(words)
     }
 
     /// The guest of a new process.

@@ -1,6 +1,7 @@
 //! Builtins: commands that the shell runs itself, because they change the shell or because it is
 //! faster.
 
+mod arguments;
 mod declare;
 mod flow;
 mod getopts;
@@ -8,6 +9,7 @@ mod jobs;
 mod limits;
 pub mod read;
 mod settings;
+pub(crate) mod shopt;
 mod traps;
 mod variables;
 
@@ -119,8 +121,8 @@ impl Shell {
 
         let arguments = &argv[1..];
         match argv[0].as_str() {
-            // `enable` and `shopt` are accepted, and change nothing.
-            ":" | "enable" | "shopt" => Outcome::status(0),
+            // `enable` is accepted, and changes nothing.
+            ":" | "enable" => Outcome::status(0),
             "alias" | "unalias" => self.builtin_alias(argv),
             "bg" | "fg" | "disown" | "jobs" => self.builtin_jobs(argv, host, kernel),
             "break" | "continue" => self.builtin_break(argv, host, kernel),
@@ -146,6 +148,7 @@ impl Shell {
             "return" => self.builtin_return(arguments, host, kernel),
             "set" => self.builtin_set(arguments),
             "shift" => self.builtin_shift(arguments),
+            "shopt" => self.builtin_shopt(argv),
             "." | "source" => self.builtin_source(argv, host, kernel),
             "times" => Outcome::output("0m0.000000s 0m0.000000s\n0m0.000000s 0m0.000000s\n".into()),
             "trap" => self.builtin_trap(arguments, host, kernel),

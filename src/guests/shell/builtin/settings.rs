@@ -92,7 +92,7 @@ impl Shell {
     }
 
     /// `set -o`, `set +o`
-    fn list_options(&self, is_human_readable: bool) -> String {
+    pub(super) fn list_options(&self, is_human_readable: bool) -> String {
         let mut options = self.state.options;
         let mut names: Vec<&str> = OPTIONS.iter().map(|(_, name)| *name).collect();
         if self.state.dialect != Dialect::Dash {
