@@ -12,8 +12,8 @@
 //! on its agenda. What is shared by all machines (catalogue, image layers) is behind `Arc`; file
 //! trees are copied on write.
 //!
-//! **Not modelled.** Instruction-level CPU, raw terminals, job control, ptrace, SELinux, user
-//! namespaces, swap. An unknown command fails as in a shell (`not found`, 127) and emits a
+//! **Not modelled.** Instruction-level CPU, ptrace, SELinux, user namespaces, swap. An unknown
+//! command fails as in a shell (`not found`, 127) and emits a
 //! [`MachineEventKind::NotModelled`].
 //!
 //! Reading order: [`cri`], [`csi`], [`signal`], [`image`], [`fs`], [`security`], [`kernel`],

@@ -59,6 +59,9 @@ pub enum Errno {
     /// ENOEXEC
     #[error("Exec format error")]
     ExecFormat,
+    /// `ENXIO`
+    #[error("No such device or address")]
+    NoDevice,
 }
 
 impl Errno {
@@ -75,6 +78,7 @@ impl Errno {
             Self::NotPermitted => 1,
             Self::NotFound => 2,
             Self::NoProcess => 3,
+            Self::NoDevice => 6,
             Self::TooLong => 7,
             Self::ExecFormat => 8,
             Self::BadDescriptor => 9,

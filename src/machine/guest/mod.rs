@@ -51,6 +51,11 @@ pub trait Guest: Any + CloneGuest + Debug + Send + Sync {
     /// Notes a signal, to be acted on in the next step.
     fn on_signal(&mut self, _signal: Signal) {}
 
+    /// Whether it goes on when its group is stopped for using the terminal in the background.
+    fn ignores_terminal_stops(&self) -> bool {
+        false
+    }
+
     /// Takes a request to a port that it listens on.
     fn serve(
         &mut self,

@@ -185,6 +185,10 @@ impl Kernel<'_> {
                 let seed = self.shared.allocate_id();
                 return Ok(self.open_kind(OpenKind::Random(seed)));
             }
+            "/dev/tty" => {
+                let terminal = self.controlling_terminal(opener).ok_or(Errno::NoDevice)?;
+                return Ok(self.open_kind(OpenKind::Terminal(terminal)));
+            }
             "/dev/stdin" => return self.dup_from(opener, 0),
             "/dev/stdout" => return self.dup_from(opener, 1),
             "/dev/stderr" => return self.dup_from(opener, 2),

@@ -15,6 +15,7 @@ pub mod environment;
 pub mod exec;
 pub mod exit;
 pub mod host_system;
+pub mod job_control;
 pub(crate) mod limits;
 pub mod line_editor;
 mod log;

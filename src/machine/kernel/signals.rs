@@ -6,6 +6,7 @@
 use std::sync::Arc;
 
 use super::Kernel;
+use super::job_control::Stop;
 use super::process::{Body, ExitStatus, HostPid, ProcessState};
 use crate::cri::{SignalOutcome, SignalRecord, SignalSender};
 use crate::signal::{DefaultAction, Signal};
@@ -32,13 +33,22 @@ impl Kernel<'_> {
         }
 
         let handled = process.body.handles(signal);
+        // A stopped process goes on even if it handles or ignores the signal.
+        if signal == Signal::Cont && process.state == ProcessState::Stopped {
+            process.state = ProcessState::Alive;
+            self.sandbox.make_ready(host);
+        }
+
         match self.resolve_signal(host, signal, sender, handled, cause) {
             SignalOutcome::Handled | SignalOutcome::WaitsForCommand { .. } => {
                 self.deliver_to_handler(host, signal, cause)
             }
             SignalOutcome::Terminated => self.exit_process(host, ExitStatus::Signal(signal), cause),
-            SignalOutcome::NoEffect => self.stop_or_continue(host, signal.default_action()),
-            SignalOutcome::IgnoredByPidOne | SignalOutcome::Ignored => {}
+            SignalOutcome::NoEffect if signal == Signal::Stop => {
+                self.stop_process(host, Stop::Signal)
+            }
+            SignalOutcome::NoEffect if signal == Signal::Tstp => self.stop_process(host, Stop::Key),
+            SignalOutcome::NoEffect | SignalOutcome::IgnoredByPidOne | SignalOutcome::Ignored => {}
         }
     }
 
@@ -104,18 +114,6 @@ impl Kernel<'_> {
             process.cpu.interrupt(self.now);
             process.body.queue_signal(signal);
             self.sandbox.make_ready(host);
-        }
-    }
-
-    fn stop_or_continue(&mut self, host: HostPid, action: DefaultAction) {
-        let Some(process) = self.sandbox.processes.get_mut(&host) else { return };
-        match (action, process.state) {
-            (DefaultAction::Stop, ProcessState::Alive) => process.state = ProcessState::Stopped,
-            (DefaultAction::Continue, ProcessState::Stopped) => {
-                process.state = ProcessState::Alive;
-                self.sandbox.make_ready(host);
-            }
-            _ => {}
         }
     }
 

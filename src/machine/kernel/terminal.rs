@@ -1,18 +1,24 @@
 //! Terminals (ttys) and their line discipline: echo, erase, Ctrl-C, Ctrl-D and `\r\n` line ends.
 //!
 //! Models the canonical mode of termios(3), with what `ECHO`, `ICRNL`, `ISIG`, `ONLCR` do, and the
-//! two [modes](TerminalMode) of programs that read single keys. **Not modelled.** What `stty`
-//! changes; shells with a line editor of their own get one from [`super::line_editor`].
+//! two [modes](TerminalMode) of programs that read single keys. Which process gets the
+//! keys is a matter of [`super::job_control`]. **Not modelled.** The other flags of `stty`; shells
+//! with a line editor of their own get one from [`super::line_editor`].
 
 use std::collections::VecDeque;
 
 use super::Kernel;
 use super::descriptor::{OpenId, OpenKind, PipeId, ReadOutcome};
+use super::job_control::{Controller, Stop};
 use super::line_editor::{KeyOutcome, LineEditor};
-use super::process::{HostPid, ProcessState};
+use super::process::{HostPid, Process, ProcessState};
 use crate::cri::{ContainerId, ExecId, LogStream, SignalSender};
 use crate::signal::Signal;
 use podlab_engine::CauseId;
+
+/// Source: the defaults of `VEOF` and `VSUSP` in termios(3).
+const CTRL_D: u8 = 0x04;
+const CTRL_Z: u8 = 0x1a;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TerminalOwner {
@@ -26,7 +32,7 @@ pub enum TerminalOwner {
 pub enum TerminalMode {
     /// It echoes and edits a line, which can be read when it is complete.
     Lines,
-    /// Each byte can be read at once, without echo. Ctrl-C and Ctrl-\ still send signals.
+    /// Each byte can be read at once, without echo. Ctrl-C, Ctrl-\ and Ctrl-Z still signal.
     Keys,
     /// Like `Keys`, and no key sends a signal.
     Raw,
@@ -38,8 +44,12 @@ pub struct Terminal {
     editor: LineEditor,
     /// Lines to be read; an empty one is the end of the input.
     lines: VecDeque<Vec<u8>>,
-    /// The process that has taken the terminal out of [`TerminalMode::Lines`], and its mode.
-    holder: Option<(HostPid, TerminalMode)>,
+    /// The processes that have taken the terminal out of [`TerminalMode::Lines`], with their modes.
+    /// The last one that runs in the foreground counts.
+    holders: Vec<(HostPid, TerminalMode)>,
+    /// The shells with job control, the innermost last.
+    pub(super) controllers: Vec<Controller>,
+    echoes: bool,
     /// Bytes that the holder has not read yet.
     keys: VecDeque<u8>,
     is_hung_up: bool,
@@ -55,7 +65,9 @@ impl Kernel<'_> {
             owner,
             editor: LineEditor::default(),
             lines: VecDeque::new(),
-            holder: None,
+            holders: Vec::new(),
+            controllers: Vec::new(),
+            echoes: true,
             keys: VecDeque::new(),
             is_hung_up: false,
             size: (80, 24),
@@ -64,66 +76,112 @@ impl Kernel<'_> {
         id
     }
 
-    /// Sets the mode for as long as `host` runs, so that a program which is killed or stopped does
-    /// not leave the terminal deaf. Typing wakes `host`, whatever it waits for. What was typed
-    /// ahead passes on to the new mode.
+    /// Sets the mode for as long as `host` runs in the foreground, so that a program which is
+    /// killed or stopped does not leave the terminal deaf. Typing wakes `host`, whatever it waits
+    /// for. What was typed ahead passes on to the new mode.
     pub fn set_terminal_mode(&mut self, id: PipeId, mode: TerminalMode, host: HostPid) {
+        let is_in_foreground = self.is_in_foreground(id, host);
+        let processes = &self.sandbox.processes;
         let Some(terminal) = self.sandbox.terminals.get_mut(&id) else { return };
+        terminal.holders.retain(|(other, _)| {
+            *other != host && processes.get(other).is_some_and(Process::is_alive)
+        });
+
         if mode == TerminalMode::Lines {
-            terminal.holder = None;
-            let mut unread = Vec::from(std::mem::take(&mut terminal.keys));
-            unread.retain(|byte| signal_key(*byte).is_none());
-            return self.terminal_input(id, &unread, CauseId::NONE);
+            if is_in_foreground {
+                let mut unread = Vec::from(std::mem::take(&mut terminal.keys));
+                unread.retain(|byte| signal_key(*byte).is_none());
+                self.terminal_input(id, &unread, CauseId::NONE);
+            }
+            return;
         }
 
-        terminal.holder = Some((host, mode));
-        let lines = terminal.lines.drain(..).flatten();
-        terminal.keys = lines.map(|byte| if byte == b'\n' { b'\r' } else { byte }).collect();
+        terminal.holders.push((host, mode));
+        if !is_in_foreground {
+            self.stop_in_background(id, host, Stop::Output);
+            return;
+        }
+
+        for line in terminal.lines.drain(..) {
+            let keys = line.iter().map(|byte| if *byte == b'\n' { b'\r' } else { *byte });
+            terminal.keys.extend(keys.chain(line.is_empty().then_some(CTRL_D)));
+        }
         terminal.keys.extend(terminal.editor.take_line().bytes());
     }
 
-    /// The running process that reads single keys, and its mode.
+    /// The process that reads single keys, and its mode.
     fn terminal_holder(&self, id: PipeId) -> Option<(HostPid, TerminalMode)> {
-        let holder = self.sandbox.terminals.get(&id)?.holder?;
-        (self.sandbox.processes.get(&holder.0)?.state == ProcessState::Alive).then_some(holder)
-    }
-
-    fn key_input(&mut self, id: PipeId, bytes: &[u8], mode: TerminalMode, cause: CauseId) {
-        for byte in bytes {
-            let Some(terminal) = self.sandbox.terminals.get_mut(&id) else { return };
-            let owner = terminal.owner;
-            match signal_key(*byte).filter(|_| mode == TerminalMode::Keys) {
-                Some(signal) => self.signal_from_terminal(owner, signal, cause),
-                None => terminal.keys.push_back(*byte),
-            }
-        }
+        self.sandbox.terminals.get(&id)?.holders.iter().copied().rfind(|(host, _)| {
+            let process = self.sandbox.processes.get(host);
+            process.is_some_and(|process| process.state == ProcessState::Alive)
+                && self.is_in_foreground(id, *host)
+        })
     }
 
     pub fn terminal_input(&mut self, id: PipeId, bytes: &[u8], cause: CauseId) {
         if let Some((host, mode)) = self.terminal_holder(id) {
-            self.key_input(id, bytes, mode, cause);
+            for byte in bytes {
+                self.key_input(id, *byte, mode, cause);
+            }
             return self.sandbox.make_ready(host);
         }
 
         for byte in bytes {
-            let Some(terminal) = self.sandbox.terminals.get_mut(&id) else { return };
-            let (key, echo) = terminal.editor.press(*byte);
-            let owner = terminal.owner;
-            let mut interrupted = None;
-            match key {
-                KeyOutcome::Line(line) => terminal.lines.push_back(line),
-                KeyOutcome::Eof => terminal.lines.push_back(Vec::new()),
-                KeyOutcome::Signal(signal) => interrupted = Some(signal),
-                KeyOutcome::Nothing => {}
-            }
-
-            // The echo comes first, so that `^C` stands before what a handler prints.
-            self.terminal_output(owner, &echo);
-            if let Some(signal) = interrupted {
-                self.signal_from_terminal(owner, signal, cause);
-            }
+            self.line_input(id, *byte, cause);
         }
         self.wake_pipe(id);
+    }
+
+    fn key_input(&mut self, id: PipeId, byte: u8, mode: TerminalMode, cause: CauseId) {
+        let suspends = byte == CTRL_Z && self.can_suspend(id);
+        let signal = signal_key(byte).or(suspends.then_some(Signal::Tstp));
+        if let Some(signal) = signal.filter(|_| mode == TerminalMode::Keys) {
+            self.signal_by_key(id, signal, cause);
+        } else if let Some(terminal) = self.sandbox.terminals.get_mut(&id) {
+            terminal.keys.push_back(byte);
+        }
+    }
+
+    fn line_input(&mut self, id: PipeId, byte: u8, cause: CauseId) {
+        let is_suspend_key = byte == CTRL_Z && self.foreground_group(id).is_some();
+        if is_suspend_key && !self.can_suspend(id) {
+            return;
+        }
+
+        let Some(terminal) = self.sandbox.terminals.get_mut(&id) else { return };
+        let (key, echo) = if is_suspend_key {
+            terminal.editor.take_line();
+            (KeyOutcome::Signal(Signal::Tstp), b"^Z".to_vec())
+        } else {
+            terminal.editor.press(byte)
+        };
+        let mut signal = None;
+        match key {
+            KeyOutcome::Line(line) => terminal.lines.push_back(line),
+            KeyOutcome::Eof => terminal.lines.push_back(Vec::new()),
+            KeyOutcome::Signal(sent) => signal = Some(sent),
+            KeyOutcome::Nothing => {}
+        }
+
+        // The echo comes first, so that `^C` stands before what a handler prints.
+        let owner = terminal.owner;
+        if terminal.echoes {
+            self.terminal_output(owner, &echo);
+        }
+        if let Some(signal) = signal {
+            self.signal_by_key(id, signal, cause);
+        }
+    }
+
+    /// Under job control it also discards what was typed ahead, such as the rest of a pasted block.
+    fn signal_by_key(&mut self, id: PipeId, signal: Signal, cause: CauseId) {
+        if self.foreground_group(id).is_some()
+            && let Some(terminal) = self.sandbox.terminals.get_mut(&id)
+        {
+            terminal.lines.clear();
+            terminal.keys.clear();
+        }
+        self.signal_from_terminal(id, signal, cause);
     }
 
     /// Whether a descriptor is a terminal, and which.
@@ -146,6 +204,10 @@ impl Kernel<'_> {
 
     /// Reads at most one line, and at most `limit` bytes.
     pub(super) fn read_terminal(&mut self, id: PipeId, limit: usize) -> ReadOutcome {
+        if self.stop_background_reader(id) {
+            return ReadOutcome::WouldBlock(id);
+        }
+
         let has_holder = self.terminal_holder(id).is_some();
         let Some(terminal) = self.sandbox.terminals.get_mut(&id) else { return ReadOutcome::Eof };
         if has_holder && !terminal.keys.is_empty() {
@@ -205,31 +267,32 @@ impl Kernel<'_> {
         }
     }
 
-    /// Signals the terminal's main process and all its descendants. Shells start background jobs
-    /// with keyboard signals ignored.
-    fn signal_from_terminal(&mut self, owner: TerminalOwner, signal: Signal, cause: CauseId) {
-        for host in self.terminal_processes(owner) {
+    /// Signals the foreground group. Without job control that is the terminal's first process and
+    /// all its descendants, and shells start background jobs with keyboard signals ignored.
+    fn signal_from_terminal(&mut self, id: PipeId, signal: Signal, cause: CauseId) {
+        if let Some(group) = self.foreground_group(id) {
+            return self.signal_group(group, signal, SignalSender::Kernel, cause);
+        }
+
+        let Some(first) = self.first_process(id) else { return };
+        for host in self.process_tree(first) {
             self.send_signal(host, signal, SignalSender::Kernel, cause);
         }
     }
 
-    fn terminal_processes(&self, owner: TerminalOwner) -> Vec<HostPid> {
-        let first = match owner {
+    fn first_process(&self, id: PipeId) -> Option<HostPid> {
+        match self.sandbox.terminals.get(&id)?.owner {
             TerminalOwner::Exec(exec) => self.exec_process(exec),
-            TerminalOwner::Container(container) => {
-                self.sandbox.containers.get(&container).and_then(|found| found.init)
-            }
-        };
-        first.map_or_else(Vec::new, |first| self.process_tree(first))
+            TerminalOwner::Container(container) => self.sandbox.containers.get(&container)?.init,
+        }
     }
 
     /// Sends `SIGWINCH` if the size changed.
     pub fn resize_terminal(&mut self, id: PipeId, size: (u16, u16), cause: CauseId) {
         let Some(terminal) = self.sandbox.terminals.get_mut(&id) else { return };
         let changed = std::mem::replace(&mut terminal.size, size) != size;
-        let owner = terminal.owner;
         if changed {
-            self.signal_from_terminal(owner, Signal::Winch, cause);
+            self.signal_from_terminal(id, Signal::Winch, cause);
         }
     }
 
@@ -243,9 +306,35 @@ impl Kernel<'_> {
     pub(super) fn hang_up_terminal(&mut self, id: PipeId, cause: CauseId) {
         let Some(terminal) = self.sandbox.terminals.get_mut(&id) else { return };
         terminal.is_hung_up = true;
-        let owner = terminal.owner;
-        self.signal_from_terminal(owner, Signal::Hup, cause);
+        let first = self.first_process(id);
+
+        // Shells with job control pass it on to their jobs, except those that are disowned.
+        let shells = self.controlling_shells(id);
+        self.signal_from_terminal(id, Signal::Hup, cause);
+        if !shells.is_empty() {
+            for host in shells.into_iter().chain(first) {
+                self.send_signal(host, Signal::Hup, SignalSender::Kernel, cause);
+            }
+        }
         self.wake_pipe(id);
+    }
+
+    /// `stty echo`, `stty -echo`
+    pub fn set_terminal_echo(&mut self, id: PipeId, echoes: bool) {
+        if let Some(terminal) = self.sandbox.terminals.get_mut(&id) {
+            terminal.echoes = echoes;
+        }
+    }
+
+    /// What `/dev/tty` is for a process: the terminal on which its session began.
+    #[must_use]
+    pub fn controlling_terminal(&self, host: HostPid) -> Option<PipeId> {
+        let mut process = self.sandbox.processes.get(&host)?;
+        while let Some(parent) = process.parent.and_then(|it| self.sandbox.processes.get(&it)) {
+            process = parent;
+        }
+        let mut terminals = self.sandbox.terminals.keys().copied();
+        terminals.find(|id| self.first_process(*id) == Some(process.host))
     }
 }
 
