@@ -28,6 +28,8 @@ pub(crate) enum Request {
     Exit(i32),
     /// Paint every row again.
     Redraw,
+    /// Ctrl-Z: back to the shell, until `fg`.
+    Suspend,
     Shell(ShellCommand),
 }
 

@@ -140,6 +140,7 @@ impl EditorGuest {
                 return Err(Step::exit(code));
             }
             Some(Request::Redraw) => self.session.forget_screen(),
+            Some(Request::Suspend) => self.session.suspend(ctx)?,
             Some(Request::Shell(command)) => self.start_shell(command, ctx),
             None => {}
         }
@@ -213,6 +214,7 @@ impl Guest for EditorGuest {
             self.session.leave(ctx);
             return Step::Exit(ExitStatus::Signal(signal));
         }
+        ready!(self.session.follow_job_control(ctx));
         ready!(self.start(ctx));
         self.program.editor().resize(self.session.size(ctx));
 
@@ -240,7 +242,7 @@ impl Guest for EditorGuest {
         let has_started = matches!(self.program, Program::Vim(_) | Program::Nano(_));
         let is_known = matches!(
             signal,
-            Signal::Winch | Signal::Int | Signal::Quit | Signal::Term | Signal::Hup
+            Signal::Winch | Signal::Int | Signal::Quit | Signal::Term | Signal::Hup | Signal::Tstp
         );
         (has_started && is_known).then_some(SignalOutcome::Handled)
     }
@@ -248,6 +250,7 @@ impl Guest for EditorGuest {
     fn on_signal(&mut self, signal: Signal) {
         match signal {
             Signal::Term | Signal::Hup => self.fatal_signal = Some(signal),
+            Signal::Tstp => self.session.ask_to_stop(),
             Signal::Winch => self.session.forget_screen(),
             _ => {}
         }

@@ -1,4 +1,5 @@
-//! The programs that fill a terminal: `vim`, `nano`, `less`, `more`, `watch` and `clear`.
+//! The programs that fill a terminal: `vim`, `nano`, `less`, `more`, `watch`; and those that set
+//! one up: `clear`, `reset`, `tput`, `stty`.
 //!
 //! The editors and pagers are state machines that know no machine: keys come in, and a grid of
 //! cells and requests for files come out. A thin guest around each reads the keys from a terminal
@@ -8,7 +9,7 @@
 //! |---|---|
 //! | the terminal | `key` decodes input, `grid` writes output, `glyph` makes any text safe to show, `session` holds the terminal |
 //! | the editors | `vim/` and `nano/`, on `text`, `file` and `yaml`; their guest is in `editor_guest` |
-//! | the others | `pager/`, `watch`, `clear` |
+//! | the others | `pager/`, `watch`, `clear`, `tput`, `stty` |
 
 mod child;
 mod clear;
@@ -22,8 +23,10 @@ mod key;
 mod nano;
 mod pager;
 mod session;
+mod stty;
 mod styled;
 mod text;
+mod tput;
 mod usage;
 mod vim;
 mod watch;
@@ -42,6 +45,9 @@ pub const COMMANDS: &[Command] = &[
     Command::guest("less", Nodes, |it| boxed_or_message(PagerGuest::less(it))),
     Command::guest("more", Nodes, |it| boxed_or_message(PagerGuest::more(it))),
     Command::guest("nano", Nodes, |it| boxed_or_message(EditorGuest::nano(it))),
+    Command::immediate("reset", Nodes, tput::reset),
+    Command::immediate("stty", Nodes, stty::stty),
+    Command::immediate("tput", Nodes, tput::tput),
     Command::guest("vi", Nodes, |it| boxed_or_message(EditorGuest::vim(it))),
     Command::guest("view", Nodes, |it| boxed_or_message(EditorGuest::vim(it))),
     Command::guest("vim", Nodes, |it| boxed_or_message(EditorGuest::vim(it))),

@@ -3,6 +3,7 @@
 use podlab_guest_common::stdio;
 use podlab_machine::guest::{Context, GuestContext, Step};
 use podlab_machine::kernel::descriptor::{OpenId, PipeId, ReadOutcome};
+use podlab_machine::kernel::job_control::Stop;
 use podlab_machine::kernel::process::WaitReason;
 use podlab_machine::kernel::terminal::TerminalMode;
 
@@ -22,6 +23,17 @@ pub(crate) struct Session {
     shown: Option<Grid>,
     is_on_alternate_screen: bool,
     has_hung_up: bool,
+    mode: TerminalMode,
+    /// Whether `SIGTSTP` has come.
+    is_asked_to_stop: bool,
+    /// How to take the terminal again, after it was given up for a stop.
+    suspended: Option<Hold>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Hold {
+    mode: TerminalMode,
+    is_on_alternate_screen: bool,
 }
 
 pub(crate) fn descriptor(number: i32, ctx: &GuestContext<'_, '_>) -> Option<OpenId> {
@@ -41,6 +53,9 @@ impl Session {
             shown: None,
             is_on_alternate_screen: false,
             has_hung_up: false,
+            mode: TerminalMode::Lines,
+            is_asked_to_stop: false,
+            suspended: None,
         }
     }
 
@@ -66,7 +81,8 @@ impl Session {
         Size::new(columns, rows)
     }
 
-    pub(crate) fn set_mode(&self, mode: TerminalMode, ctx: &mut GuestContext<'_, '_>) {
+    pub(crate) fn set_mode(&mut self, mode: TerminalMode, ctx: &mut GuestContext<'_, '_>) {
+        self.mode = mode;
         if let Some(terminal) = self.terminal {
             ctx.kernel.set_terminal_mode(terminal, mode, ctx.host);
         }
@@ -90,6 +106,53 @@ impl Session {
         let _hung_up = ctx.kernel.write(open, &std::mem::take(&mut ctx.out.stdout));
         ctx.kernel.unread(open, &self.decoder.take_rest());
         self.set_mode(TerminalMode::Lines, ctx);
+    }
+
+    /// Notes `SIGTSTP`, on which [`Self::follow_job_control`] acts.
+    pub(crate) fn ask_to_stop(&mut self) {
+        self.is_asked_to_stop = true;
+    }
+
+    /// Begins each step: stops if that was asked for or if it is in the background, and takes the
+    /// terminal again after `fg`.
+    pub(crate) fn follow_job_control(
+        &mut self,
+        ctx: &mut GuestContext<'_, '_>,
+    ) -> Result<(), Step> {
+        if std::mem::take(&mut self.is_asked_to_stop) {
+            self.leave_for_a_while(ctx);
+            ctx.kernel.stop_process(ctx.host, Stop::Key);
+            return Err(self.wait_for_key());
+        }
+
+        let Some(terminal) = self.terminal else { return Ok(()) };
+        if ctx.kernel.stop_in_background(terminal, ctx.host, Stop::Output) {
+            return Err(self.wait_for_key());
+        }
+        if let Some(hold) = self.suspended.take() {
+            self.set_mode(hold.mode, ctx);
+            if hold.is_on_alternate_screen {
+                self.enter_alternate_screen(ctx);
+            }
+        }
+        Ok(())
+    }
+
+    /// Stops the whole job, for a program that reads Ctrl-Z as a key. Without job control nothing
+    /// could continue it, so nothing happens.
+    pub(crate) fn suspend(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<(), Step> {
+        if !self.terminal.is_some_and(|terminal| ctx.kernel.can_suspend(terminal)) {
+            return Ok(());
+        }
+        self.leave_for_a_while(ctx);
+        ctx.kernel.suspend_group(ctx.host);
+        Err(self.wait_for_key())
+    }
+
+    fn leave_for_a_while(&mut self, ctx: &mut GuestContext<'_, '_>) {
+        let hold = Hold { mode: self.mode, is_on_alternate_screen: self.is_on_alternate_screen };
+        self.suspended.get_or_insert(hold);
+        self.leave(ctx);
     }
 
     pub(crate) fn next_key(&mut self, ctx: &mut GuestContext<'_, '_>) -> Option<Key> {

@@ -246,7 +246,7 @@ impl Watch {
             let key =
                 if matches!(self.phase, Phase::Start) { None } else { self.session.next_key(ctx) };
             let code = match &mut self.phase {
-                _ if self.is_ending || self.session.has_hung_up() => Some(0),
+                _ if self.session.has_hung_up() => Some(0),
                 Phase::Frozen if key.is_some() || !self.session.has_terminal() => {
                     Some(COMMAND_FAILED)
                 }
@@ -277,18 +277,24 @@ impl Watch {
 
 impl Guest for Watch {
     fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        if self.is_ending {
+            self.session.leave(ctx);
+            return Step::exit(0);
+        }
+        podlab_machine::ready!(self.session.follow_job_control(ctx));
         let code = podlab_machine::ready!(self.advance(ctx));
         self.session.leave(ctx);
         Step::exit(code)
     }
 
     fn handles(&self, signal: Signal) -> Option<SignalOutcome> {
-        matches!(signal, Signal::Winch | Signal::Int | Signal::Term | Signal::Hup)
+        matches!(signal, Signal::Winch | Signal::Int | Signal::Term | Signal::Hup | Signal::Tstp)
             .then_some(SignalOutcome::Handled)
     }
 
     fn on_signal(&mut self, signal: Signal) {
         match signal {
+            Signal::Tstp => self.session.ask_to_stop(),
             Signal::Winch => self.session.forget_screen(),
             _ => self.is_ending = true,
         }

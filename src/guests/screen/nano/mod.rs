@@ -132,6 +132,7 @@ impl Nano {
             Key::Ctrl('x') => self.close(files),
             Key::Ctrl('g') => self.is_showing_help = true,
             Key::Ctrl('l') => self.request = Some(Request::Redraw),
+            Key::Ctrl('z') => self.request = Some(Request::Suspend),
             Key::Ctrl('c') => self.say_location(),
             Key::Ctrl(letter @ ('w' | 'q')) => {
                 self.search.is_backward = letter == 'q';
@@ -144,7 +145,7 @@ impl Nano {
                 self.say(if self.mark.is_some() { "Mark Set" } else { "Mark Unset" });
             }
             Key::Alt('6' | '^') => self.cut(false, last_act),
-            Key::Ctrl('t' | 'j' | 'z')
+            Key::Ctrl('t' | 'j')
             | Key::Alt('j' | 'v' | 'd' | 'b' | 'f' | 'p' | 'l' | 'm' | 'k' | ']' | ':' | ';') => {
                 self.not_modelled(key)
             }

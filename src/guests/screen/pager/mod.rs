@@ -369,6 +369,7 @@ impl Guest for PagerGuest {
             self.end(0, ctx);
             return Step::Exit(ExitStatus::Signal(signal));
         }
+        podlab_machine::ready!(self.session.follow_job_control(ctx));
         if !std::mem::replace(&mut self.has_started, true) {
             self.session.set_mode(TerminalMode::Keys, ctx);
         }
@@ -380,12 +381,16 @@ impl Guest for PagerGuest {
     }
 
     fn handles(&self, signal: Signal) -> Option<SignalOutcome> {
-        let is_known = matches!(signal, Signal::Winch | Signal::Int | Signal::Term | Signal::Hup);
+        let is_known = matches!(
+            signal,
+            Signal::Winch | Signal::Int | Signal::Term | Signal::Hup | Signal::Tstp
+        );
         (is_known && self.has_started).then_some(SignalOutcome::Handled)
     }
 
     fn on_signal(&mut self, signal: Signal) {
         match signal {
+            Signal::Tstp => self.session.ask_to_stop(),
             Signal::Winch => self.session.forget_screen(),
             _ => self.signals.push(signal),
         }

@@ -20,7 +20,8 @@ const DEPTH_MAX: usize = 20;
 const COMMANDS: &str = "au[tocmd co[py cq[uit d[elete e[dit ene[w exi[t f[ile filet[ype g[lobal h[elp \
     j[oin le[ft l[ist ma[rk m[ove n[ext N[ext noh[lsearch norm[al nu[mber prev[ious p[rint pu[t q[uit \
     qa[ll quita[ll r[ead red[o ret[ab sav[eas se[t setl[ocal setf[iletype sil[ent sor[t so[urce \
-    s[ubstitute sy[ntax t[ u[ndo up[date v[global w[rite wa[ll wn[ext wq[ wqa[ll x[it xa[ll y[ank";
+    s[ubstitute st[op sus[pend sy[ntax t[ u[ndo up[date \
+    v[global w[rite wa[ll wn[ext wq[ wqa[ll x[it xa[ll y[ank";
 
 const HELP: &str = "podlab: its vim has no help files. The keys that matter most:
   i  insert    Esc  back to normal mode    :wq  save and quit    :q!  quit without saving
@@ -146,6 +147,7 @@ impl Vim {
                     .flat_map(|line| Row::of(line, Style::PLAIN).wrapped(self.size.columns))
                     .collect()
             }
+            ("stop" | "suspend", _) => self.request = Some(Request::Suspend),
             ("cquit", _) => self.request = Some(Request::Exit(1)),
             ("source", name) => self.source(name, files)?,
             _ => return self.line_command(call).unwrap_or_else(|| self.file_command(call, files)),

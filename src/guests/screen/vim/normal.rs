@@ -132,9 +132,7 @@ impl Vim {
                 self.say("Type  :qa!  and press <Enter> to abandon all changes and exit Vim");
             }
             Key::Ctrl('c') => self.say("Type  :qa  and press <Enter> to exit Vim"),
-            Key::Ctrl('z') => {
-                return Err(Error::NotModelled("CTRL-Z; :!COMMAND runs a command".to_owned()));
-            }
+            Key::Ctrl('z') => self.request = Some(Request::Suspend),
             Key::Ctrl('o' | 't' | ']' | '^') => return Err(not_modelled(&[key])),
             _ => return Err(Error::Beep),
         }
