@@ -5,6 +5,8 @@ use std::sync::Arc;
 
 use crate::filters::Stream;
 use crate::job::Seq;
+use podlab_engine::{SimDuration, SimTime};
+use podlab_guest_common::stdio;
 use podlab_machine::cri::{HttpRequest, MachineEventKind, SignalOutcome, SocketId};
 use podlab_machine::fs::Errno;
 use podlab_machine::fs::path::base_name;
@@ -13,7 +15,8 @@ use podlab_machine::image::Tool;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::cpu::KIB_COST;
-use podlab_machine::kernel::descriptor::{OpenId, WriteOutcome};
+use podlab_machine::kernel::descriptor::{OpenId, OpenKind, WriteOutcome};
+use podlab_machine::kernel::exec::SessionIo;
 use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
 use podlab_machine::kernel::run::Step;
 use podlab_machine::signal::Signal;
@@ -27,6 +30,10 @@ const SYSCALL_COST: u64 = 5;
 /// Bytes that are processed line by line cost this many times as much.
 pub(crate) const LINE_COST_FACTOR: u64 = 8;
 
+/// How long a filter that somebody watches holds its output for a pipe, while it waits for input.
+/// A pipeline that ends at once does not pay for a write after each read.
+const LINGER: SimDuration = SimDuration::from_millis(10);
+
 /// A running tool.
 #[derive(Clone, Debug)]
 pub struct ToolProcess {
@@ -34,6 +41,8 @@ pub struct ToolProcess {
     state: State,
     /// Bytes read and written whose CPU time has not been charged.
     uncharged_bytes: u64,
+    /// Bytes written just before a wait, which are charged with the work after it.
+    deferred_bytes: u64,
     unwritten: Output,
 }
 
@@ -48,7 +57,13 @@ enum State {
 impl ToolProcess {
     #[must_use]
     pub fn new(tool: Tool) -> Self {
-        Self { tool, state: State::Start, uncharged_bytes: 0, unwritten: Output::default() }
+        Self {
+            tool,
+            state: State::Start,
+            uncharged_bytes: 0,
+            deferred_bytes: 0,
+            unwritten: Output::default(),
+        }
     }
 
     /// The process of a guest that a tool has forked.
@@ -81,6 +96,8 @@ impl ToolProcess {
             if let Some(until) = kernel.charge_cpu(host, cost) {
                 return Step::Wait(WaitReason::Time, Some(until));
             }
+
+            self.uncharged_bytes += std::mem::take(&mut self.deferred_bytes);
 
             // Output is written before more is made, so a full pipe holds the tool back.
             match self.flush(host, kernel) {
@@ -180,10 +197,35 @@ impl ToolProcess {
             Step::Again if kernel.sandbox.processes.contains_key(&host) => None,
             Step::Again | Step::Exec => Some(step),
             Step::Exit(ExitStatus::Code(code)) => self.finish(code, ""),
-            // A filter that waits for input writes its last lines when it is next woken.
-            Step::Wait(..) if self.guest::<Stream>().is_some() => Some(step),
+            Step::Wait(reason, until) if self.guest::<Stream>().is_some() => {
+                self.wait_as_filter(reason, until, host, kernel)
+            }
             Step::Exit(_) | Step::Wait(..) => self.flush_and_wait(step, host, kernel),
         }
+    }
+
+    /// A terminal gets each line at once. In the processes of a Pod that nobody watches, the last
+    /// lines wait in the buffer until the filter is next woken.
+    fn wait_as_filter(
+        &mut self,
+        reason: WaitReason,
+        until: Option<SimTime>,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<Step> {
+        let wait = Step::Wait(reason, until);
+        if self.unwritten.is_empty() || !is_watched(host, kernel) {
+            return Some(wait);
+        }
+        if stdio::terminal(1, host, kernel).is_none() {
+            let soon = kernel.now + LINGER;
+            return Some(Step::Wait(reason, Some(until.map_or(soon, |until| until.min(soon)))));
+        }
+
+        let before = self.uncharged_bytes;
+        let step = self.flush_and_wait(wait, host, kernel);
+        self.deferred_bytes = std::mem::replace(&mut self.uncharged_bytes, before) - before;
+        step
     }
 
     fn flush_and_wait(
@@ -253,6 +295,10 @@ impl Guest for ToolProcess {
         }
     }
 
+    fn ignores_terminal_stops(&self) -> bool {
+        matches!(&self.state, State::Running(guest) if guest.ignores_terminal_stops())
+    }
+
     fn serve(
         &mut self,
         socket: SocketId,
@@ -271,6 +317,23 @@ impl Guest for ToolProcess {
         };
         state + (self.unwritten.stdout.len() + self.unwritten.stderr.len()) as u64
     }
+}
+
+/// Whether the process belongs to a person: it runs on the machine itself, on a terminal, or for a
+/// client that shows its output as it comes.
+fn is_watched(host: HostPid, kernel: &Kernel<'_>) -> bool {
+    let sandbox = &kernel.sandbox;
+    let Some(process) = sandbox.processes.get(&host) else { return false };
+    let mut files = process.descriptors.values().filter_map(|open| sandbox.open.get(open));
+
+    sandbox.is_login()
+        || files.any(|file| match file.kind {
+            OpenKind::Terminal(_) => true,
+            OpenKind::Capture(exec, _) => {
+                sandbox.execs.get(&exec).is_some_and(|it| matches!(it.io, SessionIo::Streaming(_)))
+            }
+            _ => false,
+        })
 }
 
 /// A tool that did all its work while it started, and has only its output left to hand over.

@@ -4,14 +4,17 @@
 use std::sync::Arc;
 
 use crate::run::Completed;
+use podlab_guest_common::stdio;
 use podlab_machine::fs::Errno;
 use podlab_machine::fs::view::NodeRef;
-use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Step};
+use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Step, write_line};
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::container::Environment;
+use podlab_machine::kernel::descriptor::{OpenId, OpenKind, OpenMode};
 use podlab_machine::kernel::environment::Variables;
 use podlab_machine::options::{Arg, Parser};
 use podlab_machine::security::Syscall;
+use podlab_machine::signal::Signal;
 
 /// The exit code for a failure of the tool itself, as opposed to one of its command.
 const OWN_FAILURE: i32 = 125;
@@ -57,12 +60,72 @@ fn invalid_option(word: &str) -> CommandError {
     (OWN_FAILURE, format!("invalid option -- '{}'", word.trim_start_matches('-')))
 }
 
-/// `nohup command…`. It only runs the command: SIGHUP is not ignored.
+/// `nohup command…`: ignores `SIGHUP`, and takes the standard streams off the terminal.
 pub(crate) fn nohup(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
-    if context.argv.len() == 1 {
+    let arguments = &context.argv[1..];
+    let command = arguments.strip_prefix(&["--".to_owned()]).unwrap_or(arguments);
+    if command.is_empty() {
         return Err((OWN_FAILURE, "missing operand".to_owned()));
     }
-    env(context)
+
+    leave_terminal(context)?;
+    if let Some(process) = context.kernel.sandbox.processes.get_mut(&context.host) {
+        process.ignored = process.ignored.with(Signal::Hup);
+    }
+    Ok(Box::new(Exec::new(command, "failed to run command ", context)))
+}
+
+/// Source of the messages: `nohup` of coreutils 9.1.
+fn leave_terminal(context: &mut Context<'_, '_>) -> Result<(), CommandError> {
+    let [input, output, errors] =
+        [0, 1, 2].map(|number| stdio::terminal(number, context.host, context.kernel).is_some());
+    let mut changes = Vec::new();
+
+    if input {
+        changes.push("ignoring input".to_owned());
+        let null = context.kernel.open_kind(OpenKind::Null);
+        replace_descriptor(0, null, context);
+    }
+    if output {
+        let (name, file) = open_nohup_out(context)?;
+        changes.push(format!("appending output to '{name}'"));
+        replace_descriptor(1, file, context);
+    } else if errors {
+        changes.push("redirecting stderr to stdout".to_owned());
+    }
+    if !changes.is_empty() {
+        write_line(context.host, 2, &format!("nohup: {}", changes.join(" and ")), context.kernel);
+    }
+
+    if errors
+        && let Ok(open) = context.kernel.open_path(context.host, "/dev/stdout", OpenMode::Write)
+    {
+        replace_descriptor(2, open, context);
+    }
+    Ok(())
+}
+
+/// `nohup.out` in the working directory, or else in the home directory.
+fn open_nohup_out(context: &mut Context<'_, '_>) -> Result<(String, OpenId), CommandError> {
+    let here = "nohup.out".to_owned();
+    let at_home = context.env.get("HOME").map(|home| format!("{home}/{here}"));
+
+    let mut failure = String::new();
+    for name in [here].into_iter().chain(at_home) {
+        let path = context.path(&name);
+        match context.kernel.open_path(context.host, &path, OpenMode::Append) {
+            Ok(open) => return Ok((name, open)),
+            Err(error) => failure = format!("failed to open '{name}': {error}"),
+        }
+    }
+    Err((OWN_FAILURE, failure))
+}
+
+fn replace_descriptor(number: i32, open: OpenId, context: &mut Context<'_, '_>) {
+    context.kernel.close(context.host, number);
+    if let Some(process) = context.kernel.sandbox.processes.get_mut(&context.host) {
+        process.descriptors.insert(number, open);
+    }
 }
 
 /// `chroot directory [command…]`, for example into the node's files at `/host`. The default command

@@ -13,7 +13,7 @@ use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Output};
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::image::spec::parse_duration;
 use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::process::{Body, HostPid, WaitReason};
+use podlab_machine::kernel::process::{Body, ExitStatus, HostPid, ProcessState, WaitReason};
 use podlab_machine::kernel::run::Step;
 use podlab_machine::options::{Arg, Parser};
 use podlab_machine::signal::Signal;
@@ -27,6 +27,8 @@ struct Options {
     after: SimDuration,
     kill_after: Option<SimDuration>,
     preserves_status: bool,
+    /// `--foreground`: the command keeps the terminal, and its children are not signalled.
+    stays_in_group: bool,
     argv: Vec<String>,
 }
 
@@ -72,7 +74,9 @@ impl Timeout {
     fn spawn_command(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut Output) -> Step {
         let Some(process) = kernel.sandbox.processes.get_mut(&host) else { return Step::exit(125) };
         // A new process group, so that signals reach the command and its descendants.
-        process.group = host;
+        if !self.options.stays_in_group {
+            process.group = host;
+        }
         let env = Arc::clone(&process.env);
         match kernel.start_child(host, &self.options.argv, env, &[]) {
             Ok(child) => {
@@ -89,6 +93,25 @@ impl Timeout {
                 ));
                 Step::exit(if error == Errno::NotFound { 127 } else { 126 })
             }
+        }
+    }
+
+    fn signal_command(
+        &self,
+        child: HostPid,
+        signal: Signal,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) {
+        if self.options.stays_in_group {
+            return send_signal(child, host, signal, kernel);
+        }
+        signal_group(host, signal, kernel);
+
+        // A command that has stopped at the terminal could not run its handler.
+        if kernel.sandbox.processes.get(&child).is_some_and(|it| it.state == ProcessState::Stopped)
+        {
+            signal_group(host, Signal::Cont, kernel);
         }
     }
 
@@ -132,9 +155,13 @@ impl Guest for Timeout {
         }
         let Some(child) = self.child else { return self.spawn_command(host, kernel, out) };
         for signal in std::mem::take(&mut self.pending_signals) {
-            signal_group(host, signal, kernel);
+            self.signal_command(child, signal, host, kernel);
         }
         if let Some(exit_status) = kernel.try_wait(child) {
+            // It dies as its command did, which tells a shell to give up the loop around it.
+            if self.sent.is_none() && exit_status == ExitStatus::Signal(Signal::Int) {
+                return Step::Exit(exit_status);
+            }
             return Step::exit(match (self.sent, exit_status) {
                 (Some(Signal::Kill), _) => Signal::Kill.exit_code(),
                 (Some(_), _) if !self.options.preserves_status => 124,
@@ -145,7 +172,7 @@ impl Guest for Timeout {
             let signal = if self.sent.is_some() { Signal::Kill } else { self.options.signal };
             self.sent = Some(signal);
             self.deadline = self.options.kill_after.take().map(|after| kernel.now + after);
-            signal_group(host, signal, kernel);
+            self.signal_command(child, signal, host, kernel);
         }
         Step::Wait(WaitReason::Child, self.deadline)
     }
@@ -156,6 +183,10 @@ impl Guest for Timeout {
 
     fn on_signal(&mut self, signal: Signal) {
         self.pending_signals.push(signal);
+    }
+
+    fn ignores_terminal_stops(&self) -> bool {
+        true
     }
 }
 
@@ -197,6 +228,7 @@ fn parse_options(args: &[String], is_busybox: bool) -> Result<Options, CommandEr
     let mut signal = Signal::Term;
     let mut kill_after = None;
     let mut preserves_status = false;
+    let mut stays_in_group = false;
 
     let mut parser = Parser::new(args);
     while let Some(arg) = parser.next_option() {
@@ -211,6 +243,7 @@ fn parse_options(args: &[String], is_busybox: bool) -> Result<Options, CommandEr
                 kill_after = Some(parse_interval(parser.value().unwrap_or(""), is_busybox)?);
             }
             Arg::Long("preserve-status") => preserves_status = true,
+            Arg::Long("foreground") => stays_in_group = true,
             _ => {}
         }
     }
@@ -220,7 +253,7 @@ fn parse_options(args: &[String], is_busybox: bool) -> Result<Options, CommandEr
         return Err(usage_error("missing operand", is_busybox));
     };
     let after = parse_interval(after, is_busybox)?;
-    Ok(Options { signal, after, kill_after, preserves_status, argv: argv.to_vec() })
+    Ok(Options { signal, after, kill_after, preserves_status, stays_in_group, argv: argv.to_vec() })
 }
 
 fn parse_interval(text: &str, is_busybox: bool) -> Result<SimDuration, CommandError> {
