@@ -50,6 +50,52 @@ pub fn unescape_with(text: &str, octal_needs_zero: bool, is_extended: bool) -> (
     (out, false)
 }
 
+/// Like [`unescape_with`], as a shell does it: escaped bytes that form a character of UTF-8 are that
+/// character, and with `is_extended` so is `\u2713`.
+#[must_use]
+pub fn unescape_text(text: &str, octal_needs_zero: bool, is_extended: bool) -> (String, bool) {
+    let mut bytes = Vec::new();
+    let mut rest = text;
+    let mut is_cut = false;
+    while !rest.is_empty() && !is_cut {
+        let literal = rest.find('\\').unwrap_or(rest.len());
+        bytes.extend_from_slice(&rest.as_bytes()[..literal]);
+        rest = &rest[literal..];
+
+        // The escape, with the ASCII text up to the next one.
+        let skipped = if rest.starts_with("\\\\") { 2 } else { rest.len().min(1) };
+        let length = rest[skipped..].find(|c: char| c == '\\' || !c.is_ascii());
+        let (escape, after) = rest.split_at(length.map_or(rest.len(), |length| skipped + length));
+        rest = after;
+
+        if let Some(decoded) = code_point(escape).filter(|_| is_extended) {
+            bytes.extend(decoded.bytes());
+            continue;
+        }
+        let decoded;
+        (decoded, is_cut) = unescape_with(escape, octal_needs_zero, is_extended);
+        bytes.extend(decoded.chars().map(|c| c as u8));
+    }
+
+    // Text cannot hold a byte on its own, so that becomes the character with its number.
+    let mut out = String::new();
+    for chunk in bytes.utf8_chunks() {
+        out += chunk.valid();
+        out.extend(chunk.invalid().iter().map(|byte| char::from(*byte)));
+    }
+    (out, is_cut)
+}
+
+/// Expands the `\uHHHH` or `\UHHHHHHHH` with which `text` begins.
+fn code_point(text: &str) -> Option<String> {
+    let digits = if text.starts_with("\\u") { 4 } else { 8 };
+    let rest = text.strip_prefix("\\u").or_else(|| text.strip_prefix("\\U"))?;
+    let mut chars = rest.chars().peekable();
+    chars.peek().filter(|c| c.is_ascii_hexdigit())?;
+    let letter = read_char_code(0, &mut chars, 16, digits);
+    Some(std::iter::once(letter).chain(chars).collect())
+}
+
 /// Appends up to `digits` digits to `value`, and returns the character with that code.
 fn read_char_code(
     mut value: u32,
@@ -68,7 +114,7 @@ fn read_char_code(
 /// `$'…'`
 #[must_use]
 pub fn ansi_c(text: &str) -> String {
-    unescape(&text.replace("\\'", "'").replace("\\\"", "\""), false).0
+    unescape_text(&text.replace("\\'", "'").replace("\\\"", "\""), false, true).0
 }
 
 /// Inside backquotes a backslash protects only `$`, `` ` `` and itself, between double quotes `"`

@@ -46,7 +46,7 @@ impl Expander<'_, '_> {
     ) -> Result<Vec<ExpandedAssignment>, Pause> {
         let mut changes = Vec::new();
         for assignment in assignments {
-            let change = self.expand_assignment(assignment)?;
+            let change = self.expand_assignment(assignment, false)?;
             if applies {
                 // Memoized, so that a resumed expansion does not assign twice.
                 self.memoized(|this| {
@@ -63,7 +63,23 @@ impl Expander<'_, '_> {
         Ok(changes)
     }
 
-    fn expand_assignment(&mut self, assignment: &Assignment) -> Result<ExpandedAssignment, Pause> {
+    /// The arrays in `declare a=(…)`, where `argv` is the declaration.
+    pub(crate) fn expand_declared_lists(
+        &mut self,
+        lists: &[Assignment],
+        argv: &[String],
+    ) -> Result<Vec<ExpandedAssignment>, Pause> {
+        let has_names = !lists.is_empty()
+            && argv.iter().any(|word| word.starts_with('-') && word.contains('A'));
+        lists.iter().map(|list| self.expand_assignment(list, has_names)).collect()
+    }
+
+    /// With `has_names` the array is about to become an associative one.
+    fn expand_assignment(
+        &mut self,
+        assignment: &Assignment,
+        has_names: bool,
+    ) -> Result<ExpandedAssignment, Pause> {
         let name = assignment.name.to_string();
         let subscript = assignment
             .subscript
@@ -80,16 +96,11 @@ impl Expander<'_, '_> {
                     let before = self.memoized(|this| {
                         let old = match &subscript {
                             None => this.state.value(&name),
-                            Some(subscript) => this
-                                .state
-                                .elements(&name)
-                                .into_iter()
-                                .find(|(at, _)| at == subscript)
-                                .map(|(_, value)| value),
+                            Some(subscript) => this.state.element(&name, subscript),
                         };
                         Ok(MemoValue::Text(old.map(|old| old.to_string())))
                     })?;
-                    text = text_of(before).unwrap_or_default() + &text;
+                    text = self.state.appended(&name, &text_of(before).unwrap_or_default(), &text);
                 }
                 Value::Text(text)
             }
@@ -97,6 +108,10 @@ impl Expander<'_, '_> {
                 let mut list = Vec::new();
                 for (subscript, word) in words {
                     match subscript {
+                        Some(key) if has_names => {
+                            let key = Subscript::named(&self.text(key)?);
+                            list.push((Some(key), self.text(word)?))
+                        }
                         Some(subscript) => {
                             list.push((Some(self.subscript(&name, subscript)?), self.text(word)?))
                         }
@@ -116,12 +131,22 @@ impl Expander<'_, '_> {
 }
 
 impl State {
+    /// Gives an array that has just been declared its elements, even if it is read-only.
+    pub(crate) fn initialize(&mut self, list: &ExpandedAssignment) {
+        let is_readonly = std::mem::take(&mut self.variable_mut(&list.name).is_readonly);
+        self.apply(list);
+        self.variable_mut(&list.name).is_readonly = is_readonly;
+    }
+
     /// Makes an assignment; `false` when the variable is read-only.
     pub fn apply(&mut self, change: &ExpandedAssignment) -> bool {
         let ExpandedAssignment { name, subscript, value, is_append } = change;
         if let (Value::Text(text), None) = (value, subscript) {
             return self.set(name, text);
         }
+
+        let referent = self.referent(name);
+        let name = referent.as_deref().unwrap_or(name);
 
         // A scalar that becomes an array is its element 0.
         let Some(variable) = self.writable(name) else { return false };
@@ -144,7 +169,7 @@ impl State {
 
                 // Elements without a subscript follow the one before them.
                 let mut next = match elements.last_key_value() {
-                    Some((Subscript::Index(last), _)) => last + 1,
+                    Some((Subscript::Index(last), _)) => last.saturating_add(1),
                     _ => 0,
                 };
                 for (subscript, text) in list {

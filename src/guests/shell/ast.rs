@@ -115,6 +115,8 @@ pub enum Compound {
     Arithmetic(Word),
     /// `[[ … ]]`
     Test(Test),
+    /// `time pipeline`; `time -p` is portable.
+    Timed { items: List, is_portable: bool },
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -262,6 +264,8 @@ pub enum Name {
     LastBackground,
     /// `$0`
     Shell,
+    /// The parameter whose name is the value of another, before an operator: `${!x:-y}`.
+    Indirect(Box<Name>),
 }
 
 /// The operator of a parameter expansion.

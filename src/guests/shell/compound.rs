@@ -3,17 +3,12 @@
 
 use std::sync::Arc;
 
-use super::assign::{ExpandedAssignment, Value};
-use super::ast::{CaseTerminator, Command, Compound, Function, Redirect, Test, Word};
+use super::ast::{CaseTerminator, Command, Compound, Function, Redirect, Word};
 use super::expand::{Expander, Memo, Pause};
 use super::frame::Frame;
-use super::state::State;
 use super::step::Flow;
 use super::{Shell, parse};
-use crate::utility::test;
 use podlab_guest_common::escape::quote;
-use podlab_guest_common::pattern;
-use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::cpu::BUILTIN_COST;
 use podlab_machine::kernel::process::HostPid;
@@ -54,6 +49,9 @@ impl Shell {
                 };
                 let source = Some(self.state.source.clone().unwrap_or(here));
                 let function = Function { source, ..(**function).clone() };
+                if self.state.bash.exported_functions.contains(&function.name) {
+                    self.state.cached_env = None;
+                }
                 Arc::make_mut(&mut self.state.functions)
                     .insert(Arc::clone(&function.name), Arc::new(function));
                 self.state.status = 0;
@@ -72,6 +70,9 @@ impl Shell {
         match &**node {
             Compound::Group(items) => self.frames.push(Frame::list(Arc::clone(items))),
             Compound::Subshell(items) => return self.subshell(Arc::clone(items), host, kernel),
+            Compound::Timed { items, is_portable } => {
+                self.start_timing(items, *is_portable, host, kernel);
+            }
             Compound::If(arms, _) => {
                 self.frames.push(Frame::If { node: Arc::clone(node), arm: 0 });
                 if let Some((condition, _)) = arms.first() {
@@ -237,10 +238,7 @@ impl Shell {
                 self.unwind_frame(frame, host, kernel);
                 self.report_error(&text, host, kernel);
                 self.close_process_substitutions(host, kernel);
-                // A bash subshell exits with 1 instead.
-                let is_bash_subshell =
-                    self.state.subshell_depth > 0 && self.state.dialect == Dialect::Bash;
-                self.exit(if is_bash_subshell { 1 } else { code }, host, kernel);
+                self.give_up(code, host, kernel);
                 Flow::Continue
             }
         }
@@ -262,9 +260,7 @@ impl Shell {
             Compound::Arithmetic(word) => {
                 eval_arithmetic(&mut expander, word, &mut trace).map(|status| (status, Vec::new()))
             }
-            Compound::Test(test) => {
-                eval_test(&mut expander, test).map(|holds| (i32::from(!holds), Vec::new()))
-            }
+            Compound::Test(test) => expander.test_status(test).map(|status| (status, Vec::new())),
             _ => Ok((0, Vec::new())),
         };
 
@@ -389,7 +385,7 @@ fn select_case_bodies(
         let mut is_match = falls_through;
         for pattern in &branch.patterns {
             // Patterns after the one that matches are not expanded.
-            is_match = is_match || pattern::matches(&expander.pattern(pattern)?, &subject);
+            is_match = is_match || expander.matches_pattern(&subject, pattern)?;
         }
         if is_match {
             bodies.extend(branch.body.clone());
@@ -412,62 +408,4 @@ fn eval_arithmetic(
     let text = expander.text(word)?;
     *trace = format!("(( {} ))", text.trim());
     Ok(i32::from(expander.eval_arithmetic(&text)? == 0))
-}
-
-/// `[[ … ]]`
-fn eval_test(expander: &mut Expander<'_, '_>, test: &Test) -> Result<bool, Pause> {
-    Ok(match test {
-        Test::All(tests) | Test::Any(tests) => {
-            // The first true test decides `||`, and the first false one `&&`.
-            let decisive = matches!(test, Test::Any(_));
-            for test in tests {
-                if eval_test(expander, test)? == decisive {
-                    return Ok(decisive);
-                }
-            }
-            !decisive
-        }
-        Test::Not(inner) => !eval_test(expander, inner)?,
-        Test::Unary(operator, operand) => {
-            let operand = expander.text(operand)?;
-            test::unary(operator, &operand, expander.host, expander.kernel).unwrap_or(false)
-        }
-        Test::Binary(operator, left, right) => {
-            let left = expander.text(left)?;
-            match operator.as_str() {
-                // Unlike in `[`, the right side is a pattern.
-                "==" | "=" => pattern::matches(&expander.pattern(right)?, &left),
-                "!=" => !pattern::matches(&expander.pattern(right)?, &left),
-                "=~" => {
-                    let right = expander.text(right)?;
-                    return Ok(matches_regex(expander.state, &left, &right));
-                }
-                operator => {
-                    let right = expander.text(right)?;
-                    test::binary(&left, operator, &right).unwrap_or(false)
-                }
-            }
-        }
-    })
-}
-
-/// `=~`: the groups are `BASH_REMATCH` afterwards.
-fn matches_regex(state: &mut State, text: &str, pattern: &str) -> bool {
-    // The regex is compiled each time, as in bash.
-    state.effort += text.len() + (1 + pattern.len()) * 64;
-    let Ok(regex) = regex::Regex::new(pattern) else { return false };
-    let groups = regex.captures(text);
-    let texts = groups
-        .iter()
-        .flat_map(regex::Captures::iter)
-        .map(|group| group.map_or("", |group| group.as_str()));
-    let list = texts.map(|text| (None, text.to_owned())).collect();
-    let name = "BASH_REMATCH".to_owned();
-    state.apply(&ExpandedAssignment {
-        name,
-        subscript: None,
-        value: Value::List(list),
-        is_append: false,
-    });
-    groups.is_some()
 }

@@ -8,11 +8,13 @@ use std::sync::Arc;
 
 use super::arithmetic;
 use super::ast::{List, Name, Part, Quotes, Word};
+use super::builtin::shopt::Shopt;
 use super::frame::Frame;
 use super::split::{Field, Fields};
 use super::state::{State, Subscript};
-use podlab_guest_common::glob::expand_path;
+use podlab_guest_common::glob::{GlobOptions, expand_path_with};
 use podlab_guest_common::pattern;
+use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
 
@@ -111,7 +113,7 @@ impl Expander<'_, '_> {
             }
             for field in self.fields(word)? {
                 bytes += field.text.len();
-                match self.glob(&field) {
+                match self.glob(&field)? {
                     Some(files) => arguments.extend(files),
                     // A pattern that matches no file stays as it is.
                     None => arguments.push(field.text),
@@ -257,6 +259,10 @@ impl Expander<'_, '_> {
         if name.is_empty() {
             return Ok(self.variable("HOME")?.unwrap_or_else(|| "~".into()));
         }
+        if let ("+" | "-", Dialect::Bash) = (name, self.state.dialect) {
+            let value = self.variable(if name == "+" { "PWD" } else { "OLDPWD" })?;
+            return Ok(value.unwrap_or_else(|| format!("~{name}")));
+        }
         Ok(self.home_of(name).unwrap_or_else(|| format!("~{name}")))
     }
 
@@ -339,11 +345,7 @@ impl Expander<'_, '_> {
             }
             Name::Element(name, subscript) => {
                 let subscript = self.subscript(name, subscript)?;
-                let elements = self.state.elements(name);
-                let found = elements
-                    .into_iter()
-                    .find(|(key, _)| *key == subscript)
-                    .map(|(_, value)| value.to_string());
+                let found = self.state.element(name, &subscript).map(|value| value.to_string());
                 found.or_else(|| match subscript {
                     Subscript::Index(index) => {
                         self.dynamic_array(name).into_iter().nth(usize::try_from(index).ok()?)
@@ -354,8 +356,10 @@ impl Expander<'_, '_> {
             Name::Positional(number) => self.state.positional.get(number - 1).cloned(),
             Name::Count => Some(self.state.positional.len().to_string()),
             Name::Status => Some(self.state.status.to_string()),
-            Name::Flags => {
-                Some(self.state.options.flags(self.state.dialect, self.state.is_command))
+            Name::Flags => Some(self.flags()),
+            Name::Indirect(inner) => {
+                let name = self.named_by(inner)?;
+                return self.value_of(&name);
             }
             Name::Pid => Some(self.state.pid.to_string()),
             Name::LastBackground => self.state.last_background.map(|pid| pid.to_string()),
@@ -366,36 +370,43 @@ impl Expander<'_, '_> {
         Ok(text_of(self.memoized(|_| Ok(MemoValue::Text(special)))?))
     }
 
+    /// `$-`
+    fn flags(&self) -> String {
+        let State { dialect, options, is_command, is_interactive, .. } = *self.state;
+        let flags = options.flags(dialect, is_command);
+        if dialect == Dialect::Bash && is_interactive {
+            flags.replace('h', "hi") + "s"
+        } else {
+            flags
+        }
+    }
+
     /// Evaluates the subscript of `name[subscript]`.
     pub(super) fn subscript(&mut self, name: &str, subscript: &Word) -> Result<Subscript, Pause> {
         let text = self.text(subscript)?;
-        if self.state.variables.get(name).is_some_and(|variable| variable.is_associative) {
-            return Ok(Subscript::Name(text.as_str().into()));
-        }
-
-        let index = self.eval_arithmetic(&text)?;
-        if index >= 0 {
-            return Ok(Subscript::Index(index));
-        }
-        // Negative indexes count from the end.
-        let last =
-            self.state.elements(name).into_iter().next_back().map(|(subscript, _)| subscript);
-        Ok(Subscript::Index(match last {
-            Some(Subscript::Index(last)) => last + 1 + index,
-            _ => index,
-        }))
+        let subscript = self.state.subscript(name, &text);
+        subscript.map_err(|error| Pause::Fail(error, self.state.status_by_dialect(2, 1)))
     }
 
-    /// The files that a pattern stands for; `None` when it is no pattern or matches nothing.
-    fn glob(&mut self, field: &Field) -> Option<Vec<String>> {
+    /// The files that a pattern stands for; `None` when the word stays as it is.
+    fn glob(&mut self, field: &Field) -> Result<Option<Vec<String>>, Pause> {
         if self.state.options.noglob || !pattern::is_pattern(&field.pattern) {
-            return None;
+            return Ok(None);
         }
-        let process = self.kernel.sandbox.processes.get(&self.host)?;
-        let cwd = Arc::clone(&process.cwd);
-        let view = self.kernel.view_for(self.host, &[&field.pattern]).ok()?;
-        let found = expand_path(&view, &cwd, &field.pattern);
-        (!found.is_empty()).then_some(found)
+
+        let shopts = &self.state.bash.shopts;
+        let options = GlobOptions {
+            includes_hidden: shopts.has(Shopt::DotGlob),
+            is_recursive: shopts.has(Shopt::GlobStar),
+        };
+        let cwd = crate::working_directory(self.host, self.kernel);
+        let Ok(view) = self.kernel.view_for(self.host, &[&field.pattern]) else { return Ok(None) };
+        let found = expand_path_with(&view, &cwd, &field.pattern, options);
+
+        if found.is_empty() && shopts.has(Shopt::FailGlob) {
+            return Err(Pause::Fail(format!("no match: {}", field.text), 1));
+        }
+        Ok((!found.is_empty() || shopts.has(Shopt::NullGlob)).then_some(found))
     }
 }
 

@@ -62,7 +62,7 @@ impl Shell {
 
         let frame = Frame::Simple { command, memo: Memo::new(), substituted: None };
         match self.fork(vec![frame], host, kernel) {
-            Some(process) => self.push_child(process, text),
+            Some(process) => self.run_in_foreground(process, text, host, kernel),
             None => self.fork_failed(host, kernel),
         }
     }

@@ -1,17 +1,18 @@
-//! Forking: subshells, pipelines, background jobs, and command and process substitution.
+//! Forking: subshells, pipelines and background jobs.
 
 use std::sync::Arc;
 
 use super::Shell;
 use super::ast::{AndOrList, Command, Compound, Connector, List, Pipeline};
-use super::expand::MemoValue;
-use super::frame::Frame;
+use super::frame::{Frame, ScriptOrigin};
+use super::job_control::Started;
+use super::print;
 use super::state::{Job, TrapCondition};
-use super::step::{Flow, HEAP_MAX};
+use super::step::Flow;
 use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::cpu::FORK_COST;
-use podlab_machine::kernel::descriptor::{OpenId, OpenKind, ReadOutcome};
+use podlab_machine::kernel::descriptor::{OpenId, OpenKind};
 use podlab_machine::kernel::process::{Body, ExitStatus, HostPid, WaitReason};
 use podlab_machine::signal::Signal;
 
@@ -42,7 +43,10 @@ impl Shell {
 
         child.state.subshell_depth += 1;
         // The parent's jobs are not its children, so it could not wait for them.
-        child.state.jobs.clear();
+        let jobs = std::mem::take(&mut child.state.jobs);
+        if self.state.dialect == Dialect::Bash {
+            child.state.become_subshell(jobs, &mut self.state);
+        }
         child.state.is_interactive = false;
         // What was trapped has its default action again; what was ignored stays ignored.
         child
@@ -55,8 +59,13 @@ impl Shell {
 
     /// `( … )`
     pub fn subshell(&mut self, items: List, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
+        let text = if self.has_job_control() {
+            format!("( {} )", print::list(&items))
+        } else {
+            "( … )".to_owned()
+        };
         match self.fork(vec![Frame::list(items)], host, kernel) {
-            Some(process) => self.frames.push(Frame::Child { process, command: "( … )".into() }),
+            Some(process) => self.run_in_foreground(process, &text, host, kernel),
             None => self.fork_failed(host, kernel),
         }
         Flow::Continue
@@ -78,6 +87,10 @@ impl Shell {
 
     /// `&`: standard input is empty, and Ctrl-C does not reach it.
     pub fn background(&mut self, chain: Arc<AndOrList>, host: HostPid, kernel: &mut Kernel<'_>) {
+        if self.has_job_control() {
+            return self.background_job(chain, host, kernel);
+        }
+
         let command: Arc<str> = chain_text(&chain).into();
         let Some(child) = self.fork(vec![Frame::Chain { chain, next: 0 }], host, kernel) else {
             return self.fork_failed(host, kernel);
@@ -111,6 +124,28 @@ impl Shell {
         self.state.status = 0;
     }
 
+    /// `&` under job control. The members of a pipeline are the shell's own children, so that `$!`
+    /// is the last of them.
+    fn background_job(&mut self, chain: Arc<AndOrList>, host: HostPid, kernel: &mut Kernel<'_>) {
+        let text = print::chain(&chain);
+        let is_single = chain.rest.is_empty() && !chain.first.is_negated;
+        // `%1 &` is `bg %1`.
+        if is_single && text.starts_with('%') {
+            return self.frames.push(Frame::parse(format!("bg {text}").into(), ScriptOrigin::Eval));
+        }
+
+        let started = if is_single {
+            self.fork_members(&chain.first, host, kernel).map(|it| with_texts(it, &chain.first))
+        } else {
+            let child = self.fork(vec![Frame::Chain { chain, next: 0 }], host, kernel);
+            child.map(|child| vec![(child, text.into())])
+        };
+        match started {
+            Some(started) => self.start_background_job(started, host, kernel),
+            None => self.fork_failed(host, kernel),
+        }
+    }
+
     /// A pipeline: one command runs here, several run in processes of their own.
     pub fn pipeline(
         &mut self,
@@ -126,6 +161,28 @@ impl Shell {
             return self.push_command(command, host, kernel);
         }
 
+        let is_negated = pipeline.is_negated;
+        match self.fork_members(pipeline, host, kernel) {
+            Some(members) if self.has_job_control() => {
+                self.start_foreground_job(with_texts(members, pipeline), is_negated, host, kernel);
+            }
+            Some(members) => {
+                let members = members.into_iter().map(|member| (member, None)).collect();
+                let command = pipeline_text(pipeline);
+                self.frames.push(Frame::Pipeline { members, is_negated, command });
+            }
+            None => self.fork_failed(host, kernel),
+        }
+        Flow::Continue
+    }
+
+    /// A process for each command, joined by pipes; `None` if one cannot be forked.
+    fn fork_members(
+        &mut self,
+        pipeline: &Pipeline,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<Vec<HostPid>> {
         let mut members = Vec::new();
         let mut input: Option<OpenId> = None;
         // Each member gets the reading end of the pipe before it, and the writing end of a new one.
@@ -144,8 +201,7 @@ impl Shell {
                 {
                     kernel.release(open);
                 }
-                self.fork_failed(host, kernel);
-                return Flow::Continue;
+                return None;
             };
 
             if let Some(input) = input.take() {
@@ -155,12 +211,9 @@ impl Shell {
                 set_descriptor(child, 1, writing, kernel);
                 input = Some(reading);
             }
-            members.push((child, None));
+            members.push(child);
         }
-
-        let command = pipeline_text(pipeline);
-        self.frames.push(Frame::Pipeline { members, is_negated: pipeline.is_negated, command });
-        Flow::Continue
+        Some(members)
     }
 
     /// Waits for all members of a pipeline, then sets its status.
@@ -191,156 +244,9 @@ impl Shell {
             return Flow::Block(WaitReason::Child);
         }
 
-        let statuses: Vec<i32> = members.iter().filter_map(|(_, status)| *status).collect();
-        let last = statuses.last().copied().unwrap_or(0);
-        // With `pipefail`, the last member that failed decides.
-        let failed = statuses.iter().rev().find(|status| **status != 0).copied();
-        let status = if self.state.options.pipefail { failed.unwrap_or(0) } else { last };
-        self.state.pipe_status = statuses.into();
+        let statuses = members.iter().filter_map(|(_, status)| *status).collect();
+        let status = self.state.pipeline_status(statuses);
         self.state.status = if is_negated { i32::from(status == 0) } else { status };
-        Flow::Continue
-    }
-
-    /// `$(…)`
-    pub fn start_command_substitution(
-        &mut self,
-        items: List,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-    ) -> Flow {
-        let (reading, writing) = kernel.pipe();
-        match self.fork(vec![Frame::list(items)], host, kernel) {
-            Some(process) => {
-                set_descriptor(process, 1, writing, kernel);
-                self.init_substitution_shell(process, kernel);
-                self.frames.push(Frame::Substitution {
-                    process,
-                    pipe: reading,
-                    output: Vec::new(),
-                    is_eof: false,
-                });
-            }
-            None => {
-                kernel.release(reading);
-                kernel.release(writing);
-                // The command whose word needed the output is given up.
-                self.frames.pop();
-                self.fork_failed(host, kernel);
-            }
-        }
-        Flow::Continue
-    }
-
-    /// Marks a forked shell as that of a command substitution.
-    fn init_substitution_shell(&self, process: HostPid, kernel: &mut Kernel<'_>) {
-        if let Some(process) = kernel.sandbox.processes.get_mut(&process)
-            && let Some(shell) = process.body.get_mut::<Self>()
-        {
-            shell.state.substitution_depth += 1;
-            // bash and busybox clear `set -e` in command substitutions.
-            shell.state.options.errexit &= self.state.dialect == Dialect::Dash;
-        }
-    }
-
-    /// `<(…)`, `>(…)`: a process at the other end of a pipe that looks like a file.
-    pub fn start_process_substitution(
-        &mut self,
-        items: List,
-        is_input: bool,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-    ) -> Flow {
-        let (reading, writing) = kernel.pipe();
-        // For `<(…)` the child writes to its output; for `>(…)` it reads its input.
-        let (own, other, descriptor) =
-            if is_input { (reading, writing, 1) } else { (writing, reading, 0) };
-        let Some(child) = self.fork(vec![Frame::list(items)], host, kernel) else {
-            kernel.release(reading);
-            kernel.release(writing);
-            // The command whose word needed the file is given up.
-            self.frames.pop();
-            self.fork_failed(host, kernel);
-            return Flow::Continue;
-        };
-
-        set_descriptor(child, descriptor, other, kernel);
-
-        // The file gets the highest free descriptor below 64, as in bash: `/dev/fd/63`.
-        let Some(process) = kernel.sandbox.processes.get_mut(&host) else { return Flow::Continue };
-        let free =
-            (3..64).rev().find(|number| !process.descriptors.contains_key(number)).unwrap_or(63);
-        process.descriptors.insert(free, own);
-        self.process_substitutions.push(free);
-        if let Some(memo) = self.frames.last_mut().and_then(Frame::memo) {
-            memo.push(MemoValue::Text(Some(format!("/dev/fd/{free}"))));
-        }
-        Flow::Continue
-    }
-
-    /// Closes the descriptors opened by [`Self::start_process_substitution`], once the command has
-    /// its own copies.
-    pub fn close_process_substitutions(&mut self, host: HostPid, kernel: &mut Kernel<'_>) {
-        for descriptor in std::mem::take(&mut self.process_substitutions) {
-            let process = kernel.sandbox.processes.get_mut(&host);
-            if let Some(open) = process.and_then(|process| process.descriptors.remove(&descriptor))
-            {
-                kernel.release(open);
-            }
-        }
-    }
-
-    /// Reads the output of `$(…)` to EOF, then waits for its process.
-    pub fn step_substitution(
-        &mut self,
-        process: HostPid,
-        pipe: OpenId,
-        mut output: Vec<u8>,
-        mut is_eof: bool,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-    ) -> Flow {
-        while !is_eof {
-            match kernel.read(pipe, usize::MAX) {
-                // `$(yes)` never ends, so the shell is killed as if it had run out of memory.
-                Ok(ReadOutcome::Bytes(_)) if output.len() > HEAP_MAX => {
-                    kernel.kill_for_variables(host);
-                    return Flow::Die(ExitStatus::OomKilled);
-                }
-                Ok(ReadOutcome::Bytes(bytes)) => output.extend(bytes),
-                Ok(ReadOutcome::WouldBlock(waits)) => {
-                    self.frames.push(Frame::Substitution { process, pipe, output, is_eof });
-                    return Flow::Block(WaitReason::Pipe(waits));
-                }
-                Ok(ReadOutcome::Eof | ReadOutcome::Zeros) | Err(_) => is_eof = true,
-            }
-        }
-
-        // The frame goes back first: a child's status is kept only if a frame waits for it.
-        self.frames.push(Frame::Substitution { process, pipe, output: Vec::new(), is_eof });
-        self.reap_children(host, kernel);
-        let Some(exit) = self.take_exit_status(process) else {
-            if let Some(Frame::Substitution { output: held, .. }) = self.frames.last_mut() {
-                *held = output;
-            }
-            return Flow::Block(WaitReason::Child);
-        };
-
-        self.frames.pop();
-        kernel.release(pipe);
-        // Shells drop NUL bytes from the output.
-        let text = String::from_utf8_lossy(&output).replace('\0', "");
-        self.state.status = exit.code();
-
-        // The command that was being expanded starts again, and finds the text in its memo.
-        if let Some(frame) = self.frames.last_mut() {
-            if let Some(memo) = frame.memo() {
-                memo.push(MemoValue::Text(Some(text)));
-            }
-            if let Frame::Simple { substituted, .. } = frame {
-                // A command that only assigns, like `a=$(false)`, takes this status as its own.
-                *substituted = Some(exit.code());
-            }
-        }
         Flow::Continue
     }
 
@@ -389,11 +295,21 @@ impl Shell {
 }
 
 /// Makes `open` a descriptor of a process; the reference is handed over.
-fn set_descriptor(process: HostPid, descriptor: i32, open: OpenId, kernel: &mut Kernel<'_>) {
+pub(crate) fn set_descriptor(
+    process: HostPid,
+    descriptor: i32,
+    open: OpenId,
+    kernel: &mut Kernel<'_>,
+) {
     let Some(process) = kernel.sandbox.processes.get_mut(&process) else { return };
     if let Some(before) = process.descriptors.insert(descriptor, open) {
         kernel.release(before);
     }
+}
+
+fn with_texts(members: Vec<HostPid>, pipeline: &Pipeline) -> Vec<Started> {
+    let texts = pipeline.commands.iter().map(|command| print::command(command).into());
+    members.into_iter().zip(texts).collect()
 }
 
 fn chain_text(chain: &AndOrList) -> String {

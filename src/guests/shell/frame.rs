@@ -8,6 +8,7 @@ use super::expand::Memo;
 use super::interactive::InputBuffer;
 use super::positional::Positional;
 use super::state::Variable;
+use podlab_engine::SimTime;
 use podlab_machine::kernel::descriptor::OpenId;
 use podlab_machine::kernel::process::HostPid;
 
@@ -87,6 +88,17 @@ pub enum Frame {
         /// The source text.
         command: Arc<str>,
     },
+    /// A job that has the terminal.
+    Job {
+        number: usize,
+        is_negated: bool,
+        /// The source text.
+        command: Arc<str>,
+    },
+    /// `time`, with the clock and the CPU time in microseconds at its start.
+    Time { started_at: SimTime, cpu_micros: u64, is_portable: bool },
+    /// A script that comes through a pipe, and what has been read of it.
+    Load { open: OpenId, text: Vec<u8>, origin: ScriptOrigin },
     /// `$(…)`: its output so far.
     Substitution { process: HostPid, pipe: OpenId, output: Vec<u8>, is_eof: bool },
     /// A running trap action, with the `$?` to restore.
@@ -183,9 +195,9 @@ impl Frame {
     #[must_use]
     pub fn foreground(&self) -> Option<Arc<str>> {
         match self {
-            Self::Child { command, .. } | Self::Pipeline { command, .. } => {
-                Some(Arc::clone(command))
-            }
+            Self::Child { command, .. }
+            | Self::Pipeline { command, .. }
+            | Self::Job { command, .. } => Some(Arc::clone(command)),
             Self::Substitution { .. } => Some("$(…)".into()),
             Self::Write { .. } => Some("write".into()),
             _ => None,

@@ -43,6 +43,7 @@ impl Shell {
 
         loop {
             if self.state.is_interactive && !input.is_prompted {
+                self.report_jobs(host, kernel);
                 self.prompt(!input.text.is_empty(), terminal, host, kernel);
                 input.is_prompted = true;
             }

@@ -5,7 +5,7 @@
 //! behaviour is that of dash 0.5.12, bash 5.2 and busybox ash 1.35, as measured; where they differ,
 //! [`Dialect`] decides.
 //!
-//! **Not modelled.** Job control, aliases in scripts, `coproc`, `select`, extended patterns such as
+//! **Not modelled.** Aliases in scripts, `coproc`, `select`, extended patterns such as
 //! `@(a|b)`. These are either reported or taken literally.
 //!
 //! Reading order: [`ast`], [`parse`], [`expand`], [`frame`], [`step`], [`simple`], [`builtin`],
@@ -14,18 +14,26 @@
 pub mod arithmetic;
 pub mod assign;
 pub mod ast;
+mod attributes;
 mod bash_state;
 pub mod builtin;
 mod compat;
 pub mod compound;
+mod conditional;
+mod ending;
 pub mod expand;
+mod exported_functions;
 mod fallback;
 pub mod fork;
 pub mod frame;
 pub mod interactive;
+mod job_control;
+mod load;
+mod output;
 pub mod parameter;
 pub mod parse;
 pub mod positional;
+mod print;
 pub mod redirect;
 pub mod simple;
 mod split;
@@ -33,6 +41,8 @@ pub mod start;
 pub mod state;
 pub mod step;
 pub mod string_ops;
+mod substitution;
+mod timing;
 pub mod trace;
 pub mod utility;
 pub mod wait;

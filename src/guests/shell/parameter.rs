@@ -16,6 +16,10 @@ impl Expander<'_, '_> {
         quotes: Quotes,
     ) -> Result<Vec<Piece>, Pause> {
         let Parameter { name, operation } = parameter;
+        if let Name::Indirect(inner) = name {
+            let named = Parameter { name: self.named_by(inner)?, operation: operation.clone() };
+            return self.parameter(&named, quotes);
+        }
         if self.is_multi_valued(name, operation, quotes) {
             return self.expand_multi_valued(name, operation, quotes);
         }
@@ -25,7 +29,8 @@ impl Expander<'_, '_> {
                 .map(|length| vec![Piece::expanded(length.to_string(), quotes)]);
         }
         if *operation == Operation::Indirect {
-            return self.indirect(name, quotes);
+            let named = Parameter { name: self.named_by(name)?, operation: Operation::Value };
+            return self.parameter(&named, quotes);
         }
 
         let value = self.value_of(name)?;
@@ -56,6 +61,10 @@ impl Expander<'_, '_> {
                 return Ok(vec![Piece::expanded("", quotes)]);
             }
             Operation::Alternative(_, word) => return self.operand(word, quotes),
+            // `"${list[@]:-}"` keeps the elements apart.
+            Operation::Default(..) if self.is_multi_valued(name, &Operation::Value, quotes) => {
+                return self.expand_multi_valued(name, &Operation::Value, quotes);
+            }
             // These deal with an unset parameter themselves, so `set -u` does not apply.
             Operation::Default(..) | Operation::Assign(..) | Operation::ErrorIfUnset(..) => {}
             // `$@` without parameters is no error under `set -u`.
@@ -170,8 +179,8 @@ impl Expander<'_, '_> {
         ))
     }
 
-    /// `${!x}`: the value of the variable or positional parameter that `x` names.
-    fn indirect(&mut self, name: &Name, quotes: Quotes) -> Result<Vec<Piece>, Pause> {
+    /// `${!x}`: the parameter that `x` names.
+    pub(super) fn named_by(&mut self, name: &Name) -> Result<Name, Pause> {
         let target = self.value_of(name)?.unwrap_or_default();
         if target.is_empty() {
             return Err(Pause::Fail(
@@ -179,11 +188,15 @@ impl Expander<'_, '_> {
                 1,
             ));
         }
-        let target = match target.parse::<usize>() {
-            Ok(number) if number > 0 => Name::Positional(number),
-            _ => Name::Variable(target),
-        };
-        Ok(vec![Piece::expanded(self.value_of(&target)?.unwrap_or_default(), quotes)])
+
+        Ok(match (self.state.split_place(&target), target.parse::<usize>()) {
+            (Some((list, all @ ("@" | "*"))), _) => Name::Elements(list.to_owned(), all == "*"),
+            (Some((list, at)), _) => {
+                Name::Element(list.to_owned(), Box::new(Word::new(vec![Part::Quoted(at.into())])))
+            }
+            (None, Ok(number)) if number > 0 => Name::Positional(number),
+            (None, _) => Name::Variable(target.clone()),
+        })
     }
 
     /// The failure of `${x?word}`. The outer error is a pause in the expansion of the word.
@@ -294,9 +307,22 @@ impl Expander<'_, '_> {
             "EPOCHSECONDS" if dialect != Dialect::Dash => (EPOCH_UNIX_SECONDS
                 + i64::try_from(self.kernel.now.as_secs()).unwrap_or(0))
             .to_string(),
-            "SECONDS" if is_bash => {
-                self.kernel.now.since(self.state.started_at).as_secs().to_string()
+            "SECONDS" => self.state.seconds()?,
+            "EPOCHREALTIME" if is_bash => {
+                let micros = self.kernel.now.as_micros() % 1_000_000;
+                format!("{}.{micros:06}", self.dynamic_variable("EPOCHSECONDS")?)
             }
+            "SRANDOM" if is_bash => {
+                ((self.state.next_random() << 17) ^ self.state.next_random()).to_string()
+            }
+            "COLUMNS" | "LINES" if is_bash => {
+                let (columns, rows) = self.kernel.terminal_size(self.state.bash.terminal?)?;
+                if name == "LINES" { rows } else { columns }.to_string()
+            }
+            "_" if is_bash => self.state.bash.last_argument.to_string(),
+            "BASH_COMMAND" if is_bash => crate::print::simple(self.state.bash.command.as_ref()?),
+            "OSTYPE" if is_bash => "linux-gnu".into(),
+            "HOSTTYPE" if is_bash => "x86_64".into(),
             "UID" | "EUID" if is_bash => process?.user.to_string(),
             "BASHPID" if is_bash => process?.pid.to_string(),
             "BASH_VERSION" if is_bash => "5.2.15(1)-release".into(),
@@ -323,6 +349,19 @@ impl Expander<'_, '_> {
                 });
                 called.collect()
             }
+            "BASH_SOURCE" => {
+                let State { source, name, is_command, is_interactive, .. } = &*self.state;
+                let script = (!is_command && !is_interactive).then_some(name);
+                let callers = self.frames.iter().rev().filter_map(|frame| match frame {
+                    Frame::Function { source, .. } | Frame::Sourced { source, .. } => Some(source),
+                    _ => None,
+                });
+                let files = std::iter::once(source).chain(callers);
+                files.filter_map(|file| Some(file.as_ref().or(script)?.to_string())).collect()
+            }
+            "BASH_VERSINFO" => {
+                ["5", "2", "15", "1", "release", "x86_64-pc-linux-gnu"].map(String::from).into()
+            }
             _ => Vec::new(),
         }
     }
@@ -337,7 +376,7 @@ fn subscript_text(subscript: Subscript) -> String {
 
 impl State {
     /// `$RANDOM`: the same numbers in every run.
-    fn next_random(&mut self) -> u32 {
+    pub(crate) fn next_random(&mut self) -> u32 {
         self.random = self.random.wrapping_mul(1_103_515_245).wrapping_add(12_345);
         (self.random >> 16) & 0x7fff
     }
@@ -354,7 +393,7 @@ fn map_first_char(value: &str, change: impl Fn(char) -> String) -> String {
     rest.next().map_or(String::new(), |first| change(first) + rest.as_str())
 }
 
-fn display_name(name: &Name) -> String {
+pub(crate) fn display_name(name: &Name) -> String {
     match name {
         Name::Variable(name) | Name::Elements(name, _) => name.clone(),
         Name::Element(name, subscript) => format!("{name}[{}]", source_text(subscript)),
@@ -367,6 +406,7 @@ fn display_name(name: &Name) -> String {
         Name::Flags => "-".into(),
         Name::Pid => "$".into(),
         Name::Shell => "0".into(),
+        Name::Indirect(inner) => format!("!{}", display_name(inner)),
     }
 }
 

@@ -8,6 +8,7 @@ use super::ast::{Function, Simple};
 use super::builtin::{self, Outcome};
 use super::expand::{Memo, Pause};
 use super::frame::{Frame, SavedDescriptors, Shadowed};
+use super::print;
 use super::redirect::Target;
 use super::step::Flow;
 use podlab_machine::cri::MachineEventKind;
@@ -36,6 +37,11 @@ impl Shell {
         kernel: &mut Kernel<'_>,
     ) -> Flow {
         self.state.line = command.line;
+        let is_bash = self.state.dialect == Dialect::Bash;
+        if is_bash && !self.frames.iter().any(|frame| matches!(frame, Frame::Trap { .. })) {
+            self.state.bash.command = Some(Arc::clone(&command));
+        }
+
         let mut expanded = match self.expand(&command, &mut memo, host, kernel) {
             Ok(expanded) => expanded,
             Err(pause) => {
@@ -46,6 +52,14 @@ impl Shell {
 
         self.cpu_micros += BUILTIN_COST;
         self.trace(&expanded.argv, &expanded.assignments, host, kernel);
+        if is_bash {
+            self.state.bash.last_argument = expanded.argv.last().map_or("", String::as_str).into();
+        }
+        // `%1` is `fg %1`.
+        if self.has_job_control() && expanded.argv.first().is_some_and(|it| it.starts_with('%')) {
+            expanded.argv.insert(0, "fg".to_owned());
+        }
+
         let name = expanded.argv.first().cloned();
         let saved = match self.redirect(&expanded.targets, host, kernel) {
             Ok(saved) => saved,
@@ -76,13 +90,16 @@ impl Shell {
             return Flow::Continue;
         };
         if let Some(function) = function {
+            self.keep_process_substitutions(&mut saved);
             self.frames.push(Frame::Restore(saved));
             self.frames.push(Frame::Unshadow(shadowed));
             return self.call_function(&function, &expanded.argv, host, kernel);
         }
 
         // An external command: forked, or run by `exec` if nothing follows.
-        let flow = self.run_external(&command.text, &expanded.argv, host, kernel);
+        let job_text = self.has_job_control().then(|| print::simple(&command));
+        let text = job_text.as_deref().unwrap_or(&command.text);
+        let flow = self.run_external(text, &expanded.argv, host, kernel);
         if flow == Flow::Replaced {
             Self::make_permanent(saved, kernel);
             return flow;
@@ -106,7 +123,7 @@ impl Shell {
         let argv = expander.arguments(&command.words)?;
         let targets = expander.expand_redirects(&command.redirects)?;
         let assignments = expander.expand_assignments(&command.assignments, argv.is_empty())?;
-        let lists = expander.expand_assignments(&command.lists, false)?;
+        let lists = expander.expand_declared_lists(&command.lists, &argv)?;
         expander.state.status = status;
         Ok(ExpandedCommand { argv, targets, assignments, lists })
     }
@@ -137,7 +154,7 @@ impl Shell {
         );
         self.report_error(&text, host, kernel);
         let status = self.state.status_by_dialect(2, 1);
-        self.exit(status, host, kernel);
+        self.give_up(status, host, kernel);
     }
 
     /// Sets variables for one command only. The error is the name of a read-only one.
@@ -197,6 +214,7 @@ impl Shell {
         if self.state.dialect == Dialect::Bash {
             self.state.source = function.source.clone();
         }
+        self.state.bash.attributes.enter_function();
         self.frames.push(Frame::Function { name, positional, locals: Shadowed::new(), source });
 
         if !function.redirects.is_empty() {
@@ -244,13 +262,18 @@ impl Shell {
 
         let outcome = self.run_builtin(&expanded.argv, host, kernel);
         // `local a=(x y)`: the builtin has declared the variable, and now it gets its elements.
-        for list in &expanded.lists {
-            let _is_writable = self.state.apply(list);
+        if matches!(outcome, Outcome::Done { status: 0, .. }) {
+            for list in &expanded.lists {
+                self.state.initialize(list);
+            }
         }
 
         let flow = match outcome {
             Outcome::Done { status, out, err } => {
                 Self::write_stderr(&err, host, kernel);
+                if *self.state.pipe_status != [status] {
+                    self.state.pipe_status = Arc::new([status]);
+                }
                 self.write_output(1, out, status, host, kernel)
             }
             Outcome::Fatal { status, err } => {
@@ -261,6 +284,7 @@ impl Shell {
             }
             Outcome::Push(frames) => {
                 // The pushed frames still need the redirections.
+                self.keep_process_substitutions(&mut saved);
                 self.frames.push(Frame::Restore(saved));
                 self.frames.push(Frame::Unshadow(shadowed));
                 self.frames.extend(frames);
@@ -321,7 +345,8 @@ impl Shell {
         match result {
             Ok(None) => Flow::Replaced,
             Ok(Some(process)) => {
-                self.push_child(process, text);
+                self.remember_program(&argv[0]);
+                self.run_in_foreground(process, text, host, kernel);
                 Flow::Continue
             }
             Err(Errno::Again) => {
@@ -368,10 +393,11 @@ impl Shell {
             self.cannot_run(prefix, &argv[0], error, host, kernel);
         }
 
-        // A shell whose `exec` fails does not go on.
+        // A script whose `exec` fails does not go on.
         Self::restore_descriptors(saved, host, kernel);
-        let status = self.state.status;
-        self.exit(status, host, kernel);
+        if !self.has_job_control() {
+            self.exit(self.state.status, host, kernel);
+        }
         Flow::Continue
     }
 

@@ -238,23 +238,69 @@ impl Variable {
 
 impl Variables for State {
     fn get(&self, name: &str) -> String {
-        self.value(name).map(|value| value.to_string()).unwrap_or_default()
+        let value = self.value(name).map(|value| value.to_string());
+        value.or_else(|| self.seconds().filter(|_| name == "SECONDS")).unwrap_or_default()
     }
 
     fn set(&mut self, name: &str, value: i64) {
         Self::set(self, name, &value.to_string());
     }
+
+    fn draw(&mut self, name: &str) -> String {
+        if name == "RANDOM" && self.dialect != Dialect::Dash && self.value(name).is_none() {
+            return self.next_random().to_string();
+        }
+        self.get(name)
+    }
+
+    fn has_named_elements(&self, name: &str) -> bool {
+        self.is_associative(name)
+    }
+
+    fn get_element(&mut self, name: &str, key: &str) -> String {
+        self.place_value(&format!("{name}[{key}]")).map(|it| it.to_string()).unwrap_or_default()
+    }
+
+    fn set_element(&mut self, name: &str, key: &str, value: i64) {
+        self.set_place(&format!("{name}[{key}]"), &value.to_string());
+    }
 }
 
 impl State {
+    /// A variable, or the one that it refers to.
+    pub(crate) fn variable(&self, name: &str) -> Option<&Variable> {
+        self.variables.get(self.referent(name).as_deref().unwrap_or(name))
+    }
+
     /// The value of a variable; that of a list is its first element.
     #[must_use]
     pub fn value(&self, name: &str) -> Option<Arc<str>> {
-        let variable = self.variables.get(name)?;
+        self.element(name, &Subscript::Index(0))
+    }
+
+    /// A scalar counts as element 0.
+    pub(crate) fn element(&self, name: &str, subscript: &Subscript) -> Option<Arc<str>> {
+        let variable = self.variable(name)?;
         match &variable.elements {
-            Some(elements) => elements.get(&Subscript::Index(0)).cloned(),
-            None => variable.value.clone(),
+            Some(elements) => elements.get(subscript).cloned(),
+            None => variable.value.clone().filter(|_| *subscript == Subscript::Index(0)),
         }
+    }
+
+    /// `$SECONDS`, which only bash has.
+    pub(crate) fn seconds(&self) -> Option<String> {
+        let passed = i64::try_from(self.bash.now.since(self.started_at).as_secs()).ok()?;
+        let seconds = self.bash.assigned_seconds.saturating_add(passed);
+        (self.dialect == Dialect::Bash).then(|| seconds.to_string())
+    }
+
+    /// Notes the statuses of a pipeline's members, and returns its own.
+    pub(crate) fn pipeline_status(&mut self, statuses: Vec<i32>) -> i32 {
+        let last = statuses.last().copied().unwrap_or(0);
+        // With `pipefail`, the last member that failed decides.
+        let failed = statuses.iter().rev().find(|status| **status != 0).copied();
+        self.pipe_status = statuses.into();
+        if self.options.pipefail { failed.unwrap_or(0) } else { last }
     }
 
     #[must_use]
@@ -283,10 +329,25 @@ impl State {
 
     /// Gives a variable a value; `false` when it is read-only.
     pub fn set(&mut self, name: &str, value: &str) -> bool {
+        let referent = self.referent(name);
+        let name = referent.as_deref().unwrap_or(name);
+        let converted = self.converted(name, value);
+        let value = converted.as_deref().unwrap_or(value);
+
         self.bytes_written += value.len();
-        if name == "OPTIND" {
+        match name {
             // Assigning it starts `getopts` afresh.
-            self.getopts_offset = 0;
+            "OPTIND" => self.getopts_offset = 0,
+            "RANDOM" if self.dialect == Dialect::Bash => {
+                self.random = value.parse().unwrap_or(0);
+                return true;
+            }
+            "SECONDS" if self.dialect == Dialect::Bash => {
+                self.started_at = self.bash.now;
+                self.bash.assigned_seconds = value.parse().unwrap_or(0);
+                return true;
+            }
+            _ => {}
         }
 
         // Only a change of an exported variable invalidates the cached environment.
@@ -317,7 +378,7 @@ impl State {
     /// An array's elements with their subscripts; a scalar counts as one element.
     #[must_use]
     pub fn elements(&self, name: &str) -> Vec<(Subscript, Arc<str>)> {
-        let Some(variable) = self.variables.get(name) else { return Vec::new() };
+        let Some(variable) = self.variable(name) else { return Vec::new() };
         match &variable.elements {
             Some(elements) => elements
                 .iter()
@@ -344,6 +405,8 @@ impl State {
     /// The variables that commands inherit.
     #[must_use]
     pub fn environment(&mut self) -> Environment {
+        let functions =
+            if self.cached_env.is_none() { self.function_variables() } else { Vec::new() };
         let exported = self.variables.iter().filter(|(_, variable)| variable.is_exported);
         let env = self.cached_env.get_or_insert_with(|| {
             let mut env = BTreeMap::new();
@@ -353,6 +416,7 @@ impl State {
                     env.insert(name.clone(), value.to_string());
                 }
             }
+            env.extend(functions);
             Arc::new(environment::Variables::Own(env))
         });
         Arc::clone(env)

@@ -8,11 +8,8 @@ use super::frame::{Frame, ScriptOrigin};
 use super::state::TrapCondition;
 use podlab_engine::SimTime;
 use podlab_machine::cri::SignalOutcome;
-use podlab_machine::fs::Errno;
-use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::cpu::KIB_COST;
-use podlab_machine::kernel::descriptor::WriteOutcome;
 use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
 use podlab_machine::kernel::run::Step;
 use podlab_machine::signal::Signal;
@@ -44,6 +41,8 @@ impl Shell {
     /// Runs until the shell blocks or exits.
     pub(crate) fn run_until_blocked(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Step {
         self.reap_children(host, kernel);
+        self.state.bash.now = kernel.now;
+        self.import_functions();
         if !self.state.variables.contains_key("PWD")
             && let Some(process) = kernel.sandbox.processes.get(&host)
         {
@@ -65,6 +64,7 @@ impl Shell {
                 return Step::Exit(ExitStatus::OomKilled);
             }
 
+            self.follow_fatal_signal(host, kernel);
             self.start_pending_trap(host, kernel);
             if self.frames.len() > FRAMES_MAX {
                 // A real shell would overflow its stack.
@@ -72,10 +72,10 @@ impl Shell {
             }
 
             let Some(frame) = self.frames.pop() else {
-                match self.finish() {
-                    Some(code) => return Step::Exit(ExitStatus::Code(code)),
-                    None => continue,
-                }
+                let Some(code) = self.finish() else { continue };
+                self.abandon_jobs(host, kernel);
+                let signal = self.state.bash.fatal_signal;
+                return Step::Exit(signal.map_or(ExitStatus::Code(code), ExitStatus::Signal));
             };
             match self.step_frame(frame, host, kernel) {
                 Flow::Continue => {}
@@ -103,7 +103,9 @@ impl Shell {
             Frame::For { values: Some(values), .. } => {
                 values.iter().map(|word| word.len() + WORD_BYTES).sum()
             }
-            Frame::Substitution { output: bytes, .. } | Frame::Write { bytes, .. } => bytes.len(),
+            Frame::Substitution { output: bytes, .. }
+            | Frame::Write { bytes, .. }
+            | Frame::Load { text: bytes, .. } => bytes.len(),
             Frame::Function { locals: hidden, .. } | Frame::Unshadow(hidden) => hidden
                 .iter()
                 .filter_map(|(_, variable)| Some(variable.as_ref()?.value.as_ref()?.len()))
@@ -186,6 +188,7 @@ impl Shell {
                 self.state.positional = positional;
                 self.state.source = source;
                 self.unshadow(locals);
+                self.state.bash.attributes.leave_function();
             }
             Frame::Sourced { source, line, positional } => {
                 self.state.source = source;
@@ -195,7 +198,8 @@ impl Shell {
                 }
             }
             Frame::Substitution { pipe, .. } => kernel.release(pipe),
-            Frame::Write { open, .. } => kernel.release(open),
+            Frame::Write { open, .. } | Frame::Load { open, .. } => kernel.release(open),
+            Frame::Read(request) => request.release_terminal(host, kernel),
             _ => {}
         }
     }
@@ -215,7 +219,11 @@ impl Shell {
             .traps
             .get(&TrapCondition::Signal(signal))
             .filter(|action| !action.is_empty());
-        if trap.is_none() && !self.survives(signal) {
+        if self.cleans_up_on(signal) {
+            return Some(SignalOutcome::Handled);
+        }
+        let resists_stop = signal == Signal::Tstp && self.has_job_control();
+        if trap.is_none() && !self.survives(signal) && !resists_stop {
             return None;
         }
         Some(match self.frames.last().and_then(Frame::foreground) {
@@ -288,6 +296,15 @@ impl Shell {
             Frame::Substitution { process, pipe, output, is_eof } => {
                 return self.step_substitution(process, pipe, output, is_eof, host, kernel);
             }
+            Frame::Job { number, is_negated, command } => {
+                return self.step_job(number, is_negated, command, host, kernel);
+            }
+            Frame::Time { started_at, cpu_micros, is_portable } => {
+                self.report_time(started_at, cpu_micros, is_portable, host, kernel);
+            }
+            Frame::Load { open, text, origin } => {
+                return self.step_load(open, text, origin, host, kernel);
+            }
             Frame::Trap { status } => self.state.status = status,
             Frame::Wait { pids } => return self.step_wait(pids, host, kernel),
             Frame::WaitAny => return self.step_wait_any(host, kernel),
@@ -295,9 +312,15 @@ impl Shell {
             Frame::Write { open, bytes, status } => {
                 return self.step_write(open, bytes, status, host, kernel);
             }
-            Frame::Start { text, file } => self.load_script(text, file, host, kernel),
+            Frame::Start { text, file } => {
+                let name = file.as_deref().unwrap_or_default();
+                match crate::load::from_descriptor(name, ScriptOrigin::Main, host, kernel) {
+                    Some(frame) => self.frames.push(frame),
+                    None => self.load_script(text, file, host, kernel),
+                }
+            }
             Frame::Parse(text) => self.step_parse(text, host, kernel),
-            Frame::Stdin(reading) => return self.step_stdin(reading, host, kernel),
+            Frame::Stdin(reading) => return self.step_session(reading, host, kernel),
             other @ (Frame::Restore(_)
             | Frame::Unshadow(_)
             | Frame::Function { .. }
@@ -384,98 +407,22 @@ impl Shell {
         }
 
         let status = self.state.status;
-        // Functions do not inherit the `ERR` trap, and a trap does not trigger itself.
-        let in_function = self
-            .frames
-            .iter()
-            .any(|frame| matches!(frame, Frame::Function { .. } | Frame::Trap { .. }));
-        let action = self.state.traps.get(&TrapCondition::Err).filter(|_| !in_function).cloned();
+        // Functions inherit the `ERR` trap only after `set -E`, and a trap does not trigger itself.
+        let is_hidden = self.frames.iter().any(|frame| match frame {
+            Frame::Function { .. } => !self.state.bash.errtrace,
+            frame => matches!(frame, Frame::Trap { .. }),
+        });
+        let action = self.state.traps.get(&TrapCondition::Err).filter(|_| !is_hidden).cloned();
         // `exit` empties the stack, so the trap is pushed after it and still runs.
         if self.state.options.errexit {
             self.exit(status, host, kernel);
         }
         if let Some(action) = action {
             self.push_trap(&action, ScriptOrigin::Trap);
-        }
-    }
-
-    /// Writes pending output, blocking while the pipe is full.
-    fn step_write(
-        &mut self,
-        open: podlab_machine::kernel::descriptor::OpenId,
-        mut bytes: Vec<u8>,
-        status: i32,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-    ) -> Flow {
-        while !bytes.is_empty() {
-            match kernel.write(open, &bytes) {
-                Ok(WriteOutcome::Bytes(count)) => drop(bytes.drain(..count)),
-                Ok(WriteOutcome::WouldBlock(pipe)) => {
-                    self.frames.push(Frame::Write { open, bytes, status });
-                    return Flow::Block(WaitReason::Pipe(pipe));
-                }
-                Err(error) => {
-                    kernel.release(open);
-                    return self.write_failed(error, host, kernel);
-                }
+            // `$LINENO` tells the trap which line has failed.
+            if let Some(Frame::Parse(cursor)) = self.frames.last_mut() {
+                cursor.line = self.state.line;
             }
-        }
-
-        kernel.release(open);
-        self.state.status = status;
-        Flow::Continue
-    }
-
-    /// Handles a builtin's write error: `SIGPIPE` for a broken pipe, else a message.
-    fn write_failed(&mut self, error: Errno, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
-        let process = kernel.sandbox.processes.get(&host);
-        // PID 1 gets no signal for which it has no handler.
-        let is_protected = process
-            .is_some_and(|process| process.pid == 1 || process.ignored.contains(Signal::Pipe));
-        if error == Errno::BrokenPipe && !is_protected {
-            return Flow::Die(ExitStatus::Signal(Signal::Pipe));
-        }
-        let text = match self.state.dialect {
-            Dialect::Bash => format!("echo: write error: {error}"),
-            Dialect::Dash => "echo: I/O error".to_owned(),
-            Dialect::Ash => format!("write error: {error}"),
-        };
-        self.report_error(&text, host, kernel);
-        self.state.status = 1;
-        Flow::Continue
-    }
-
-    /// Writes to one of the shell's descriptors; what does not fit is written later.
-    pub fn write_output(
-        &mut self,
-        descriptor: i32,
-        bytes: Vec<u8>,
-        status: i32,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-    ) -> Flow {
-        self.state.status = status;
-        if bytes.is_empty() {
-            return Flow::Continue;
-        }
-        let open = crate::open_descriptor(descriptor, host, kernel);
-        let Some(open) = open else { return self.write_failed(Errno::BadDescriptor, host, kernel) };
-        // The write may outlast the command's redirections.
-        kernel.retain(open);
-        self.step_write(open, bytes, status, host, kernel)
-    }
-
-    /// Prints an error with the dialect's prefix.
-    pub fn report_error(&mut self, text: &str, host: HostPid, kernel: &mut Kernel<'_>) {
-        let text = self.state.format_error(text);
-        Self::write_stderr(&text, host, kernel);
-    }
-
-    /// Write errors are ignored.
-    pub fn write_stderr(text: &str, host: HostPid, kernel: &mut Kernel<'_>) {
-        if let Some(open) = crate::open_descriptor(2, host, kernel) {
-            let _unwritten = kernel.write(open, text.as_bytes());
         }
     }
 }

@@ -59,6 +59,8 @@ impl Shell {
                     ExitStatus::Signal(signal) => Some(signal),
                     ExitStatus::OomKilled => Some(Signal::Kill),
                 };
+            } else {
+                self.state.bash.jobs.note_exit(child, exit);
             }
         }
     }
@@ -75,6 +77,10 @@ impl Shell {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Flow {
+        if self.has_job_control() {
+            return self.wait_for_jobs(pids, host, kernel);
+        }
+
         self.reap_children(host, kernel);
         let Some(pids) = pids else {
             if self.state.jobs.iter().any(|job| job.status.is_none()) {
@@ -122,6 +128,10 @@ impl Shell {
 
     /// `wait -n`
     pub fn step_wait_any(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
+        if self.has_job_control() {
+            return self.wait_for_any_job(host, kernel);
+        }
+
         self.reap_children(host, kernel);
         self.state.jobs.retain(|job| !job.is_waited);
         let done = self.state.jobs.iter().position(|job| job.status.is_some());

@@ -19,6 +19,12 @@ pub(super) struct Evaluator<'a> {
     pub(super) indirections: &'a mut u32,
 }
 
+/// A variable, or an element of one.
+struct Place {
+    name: String,
+    key: Option<String>,
+}
+
 impl Evaluator<'_> {
     pub(super) fn skip_space(&mut self) {
         while self.text.get(self.at).is_some_and(|c| c.is_whitespace()) {
@@ -75,6 +81,7 @@ impl Evaluator<'_> {
             if let Some(operator) = operator {
                 self.token_start = self.at;
                 self.at += operator.len();
+                let name = self.resolve(name)?;
                 let right = self.nested(Self::assignment)?;
                 let value = match operator.strip_suffix('=') {
                     Some("") | None => right,
@@ -83,10 +90,7 @@ impl Evaluator<'_> {
                         self.apply(binary, left, right)?
                     }
                 };
-                // A branch that is not taken is parsed, but changes nothing.
-                if self.skip_depth == 0 {
-                    self.variables.set(&name, value);
-                }
+                self.assign(&name, value);
                 return Ok(value);
             }
         }
@@ -220,6 +224,7 @@ impl Evaluator<'_> {
                 let start = self.at;
                 self.at += 2;
                 if let Some(name) = self.name() {
+                    let name = self.resolve(name)?;
                     return self.add(&name, step).map(|old| Some(old.wrapping_add(step)));
                 }
                 self.at = start;
@@ -229,12 +234,29 @@ impl Evaluator<'_> {
     }
 
     /// Adds `step` to a variable, and returns its old value.
-    fn add(&mut self, name: &str, step: i64) -> Result<i64, ArithmeticError> {
+    fn add(&mut self, name: &Place, step: i64) -> Result<i64, ArithmeticError> {
         let old = self.value_of(name)?;
-        if self.skip_depth == 0 {
-            self.variables.set(name, old.wrapping_add(step));
-        }
+        self.assign(name, old.wrapping_add(step));
         Ok(old)
+    }
+
+    fn assign(&mut self, place: &Place, value: i64) {
+        match &place.key {
+            // A branch that is not taken is parsed, but changes nothing.
+            _ if self.skip_depth > 0 => {}
+            Some(key) => self.variables.set_element(&place.name, key, value),
+            None => self.variables.set(&place.name, value),
+        }
+    }
+
+    /// Evaluates the subscript, which must happen only once.
+    fn resolve(&mut self, mut place: Place) -> Result<Place, ArithmeticError> {
+        if let Some(key) = &mut place.key
+            && !self.variables.has_named_elements(&place.name)
+        {
+            *key = if self.skip_depth > 0 { 0 } else { self.evaluate_inner(key)? }.to_string();
+        }
+        Ok(place)
     }
 
     fn primary(&mut self) -> Result<i64, ArithmeticError> {
@@ -248,6 +270,7 @@ impl Evaluator<'_> {
         }
 
         if let Some(name) = self.name() {
+            let name = self.resolve(name)?;
             for (token, step) in [("++", 1), ("--", -1)] {
                 if self.has_extensions() && self.take(token) {
                     return self.add(&name, step);
@@ -278,7 +301,7 @@ impl Evaluator<'_> {
         })
     }
 
-    fn name(&mut self) -> Option<String> {
+    fn name(&mut self) -> Option<Place> {
         self.skip_space();
         let first = self.text.get(self.at)?;
         if !first.is_ascii_alphabetic() && *first != '_' {
@@ -290,12 +313,32 @@ impl Evaluator<'_> {
             self.at += 1;
         }
         self.token_start = start;
-        Some(self.text[start..self.at].iter().collect())
+        let name = self.text[start..self.at].iter().collect();
+        Some(Place { name, key: self.subscript() })
+    }
+
+    /// What stands in the brackets after a name.
+    fn subscript(&mut self) -> Option<String> {
+        if self.dialect != Dialect::Bash || !self.rest_starts("[") {
+            return None;
+        }
+
+        let mut open = 0;
+        let length = self.text[self.at..].iter().position(|c| {
+            open += i32::from(*c == '[') - i32::from(*c == ']');
+            open == 0
+        })?;
+        let key = self.text[self.at + 1..self.at + length].iter().collect();
+        self.at += length + 1;
+        Some(key)
     }
 
     /// The value of a variable: a number, or to bash and busybox another expression.
-    fn value_of(&mut self, name: &str) -> Result<i64, ArithmeticError> {
-        let text = self.variables.get(name);
+    fn value_of(&mut self, place: &Place) -> Result<i64, ArithmeticError> {
+        let text = match &place.key {
+            Some(key) => self.variables.get_element(&place.name, key),
+            None => self.variables.draw(&place.name),
+        };
         let trimmed = text.trim();
         if trimmed.is_empty() {
             return Ok(0);
@@ -314,11 +357,15 @@ impl Evaluator<'_> {
             });
         }
 
+        self.evaluate_inner(trimmed)
+    }
+
+    fn evaluate_inner(&mut self, text: &str) -> Result<i64, ArithmeticError> {
         // Variables that name each other would never end.
         *self.indirections += 1;
         if self.depth >= DEPTH_MAX || *self.indirections > INDIRECTIONS_MAX {
             return Err(self.error(ErrorKind::TooDeep));
         }
-        evaluate_at(trimmed, self.dialect, self.variables, self.depth + 1, self.indirections)
+        evaluate_at(text, self.dialect, self.variables, self.depth + 1, self.indirections)
     }
 }

@@ -21,6 +21,23 @@ pub trait Variables {
     /// The value of a variable; empty when unset.
     fn get(&self, name: &str) -> String;
     fn set(&mut self, name: &str, value: i64);
+
+    /// Like [`Self::get`], for variables that change when they are read: `RANDOM`.
+    fn draw(&mut self, name: &str) -> String {
+        self.get(name)
+    }
+
+    /// Whether the subscripts of an array are texts, not expressions.
+    fn has_named_elements(&self, _name: &str) -> bool {
+        false
+    }
+
+    /// `key` is a name or a number.
+    fn get_element(&mut self, _name: &str, _key: &str) -> String {
+        String::new()
+    }
+
+    fn set_element(&mut self, _name: &str, _key: &str, _value: i64) {}
 }
 
 /// The value of an expression.

@@ -1,14 +1,17 @@
 //! Builtins for control flow and command lookup: `exit`, `return`, `break`, `continue`, `eval`,
-//! `.`, `command`, `type`, `hash`.
+//! `.`, `command`, `type`.
 
+use super::arguments::{Arguments, Syntax};
 use super::{Outcome, is_builtin};
 use crate::frame::{Frame, ScriptOrigin};
 use crate::start::read_script;
-use crate::{Shell, State, is_keyword};
+use crate::{Shell, State, is_keyword, load, print};
 use podlab_machine::fs::Errno;
 use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
+
+const TYPE: Syntax = Syntax { letters: "afptP", usage: "type [-afptP] name [name ...]" };
 
 impl Shell {
     pub(super) fn builtin_exit(
@@ -26,6 +29,9 @@ impl Shell {
 
         if self.state.is_interactive && self.state.dialect == Dialect::Bash {
             Self::write_stderr("exit\n", host, kernel);
+        }
+        if self.refuses_to_exit(host, kernel) {
+            return Outcome::status(1);
         }
 
         match self.parse_exit_code("exit", arguments, default) {
@@ -164,8 +170,13 @@ impl Shell {
             return outcome;
         };
 
-        match read_script(&path, host, kernel) {
-            Ok(text) => {
+        let script = match load::from_descriptor(&path, ScriptOrigin::Source, host, kernel) {
+            Some(frame) => Ok(frame),
+            None => read_script(&path, host, kernel)
+                .map(|text| Frame::parse(text.into(), ScriptOrigin::Source)),
+        };
+        match script {
+            Ok(script) => {
                 let State { dialect, source, line, positional, .. } = &mut self.state;
                 // dash ignores arguments, and the file sees those of the caller.
                 let takes_arguments = argv.len() > 2 && *dialect != Dialect::Dash;
@@ -178,7 +189,7 @@ impl Shell {
                 };
 
                 self.state.status = 0;
-                Outcome::Push(vec![before, Frame::parse(text.into(), ScriptOrigin::Source)])
+                Outcome::Push(vec![before, script])
             }
             Err(error) if self.state.dialect == Dialect::Bash => {
                 let err = self.state.format_error(&format!("{file}: {error}"));
@@ -222,7 +233,7 @@ impl Shell {
 
         let Some(first) = arguments.first() else { return Outcome::status(0) };
         if first == "-V" {
-            return self.builtin_type(&arguments[1..], host, kernel);
+            return self.builtin_type(arguments, host, kernel);
         }
         if first != "-v" {
             return if is_builtin(first, self.state.dialect) {
@@ -247,7 +258,7 @@ impl Shell {
             arguments.get(1..2).unwrap_or_default()
         };
         for name in names {
-            match self.describe_command(name, host, kernel) {
+            match self.meanings(name, host, kernel).first() {
                 Some(found) => out += &format!("{}\n", found.plain),
                 None => missing = true,
             }
@@ -259,41 +270,52 @@ impl Shell {
         Outcome::Done { status, out: out.into_bytes(), err: String::new() }
     }
 
-    /// `type [-t | -p] name…`
+    /// `type [-afptP] name…`
     pub(super) fn builtin_type(
         &mut self,
-        arguments: &[String],
+        argv: &[String],
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Outcome {
+        let arguments = match self.parse_arguments(argv, &TYPE) {
+            _ if self.state.dialect == Dialect::Dash => {
+                Arguments { options: Vec::new(), operands: &argv[1..] }
+            }
+            Ok(arguments) => arguments,
+            Err(failure) => return failure,
+        };
+
         let mut out = String::new();
         let mut err = String::new();
         let mut status = 0;
-        let is_bash = self.state.dialect == Dialect::Bash;
-        let wants_kind = is_bash && arguments.first().is_some_and(|arg| arg == "-t");
-        let wants_file = self.state.dialect != Dialect::Dash
-            && arguments.first().is_some_and(|arg| arg == "-p" || arg == "-P");
+        let wants_kind = arguments.has('t');
+        let wants_file = arguments.has('p') || arguments.has('P');
+        for name in arguments.operands {
+            let mut meanings = self.meanings(name, host, kernel);
+            meanings.retain(|found| {
+                (!arguments.has('P') || found.is_file())
+                    && (!arguments.has('f') || found.kind() != "function")
+            });
+            if !arguments.has('a') {
+                meanings.truncate(1);
+            }
 
-        for name in &arguments[usize::from(wants_kind || wants_file)..] {
-            match self.describe_command(name, host, kernel) {
-                Some(found) if wants_kind => out += &format!("{}\n", found.kind()),
-                Some(found) if wants_file => {
-                    if found.is_file() {
-                        out += &format!("{}\n", found.plain);
-                    }
+            if meanings.is_empty() {
+                status = self.state.status_by_dialect(127, 1);
+                let text = format!("{name}: not found");
+                match self.state.dialect {
+                    _ if wants_kind || wants_file => {}
+                    Dialect::Bash => err += &self.state.format_builtin_error("type", &text),
+                    _ => out += &(text + "\n"),
                 }
-                Some(found) => out += &format!("{name} is {}\n", found.description),
-                None => {
-                    status = self.state.status_by_dialect(127, 1);
-                    match self.state.dialect {
-                        _ if wants_kind || wants_file => {}
-                        Dialect::Bash => {
-                            err += &self
-                                .state
-                                .format_builtin_error("type", &format!("{name}: not found"))
-                        }
-                        _ => out += &format!("{name}: not found\n"),
-                    }
+            }
+            for found in meanings {
+                if wants_kind {
+                    out += &format!("{}\n", found.kind());
+                } else if !wants_file {
+                    out += &format!("{name} is {}\n", found.description);
+                } else if found.is_file() {
+                    out += &format!("{}\n", found.plain);
                 }
             }
         }
@@ -301,63 +323,38 @@ impl Shell {
         Outcome::Done { status, out: out.into_bytes(), err }
     }
 
-    /// `hash [-r] [name…]`
-    pub(super) fn builtin_hash(
-        &mut self,
-        arguments: &[String],
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-    ) -> Outcome {
-        let names = arguments.iter().filter(|arg| !arg.starts_with('-'));
-        for name in names {
-            if self.describe_command(name, host, kernel).is_none() {
-                let text = format!("{name}: not found");
-                let err = self.state.format_builtin_error("hash", &text);
-                return Outcome::error(1, err);
-            }
-        }
-        Outcome::status(0)
-    }
-
-    /// Finds out what the shell would run for a name.
-    fn describe_command(
-        &self,
-        name: &str,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-    ) -> Option<FoundCommand> {
+    /// All that a name stands for, in the order in which the shell looks a command up.
+    fn meanings(&self, name: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Vec<FoundCommand> {
+        let dialect = self.state.dialect;
+        let mut found = Vec::new();
         if let Some(value) = self.state.aliases.get(name) {
-            let description = self.state.by_dialect("an alias for", "aliased to", "an alias for");
-            let value = if self.state.dialect == Dialect::Bash {
-                format!("`{value}'")
-            } else {
-                value.clone()
+            let description = match dialect {
+                Dialect::Bash => format!("aliased to `{value}'"),
+                Dialect::Dash | Dialect::Ash => format!("an alias for {value}"),
             };
-            return Some(FoundCommand {
-                plain: format!("alias {name}='{value}'"),
-                description: format!("{description} {value}"),
-            });
+            found.push(FoundCommand::new(&format!("alias {name}='{value}'"), &description));
         }
 
-        // The order is that in which the shell looks a command up.
-        if is_keyword(name, self.state.dialect) {
-            return Some(FoundCommand::new(name, "a shell keyword"));
+        if is_keyword(name, dialect) {
+            found.push(FoundCommand::new(name, "a shell keyword"));
         }
-        if self.state.functions.contains_key(name) {
-            let description = self.state.by_dialect("a shell function", "a function", "a function");
-            return Some(FoundCommand::new(name, description));
+        if let Some(function) = self.state.functions.get(name) {
+            let with_body = format!("a function\n{}", print::function(function));
+            let description = self.state.by_dialect("a shell function", &with_body, "a function");
+            found.push(FoundCommand::new(name, description));
         }
-        if is_builtin(name, self.state.dialect) {
-            let is_special =
-                super::is_special(name) && name != "local" && self.state.dialect != Dialect::Bash;
+        if is_builtin(name, dialect) {
+            let is_special = super::is_special(name) && name != "local" && dialect != Dialect::Bash;
             let description =
                 if is_special { "a special shell builtin" } else { "a shell builtin" };
-            return Some(FoundCommand::new(name, description));
+            found.push(FoundCommand::new(name, description));
         }
 
         let search = self.state.value("PATH");
-        let file = kernel.which(host, search.as_deref(), name)?;
-        Some(FoundCommand::new(&file, &file))
+        found.extend(
+            kernel.which(host, search.as_deref(), name).map(|it| FoundCommand::new(&it, &it)),
+        );
+        found
     }
 }
 
@@ -380,10 +377,9 @@ impl FoundCommand {
 
     /// As `type -t` prints it.
     fn kind(&self) -> &'static str {
-        let kinds = ["function", "keyword", "builtin", "alias"];
-        kinds
-            .into_iter()
-            .find(|kind| !self.is_file() && self.description.contains(kind))
-            .unwrap_or("file")
+        let kinds = ["alias", "function", "keyword", "builtin"];
+        // An alias or a body may hold any of these words, so only the first few count.
+        let head = self.description.split(['\n', '`']).next().unwrap_or_default();
+        kinds.into_iter().find(|kind| !self.is_file() && head.contains(kind)).unwrap_or("file")
     }
 }

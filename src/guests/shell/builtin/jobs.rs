@@ -1,9 +1,10 @@
-//! Job builtins: `wait`, `jobs`, `kill %1`.
+//! Job builtins: `wait`, and `jobs`, `disown` and `kill %1` as they work without job control.
 
 use super::Outcome;
+use super::job_control::{DISOWN, JOBS};
 use crate::Shell;
 use crate::frame::Frame;
-use crate::state::Job;
+use crate::state::{Job, State};
 use crate::wait::strsignal;
 use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
@@ -23,6 +24,15 @@ impl Shell {
 
         let mut pids = Vec::new();
         for arg in arguments {
+            if arg.starts_with('%') && self.has_job_control() {
+                match self.job_number("wait", Some(arg)) {
+                    Ok(number) => pids.push(self.job(number).last().pid),
+                    Err(Outcome::Done { err, .. }) => return Outcome::error(127, err),
+                    Err(failure) => return failure,
+                }
+                continue;
+            }
+
             match (self.find_job(arg), arg.parse()) {
                 (Some(job), _) => pids.push(job.pid),
                 (None, Ok(pid)) => pids.push(pid),
@@ -67,6 +77,10 @@ impl Shell {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Outcome {
+        if self.uses_job_table() && argv.iter().any(|word| word.starts_with('%')) {
+            return self.kill_jobs(argv, host, kernel);
+        }
+
         let mut args = Vec::new();
         for arg in argv {
             match self.find_job(arg) {
@@ -84,6 +98,35 @@ impl Shell {
         self.run_tool_as_builtin(&args, host, kernel)
     }
 
+    /// `disown` in a script: `wait` forgets the jobs.
+    fn forget_jobs(&mut self, argv: &[String]) -> Outcome {
+        let arguments = match self.parse_arguments(argv, &DISOWN) {
+            Ok(arguments) => arguments,
+            Err(failure) => return failure,
+        };
+
+        let mut pids = Vec::new();
+        for spec in arguments.operands {
+            let by_pid = self.state.jobs.iter().find(|job| spec.parse() == Ok(job.pid));
+            match by_pid.or_else(|| self.find_job(spec)) {
+                Some(job) => pids.push(job.pid),
+                None => return self.no_such_job("disown", spec),
+            }
+        }
+        if pids.is_empty() && (arguments.has('a') || arguments.has('r')) {
+            pids.extend(self.state.jobs.iter().map(|job| job.pid));
+        } else if pids.is_empty() {
+            let Some(job) = self.find_job("%") else {
+                return self.no_such_job("disown", "current");
+            };
+            pids.push(job.pid);
+        }
+
+        // A script sends no `SIGHUP`, so `-h` has nothing to change.
+        self.state.jobs.retain(|job| arguments.has('h') || !pids.contains(&job.pid));
+        Outcome::status(0)
+    }
+
     /// `jobs` and `disown`. `fg` and `bg` fail, since scripts have no job control.
     pub(super) fn builtin_jobs(
         &mut self,
@@ -91,9 +134,11 @@ impl Shell {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Outcome {
+        if self.uses_job_table() {
+            return self.control_jobs(argv, host, kernel);
+        }
         if argv[0] == "disown" {
-            self.state.jobs.pop();
-            return Outcome::status(0);
+            return self.forget_jobs(argv);
         }
         if argv[0] != "jobs" {
             return self.builtin_error(
@@ -106,12 +151,27 @@ impl Shell {
 
         self.reap_children(host, kernel);
         self.state.jobs.retain(|job| !job.is_waited);
-        let shows_pids = argv.iter().any(|arg| arg == "-l");
-        let only_pids = argv.iter().any(|arg| arg == "-p");
+        let arguments = match self.parse_arguments(argv, &JOBS) {
+            Ok(arguments) => arguments,
+            Err(failure) => return failure,
+        };
+        let shows_pids = arguments.has('l');
+        let only_pids = arguments.has('p');
+        let mut named = Vec::new();
+        for spec in arguments.operands {
+            let Some(job) = self.find_job(spec) else { return self.no_such_job("jobs", spec) };
+            named.push(job.pid);
+        }
 
-        let count = self.state.jobs.len();
+        let State { jobs, bash, .. } = &self.state;
+        let jobs = if jobs.is_empty() { &bash.jobs_of_parent } else { jobs };
+        let count = jobs.len();
         let mut out = String::new();
-        for (index, job) in self.state.jobs.iter().enumerate() {
+        for (index, job) in jobs.iter().enumerate() {
+            let is_named = named.is_empty() || named.contains(&job.pid);
+            if !is_named || arguments.has('s') || arguments.has('r') && job.status.is_some() {
+                continue;
+            }
             if only_pids {
                 out += &format!("{}\n", job.pid);
                 continue;

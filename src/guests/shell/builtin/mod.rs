@@ -3,8 +3,11 @@
 
 mod arguments;
 mod declare;
+mod directories;
 mod flow;
 mod getopts;
+mod hash;
+mod job_control;
 mod jobs;
 mod limits;
 pub mod read;
@@ -78,8 +81,19 @@ const BUILTINS: &[&str] = &[
 /// Builtins of bash and busybox, but not dash.
 const BASHISMS: &[&str] = &["let", "source"];
 
-const BASH_ONLY: &[&str] =
-    &["builtin", "declare", "disown", "enable", "mapfile", "readarray", "shopt", "typeset"];
+const BASH_ONLY: &[&str] = &[
+    "builtin",
+    "declare",
+    "dirs",
+    "disown",
+    "enable",
+    "mapfile",
+    "popd",
+    "pushd",
+    "readarray",
+    "shopt",
+    "typeset",
+];
 
 /// POSIX special builtins. Except in bash, assignments before them persist and their errors exit
 /// the shell.
@@ -121,8 +135,12 @@ impl Shell {
 
         let arguments = &argv[1..];
         match argv[0].as_str() {
-            // `enable` is accepted, and changes nothing.
-            ":" | "enable" => Outcome::status(0),
+            ":" => Outcome::status(0),
+            "enable" => Outcome::error(1, "podlab: its bash does not model enable\n".to_owned()),
+            "[" | "test" if self.state.dialect == Dialect::Bash => {
+                self.builtin_test(argv, host, kernel)
+            }
+            "dirs" | "popd" | "pushd" => self.builtin_directories(argv, host, kernel),
             "alias" | "unalias" => self.builtin_alias(argv),
             "bg" | "fg" | "disown" | "jobs" => self.builtin_jobs(argv, host, kernel),
             "break" | "continue" => self.builtin_break(argv, host, kernel),
@@ -139,12 +157,12 @@ impl Shell {
             "exit" => self.builtin_exit(arguments, host, kernel),
             "export" | "readonly" => self.builtin_export(argv),
             "getopts" => self.builtin_getopts(arguments),
-            "hash" => self.builtin_hash(arguments, host, kernel),
+            "hash" => self.builtin_hash(argv, host, kernel),
             "kill" => self.builtin_kill(argv, host, kernel),
             "let" => self.builtin_let(arguments),
-            "local" => self.builtin_local(arguments),
-            "mapfile" | "readarray" => self.builtin_mapfile(arguments),
-            "read" => self.builtin_read(arguments, kernel.now),
+            "local" => self.builtin_local(argv),
+            "mapfile" | "readarray" => self.builtin_mapfile(argv),
+            "read" => self.builtin_read(argv, kernel.now),
             "return" => self.builtin_return(arguments, host, kernel),
             "set" => self.builtin_set(arguments),
             "shift" => self.builtin_shift(arguments),
@@ -152,7 +170,7 @@ impl Shell {
             "." | "source" => self.builtin_source(argv, host, kernel),
             "times" => Outcome::output("0m0.000000s 0m0.000000s\n0m0.000000s 0m0.000000s\n".into()),
             "trap" => self.builtin_trap(arguments, host, kernel),
-            "type" => self.builtin_type(arguments, host, kernel),
+            "type" => self.builtin_type(argv, host, kernel),
             "ulimit" => self.builtin_ulimit(arguments),
             "umask" => self.builtin_umask(arguments, host, kernel),
             "unset" => self.builtin_unset(arguments),
@@ -177,6 +195,17 @@ impl Shell {
                 self.builtin_error("builtin", "", &format!("{name}: not a shell builtin"), "")
             }
         }
+    }
+
+    /// bash's `test`. The program cannot know whether a variable is set, so `-v` is answered here.
+    fn builtin_test(&mut self, argv: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
+        let words: Vec<&str> = argv.iter().map(String::as_str).collect();
+        let (name, is_negated) = match words[..] {
+            ["test", "-v", name] | ["[", "-v", name, "]"] => (name, false),
+            ["test", "!", "-v", name] | ["[", "!", "-v", name, "]"] => (name, true),
+            _ => return self.run_tool_as_builtin(argv, host, kernel),
+        };
+        Outcome::status(i32::from(self.state.place_value(name).is_some() == is_negated))
     }
 
     /// Builtins that exist as programs too: `echo`, `printf`, `test`, `pwd`, `kill`, `true`,
@@ -205,7 +234,7 @@ impl Shell {
 
         if let Some(name) = target {
             // `printf -v name`
-            self.state.set(&name, &String::from_utf8_lossy(&out));
+            self.state.set_place(&name, &String::from_utf8_lossy(&out));
             return Outcome::error(status, err);
         }
         Outcome::Done { status, out, err }

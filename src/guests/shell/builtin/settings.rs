@@ -50,9 +50,14 @@ impl Shell {
                     let Some(name) = rest.next() else {
                         return Outcome::output(self.list_options(on));
                     };
+                    if name == "errtrace" {
+                        self.state.bash.errtrace = on;
+                    }
                     if name.len() < 2 || !self.state.options.set_option(name, on, dialect) {
                         return self.set_option_error(name, &format!("-o {name}"), "name");
                     }
+                } else if letter == 'E' && dialect == Dialect::Bash {
+                    self.state.bash.errtrace = on;
                 } else if !self.state.options.set_option(&letter.to_string(), on, dialect) {
                     return self.set_option_error(&format!("-{letter}"), &format!("-{letter}"), "");
                 }
@@ -124,6 +129,17 @@ impl Shell {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Outcome {
+        self.change_directory("cd", arguments, host, kernel)
+    }
+
+    /// `cd`, whose errors name `builtin`.
+    pub(super) fn change_directory(
+        &mut self,
+        builtin: &str,
+        arguments: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
         let operands: Vec<&String> =
             arguments.iter().filter(|arg| *arg == "-" || !arg.starts_with('-')).collect();
         if operands.len() > 1 && self.state.dialect == Dialect::Bash {
@@ -165,7 +181,7 @@ impl Shell {
         if let Some(error) = failure {
             let message = format!("can't cd to {target}");
             return self.builtin_error(
-                "cd",
+                builtin,
                 &message,
                 &format!("{target}: {error}"),
                 &format!("{message}: {error}"),

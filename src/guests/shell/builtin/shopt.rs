@@ -28,14 +28,34 @@ const HARMLESS: &str = "checkhash histappend hostcomplete mailwarn no_empty_cmd_
 pub(crate) enum Shopt {
     /// See [`Registry::with_implied_commands`](podlab_machine::guest::Registry::with_implied_commands).
     Implied,
+    DotGlob,
+    FailGlob,
+    GlobStar,
+    InheritErrexit,
+    NoCaseMatch,
+    NullGlob,
 }
 
 impl Shopt {
-    const ALL: [Self; 1] = [Self::Implied];
+    const ALL: [Self; 7] = [
+        Self::Implied,
+        Self::DotGlob,
+        Self::FailGlob,
+        Self::GlobStar,
+        Self::InheritErrexit,
+        Self::NoCaseMatch,
+        Self::NullGlob,
+    ];
 
     fn name(self) -> &'static str {
         match self {
             Self::Implied => "podlab_implied",
+            Self::DotGlob => "dotglob",
+            Self::FailGlob => "failglob",
+            Self::GlobStar => "globstar",
+            Self::InheritErrexit => "inherit_errexit",
+            Self::NoCaseMatch => "nocasematch",
+            Self::NullGlob => "nullglob",
         }
     }
 }

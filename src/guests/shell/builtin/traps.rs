@@ -19,13 +19,13 @@ impl Shell {
         let arguments: Vec<&str> =
             arguments.iter().map(String::as_str).skip_while(|word| *word == "--").collect();
         let Some((first, rest)) = arguments.split_first() else {
-            return Outcome::output(self.list_traps());
+            return Outcome::output(self.list_traps(&[]));
         };
 
         // `trap TERM` and `trap - TERM` both give the default back.
         let (action, names) = match *first {
             "-p" if self.state.dialect == Dialect::Bash => {
-                return Outcome::output(self.list_traps());
+                return Outcome::output(self.list_traps(rest));
             }
             "-l" if self.state.dialect != Dialect::Dash => {
                 return self.builtin_kill(&["kill".into(), "-l".into()], host, kernel);
@@ -36,6 +36,12 @@ impl Shell {
         };
 
         for name in names {
+            if self.state.dialect == Dialect::Bash && matches!(*name, "DEBUG" | "RETURN") {
+                return Outcome::error(
+                    1,
+                    format!("podlab: its bash does not model the {name} trap\n"),
+                );
+            }
             let Some(condition) = self.parse_trap_condition(name) else {
                 let err = match self.state.dialect {
                     Dialect::Dash => format!("trap: {name}: bad trap\n"),
@@ -89,13 +95,16 @@ impl Shell {
         }
     }
 
-    fn list_traps(&self) -> String {
+    /// Without names, all of them.
+    fn list_traps(&self, names: &[&str]) -> String {
+        let wanted: Vec<_> = names.iter().map(|name| self.parse_trap_condition(name)).collect();
         // `ERR` is listed after the signals.
         let (err, rest): (Vec<_>, Vec<_>) =
             self.state.traps.iter().partition(|(condition, _)| **condition == TrapCondition::Err);
         let is_bash = self.state.dialect == Dialect::Bash;
         rest.into_iter()
             .chain(err)
+            .filter(|(condition, _)| names.is_empty() || wanted.contains(&Some(**condition)))
             .map(|(condition, action)| format_trap(condition, action, is_bash))
             .collect()
     }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::Outcome;
 use crate::frame::Frame;
 use crate::parse::name_length;
-use crate::state::Subscript;
+use crate::state::State;
 use crate::{Shell, arithmetic};
 use podlab_guest_common::escape::quote_always;
 use podlab_machine::image::Dialect;
@@ -13,6 +13,15 @@ use podlab_machine::image::Dialect;
 /// Splits at the first `=`.
 pub(super) fn split_assignment(word: &str) -> (&str, Option<&str>) {
     word.split_once('=').map_or((word, None), |(name, value)| (name, Some(value)))
+}
+
+impl State {
+    /// Assigns `name=value` or `name+=value` of a declaration, where `name` ends in the `+`.
+    pub(super) fn set_declared(&mut self, name: &str, value: &str) -> bool {
+        let Some(name) = name.strip_suffix('+') else { return self.set(name, value) };
+        let value = self.appended(name, &self.value(name).unwrap_or_default(), value);
+        self.set(name, &value)
+    }
 }
 
 impl Shell {
@@ -24,6 +33,18 @@ impl Shell {
             return Outcome::output(self.list_exports(is_export));
         }
 
+        if is_export
+            && self.state.dialect == Dialect::Bash
+            && argv[1].starts_with('-')
+            && argv[1].contains('f')
+        {
+            let is_exported = !argv[1].contains('n');
+            return match names.iter().find(|name| !self.state.export_function(name, is_exported)) {
+                Some(name) => self.bash_error("export", &format!("{name}: not a function")),
+                None => Outcome::status(0),
+            };
+        }
+
         // dash has no `export -n`.
         let unexports = is_export && self.state.dialect != Dialect::Dash && argv[1] == "-n";
         for word in names {
@@ -31,7 +52,9 @@ impl Shell {
             if let Some(outcome) = self.invalid_name_error(&argv[0], name, word) {
                 return outcome;
             }
-            if value.is_some_and(|value| !self.state.set(name, value)) {
+            let is_refused = value.is_some_and(|value| !self.state.set_declared(name, value));
+            let name = name.trim_end_matches('+');
+            if is_refused {
                 return self.read_only_error(&argv[0], name);
             }
             // Not `writable`: a read-only variable may still be exported.
@@ -74,9 +97,7 @@ impl Shell {
 
             let builtin = if is_export { "export" } else { "readonly" };
             out += &match variable.text() {
-                _ if self.state.dialect == Dialect::Bash => {
-                    super::declare::format_declaration(name, variable)
-                }
+                _ if self.state.dialect == Dialect::Bash => self.format_declaration(name, variable),
                 Some(value) => format!("{builtin} {name}={}\n", quote_always(value)),
                 None => format!("{builtin} {name}\n"),
             };
@@ -84,7 +105,7 @@ impl Shell {
         out
     }
 
-    pub(super) fn builtin_local(&mut self, arguments: &[String]) -> Outcome {
+    pub(super) fn builtin_local(&mut self, argv: &[String]) -> Outcome {
         if !self.in_function() {
             return self.builtin_error(
                 "local",
@@ -94,7 +115,11 @@ impl Shell {
             );
         }
 
-        for word in arguments.iter().filter(|word| !word.starts_with('-')) {
+        if self.state.dialect == Dialect::Bash {
+            return self.builtin_declare(argv);
+        }
+
+        for word in argv[1..].iter().filter(|word| !word.starts_with('-')) {
             let (name, value) = split_assignment(word);
             if let Some(outcome) = self.invalid_name_error("local", name, word) {
                 return outcome;
@@ -109,15 +134,6 @@ impl Shell {
                 // In dash the local keeps the outer value.
                 None if self.state.dialect != Dialect::Dash => self.state.restore(name, None),
                 None => {}
-            }
-        }
-
-        // `local -A name` makes an associative array.
-        let is_associative =
-            arguments.first().is_some_and(|word| word.starts_with('-') && word.contains('A'));
-        for word in arguments.iter().filter(|word| is_associative && !word.starts_with('-')) {
-            if let Some(variable) = self.state.writable(split_assignment(word).0) {
-                variable.is_associative = true;
             }
         }
         Outcome::status(0)
@@ -135,11 +151,21 @@ impl Shell {
         }
     }
 
+    /// The names of the variables that the running function has made local.
+    pub(super) fn local_names(&self) -> Vec<&str> {
+        let locals = self.frames.iter().rev().find_map(|frame| match frame {
+            Frame::Function { locals, .. } => Some(locals),
+            _ => None,
+        });
+        locals.into_iter().flatten().map(|(name, _)| name.as_str()).collect()
+    }
+
     pub(super) fn builtin_unset(&mut self, arguments: &[String]) -> Outcome {
         let is_function = arguments.first().is_some_and(|word| word == "-f");
         let is_variable = arguments.first().is_some_and(|word| word == "-v");
         for name in arguments.iter().filter(|word| !word.starts_with('-')) {
             if is_function {
+                self.state.export_function(name, false);
                 Arc::make_mut(&mut self.state.functions).remove(name.as_str());
                 continue;
             }
@@ -153,6 +179,9 @@ impl Shell {
                 self.unset_element(list, subscript);
                 continue;
             }
+            // Without `-n`, a reference stands for its variable here too.
+            let referent = self.state.referent(name).filter(|_| arguments[0] != "-n");
+            let name = referent.as_deref().unwrap_or(name);
             if !is_bash && let Some(outcome) = self.invalid_name_error("unset", name, name) {
                 return outcome;
             }
@@ -169,18 +198,19 @@ impl Shell {
 
             if is_bash && !is_variable && !self.state.variables.contains_key(name) {
                 // bash takes a function when there is no variable of that name.
-                Arc::make_mut(&mut self.state.functions).remove(name.as_str());
+                Arc::make_mut(&mut self.state.functions).remove(name);
             }
+            self.state.bash.attributes.set(name, None, false);
             self.state.restore(name, None);
         }
         Outcome::status(0)
     }
 
     fn unset_element(&mut self, name: &str, subscript: &str) {
-        let Some(variable) = self.state.writable(name) else { return };
-        let subscript = match subscript.trim_matches(['"', '\'']) {
-            name if variable.is_associative => Subscript::Name(name.into()),
-            index => Subscript::Index(index.parse().unwrap_or(0)),
+        let Ok(subscript) = self.state.subscript(name, subscript) else { return };
+        let referent = self.state.referent(name);
+        let Some(variable) = self.state.writable(referent.as_deref().unwrap_or(name)) else {
+            return;
         };
         if let Some(elements) = &mut variable.elements {
             Arc::make_mut(elements).remove(&subscript);

@@ -85,8 +85,22 @@ impl Parser<'_> {
     }
 
     fn pipeline(&mut self) -> ParseResult<Pipeline> {
+        if !self.is_bash() || !self.take_keyword("time")? {
+            return self.untimed_pipeline(false);
+        }
+
+        let is_portable = self.take_keyword("-p")?;
+        let chain = Arc::new(AndOrList { first: self.untimed_pipeline(true)?, rest: Vec::new() });
+        let timed = Compound::Timed {
+            items: Arc::new([Item { chain, is_background: false }]),
+            is_portable,
+        };
+        let command = Command::Compound(Arc::new(timed), Arc::new([]));
+        Ok(Pipeline { is_negated: false, commands: vec![command] })
+    }
+
+    fn untimed_pipeline(&mut self, mut is_timed: bool) -> ParseResult<Pipeline> {
         let mut is_negated = false;
-        let mut is_timed = false;
         loop {
             // Only bash allows `! !`.
             if (self.is_bash() || !is_negated) && self.take_keyword("!")? {

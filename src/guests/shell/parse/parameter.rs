@@ -65,6 +65,10 @@ impl Parser<'_> {
         if is_length {
             return Ok(Some(Parameter { name, operation: Operation::Length }));
         }
+        if is_indirect && !self.rest().starts_with('}') {
+            let name = Name::Indirect(Box::new(name));
+            return Ok(self.operation(quotes)?.map(|operation| Parameter { name, operation }));
+        }
         if is_indirect {
             let operation = if matches!(name, Name::Elements(..)) {
                 Operation::Keys
@@ -170,6 +174,7 @@ impl Parser<'_> {
                 let operation = match after.as_bytes().get(1) {
                     Some(b'Q') => Operation::Quoted,
                     Some(b'U') => Operation::Upper(false),
+                    Some(b'u') => Operation::Upper(true),
                     Some(b'L') => Operation::Lower(false),
                     _ => return Ok(None),
                 };

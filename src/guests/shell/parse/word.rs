@@ -236,7 +236,7 @@ impl Parser<'_> {
     fn tilde(&mut self, parts: &mut PartsBuilder) {
         let Some(after) = self.rest().strip_prefix('~') else { return };
         let length = after
-            .find(|c: char| !c.is_ascii_alphanumeric() && c != '_' && c != '-')
+            .find(|c: char| !c.is_ascii_alphanumeric() && !matches!(c, '_' | '-' | '+'))
             .unwrap_or(after.len());
         let is_whole = after[length..].is_empty()
             || after[length..].starts_with(['/', ':', ' ', '\t', '\n', ';', '&', '|', ')', '}']);

@@ -1,6 +1,6 @@
 //! `echo`.
 
-use podlab_guest_common::escape::unescape_with;
+use podlab_guest_common::escape::unescape_text;
 use podlab_machine::guest::Context;
 use podlab_machine::image::Dialect;
 
@@ -33,7 +33,7 @@ pub fn echo(context: &mut Context<'_, '_>) -> i32 {
     }
 
     let text = args.join(" ");
-    let (text, is_cut) = if escapes { unescape_with(&text, true, !is_dash) } else { (text, false) };
+    let (text, is_cut) = if escapes { unescape_text(&text, true, !is_dash) } else { (text, false) };
     context.print(&text);
     if newline && !is_cut {
         context.print("\n");

@@ -1,6 +1,6 @@
 //! `printf`.
 
-use podlab_guest_common::escape::{quote, unescape_with};
+use podlab_guest_common::escape::{quote, unescape_text};
 use podlab_guest_common::format::{
     Spec, format_float, pad_to_width, sign_prefix, too_wide, zero_pad,
 };
@@ -146,7 +146,7 @@ impl Printf<'_> {
     }
 
     fn push_literal(&mut self, text: &str) {
-        let (text, is_cut) = unescape_with(text, false, self.kind != Implementation::Dash);
+        let (text, is_cut) = unescape_text(text, false, self.kind != Implementation::Dash);
         self.out += &text;
         self.is_done |= is_cut;
     }
@@ -238,7 +238,7 @@ impl Printf<'_> {
                 .take(spec.precision.unwrap_or(usize::MAX))
                 .collect(),
             'b' => {
-                let (text, is_cut) = unescape_with(
+                let (text, is_cut) = unescape_text(
                     &self.next_arg().unwrap_or_default(),
                     true,
                     self.kind != Implementation::Dash,
@@ -248,11 +248,14 @@ impl Printf<'_> {
             }
             'q' if self.kind == Implementation::Bash => {
                 let word = self.next_arg().unwrap_or_default();
-                let is_plain = quote(&word) == word;
+                let is_plain = quote(&word) == word && !word.contains(',');
                 if is_plain {
                     word
                 } else if word.is_empty() {
                     "''".into()
+                } else if word.contains(char::is_control) {
+                    // The tab makes `quote` choose `$'…'`, which it does not for a newline alone.
+                    quote(&format!("\t{word}")).replacen("\\t", "", 1)
                 } else {
                     shell_escape(&word)
                 }
@@ -349,7 +352,7 @@ impl Printf<'_> {
 fn shell_escape(word: &str) -> String {
     let mut escaped = String::new();
     for c in word.chars() {
-        if !c.is_alphanumeric() && !"_-./:=+@%,".contains(c) {
+        if !c.is_alphanumeric() && !"_-./:=+@%".contains(c) {
             escaped.push('\\');
         }
         escaped.push(c);

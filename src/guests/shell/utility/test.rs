@@ -1,6 +1,7 @@
 //! `test` and `[`.
 
 use podlab_engine::SimTime;
+use podlab_guest_common::stdio;
 use podlab_machine::fs::View;
 use podlab_machine::fs::path;
 use podlab_machine::fs::view::NodeRef;
@@ -8,6 +9,7 @@ use podlab_machine::guest::Context;
 use podlab_machine::image::Dialect;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::descriptor::OpenKind;
 use podlab_machine::kernel::process::HostPid;
 
 /// `test expression`, `[ expression ]`: exits with 0 if true, 1 if false, 2 on an error.
@@ -91,7 +93,7 @@ impl Parser<'_, '_> {
 
     fn compare(&mut self, left: &str, operator: &str, right: &str) -> EvalResult {
         if let "-nt" | "-ot" | "-ef" = operator {
-            return Ok(self.compare_files(left, operator, right));
+            return Ok(compare_files(left, operator, right, self.kind, self.host, self.kernel));
         }
         binary(left, operator, right).map_err(|word| match self.kind {
             Dialect::Dash => format!("Illegal number: {word}"),
@@ -99,31 +101,6 @@ impl Parser<'_, '_> {
             Dialect::Ash if word.is_empty() => "bad number".to_owned(),
             Dialect::Ash => format!("{word}: bad number"),
         })
-    }
-
-    /// `-nt` and `-ot` compare modification times; `-ef` compares identity.
-    fn compare_files(&mut self, left: &str, operator: &str, right: &str) -> bool {
-        let Some(process) = self.kernel.sandbox.processes.get(&self.host) else { return false };
-        let (Some(container), user, cwd) = (process.container, process.user, process.cwd.clone())
-        else {
-            return false;
-        };
-        let Some(view) = self.kernel.view(container, user) else { return false };
-
-        let left_time = modification_time(left, &cwd, &view);
-        let right_time = modification_time(right, &cwd, &view);
-        // Only bash treats a missing file as older than any other.
-        if self.kind != Dialect::Bash && (left_time.is_none() || right_time.is_none()) {
-            return false;
-        }
-        match operator {
-            "-nt" => left_time > right_time,
-            "-ot" => left_time < right_time,
-            _ => {
-                view.resolve(&path::absolute(&cwd, left))
-                    == view.resolve(&path::absolute(&cwd, right))
-            }
-        }
     }
 
     fn or(&mut self) -> EvalResult {
@@ -200,6 +177,37 @@ impl Parser<'_, '_> {
     }
 }
 
+/// `-nt` and `-ot` compare modification times; `-ef` compares identity.
+pub(crate) fn compare_files(
+    left: &str,
+    operator: &str,
+    right: &str,
+    dialect: Dialect,
+    host: HostPid,
+    kernel: &mut Kernel<'_>,
+) -> bool {
+    let Some(process) = kernel.sandbox.processes.get(&host) else { return false };
+    let (Some(container), user, cwd) = (process.container, process.user, process.cwd.clone())
+    else {
+        return false;
+    };
+    let Some(view) = kernel.view(container, user) else { return false };
+
+    let left_time = modification_time(left, &cwd, &view);
+    let right_time = modification_time(right, &cwd, &view);
+    // Only bash treats a missing file as older than any other.
+    if dialect != Dialect::Bash && (left_time.is_none() || right_time.is_none()) {
+        return false;
+    }
+    match operator {
+        "-nt" => left_time > right_time,
+        "-ot" => left_time < right_time,
+        _ => {
+            view.resolve(&path::absolute(&cwd, left)) == view.resolve(&path::absolute(&cwd, right))
+        }
+    }
+}
+
 fn modification_time(file: &str, cwd: &str, view: &View<'_>) -> Option<SimTime> {
     match view.find(&path::absolute(cwd, file)).ok()? {
         NodeRef::File(file) => Some(file.meta.modified),
@@ -247,9 +255,23 @@ pub fn unary(
     match operator {
         "-n" => return Some(!operand.is_empty()),
         "-z" => return Some(operand.is_empty()),
-        // `-t` is always false.
-        "-t" => return Some(false),
+        "-t" => {
+            let terminal = operand.parse().ok().and_then(|it| stdio::terminal(it, host, kernel));
+            return Some(terminal.is_some());
+        }
         _ => {}
+    }
+
+    // No folder holds `/dev/fd/63`, which `<(…)` stands for.
+    let number = if operand == "/dev/stdin" { Some("0") } else { operand.strip_prefix("/dev/fd/") };
+    if let Some(number) = number.and_then(|number| number.parse().ok())
+        && let "-e" | "-r" | "-p" = operator
+    {
+        let open = crate::open_descriptor(number, host, kernel);
+        let file = open.and_then(|open| kernel.sandbox.open.get(&open));
+        return Some(file.is_some_and(|file| {
+            operator != "-p" || matches!(file.kind, OpenKind::PipeRead(_) | OpenKind::PipeWrite(_))
+        }));
     }
 
     let process = kernel.sandbox.processes.get(&host)?;
@@ -291,6 +313,7 @@ pub fn unary(
             Some(NodeRef::File(file)) => !file.is_empty(),
             found => found.is_some(),
         },
+        "-O" => meta.is_some_and(|meta| meta.owner == view.user),
         "-r" => may(4),
         "-w" => may(2) && view.check_writable(&file) != Err(podlab_machine::fs::Errno::ReadOnly),
         "-x" => may(1),

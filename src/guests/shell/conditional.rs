@@ -1,0 +1,126 @@
+//! `[[ … ]]`, and the patterns of `case`.
+
+use crate::Shell;
+use crate::assign::{ExpandedAssignment, Value};
+use crate::ast::{Test, Word};
+use crate::builtin::shopt::Shopt;
+use crate::expand::{Expander, Pause, PieceKind};
+use crate::utility::test;
+use podlab_guest_common::pattern;
+use podlab_machine::image::Dialect;
+
+const BAD_REGEX: i32 = 2;
+
+impl Expander<'_, '_> {
+    pub(crate) fn test_status(&mut self, test: &Test) -> Result<i32, Pause> {
+        Ok(match test {
+            Test::All(tests) | Test::Any(tests) => {
+                // The first true test decides `||`, and the first false one `&&`.
+                let mut status = 0;
+                for inner in tests {
+                    status = self.test_status(inner)?;
+                    if (status == 0) == matches!(test, Test::Any(_)) {
+                        break;
+                    }
+                }
+                status
+            }
+            Test::Not(inner) => i32::from(self.test_status(inner)? == 0),
+            Test::Unary(operator, operand) => i32::from(!self.unary(operator, operand)?),
+            Test::Binary(operator, left, right) => {
+                let left = self.text(left)?;
+                if operator == "=~" {
+                    return self.regex_status(&left, right);
+                }
+                i32::from(!self.binary(&left, operator, right)?)
+            }
+        })
+    }
+
+    fn unary(&mut self, operator: &str, operand: &Word) -> Result<bool, Pause> {
+        let operand = self.text(operand)?;
+        Ok(match operator {
+            "-v" => self.state.place_value(&operand).is_some(),
+            "-o" => self.state.options.option(&operand).is_some_and(|option| *option),
+            "-a" => test::unary("-e", &operand, self.host, self.kernel).unwrap_or(false),
+            _ => test::unary(operator, &operand, self.host, self.kernel).unwrap_or(false),
+        })
+    }
+
+    fn binary(&mut self, left: &str, operator: &str, right: &Word) -> Result<bool, Pause> {
+        // Unlike in `[`, the right side is a pattern.
+        if let "==" | "=" | "!=" = operator {
+            return Ok(self.matches_pattern(left, right)? != (operator == "!="));
+        }
+
+        let right = self.text(right)?;
+        let dialect = self.state.dialect;
+        if let "-nt" | "-ot" | "-ef" = operator {
+            return Ok(test::compare_files(
+                left,
+                operator,
+                &right,
+                dialect,
+                self.host,
+                self.kernel,
+            ));
+        }
+        if dialect != Dialect::Bash || !operator.starts_with('-') {
+            return Ok(test::binary(left, operator, &right).unwrap_or(false));
+        }
+
+        // Both sides are arithmetic expressions, so an empty one is 0.
+        let mut numbers = Vec::new();
+        for side in [left, &right] {
+            match crate::arithmetic::evaluate(side, dialect, self.state) {
+                Ok(number) => numbers.push(number.to_string()),
+                Err(error) => {
+                    let text = self.state.format_builtin_error("[[", &error);
+                    Shell::write_stderr(&text, self.host, self.kernel);
+                    return Ok(false);
+                }
+            }
+        }
+        Ok(test::binary(&numbers[0], operator, &numbers[1]).unwrap_or(false))
+    }
+
+    pub(crate) fn matches_pattern(&mut self, text: &str, word: &Word) -> Result<bool, Pause> {
+        let pattern = self.pattern(word)?;
+        if self.state.bash.shopts.has(Shopt::NoCaseMatch) {
+            return Ok(pattern::matches(&pattern.to_lowercase(), &text.to_lowercase()));
+        }
+        Ok(pattern::matches(&pattern, text))
+    }
+
+    /// `=~`: the groups are `BASH_REMATCH` afterwards.
+    fn regex_status(&mut self, text: &str, word: &Word) -> Result<i32, Pause> {
+        let mut pattern = String::new();
+        for piece in self.pieces(word)? {
+            // To bash, what is quoted stands for itself.
+            let is_literal = piece.kind == PieceKind::Quoted && self.state.dialect == Dialect::Bash;
+            self.state.effort += piece.text.len();
+            pattern += &if is_literal { regex::escape(&piece.text) } else { piece.text };
+        }
+
+        // The regex is compiled each time, as in bash.
+        self.state.effort += text.len() + (1 + pattern.len()) * 64;
+        let regex = regex::RegexBuilder::new(&pattern)
+            .dot_matches_new_line(true)
+            .case_insensitive(self.state.bash.shopts.has(Shopt::NoCaseMatch))
+            .build();
+        let Ok(regex) = regex else { return Ok(BAD_REGEX) };
+
+        let groups = regex.captures(text);
+        let texts = groups
+            .iter()
+            .flat_map(regex::Captures::iter)
+            .map(|group| group.map_or("", |group| group.as_str()));
+        self.state.apply(&ExpandedAssignment {
+            name: "BASH_REMATCH".to_owned(),
+            subscript: None,
+            value: Value::List(texts.map(|text| (None, text.to_owned())).collect()),
+            is_append: false,
+        });
+        Ok(i32::from(groups.is_none()))
+    }
+}
