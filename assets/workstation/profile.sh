@@ -1,3 +1,8 @@
 # Every shell of the learner reads this first. Put your own settings into ~/.bashrc.
 
-export PODLAB_PROMPT_MARKS=1
+# `get pods` means `kubectl get pods`, and `wait 30s` lets time pass.
+shopt -s podlab_implied
+
+command_not_found_handle() {
+    /usr/lib/command-not-found -- "$@"
+}

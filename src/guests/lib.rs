@@ -45,6 +45,7 @@ pub fn catalogue() -> Result<Catalogue, String> {
 #[must_use]
 pub fn registry() -> Registry {
     Registry::new(load, start_builtin)
+        .with_implied_commands(podlab_guest_kubectl::implied_program)
         .with_commands(podlab_guest_admin::COMMANDS)
         .with_commands(podlab_guest_apps::COMMANDS)
         .with_commands(podlab_guest_jq::COMMANDS)

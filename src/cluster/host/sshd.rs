@@ -15,6 +15,7 @@ use super::{scp, ssh};
 use crate::channels::Peer;
 use crate::index::NodeIndex;
 use crate::state::Cluster;
+use crate::workstation::install_profile;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SshServers {
@@ -116,6 +117,11 @@ impl Cluster {
             return container.id;
         }
         self.remove_user_space(node);
+
+        let files = self.nodes[node].machine.host_files_mut();
+        if files.get(&["etc", "bash.bashrc"]).is_none() {
+            install_profile(files);
+        }
 
         let config = &self.nodes[node].config;
         let environment = HostEnvironment {

@@ -13,13 +13,21 @@ pub const HOME: &str = "/root";
 /// What every shell of the learner reads first.
 pub(super) const PROFILE: &str = "/etc/profile.d/podlab.sh";
 
-const SYSTEM_FILES: [(&str, &str); 1] =
-    [(PROFILE, include_str!("../../../assets/workstation/profile.sh"))];
+const SYSTEM_FILES: [(&str, &str); 3] = [
+    (PROFILE, include_str!("../../../assets/workstation/profile.sh")),
+    ("/etc/bash.bashrc", include_str!("../../../assets/workstation/bashrc")),
+    (
+        "/etc/bash_completion.d/kubectl",
+        include_str!("../../../assets/workstation/kubectl-completion.bash"),
+    ),
+];
 
-pub(super) fn install_profile(root: &mut Directory) {
+/// Sets up the shell of a machine on which the learner works.
+pub(crate) fn install_profile(root: &mut Directory) {
     for (name, text) in SYSTEM_FILES {
         let file = Node::File(File::new(text, 0o644));
-        root.put(&path::parts("/", name), file).expect("only folders are above it");
+        // Where the learner has put a file in the place of a folder, the shell does without.
+        let _blocked = root.put(&path::parts("/", name), file);
     }
 }
 

@@ -22,6 +22,7 @@ use podlab_machine::{
 };
 
 pub use files::HOME;
+pub(crate) use files::install_profile;
 pub use script::{ScriptInput, ScriptRun};
 pub use terminal::{TERMINALS_MAX, Terminal};
 
@@ -61,7 +62,7 @@ enum Session {
 impl Workstation {
     pub(crate) fn new(catalogue: &Arc<Catalogue>) -> Self {
         let mut machine = Machine::new(MachineConfig::worker(NAME), Arc::clone(catalogue));
-        files::install_profile(machine.host_files_mut());
+        install_profile(machine.host_files_mut());
 
         Self {
             machine: Arc::new(machine),

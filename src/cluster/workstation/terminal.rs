@@ -5,7 +5,6 @@ use std::sync::Arc;
 use podlab_engine::{CauseId, SimTime};
 use podlab_machine::{ExecConfig, ExecId, MachineEventKind, StreamOptions};
 
-use super::files::PROFILE;
 use super::{Session, Workstation};
 
 /// Terminals are numbered from 0, below this. podlab's own limit.
@@ -97,7 +96,7 @@ impl Workstation {
 
 fn shell_command() -> ExecConfig {
     ExecConfig {
-        argv: vec!["bash".to_owned(), "-c".to_owned(), format!(". {PROFILE}; exec bash")],
+        argv: vec!["bash".to_owned()],
         stdin: Vec::new(),
         live: Some(StreamOptions { stdin: true, tty: true }),
         timeout: None,

@@ -9,11 +9,13 @@ mod client;
 mod editor;
 mod files;
 mod helm;
+mod implied;
 mod remote_terminal;
 
 use podlab_machine::guest::{Command, Installed};
 
 use client::Client;
+pub use implied::implied_program;
 
 pub const COMMANDS: &[Command] = &[
     Command::guest("helm", Installed::Nodes, |context| Ok(Box::new(Client::helm(context)))),

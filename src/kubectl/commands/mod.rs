@@ -252,6 +252,13 @@ pub fn names() -> impl Iterator<Item = &'static str> {
     names.into_iter()
 }
 
+/// Whether a word is one of [`names`].
+#[must_use]
+pub fn is_name(word: &str) -> bool {
+    NOT_MODELLED.contains(&word)
+        || all_commands().any(|command| command.path.split(' ').next() == Some(word))
+}
+
 /// Top-level commands that only group subcommands.
 fn groups() -> impl Iterator<Item = &'static str> {
     names().filter(|name| {

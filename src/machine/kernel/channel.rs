@@ -33,7 +33,9 @@ impl Kernel<'_> {
     /// Opens a channel, which lasts until it is closed or the process exits.
     pub fn open_channel(&mut self, process: HostPid) -> ChannelId {
         let id = ChannelId(self.shared.allocate_id());
-        self.sandbox.channels.insert(id, Channel { process, unread: VecDeque::new(), unread_bytes: 0 });
+        self.sandbox
+            .channels
+            .insert(id, Channel { process, unread: VecDeque::new(), unread_bytes: 0 });
         id
     }
 
