@@ -1,9 +1,7 @@
 //! Typing at the terminals of the workstation.
 
-use std::sync::Arc;
-
 use podlab_cluster::Input;
-use podlab_cluster::workstation::{ScriptInput, TERMINALS_MAX};
+use podlab_cluster::workstation::TERMINALS_MAX;
 use podlab_engine::{SimDuration, Sort};
 use podlab_terminal::{Command, ShellState, Terminal};
 
@@ -42,10 +40,6 @@ impl Session {
 
     /// Gives a terminal a size, and opens it if it has no shell. Ends the view of the past.
     pub fn resize_terminal(&mut self, terminal: u8, columns: u16, rows: u16) {
-        if self.cluster.workstation().terminal(0).is_none() {
-            self.bring_files();
-        }
-
         let is_new = self.screen(terminal).is_none();
         self.submit(Input::TerminalSize { terminal, columns, rows });
         self.advance(self.present());
@@ -75,24 +69,6 @@ impl Session {
         }
         commands.stable_sort_by_key(|(_, command)| command.started_at);
         commands
-    }
-
-    /// Copies to the workstation what the learner has written without it, as in an attempt of an
-    /// earlier version.
-    fn bring_files(&mut self) {
-        let files = Arc::clone(&self.files);
-        let scenario = Arc::clone(&self.scenario);
-        let changed = files.iter().filter(|(name, text)| scenario.files().get(*name) != Some(text));
-
-        // Other scripts are numbered from 0.
-        for (number, (name, text)) in (u64::from(u32::MAX)..).zip(changed) {
-            self.submit(Input::Script(ScriptInput {
-                number,
-                text: r#"cd; mkdir -p -- "$(dirname -- "$0")"; cat > "$0""#.to_owned(),
-                arguments: vec![name.clone()],
-                stdin: text.clone().into_bytes(),
-            }));
-        }
     }
 
     /// The present screen of a terminal that is open.

@@ -104,6 +104,11 @@ impl Workstation {
             }
             _ => terminal.shell = None,
         }
+
+        #[cfg(debug_assertions)]
+        if let Some(command) = terminal.screen.commands().back() {
+            assert!(!command.line.ends_with("get podlab-test-panic"), "a panic for the tests");
+        }
     }
 }
 

@@ -96,7 +96,7 @@ fn any_command_opens_the_prompt_and_its_first_letter_leaves_no_trace() {
             expect(
                 &mut hello(),
                 &format!("{view} '{command}'"),
-                &[&format!("Pod › {title} › kubectl"), &format!(" {command}")],
+                &[&format!("Pod › {title} › shell"), &format!(" {command}")],
             );
         }
     }
@@ -108,12 +108,13 @@ fn any_command_opens_the_prompt_and_its_first_letter_leaves_no_trace() {
 #[test]
 fn a_command_waits_for_the_one_before_it_unless_that_never_ends() {
     let run = "'run box --image=busybox:1.36 -- sleep 999' enter";
-    for ends in ["wait:32s", "ctrl-c wait:1s"] {
+    // As on any terminal, ctrl-c drops the line that waits.
+    for ends in ["wait:32s", &format!("ctrl-c {run} wait:1s")] {
         let mut app = hello();
         let keys = format!(
             "space 'get pods -w' enter {run} wait:8s ctrl-l 'delete pod box' enter {run} wait:1s"
         );
-        expect(&mut app, &keys, &["s for the Pod to stop", "(queued)"]);
+        expect(&mut app, &keys, &["s for the Pod to stop", "(next command queued)"]);
         expect(
             &mut app,
             ends,
@@ -190,7 +191,7 @@ fn nothing_is_suggested_that_is_used_up() {
     expect(
         &mut hello(),
         "space 'run hello --image=nginx' enter wait:10s",
-        &["$ kubectl get pods -o wide  (right"],
+        &[" kubectl get pods -o wide  (right"],
     );
     expect(&mut hello(), "down enter h h h", &["▶ Type a kubectl command"]);
 }

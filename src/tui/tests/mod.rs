@@ -354,7 +354,7 @@ fn a_shell_in_a_container_has_the_prompt_until_it_ends() {
     assert!(shown.contains("# echo a$((1+1))b") && shown.contains("\u{2502}a2b"), "{shown}");
     assert!(shown.contains(" exit leave this shell "), "{shown}");
     let shown = picture::text(&frame(&mut app, "'exit' enter 'get ns' enter", SMALL));
-    assert!(shown.contains("$ kubectl get ns") && shown.contains("kube-system"), "{shown}");
+    assert!(shown.contains(" get ns") && shown.contains("kube-system"), "{shown}");
 }
 
 #[test]

@@ -13,27 +13,32 @@ use crate::event::Event;
 #[test]
 fn kubectl_typed_before_the_prompt_is_open_opens_it() {
     let shown = seen("'kubectl get nodes' enter", LARGE);
-    assert!(shown.contains("$ kubectl get nodes") && shown.contains("ROLES"), "{shown}");
+    assert!(shown.contains(" kubectl get nodes") && shown.contains("ROLES"), "{shown}");
 }
 
 #[test]
-fn the_prompt_says_kubectl_once_and_not_before_words_of_its_own() {
-    let shown = seen("; 'kubectl get'", SMALL);
-    assert!(shown.contains("$ kubectl get") && !shown.contains("kubectl kubectl"), "{shown}");
-    let shown = seen("; 'cat note'", SMALL);
-    assert!(shown.contains("│$ cat note"), "{shown}");
+fn a_command_runs_with_and_without_the_word_kubectl() {
+    for line in ["kubectl get nodes", "k get nodes", "get nodes"] {
+        let shown = seen(&format!("; '{line}' enter"), SMALL);
+        assert!(shown.contains("ROLES") && !shown.contains("kubectl kubectl"), "{shown}");
+    }
 }
 
 #[test]
 fn esc_does_not_throw_away_what_was_written() {
-    let after = |keys: &str| seen(&format!("; 'vi note' enter 'hello' esc {keys}"), LARGE);
-    assert!(after("").contains("Not saved yet"));
-    for saves in ["enter", "':wq' enter", "ctrl-s", "esc ctrl-s"] {
-        let shown = after(&format!("{saves} 'cat note' enter"));
+    let after = |keys: &str| seen(&format!("; {keys} 'clear; cat note' enter"), LARGE);
+    for saves in [
+        "'nano note' enter 'hello' esc ctrl-s ctrl-x",
+        "'nano note' enter 'hello' ctrl-] esc ; ctrl-x y enter",
+        "'vi note' enter 'ihello' esc esc ':wq' enter",
+    ] {
+        let shown = after(saves);
         assert!(shown.contains("│hello"), "{saves}\n{shown}");
     }
-    for throws_away in ["n", "':q!' enter"] {
-        let shown = after(&format!("{throws_away} 'cat note' enter"));
+    for throws_away in
+        ["'nano note' enter 'hello' ctrl-x n", "'vi note' enter 'ihello' esc ':q!' enter"]
+    {
+        let shown = after(throws_away);
         assert!(shown.contains("cat: note: No such file"), "{throws_away}\n{shown}");
     }
 }
@@ -50,11 +55,12 @@ fn whoever_types_while_time_stands_still_is_told_and_can_let_it_run() {
 
 #[test]
 fn an_editor_and_a_watch_end_while_time_stands_still() {
-    for (begins, ends, says) in
-        [("edit deployment web", "ctrl-s", "Edit cancelled"), ("get pods -w", "ctrl-c", "Running")]
-    {
+    for (begins, ends, says) in [
+        ("KUBE_EDITOR=nano kubectl edit deployment web", "ctrl-x", "Edit cancelled"),
+        ("get pods -w", "ctrl-c", "Running"),
+    ] {
         let shown = seen(&format!("; '{begins}' enter {ends}"), LARGE);
-        assert!(shown.contains(says) && !shown.contains("ctrl-c interrupts"), "{shown}");
+        assert!(shown.contains(says) && !shown.contains("ctrl-c"), "{shown}");
     }
 }
 
@@ -110,31 +116,34 @@ static HELLO: OnceLock<Session> = OnceLock::new();
 fn the_prompt_offers_the_next_command_of_the_story() {
     let run = "kubectl run hello --image=nginx:1.27";
     let shown = first_lesson(";", SMALL);
-    assert!(shown.contains(&format!("│$ {run}")), "{shown}");
+    assert!(shown.contains(&format!(" {run}  (")), "{shown}");
     for takes_it in ["right", "down", "'ru' right"] {
         let shown = first_lesson(&format!("; {takes_it} enter"), SMALL);
         assert!(shown.contains("pod/hello created"), "{takes_it}\n{shown}");
-        assert!(shown.contains("│$ kubectl get pods -o wide"), "{takes_it}\n{shown}");
+        assert!(shown.contains(" kubectl get pods -o wide  ("), "{takes_it}\n{shown}");
     }
 }
 
 #[test]
 fn what_the_story_wanted_to_be_looked_at_is_offered_although_the_goal_was_quicker() {
     let shown = first_lesson("down enter ; right enter esc > > > > > > > > ;", SMALL);
-    assert!(shown.contains("Step 4/5") && shown.contains("│$ kubectl get pods -o wide"), "{shown}");
+    assert!(
+        shown.contains("Step 4/5") && shown.contains(" kubectl get pods -o wide  ("),
+        "{shown}"
+    );
 }
 
 #[test]
 fn what_never_happened_is_offered_again() {
     let shown = first_lesson("> ; right enter esc > { r ;", SMALL);
-    assert!(shown.contains("│$ kubectl run hello"), "{shown}");
+    assert!(shown.contains(" kubectl run hello --image=nginx:1.27  ("), "{shown}");
 }
 
 #[test]
-fn the_story_stays_beside_the_editor_where_there_is_room() {
+fn the_story_stays_beside_or_above_the_editor() {
     let keys = "; 'vi note' enter";
     assert!(first_lesson(keys, LARGE).contains("Step 3/5"));
-    assert!(!first_lesson(keys, SMALL).contains("Step 3/5"));
+    assert!(first_lesson(keys, SMALL).contains("Step 3/5"));
 }
 
 #[test]

@@ -130,7 +130,7 @@ fn the_story_says_what_the_keys_do_that_are_pressed_now() {
     };
     says("", "▶ Type a command, or press h for a hint");
     says(";", "▶ Need a hint? Press esc, then h");
-    says("; 'vi tea.yaml' enter", "▶ Edit the text, then save with ctrl-s");
+    says("; 'vi tea.yaml' enter", "▶ shift-up and shift-down scroll this");
     let holds = "; 'create namespace tea' enter 'create namespace cake' enter esc > > >";
     says(holds, "(+ speeds up)");
 }
@@ -144,35 +144,35 @@ fn the_caption_names_the_goal_where_there_is_no_room_for_the_list() {
 #[test]
 fn what_was_made_is_offered_again_behind_what_deletes_it() {
     let shown = seen("; 'create configmap cup' enter 'delete configmap cup' enter", SMALL);
-    assert!(shown.contains("$ kubectl create configmap cup  (right arrow accepts)"), "{shown}");
+    assert!(shown.contains(" kubectl create configmap cup  (right arrow accepts)"), "{shown}");
 }
 
 #[test]
-fn a_small_screen_shows_the_story_when_the_editor_makes_room() {
+fn a_small_screen_shows_the_story_above_the_editor_and_scrolls_it() {
     let edits = "; 'vi tea.yaml' enter";
-    assert!(!seen(edits, SMALL).contains("Make a room"));
-    let aside = seen(&format!("{edits} ctrl-t"), SMALL);
-    assert!(aside.contains("Make a room") && aside.contains("Press any key to return"), "{aside}");
-    let back = seen(&format!("{edits} ctrl-t x"), SMALL);
-    assert!(back.contains("- name: A") && !back.contains("xenv"), "{back}");
+    let top = seen(&format!("{edits} shift-up shift-up"), SMALL);
+    assert!(top.contains("Make a room") && top.contains("- name: A"), "{top}");
+
+    let end = seen(&format!("{edits} shift-up shift-down shift-down"), SMALL);
+    assert!(!end.contains("Make a room") && end.contains("- name: A"), "{end}");
 }
 
 #[test]
 fn yaml_is_written_in_line_and_lines_are_cut_whole() {
-    let writes = "; 'vi new' enter 'env:' enter '- name: A' enter 'value: b' enter backspace backspace 'ports: []' ctrl-s 'cat new' enter";
+    let writes = "; 'nano new.yaml' enter 'env:' enter '- name: A' enter 'value: b' enter backspace backspace 'ports: []' ctrl-s ctrl-x 'cat new.yaml' enter";
     let shown = seen(writes, LARGE);
     for line in ["│env:", "│  - name: A", "│    value: b", "│ports: []"] {
         assert!(shown.contains(line), "{line} is missing\\n{shown}");
     }
-    let cut = seen("; 'vi tea.yaml' enter down ctrl-k ctrl-s 'cat tea.yaml' enter", LARGE);
+    let cut = seen("; 'nano tea.yaml' enter down ctrl-k ctrl-s ctrl-x 'cat tea.yaml' enter", LARGE);
     assert!(cut.contains("│env:") && !cut.contains("name: A"), "{cut}");
 }
 
 #[test]
-fn a_command_that_is_longer_than_its_row_says_so() {
+fn a_command_that_is_longer_than_its_row_is_shown_whole() {
     let long = "get pods --all-namespaces --selector=app=a-very-long-name-of-an-app --output=wide";
     let shown = seen(&format!("; '{long}'"), SMALL);
-    assert!(shown.contains("│$ … "), "{shown}");
+    assert!(shown.replace("│\n│", "").contains(long), "{shown}");
 }
 
 #[test]

@@ -11,7 +11,7 @@ use podlab::session::attempt::{AttemptStore, Summary};
 use podlab::tui::App;
 
 use super::{SAMPLE, replay};
-use crate::harness::{Terminal, assert_shows, at_home, podlab, press, sweep};
+use crate::harness::{Terminal, assert_shows, at_home, keys_in, podlab, press, sweep};
 
 fn started(folder: &Path) -> App {
     let mut app = at_home();
@@ -59,8 +59,8 @@ fn two_apps_in_one_lesson_keep_an_attempt_each_and_a_damaged_one_is_left_alone()
         .collect();
     assert!(
         texts[0] == "{damaged\n"
-            && texts[1].contains("get first")
-            && texts[2].contains("get second")
+            && keys_in(&texts[1]).contains("get first")
+            && keys_in(&texts[2]).contains("get second")
     );
 }
 
@@ -141,7 +141,7 @@ fn assert_survives_kills(count: usize) {
             .unwrap();
         let kept = Summary::of(&text).unwrap().at.as_millis();
         assert!(kept + 1_000 >= seen, "round {round}: {seen} ms were seen, {kept} ms are kept");
-        assert_eq!(text.matches("create configmap round-").count(), round + 1);
+        assert_eq!(keys_in(&text).matches("create configmap round-").count(), round + 1);
     }
 }
 

@@ -106,6 +106,37 @@ fn what_was_played_becomes_a_solution_for_any_seed() {
 }
 
 #[test]
+fn what_was_typed_at_the_shell_becomes_a_solution_too() {
+    let mut app = crate::harness::at_home();
+    app.open(Arc::new(load("a.yaml", LESSON).unwrap())).unwrap();
+    for keys in [
+        "; 'kubectl get pods | grep web' enter",
+        "'kubectl craete it' enter",
+        "'nano a.txt' enter 'one' ctrl-s ctrl-x",
+        "'ssh node-1' enter wait:1s 'touch /tmp/b' backspace 'c' enter wait:1s ctrl-d",
+        "'kubectl create cm notes --from-file=a.txt' enter",
+        "'KUBE_EDITOR=vi' enter 'export KUBE_EDITOR' enter",
+        "'kubectl edit cm settings' enter wait:1s ':%s/mode: slow/mode: fast/' enter ':wq' enter",
+    ] {
+        crate::harness::press(&mut app, &format!("{keys} wait:1s"));
+    }
+
+    let recording = app.session().unwrap().recording().unwrap();
+    assert_eq!(
+        recording.commands,
+        [
+            "write a.txt\none\n",
+            "ssh node-1 'touch /tmp/c'",
+            "kubectl create cm notes --from-file=a.txt",
+            "KUBE_EDITOR=vi",
+            "export KUBE_EDITOR",
+            r#"kubectl patch configmap settings -p '{"data":{"mode":"fast"}}'"#,
+        ]
+    );
+    assert!(recording.outcome.is_ok(), "{:?}", recording.outcome);
+}
+
+#[test]
 fn a_solution_is_added_to_files_of_many_layouts() {
     let solution =
         Solution { name: "no".into(), run: vec!["kubectl annotate cm a 'b=c: d #e'".into()] };

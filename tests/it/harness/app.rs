@@ -1,6 +1,7 @@
 //! The app in this process, driven by keys.
 
 use podlab::cli::play::{Options, app};
+use podlab::cluster::Input;
 use podlab::tui::screenshot::{Keys, run_keys};
 use podlab::tui::theme::Theme;
 use podlab::tui::{App, picture};
@@ -17,6 +18,18 @@ pub(crate) fn at_home() -> App {
         },
     )
     .unwrap()
+}
+
+/// The keys that an attempt has sent to the workstation's terminals.
+pub(crate) fn keys_in(attempt: &str) -> String {
+    let mut keys = Vec::new();
+    for line in podlab::session::attempt::complete_lines(attempt).lines() {
+        let mut entry: serde_json::Value = serde_json::from_str(line).unwrap();
+        if let Ok(Input::Keys { bytes, .. }) = serde_json::from_value(entry["input"].take()) {
+            keys.extend(bytes);
+        }
+    }
+    String::from_utf8(keys).unwrap()
 }
 
 /// Returns the screen afterwards, at 80×24.

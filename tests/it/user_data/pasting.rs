@@ -40,7 +40,7 @@ fn a_megabyte_can_be_pasted_into_every_line_of_input() {
 #[test]
 fn a_long_paste_that_arrives_as_keys_is_taken_whole() {
     let text = format!("{}the-end", "word ".repeat(20_000));
-    for opening in [";", "; 'vi notes' enter"] {
+    for opening in [";", "; 'nano notes' enter"] {
         let mut app = in_lesson(opening);
         app.on_burst(as_keys(&text));
         assert_shows(&mut app, "", "the-end");
@@ -49,13 +49,19 @@ fn a_long_paste_that_arrives_as_keys_is_taken_whole() {
 
 #[test]
 fn yaml_that_arrives_as_keys_makes_no_staircase_and_typing_is_still_indented() {
+    let saved = |app: &mut App| {
+        press(app, "ctrl-s wait:50ms");
+        let file = app.session().unwrap().cluster().workstation().read_file("new.yaml").unwrap();
+        String::from_utf8(file.to_vec()).unwrap()
+    };
+
     let mut app = in_lesson("");
-    app.on_burst(as_keys(&format!(";vi new.yaml\n{MANIFEST}")));
-    assert_eq!(app.edited_text().unwrap(), format!("{MANIFEST}\n"));
+    app.on_burst(as_keys(&format!(";nano new.yaml\n{MANIFEST}")));
+    assert_eq!(saved(&mut app), MANIFEST);
 
     app.on_burst(as_keys("status:\n"));
     app.on_burst(as_keys("phase: x"));
-    assert_eq!(app.edited_text().unwrap(), format!("{MANIFEST}status:\n  phase: x\n"));
+    assert_eq!(saved(&mut app), format!("{MANIFEST}status:\n  phase: x\n"));
 }
 
 #[test]
@@ -63,13 +69,14 @@ fn yaml_that_arrives_as_keys_makes_no_staircase_and_typing_is_still_indented() {
 fn a_terminal_without_bracketed_paste_makes_no_staircase() {
     let folder = super::folder_with(LESSON);
     let mut terminal = crate::harness::Terminal::start(folder.path(), "play flag.yaml");
-    terminal.sees("Goals").types(";vi new.yaml\r").sees("ctrl-s");
+    terminal.sees("Goals").types(";nano new.yaml\r").sees("Write Out");
     terminal
         .types(&MANIFEST.replace('\n', "\r"))
         .sees("image: nginx")
-        .types("\x13cat new.yaml\r")
-        .sees("$ cat");
+        .types("\x13\x18")
+        .sees("esc");
+    terminal.types("cat new.yaml; echo the $((1+1))nd\r").sees("the 2nd");
 
-    let attempt = super::read(folder.path().join("attempts/flag-1.jsonl"));
-    assert!(attempt.contains(&MANIFEST.replace('\n', "\\n")), "{attempt}");
+    let screen = terminal.screen();
+    assert!(MANIFEST.lines().all(|line| screen.contains(&format!("│{line} "))), "{screen}");
 }

@@ -12,7 +12,7 @@ use podlab::tui::App;
 use podlab::tui::theme::Theme;
 
 use super::{LESSON, folder_with, names, read};
-use crate::harness::{assert_shows, press};
+use crate::harness::{assert_shows, keys_in, press};
 
 const SOLVE: &str = "; 'create configmap flag' enter wait:1s";
 
@@ -109,6 +109,6 @@ fn opening_the_lesson_that_another_podlab_plays_gives_a_copy() {
     press(&mut first, "'get after' enter wait:1s");
 
     assert_eq!(names(&attempts), ["flag-1.jsonl", "flag-2.jsonl"]);
-    assert!(read(attempts.join("flag-1.jsonl")).contains("get after"));
-    assert!(read(attempts.join("flag-2.jsonl")).contains("get before"));
+    assert!(keys_in(&read(attempts.join("flag-1.jsonl"))).contains("get after"));
+    assert!(keys_in(&read(attempts.join("flag-2.jsonl"))).contains("get before"));
 }

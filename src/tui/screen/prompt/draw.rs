@@ -171,7 +171,10 @@ fn behind_cursor(
     let Some(rest) = suggestion::rest(context) else { return Line::default() };
 
     // A hint follows, so that the suggestion differs from typed text even without colours.
-    let hint = format!("  {}", context.text("prompt-offered"));
+    let mut hint = format!("  {}", context.text("prompt-offered"));
+    if text::width(&rest) + text::width(&hint) > columns {
+        hint = format!("  ({})", context.theme.pick("→", "->"));
+    }
     let available = columns.saturating_sub(text::width(&hint));
     let rest = text::cut(&rest, available, context.theme.ellipsis());
     context.spans(vec![(rest, Meaning::Gone), (hint, Meaning::Key)])
