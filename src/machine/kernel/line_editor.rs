@@ -1,9 +1,9 @@
 //! Terminal line editing and echo.
 //!
-//! Without an editor a terminal knows Backspace, Ctrl-U and Ctrl-W. busybox ash and bash bring
-//! editors of their own (libbb's `lineedit`, readline); their common part is modelled: moving in
-//! the line, deleting, and recalling earlier lines. **Not modelled.** Completion, searching the
-//! history, vi mode.
+//! Without an editor a terminal knows Backspace, Ctrl-U and Ctrl-W. busybox ash and database
+//! clients bring editors of their own (libbb's `lineedit`, readline); their common part is
+//! modelled: moving in the line, deleting, and recalling earlier lines. bash uses it only on a
+//! terminal of unknown size. **Not modelled.** Completion, searching the history, vi mode.
 
 use crate::signal::Signal;
 

@@ -20,6 +20,8 @@ use podlab_engine::CauseId;
 const CTRL_D: u8 = 0x04;
 const CTRL_Z: u8 = 0x1a;
 
+const DEFAULT_SIZE: (u16, u16) = (80, 24);
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TerminalOwner {
     Exec(ExecId),
@@ -50,11 +52,12 @@ pub struct Terminal {
     /// The shells with job control, the innermost last.
     pub(super) controllers: Vec<Controller>,
     echoes: bool,
-    /// Bytes that the holder has not read yet.
+    /// Bytes that the holder has not read yet. Without a holder, they come after `lines` and what
+    /// the editor has.
     keys: VecDeque<u8>,
     is_hung_up: bool,
-    /// Columns and rows.
-    size: (u16, u16),
+    /// Columns and rows, once a client has told them.
+    size: Option<(u16, u16)>,
 }
 
 impl Kernel<'_> {
@@ -70,7 +73,7 @@ impl Kernel<'_> {
             echoes: true,
             keys: VecDeque::new(),
             is_hung_up: false,
-            size: (80, 24),
+            size: None,
         };
         self.sandbox.terminals.insert(id, terminal);
         id
@@ -102,11 +105,40 @@ impl Kernel<'_> {
             return;
         }
 
+        let mut earlier = Vec::new();
         for line in terminal.lines.drain(..) {
             let keys = line.iter().map(|byte| if *byte == b'\n' { b'\r' } else { *byte });
-            terminal.keys.extend(keys.chain(line.is_empty().then_some(CTRL_D)));
+            earlier.extend(keys.chain(line.is_empty().then_some(CTRL_D)));
         }
-        terminal.keys.extend(terminal.editor.take_line().bytes());
+        earlier.extend(terminal.editor.take_line().bytes());
+        for byte in earlier.into_iter().rev() {
+            terminal.keys.push_front(byte);
+        }
+    }
+
+    /// Like setting [`TerminalMode::Lines`], but what was typed ahead stays as it is, without echo,
+    /// until somebody reads it or more is typed. So a shell finds the rest of it at its next prompt.
+    pub fn release_terminal(&mut self, id: PipeId, host: HostPid) {
+        if let Some(terminal) = self.sandbox.terminals.get_mut(&id) {
+            terminal.holders.retain(|(other, _)| *other != host);
+        }
+    }
+
+    /// Whether something has been typed that could be read at once.
+    #[must_use]
+    pub fn has_type_ahead(&self, id: PipeId) -> bool {
+        let terminal = self.sandbox.terminals.get(&id);
+        terminal.is_some_and(|terminal| !terminal.keys.is_empty() || !terminal.lines.is_empty())
+    }
+
+    /// Makes lines of the keys that a holder has left, until there are `wanted`.
+    fn edit_left_keys(&mut self, id: PipeId, wanted: usize, cause: CauseId) {
+        while let Some(terminal) = self.sandbox.terminals.get_mut(&id)
+            && terminal.lines.len() < wanted
+            && let Some(byte) = terminal.keys.pop_front()
+        {
+            self.line_input(id, byte, cause);
+        }
     }
 
     /// The process that reads single keys, and its mode.
@@ -126,6 +158,7 @@ impl Kernel<'_> {
             return self.sandbox.make_ready(host);
         }
 
+        self.edit_left_keys(id, usize::MAX, cause);
         for byte in bytes {
             self.line_input(id, *byte, cause);
         }
@@ -209,6 +242,10 @@ impl Kernel<'_> {
         }
 
         let has_holder = self.terminal_holder(id).is_some();
+        if !has_holder {
+            self.edit_left_keys(id, 1, CauseId::NONE);
+        }
+
         let Some(terminal) = self.sandbox.terminals.get_mut(&id) else { return ReadOutcome::Eof };
         if has_holder && !terminal.keys.is_empty() {
             let count = terminal.keys.len().min(limit);
@@ -290,16 +327,23 @@ impl Kernel<'_> {
     /// Sends `SIGWINCH` if the size changed.
     pub fn resize_terminal(&mut self, id: PipeId, size: (u16, u16), cause: CauseId) {
         let Some(terminal) = self.sandbox.terminals.get_mut(&id) else { return };
-        let changed = std::mem::replace(&mut terminal.size, size) != size;
-        if changed {
+        if terminal.size.replace(size).unwrap_or(DEFAULT_SIZE) != size {
             self.signal_from_terminal(id, Signal::Winch, cause);
         }
+        // A line editor that waits for a key draws its line again.
+        self.wake_pipe(id);
     }
 
     /// Columns and rows of a terminal.
     #[must_use]
     pub fn terminal_size(&self, id: PipeId) -> Option<(u16, u16)> {
-        self.sandbox.terminals.get(&id).map(|terminal| terminal.size)
+        self.sandbox.terminals.get(&id).map(|terminal| terminal.size.unwrap_or(DEFAULT_SIZE))
+    }
+
+    /// Like [`Self::terminal_size`], but `None` until a client has told the size.
+    #[must_use]
+    pub fn reported_terminal_size(&self, id: PipeId) -> Option<(u16, u16)> {
+        self.sandbox.terminals.get(&id)?.size
     }
 
     /// Sends `SIGHUP`; reads return EOF once pending lines are consumed.
