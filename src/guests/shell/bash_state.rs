@@ -6,6 +6,8 @@ use crate::ast::Simple;
 use crate::attributes::Attributes;
 use crate::builtin::shopt::Shopts;
 use crate::job_control::table::JobTable;
+use crate::readline::completion::spec::Specs;
+use crate::readline::history::History;
 use crate::state::{Job, State};
 use podlab_engine::SimTime;
 use podlab_machine::kernel::descriptor::PipeId;
@@ -17,6 +19,12 @@ const FORK_SCRAMBLER: u32 = 2_654_435_761;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct BashState {
     pub(crate) shopts: Shopts,
+    /// See [`Shell::enable_readline`](crate::Shell::enable_readline).
+    pub(crate) uses_readline: bool,
+    pub(crate) history: Arc<History>,
+    /// `set +H`
+    pub(crate) is_history_literal: bool,
+    pub(crate) completions: Arc<Specs>,
     /// `set -E`
     pub(crate) errtrace: bool,
     pub(crate) attributes: Attributes,

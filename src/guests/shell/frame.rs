@@ -7,6 +7,7 @@ use super::builtin::read::ReadRequest;
 use super::expand::Memo;
 use super::interactive::InputBuffer;
 use super::positional::Positional;
+use super::readline::Task;
 use super::state::Variable;
 use podlab_engine::SimTime;
 use podlab_machine::kernel::descriptor::OpenId;
@@ -121,6 +122,8 @@ pub enum Frame {
     Parse(ScriptCursor),
     /// A script that is read from standard input.
     Stdin(InputBuffer),
+    /// A start-up file, a prompt or a completion of bash.
+    Task(Box<Task>),
 }
 
 /// A script and the parser's position in it.
@@ -175,6 +178,7 @@ impl Frame {
             | Self::Expanding { memo, .. }
             | Self::Simple { memo, .. }
             | Self::Redirecting { memo, .. } => Some(memo),
+            Self::Task(task) => task.memo(),
             _ => None,
         }
     }

@@ -3,9 +3,12 @@
 //!
 //! Models `cmdloop` of dash and busybox ash and `reader_loop` of bash. Prompts are those of the
 //! images: busybox's `FEATURE_EDITING` default `\w \$ `, dash's `# `, and Debian's
-//! `/etc/bash.bashrc` for bash.
+//! `/etc/bash.bashrc` for bash. An interactive bash moves on to [`crate::readline`] as soon as it
+//! may.
 
 use super::frame::{Frame, ScriptOrigin};
+use super::readline::MARKS_VARIABLE;
+use super::readline::session::Session;
 use super::state::Variable;
 use super::step::Flow;
 use super::{Shell, parse};
@@ -24,6 +27,8 @@ pub struct InputBuffer {
     lines_before: usize,
     /// The prompt for the next line has been printed.
     is_prompted: bool,
+    /// It takes the place of the other fields.
+    pub(crate) session: Option<Box<Session>>,
 }
 
 impl Shell {
@@ -35,10 +40,21 @@ impl Shell {
         kernel: &mut Kernel<'_>,
     ) -> Flow {
         let Some(open) = crate::open_descriptor(0, host, kernel) else { return Flow::Continue };
+        if let Some(session) = input.session.take() {
+            return self.step_readline(session, open, host, kernel);
+        }
 
         let terminal = kernel.terminal_of(open);
         if terminal.is_some() && !self.state.is_interactive {
             self.become_interactive(host, kernel);
+        }
+
+        if self.may_use_readline(terminal, kernel) {
+            if input.is_prompted {
+                Self::write_stderr("\r\x1b[K", host, kernel);
+            }
+            let session = self.open_session(&String::from_utf8_lossy(&input.text), host, kernel);
+            return self.step_readline(session, open, host, kernel);
         }
 
         loop {
@@ -73,6 +89,15 @@ impl Shell {
         }
     }
 
+    fn may_use_readline(&self, terminal: Option<PipeId>, kernel: &Kernel<'_>) -> bool {
+        let has_size = terminal.and_then(|id| kernel.reported_terminal_size(id)).is_some();
+        self.state.dialect == Dialect::Bash
+            && self.state.is_interactive
+            && (has_size
+                || self.state.bash.uses_readline
+                || self.state.value(MARKS_VARIABLE).is_some())
+    }
+
     /// Parses the buffered lines if they form a complete command, and reports syntax errors.
     fn parse_buffered(
         &mut self,
@@ -93,6 +118,7 @@ impl Shell {
 
         // Pad with empty lines, so that errors have the right line number.
         let padded = "\n".repeat(input.lines_before) + &text;
+        let padded = self.state.expand_aliases(&padded, 1).ok().flatten().unwrap_or(padded);
         let read = if is_end { parse::parse } else { parse::parse_partial };
         match read(&padded, self.state.dialect) {
             Ok(items) => {
@@ -115,7 +141,7 @@ impl Shell {
         }
     }
 
-    fn become_interactive(&mut self, host: HostPid, kernel: &mut Kernel<'_>) {
+    pub(crate) fn become_interactive(&mut self, host: HostPid, kernel: &mut Kernel<'_>) {
         self.state.is_interactive = true;
         let is_root = kernel.sandbox.processes.get(&host).is_none_or(|process| process.user == 0);
         let default_prompt = match self.state.dialect {
@@ -224,6 +250,10 @@ impl Shell {
     pub(super) fn back_to_prompt(&mut self, host: HostPid, kernel: &mut Kernel<'_>) {
         while let Some(frame) = self.frames.pop() {
             if let Frame::Stdin(mut input) = frame {
+                if let Some(session) = &mut input.session {
+                    self.interrupt_session(session, host, kernel);
+                    return self.frames.push(Frame::Stdin(input));
+                }
                 input.consume();
                 input.is_prompted = false;
                 self.frames.push(Frame::Stdin(input));
@@ -234,9 +264,25 @@ impl Shell {
         self.state.status = Signal::Int.exit_code();
         Self::write_stderr("\n", host, kernel);
     }
+
+    /// The shell reads no more commands.
+    pub(crate) fn close_input(
+        &mut self,
+        input: InputBuffer,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) {
+        if let Some(mut session) = input.session {
+            self.close_session(&mut session, host, kernel);
+        }
+    }
 }
 
 impl InputBuffer {
+    pub(crate) fn of_session(session: Box<Session>) -> Self {
+        Self { session: Some(session), ..Self::default() }
+    }
+
     fn consume(&mut self) {
         self.lines_before += self.text.iter().filter(|byte| **byte == b'\n').count();
         self.text.clear();
@@ -248,14 +294,14 @@ fn is_at_path_boundary(rest: &str) -> bool {
     rest.is_empty() || rest.starts_with('/')
 }
 
-enum LineRead {
+pub(crate) enum LineRead {
     Complete,
     Eof,
     WouldBlock(PipeId),
 }
 
 /// Reads up to the end of a line; what comes after it stays for the commands that the line runs.
-fn read_line(open: OpenId, text: &mut Vec<u8>, kernel: &mut Kernel<'_>) -> LineRead {
+pub(crate) fn read_line(open: OpenId, text: &mut Vec<u8>, kernel: &mut Kernel<'_>) -> LineRead {
     loop {
         match kernel.read(open, 4096) {
             Ok(ReadOutcome::Bytes(bytes)) => match bytes.iter().position(|byte| *byte == b'\n') {

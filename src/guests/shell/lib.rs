@@ -5,12 +5,13 @@
 //! behaviour is that of dash 0.5.12, bash 5.2 and busybox ash 1.35, as measured; where they differ,
 //! [`Dialect`] decides.
 //!
-//! **Not modelled.** Aliases in scripts, `coproc`, `select`, extended patterns such as
+//! **Not modelled.** Aliases in dash and ash, `coproc`, `select`, extended patterns such as
 //! `@(a|b)`. These are either reported or taken literally.
 //!
 //! Reading order: [`ast`], [`parse`], [`expand`], [`frame`], [`step`], [`simple`], [`builtin`],
 //! [`interactive`].
 
+mod alias;
 pub mod arithmetic;
 pub mod assign;
 pub mod ast;
@@ -34,10 +35,12 @@ pub mod parameter;
 pub mod parse;
 pub mod positional;
 mod print;
+mod readline;
 pub mod redirect;
 pub mod simple;
 mod split;
 pub mod start;
+mod startup;
 pub mod state;
 pub mod step;
 pub mod string_ops;
@@ -50,6 +53,7 @@ pub mod wait;
 use std::sync::Arc;
 
 pub use frame::Frame;
+pub use readline::Task;
 pub use state::State;
 pub use utility::COMMANDS;
 

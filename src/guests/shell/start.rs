@@ -4,9 +4,12 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::Shell;
+use super::ast::List;
 use super::frame::{Frame, ScriptCursor, ScriptOrigin};
 use super::interactive::InputBuffer;
 use super::parse::{Parser, SyntaxError};
+use super::readline::Work;
+use super::startup::Startup;
 use super::state::{Options, State, Variable};
 use podlab_engine::SimTime;
 use podlab_machine::fs::path;
@@ -22,6 +25,7 @@ struct Invocation {
     options: Options,
     operands: Vec<String>,
     reads_stdin: bool,
+    startup: Startup,
 }
 
 fn parse_args(arguments: &[String], dialect: Dialect) -> Invocation {
@@ -39,8 +43,15 @@ fn parse_args(arguments: &[String], dialect: Dialect) -> Invocation {
             break;
         }
         rest.next();
-        // Long options, such as `--norc`, change nothing here.
-        if argument.starts_with("--") {
+        if let Some(name) = argument.strip_prefix("--") {
+            let startup = &mut invocation.startup;
+            match name {
+                "login" => startup.is_login = true,
+                "noprofile" => startup.skips_profile = true,
+                "norc" => startup.skips_rc = true,
+                "init-file" | "rcfile" => startup.rc_file = rest.next().cloned(),
+                _ => {}
+            }
             continue;
         }
 
@@ -53,7 +64,8 @@ fn parse_args(arguments: &[String], dialect: Dialect) -> Invocation {
                     let name = rest.next().map_or("", String::as_str);
                     invocation.options.set_option(name, on, dialect);
                 }
-                // `-l` and `-i` change nothing without profiles and a terminal.
+                'i' => invocation.startup.is_interactive = on,
+                'l' => invocation.startup.is_login = true,
                 letter => drop(invocation.options.set_option(
                     letter.encode_utf8(&mut [0; 4]),
                     on,
@@ -83,6 +95,9 @@ impl Shell {
         }
         variables.insert("IFS".into(), unexported(" \t\n"));
         variables.insert("OPTIND".into(), unexported("1"));
+
+        let mut startup = invocation.startup;
+        startup.is_login |= called.starts_with('-');
 
         let mut operands = invocation.operands;
         let mut script = None;
@@ -136,9 +151,16 @@ impl Shell {
         // does not.
         let may_replace =
             matches!(&first, Frame::Start { text: Some(_), .. }) && dialect != Dialect::Dash;
+
+        startup.reads_stdin = matches!(first, Frame::Stdin(_));
+        let mut frames = vec![first];
+        if dialect == Dialect::Bash {
+            frames.push(Work::Startup(startup).into_frame());
+        }
+
         Self {
             state,
-            frames: vec![first],
+            frames,
             pending_traps: Vec::new(),
             exited_children: Vec::new(),
             errexit_ignored: false,
@@ -189,7 +211,9 @@ impl Shell {
         let ScriptCursor { text, at, line, origin } = text;
         let before = at;
         let mut parser = Parser::new(&text, at, line, self.state.dialect);
-        let found = parser.next_line();
+        let found = parser.next_line().and_then(|items| {
+            Ok(self.parse_with_aliases(&text[before..parser.position().0], line)?.or(items))
+        });
 
         for (line, warning) in std::mem::take(&mut parser.warnings) {
             if self.state.dialect == Dialect::Bash {
@@ -234,6 +258,12 @@ impl Shell {
                 }
             }
         }
+    }
+
+    /// The commands of a text that begins in line `line`; `None` if it has no alias.
+    fn parse_with_aliases(&self, text: &str, line: usize) -> Result<Option<List>, SyntaxError> {
+        let Some(expanded) = self.state.expand_aliases(text, line)? else { return Ok(None) };
+        Parser::new(&expanded, 0, line, self.state.dialect).all_lines().map(Some)
     }
 
     pub fn report_syntax_error(

@@ -197,6 +197,7 @@ impl Shell {
                     self.state.positional = positional;
                 }
             }
+            Frame::Stdin(input) => self.close_input(input, host, kernel),
             Frame::Substitution { pipe, .. } => kernel.release(pipe),
             Frame::Write { open, .. } | Frame::Load { open, .. } => kernel.release(open),
             Frame::Read(request) => request.release_terminal(host, kernel),
@@ -321,6 +322,7 @@ impl Shell {
             }
             Frame::Parse(text) => self.step_parse(text, host, kernel),
             Frame::Stdin(reading) => return self.step_session(reading, host, kernel),
+            Frame::Task(task) => return self.step_task(*task, host, kernel),
             other @ (Frame::Restore(_)
             | Frame::Unshadow(_)
             | Frame::Function { .. }

@@ -1,12 +1,15 @@
 //! Builtins: commands that the shell runs itself, because they change the shell or because it is
 //! faster.
 
+mod alias;
 mod arguments;
+mod complete;
 mod declare;
 mod directories;
 mod flow;
 mod getopts;
 mod hash;
+mod history;
 mod job_control;
 mod jobs;
 mod limits;
@@ -16,10 +19,12 @@ pub(crate) mod shopt;
 mod traps;
 mod variables;
 
+use std::convert::identity;
 use std::sync::Arc;
 
 use super::Shell;
 use super::frame::Frame;
+use podlab_engine::Sort;
 use podlab_machine::guest::{Context, INNER_NEWLINE, run_immediate};
 use podlab_machine::image::Dialect;
 use podlab_machine::image::executable::Flavour;
@@ -83,10 +88,14 @@ const BASHISMS: &[&str] = &["let", "source"];
 
 const BASH_ONLY: &[&str] = &[
     "builtin",
+    "compgen",
+    "complete",
+    "compopt",
     "declare",
     "dirs",
     "disown",
     "enable",
+    "history",
     "mapfile",
     "popd",
     "pushd",
@@ -107,6 +116,13 @@ pub fn is_builtin(name: &str, dialect: Dialect) -> bool {
     BUILTINS.contains(&name)
         || (dialect != Dialect::Dash && BASHISMS.contains(&name))
         || (dialect == Dialect::Bash && BASH_ONLY.contains(&name))
+}
+
+/// The names of all builtins of bash, sorted.
+pub(crate) fn bash_builtins() -> Vec<&'static str> {
+    let mut names = [BUILTINS, BASHISMS, BASH_ONLY].concat();
+    names.stable_sort();
+    names
 }
 
 #[must_use]
@@ -134,6 +150,7 @@ impl Shell {
         }
 
         let arguments = &argv[1..];
+        let is_bash = self.state.dialect == Dialect::Bash;
         match argv[0].as_str() {
             ":" => Outcome::status(0),
             "enable" => Outcome::error(1, "podlab: its bash does not model enable\n".to_owned()),
@@ -141,12 +158,17 @@ impl Shell {
                 self.builtin_test(argv, host, kernel)
             }
             "dirs" | "popd" | "pushd" => self.builtin_directories(argv, host, kernel),
+            "alias" if is_bash => self.bash_alias(argv).unwrap_or_else(identity),
+            "unalias" if is_bash => self.bash_unalias(argv).unwrap_or_else(identity),
             "alias" | "unalias" => self.builtin_alias(argv),
             "bg" | "fg" | "disown" | "jobs" => self.builtin_jobs(argv, host, kernel),
             "break" | "continue" => self.builtin_break(argv, host, kernel),
             "builtin" => self.builtin_builtin(arguments, host, kernel),
             "cd" => self.builtin_cd(arguments, host, kernel),
             "command" => self.builtin_command(arguments, host, kernel),
+            "compgen" => self.builtin_compgen(argv).unwrap_or_else(identity),
+            "complete" => self.builtin_complete(argv).unwrap_or_else(identity),
+            "compopt" => self.builtin_compopt(argv).unwrap_or_else(identity),
             "declare" | "typeset" => self.builtin_declare(argv),
             "eval" => self.builtin_eval(arguments),
             "exec" => {
@@ -158,6 +180,7 @@ impl Shell {
             "export" | "readonly" => self.builtin_export(argv),
             "getopts" => self.builtin_getopts(arguments),
             "hash" => self.builtin_hash(argv, host, kernel),
+            "history" => self.builtin_history(argv, host, kernel),
             "kill" => self.builtin_kill(argv, host, kernel),
             "let" => self.builtin_let(arguments),
             "local" => self.builtin_local(argv),

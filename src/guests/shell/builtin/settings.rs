@@ -50,12 +50,22 @@ impl Shell {
                     let Some(name) = rest.next() else {
                         return Outcome::output(self.list_options(on));
                     };
+                    if name == "histexpand" && dialect == Dialect::Bash {
+                        self.state.bash.is_history_literal = !on;
+                        continue;
+                    }
+                    if name == "vi" && on && self.state.bash.uses_readline {
+                        let err = "podlab: its bash does not model the vi mode\n";
+                        return Outcome::error(1, err.to_owned());
+                    }
                     if name == "errtrace" {
                         self.state.bash.errtrace = on;
                     }
                     if name.len() < 2 || !self.state.options.set_option(name, on, dialect) {
                         return self.set_option_error(name, &format!("-o {name}"), "name");
                     }
+                } else if letter == 'H' && dialect == Dialect::Bash {
+                    self.state.bash.is_history_literal = !on;
                 } else if letter == 'E' && dialect == Dialect::Bash {
                     self.state.bash.errtrace = on;
                 } else if !self.state.options.set_option(&letter.to_string(), on, dialect) {
@@ -196,19 +206,14 @@ impl Shell {
         if is_back { Outcome::output(format!("{next}\n")) } else { Outcome::status(0) }
     }
 
-    /// `alias [name[=value]…]`, `unalias name…`. Aliases are stored and listed, but never expanded.
+    /// `alias [name[=value]…]`, `unalias name…` of dash and busybox, which never expand them here.
     pub(super) fn builtin_alias(&mut self, argv: &[String]) -> Outcome {
         let mut out = String::new();
         let mut err = String::new();
         let mut status = 0;
-        let prefix = self.state.by_dialect("", "alias ", "");
         if argv.len() == 1 {
             return Outcome::output(
-                self.state
-                    .aliases
-                    .iter()
-                    .map(|(name, value)| format_alias(prefix, name, value))
-                    .collect(),
+                self.state.aliases.iter().map(|(name, value)| format_alias(name, value)).collect(),
             );
         }
 
@@ -222,18 +227,11 @@ impl Shell {
 
             let found = self.state.aliases.get_key_value(arg);
             match found {
-                Some((name, value)) if argv[0] == "alias" => {
-                    out += &format_alias(prefix, name, value)
-                }
+                Some((name, value)) if argv[0] == "alias" => out += &format_alias(name, value),
                 Some(_) => drop(Arc::make_mut(&mut self.state.aliases).remove(arg)),
                 None => {
                     status = 1;
-                    err += &match self.state.dialect {
-                        Dialect::Bash => {
-                            self.state.format_builtin_error(&argv[0], &format!("{arg}: not found"))
-                        }
-                        _ => format!("{}: {arg} not found\n", argv[0]),
-                    };
+                    err += &format!("{}: {arg} not found\n", argv[0]);
                 }
             }
         }
@@ -241,6 +239,6 @@ impl Shell {
     }
 }
 
-fn format_alias(prefix: &str, name: &str, value: &str) -> String {
-    format!("{prefix}{name}='{value}'\n")
+fn format_alias(name: &str, value: &str) -> String {
+    format!("{name}='{value}'\n")
 }

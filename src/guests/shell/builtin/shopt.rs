@@ -21,13 +21,14 @@ const ON_BY_DEFAULT: &str = "checkwinsize cmdhist complete_fullquote extquote fo
     promptvars sourcepath";
 
 /// Options that cannot make a difference here: there is no mail, for example.
-const HARMLESS: &str = "checkhash histappend hostcomplete mailwarn no_empty_cmd_completion";
+const HARMLESS: &str = "checkhash histappend hostcomplete mailwarn";
 
 /// The options that have an effect. All are off by default.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Shopt {
     /// See [`Registry::with_implied_commands`](podlab_machine::guest::Registry::with_implied_commands).
     Implied,
+    ExpandAliases,
     DotGlob,
     FailGlob,
     GlobStar,
@@ -37,8 +38,9 @@ pub(crate) enum Shopt {
 }
 
 impl Shopt {
-    const ALL: [Self; 7] = [
+    const ALL: [Self; 8] = [
         Self::Implied,
+        Self::ExpandAliases,
         Self::DotGlob,
         Self::FailGlob,
         Self::GlobStar,
@@ -50,6 +52,7 @@ impl Shopt {
     fn name(self) -> &'static str {
         match self {
             Self::Implied => "podlab_implied",
+            Self::ExpandAliases => "expand_aliases",
             Self::DotGlob => "dotglob",
             Self::FailGlob => "failglob",
             Self::GlobStar => "globstar",
@@ -67,6 +70,10 @@ pub(crate) struct Shopts(Vec<&'static str>);
 impl Shopts {
     pub(crate) fn has(&self, option: Shopt) -> bool {
         self.0.contains(&option.name())
+    }
+
+    pub(crate) fn turn_on(&mut self, option: Shopt) {
+        self.set(option.name(), true);
     }
 
     fn is_on(&self, name: &'static str) -> bool {

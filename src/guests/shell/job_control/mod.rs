@@ -25,7 +25,7 @@ pub(crate) type Started = (HostPid, Arc<str>);
 
 impl Shell {
     pub(crate) fn has_job_control(&self) -> bool {
-        self.state.bash.terminal.is_some() && self.state.options.monitor
+        self.state.bash.terminal.is_some() && self.state.options.monitor && !self.is_completing()
     }
 
     /// [`Self::step_stdin`], with job control around it.

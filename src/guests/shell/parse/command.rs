@@ -181,6 +181,9 @@ impl Parser<'_> {
                         declares =
                             word.plain.as_deref().is_some_and(|name| DECLARATIONS.contains(&name));
                         first = Some(word.clone());
+                        if let Some(names) = &mut self.command_names {
+                            names.push(word.start..word.end);
+                        }
                     }
 
                     // The value in `export a=$b` is not split into fields.

@@ -280,6 +280,7 @@ impl Parser<'_> {
     /// Reads the bodies of the here-documents started on the previous line.
     fn read_heredocs(&mut self) {
         for document in std::mem::take(&mut self.pending_heredocs) {
+            let start = self.at;
             let mut body = String::new();
             let mut is_ended = false;
             while !self.rest().is_empty() {
@@ -307,12 +308,11 @@ impl Parser<'_> {
             let word = if document.is_quoted {
                 Word::new(vec![Part::Quoted(body)])
             } else {
-                let mut parser = Parser::new(&body, 0, self.line, self.dialect);
-                parser.depth = self.depth;
+                let mut parser = self.inner(&body);
+                let parts = parser.parts(Until::End);
+                self.adopt_names(parser, start);
                 // A body that does not parse is taken literally.
-                Word::new(
-                    parser.parts(Until::End).unwrap_or_else(|_| vec![Part::Quoted(body.clone())]),
-                )
+                Word::new(parts.unwrap_or_else(|_| vec![Part::Quoted(body)]))
             };
             let _first = document.text.set(word);
         }

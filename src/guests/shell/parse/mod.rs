@@ -17,12 +17,15 @@ mod parameter;
 mod test;
 mod word;
 
+use std::ops::Range;
+
 pub use error::{SyntaxError, SyntaxErrorKind};
 pub use lexer::KEYWORDS;
 pub use parameter::name_length;
 
 use self::lexer::{PendingHeredoc, Token};
-use super::ast::List;
+use self::word::Until;
+use super::ast::{List, Part, Word};
 use podlab_machine::image::Dialect;
 use podlab_model::limits::SHELL_WORDS;
 
@@ -44,6 +47,8 @@ pub struct Parser<'t> {
     brace_words_left: usize,
     /// bash's parse warnings, with their line numbers.
     pub warnings: Vec<(usize, String)>,
+    /// Where the names of simple commands stand, if that is wanted.
+    command_names: Option<Vec<Range<usize>>>,
 }
 
 impl<'t> Parser<'t> {
@@ -60,6 +65,7 @@ impl<'t> Parser<'t> {
             peeked: None,
             brace_words_left: SHELL_WORDS,
             warnings: Vec::new(),
+            command_names: None,
         }
     }
 
@@ -83,6 +89,40 @@ impl<'t> Parser<'t> {
             return Ok(None);
         }
         self.line_of_commands().map(Some)
+    }
+
+    /// The commands up to the end of the text.
+    pub(crate) fn all_lines(&mut self) -> ParseResult<List> {
+        let mut items = Vec::new();
+        while let Some(line) = self.next_line()? {
+            items.extend(line.iter().cloned());
+        }
+        Ok(items.into())
+    }
+
+    /// Where the names of bash's simple commands stand, up to the first mistake.
+    pub(crate) fn command_names(text: &'t str) -> Vec<Range<usize>> {
+        let mut parser = Self::new(text, 0, 1, Dialect::Bash);
+        parser.command_names = Some(Vec::new());
+        while let Ok(Some(_)) = parser.next_line() {}
+        parser.command_names.unwrap_or_default()
+    }
+
+    /// A parser for the text of a here-document or between backquotes.
+    fn inner<'i>(&self, text: &'i str) -> Parser<'i> {
+        let mut parser = Parser::new(text, 0, self.line, self.dialect);
+        parser.depth = self.depth;
+        parser.command_names = self.command_names.as_ref().map(|_| Vec::new());
+        parser
+    }
+
+    /// Takes over the names that an inner parser has found, if its text stands unchanged at `start`.
+    fn adopt_names(&mut self, inner: Parser<'_>, start: usize) {
+        if let (Some(own), Some(found)) = (&mut self.command_names, inner.command_names)
+            && self.text[start..].starts_with(inner.text)
+        {
+            own.extend(found.into_iter().map(|name| start + name.start..start + name.end));
+        }
     }
 
     /// Runs `read` one nesting level deeper.
@@ -140,12 +180,28 @@ pub fn parse_partial(text: &str, dialect: Dialect) -> ParseResult<List> {
 
 /// Parses a whole script.
 pub fn parse(text: &str, dialect: Dialect) -> ParseResult<List> {
-    let mut parser = Parser::new(text, 0, 1, dialect);
-    let mut items = Vec::new();
-    while let Some(line) = parser.next_line()? {
-        items.extend(line.iter().cloned());
+    Parser::new(text, 0, 1, dialect).all_lines()
+}
+
+/// Parses a text in which only `$`, backquotes and backslashes are special, such as a prompt.
+pub(crate) fn quoted_text(text: &str) -> Option<Word> {
+    Parser::new(text, 0, 1, Dialect::Bash).parts(Until::End).ok().map(Word::new)
+}
+
+/// Parses each text as a word of bash, with its braces. One that is not a word stays as it is.
+pub(crate) fn unquoted_words(texts: &[&str]) -> Vec<Word> {
+    let mut words = Vec::new();
+    let mut brace_words_left = SHELL_WORDS;
+    for text in texts {
+        let mut parser = Parser { brace_words_left, ..Parser::new(text, 0, 1, Dialect::Bash) };
+        let parts = parser.parts(Until::Regex).ok().filter(|_| parser.rest().is_empty());
+        match parts.and_then(|parts| parser.expand_braces(Word::new(parts)).ok()) {
+            Some(expanded) => words.extend(expanded),
+            None => words.push(Word::new(vec![Part::Quoted((*text).to_owned())])),
+        }
+        brace_words_left = parser.brace_words_left;
     }
-    Ok(items.into())
+    words
 }
 
 #[cfg(test)]

@@ -355,13 +355,13 @@ impl Parser<'_> {
             quotes == Quotes::Inside && until != Until::End,
         );
 
-        let mut parser = Parser::new(&text, 0, self.line, self.dialect);
-        parser.depth = self.depth;
+        let mut parser = self.inner(&text);
         let list = parser.nested(|parser| parser.list(true))?;
         if !matches!(parser.peek()?, Token::Eof) {
             return parser.unexpected(None);
         }
 
+        self.adopt_names(parser, self.at + 1);
         self.at += end + 2;
         self.line += inside[..end].matches('\n').count();
         Ok(Part::Substitution(list, quotes))
