@@ -8,6 +8,7 @@ use podlab_terminal::{Command, ShellState, Terminal};
 use super::session::{PAUSED_COMMAND_TIME_MAX, PAUSED_KEY_TIME, Session};
 
 const ENTER: u8 = b'\r';
+const TAB: u8 = b'\t';
 /// Ctrl-c, ctrl-d, ctrl-z and ctrl-\.
 const ENDING_KEYS: [u8; 4] = [0x03, 0x04, 0x1a, 0x1c];
 
@@ -18,6 +19,7 @@ impl Session {
         let written = self.screen(terminal).map(Terminal::written);
         let was_full_screen = self.screen(terminal).is_some_and(Terminal::is_full_screen);
         let ends_line = bytes.iter().any(|byte| *byte == ENTER || ENDING_KEYS.contains(byte));
+        let completes = bytes == [TAB];
 
         self.submit(Input::Keys { terminal, bytes });
         self.advance(self.present());
@@ -25,8 +27,9 @@ impl Session {
             return;
         }
 
-        // The echo of a program in a container or on a node takes time to arrive.
-        if self.screen(terminal).is_some_and(|screen| screen.running().is_some()) {
+        // The echo of a program in a container or on a node takes time to arrive, and so do the
+        // names that a completion asks the API server for.
+        if completes || self.screen(terminal).is_some_and(|screen| screen.running().is_some()) {
             self.run_screen(terminal, PAUSED_KEY_TIME, &|screen| Some(screen.written()) != written);
         }
 

@@ -69,7 +69,9 @@ pub(super) fn take_key(ui: &mut Ui, key: &KeyEvent) -> bool {
         return true;
     }
 
-    let is_for_menu = key.code == KeyCode::Char('o') && key.modifiers.ctrl;
+    // nano saves with this key.
+    let is_in_program = ui.context(ui.stack.front().name()).is_beside_program();
+    let is_for_menu = key.code == KeyCode::Char('o') && key.modifiers.ctrl && !is_in_program;
     if is_for_menu {
         let is_open = ui.stack.front().name() == ScreenName::Menu;
         ui.execute(if is_open { UiCommand::Close } else { UiCommand::Class(ClassCommand::Menu) });

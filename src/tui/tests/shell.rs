@@ -37,7 +37,7 @@ fn sizes(app: &App) -> Vec<(u16, u16)> {
 #[test]
 fn an_empty_pane_says_what_it_is_and_pipes_work() {
     let mut app = shell();
-    expect(&mut app, "", &["This is bash", " esc close ", " f2 new tab ", " f4 whole screen "]);
+    expect(&mut app, "", &["This is bash", " esc close ", " f2 new tab ", " f4 whole screen"]);
 
     let shown = expect(&mut app, "'kubectl get nodes -o name | grep -c node-' enter", &["│3 "]);
     assert!(!shown.contains("This is bash"), "{shown}");

@@ -149,12 +149,12 @@ fn what_was_made_is_offered_again_behind_what_deletes_it() {
 
 #[test]
 fn a_small_screen_shows_the_story_above_the_editor_and_scrolls_it() {
-    let edits = "; 'vi tea.yaml' enter";
-    let top = seen(&format!("{edits} shift-up shift-up"), SMALL);
-    assert!(top.contains("Make a room") && top.contains("- name: A"), "{top}");
+    let edits = "; 'vi tea.yaml' enter shift-up shift-up";
+    let top = seen(edits, SMALL);
+    assert!(top.contains("○ there is a room for cake") && !top.contains("Make a room"), "{top}");
 
-    let end = seen(&format!("{edits} shift-up shift-down shift-down"), SMALL);
-    assert!(!end.contains("Make a room") && end.contains("- name: A"), "{end}");
+    let next = seen(&format!("{edits} shift-down"), SMALL);
+    assert!(next.contains("Make a room") && next.contains("- name: A"), "{next}");
 }
 
 #[test]

@@ -19,7 +19,9 @@ fn the_app_pauses_opens_the_attempt_again_and_rewinds() {
     };
 
     let mut app = started();
-    let screen = press(&mut app, &format!("enter wait:1s ; '{}' enter wait:15s", run_filler()));
+    // The variables are those of the container's shell.
+    let line = run_filler().replace('$', "\\$");
+    let screen = press(&mut app, &format!("enter wait:1s ; '{line}' enter wait:15s"));
     assert!(
         screen.contains("podlab's own limit is reached: 256 MiB of files and logs"),
         "{screen}"

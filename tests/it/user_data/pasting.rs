@@ -26,12 +26,13 @@ fn as_keys(text: &str) -> impl Iterator<Item = Event> {
 /// In quadratic time this would take hours.
 #[test]
 fn a_megabyte_can_be_pasted_into_every_line_of_input() {
-    let text = format!("{}the-end", "x".repeat(1 << 20));
+    // The shell's line holds a million characters.
+    let text = format!("{}the-end", "x".repeat(999_990));
     let mut app = in_lesson("");
     for opening in [":", ": 'pods' enter /", "x", ";"] {
         press(&mut app, opening);
         app.on(Event::Paste(text.clone()));
-        let screen = press(&mut app, "backspace 'D'");
+        let screen = press(&mut app, "backspace 'D'").replace("┃\n│", "").replace("│\n│", "");
         assert!(opening == "x" || screen.contains("xthe-enD"), "{opening}\n{screen}");
         press(&mut app, "enter wait:50ms");
     }
