@@ -10,6 +10,7 @@ use std::path::PathBuf;
 pub(crate) enum Judge {
     Kubectl,
     Helm,
+    Jq,
     /// The folder of `pg_ctl`.
     Postgres,
     /// The folder of the browser version. Its tests also start Node and Chromium.
@@ -24,6 +25,7 @@ impl Judge {
         match self {
             Self::Kubectl => named_by("KUBECTL").or_else(|| in_path("kubectl")),
             Self::Helm => named_by("HELM").or_else(|| in_path("helm")),
+            Self::Jq => named_by("JQ"),
             Self::Postgres => named_by("PODLAB_POSTGRES"),
             Self::Site => named_by("PODLAB_SITE"),
             Self::Dash => linux_shell("dash"),
@@ -37,6 +39,7 @@ impl Judge {
         match self {
             Self::Kubectl => "needs kubectl in PATH, or named by KUBECTL",
             Self::Helm => "needs helm in PATH, or named by HELM",
+            Self::Jq => "needs jq 1.7, named by JQ",
             Self::Postgres => "needs PODLAB_POSTGRES, the folder of pg_ctl",
             Self::Site => "needs `node web/build.mjs` and PODLAB_SITE=target/site",
             Self::Dash => "needs /usr/bin/dash on Linux",

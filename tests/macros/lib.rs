@@ -14,7 +14,7 @@ use judge::Judge;
 const GATE: &str = "PODLAB_GATE";
 
 /// The variables that decide what is ignored. The tests are compiled again when one changes.
-const VARIABLES: [&str; 5] = [GATE, "KUBECTL", "HELM", "PODLAB_POSTGRES", "PODLAB_SITE"];
+const VARIABLES: [&str; 6] = [GATE, "KUBECTL", "HELM", "JQ", "PODLAB_POSTGRES", "PODLAB_SITE"];
 
 /// `#[needs(kubectl, helm)]`: the test is ignored, with the reason, on a machine that lacks one of
 /// them. `gate` stands for the further seeds and sweeps that only `.ci/run` has the time for.
@@ -67,6 +67,7 @@ fn reason_to_ignore(need: &str) -> Option<&'static str> {
         "gate" => return Some("left to the gate, .ci/run"),
         "kubectl" => Judge::Kubectl,
         "helm" => Judge::Helm,
+        "jq" => Judge::Jq,
         "postgres" => Judge::Postgres,
         "site" => Judge::Site,
         "dash" => Judge::Dash,

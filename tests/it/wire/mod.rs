@@ -17,6 +17,8 @@ mod kubectl_parity;
 mod load;
 mod openapi;
 mod proxy;
+#[cfg(unix)]
+mod shell;
 mod socket;
 mod streams;
 mod terminal;

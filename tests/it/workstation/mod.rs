@@ -16,7 +16,7 @@ fn cluster() -> Cluster {
 /// What a script prints on both streams, followed by `[exit N]` unless it succeeds.
 #[must_use = "look at the output"]
 #[track_caller]
-fn sh(cluster: &mut Cluster, text: &str) -> String {
+pub(crate) fn sh(cluster: &mut Cluster, text: &str) -> String {
     let number = (1..).find(|number| cluster.workstation().script(*number).is_none()).unwrap();
     let script = ScriptInput { number, text: text.to_owned(), ..ScriptInput::default() };
     cluster.submit(Input::Script(script));
