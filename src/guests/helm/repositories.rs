@@ -8,10 +8,13 @@ use serde_json::json;
 
 use crate::chart::{Chart, File};
 use crate::encoding::{self, items_of, text_of};
-use crate::host::FetchError;
+use crate::host::{FetchError, Files, Host};
 use crate::index::{self, Index};
 
 pub(crate) const OWN_URL: &str = "https://charts.podlab.example";
+
+/// Each folder in this one is a chart that is published at [`OWN_URL`]. Scenarios put theirs here.
+const PUBLISHED: &str = "/srv/charts";
 
 /// Files of `assets/charts/`, by their path in it.
 macro_rules! assets {
@@ -55,12 +58,31 @@ struct Package {
 
 impl Package {
     fn new(files: Vec<File>) -> Result<Self, Failure> {
-        let chart = Chart::from_files(files)?;
+        Self::of(Chart::from_files(files)?)
+    }
+
+    fn of(chart: Chart) -> Result<Self, Failure> {
         Ok(Self { archive: chart.pack()?.into(), chart: Arc::new(chart) })
     }
 }
 
 impl Repositories {
+    /// With the charts that a machine publishes. What is no chart is left out, as by
+    /// `helm repo index`.
+    #[must_use]
+    pub fn with_charts_of(host: &dyn Host) -> Self {
+        let files = Files::new(host);
+        let mut repositories = Self::default();
+
+        for name in files.list(PUBLISHED).into_iter().flatten() {
+            let chart = Chart::load(&files, &format!("{PUBLISHED}/{name}"));
+            if let Ok(package) = chart.and_then(Package::of) {
+                repositories.added.entry(OWN_URL.to_owned()).or_default().push(package);
+            }
+        }
+        repositories
+    }
+
     /// Publishes a chart at `url`, which may be one of podlab's own addresses. `files` are paths
     /// such as `templates/pod.yaml` with their contents. The same version is replaced.
     pub fn add_chart(&mut self, url: &str, files: &[(&str, &[u8])]) -> Result<(), Failure> {

@@ -77,7 +77,7 @@ impl Host for Process<'_, '_, '_> {
     }
 
     fn fetch(&self, url: &str) -> Result<Arc<[u8]>, FetchError> {
-        Repositories::default().fetch(url)
+        Repositories::with_charts_of(self).fetch(url)
     }
 
     fn seed(&self) -> Seed {

@@ -1,6 +1,7 @@
 //! Scripts on the workstation, and what they print.
 
 mod basics;
+mod helm;
 mod ssh;
 
 use podlab::cluster::workstation::ScriptInput;
