@@ -30,3 +30,30 @@ fn a_copy_of_the_cluster_has_files_of_its_own() {
     assert_eq!(sh(&mut second, "echo two >> note; cat note"), "one\ntwo\n");
     assert_eq!(sh(&mut first, "cat note"), "one\n");
 }
+
+#[test]
+fn a_node_port_answers_and_a_cluster_address_says_why_it_does_not() {
+    let script = "
+        run web --image=nginx --port=80; expose pod web --type=NodePort
+        wait pod/web --for=condition=Ready; wait 2s
+        port=$(get service web -o jsonpath='{.spec.ports[0].nodePort}')
+        echo \"$(get node node-1 -o jsonpath='{.status.addresses[0].address}') shop.example\" >> /etc/hosts
+        curl -s shop.example:$port | grep '<title>'
+        ip=$(get service web -o jsonpath='{.spec.clusterIP}')
+        curl -sm 2 $ip 2>&1 | sed s/$ip/IP/; echo ${PIPESTATUS[0]}";
+    insta::assert_snapshot!(sh(&mut cluster(), script), @r"
+    pod/web created
+    service/web exposed
+    pod/web condition met
+    <title>Welcome to nginx!</title>
+    podlab: IP will not answer: it is the address of the Service web, which has no route from outside the cluster. Use kubectl port-forward -n default svc/web 8080:80, a NodePort, or ask from a Pod or a node.
+    28
+    ");
+}
+
+#[test]
+fn the_learner_gets_a_shell_after_deleting_everything() {
+    let mut cluster = cluster();
+    assert_eq!(sh(&mut cluster, "rm -rf /usr /root /bin"), "");
+    assert_eq!(sh(&mut cluster, "echo still here"), "still here\n");
+}
