@@ -11,6 +11,18 @@ pub fn apply_mode(mode: u16, change: &str) -> u16 {
     }
 }
 
+/// Whether `chmod` accepts it.
+#[must_use]
+pub fn is_mode(change: &str) -> bool {
+    if change.starts_with(|c: char| c.is_ascii_digit()) {
+        return u16::from_str_radix(change, 8).is_ok_and(|bits| bits <= 0o7777);
+    }
+    change.split(',').all(|clause| {
+        let actions = clause.trim_start_matches(['u', 'g', 'o', 'a']);
+        actions.starts_with(['+', '-', '=']) && actions.chars().all(|c| "+-=rwxXstugo".contains(c))
+    })
+}
+
 fn apply_symbolic_mode(mode: u16, change: &str) -> u16 {
     let Some(at) = change.find(['+', '-', '=']) else { return mode };
     let who = &change[..at];

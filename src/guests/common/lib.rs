@@ -8,6 +8,7 @@ pub mod escape;
 pub mod file_mode;
 pub mod format;
 pub mod glob;
+pub mod gzip;
 pub mod json;
 pub mod long_poll;
 pub mod pattern;

@@ -1,6 +1,6 @@
 //! The stub resolver: `/etc/hosts`, the search list, `ndots`, retries (resolv.conf(5)).
 
-use std::net::IpAddr;
+use std::net::{IpAddr, Ipv4Addr};
 
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::cri::{
@@ -12,6 +12,9 @@ use podlab_machine::kernel::process::HostPid;
 
 /// How long `dig` and `nslookup` wait for an answer. Source: BIND, `dighost.c`.
 const TIMEOUT: SimDuration = SimDuration::from_secs(5);
+
+/// Where Debian and Ubuntu put a machine's own name in `/etc/hosts`.
+const OWN_NAME_ADDRESS: IpAddr = IpAddr::V4(Ipv4Addr::new(127, 0, 1, 1));
 
 /// A DNS lookup in progress.
 #[derive(Clone, Debug)]
@@ -174,14 +177,42 @@ pub fn resolve_locally(name: &str, kernel: &mut Kernel<'_>) -> Option<IpAddr> {
         return Some(address);
     }
 
-    let Node::File(file) = kernel.sandbox.fill_pod_files().get(&["etc", "hosts"])? else {
-        return None;
+    let address = hosts_entries(kernel).into_iter().find(|entry| entry.has_name(name))?.address;
+    // Only at its real address does a simulated machine reach its own NodePorts and host ports.
+    let is_own = address == OWN_NAME_ADDRESS && kernel.sandbox.is_login();
+    kernel.sandbox.config.ip.filter(|_| is_own).or(Some(address))
+}
+
+/// A line of `/etc/hosts`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct HostsEntry {
+    pub address: IpAddr,
+    /// The canonical name, and then its aliases.
+    pub names: Vec<String>,
+}
+
+impl HostsEntry {
+    #[must_use]
+    pub fn has_name(&self, name: &str) -> bool {
+        self.names.iter().any(|own| own.eq_ignore_ascii_case(name))
+    }
+}
+
+/// The `/etc/hosts` of the Pod, or for somebody who is logged in, that of the machine.
+pub fn hosts_entries(kernel: &mut Kernel<'_>) -> Vec<HostsEntry> {
+    let files = if kernel.sandbox.is_login() {
+        &kernel.shared.host
+    } else {
+        kernel.sandbox.fill_pod_files()
     };
+    let Some(Node::File(file)) = files.get(&["etc", "hosts"]) else { return Vec::new() };
+
     let text = file.bytes();
     let text = String::from_utf8_lossy(&text);
-    text.lines().filter(|line| !line.starts_with('#')).find_map(|line| {
-        let mut words = line.split_whitespace();
+    let entries = text.lines().filter_map(|line| {
+        let mut words = line.split('#').next()?.split_whitespace();
         let address = words.next()?.parse().ok()?;
-        words.any(|word| word == name).then_some(address)
-    })
+        Some(HostsEntry { address, names: words.map(str::to_owned).collect() })
+    });
+    entries.collect()
 }

@@ -1,5 +1,6 @@
 //! `pwd`, `basename`, `dirname`, `which`.
 
+use crate::usage::{CommandLine, fail_usage};
 use podlab_machine::fs::path;
 use podlab_machine::guest::Context;
 
@@ -9,26 +10,39 @@ pub fn pwd(context: &mut Context<'_, '_>) -> i32 {
     0
 }
 
-/// `basename path [suffix]`
+/// `basename path [suffix]`, `basename -a [-s suffix] path…`
 pub fn basename(context: &mut Context<'_, '_>) -> i32 {
-    let (_, operands) = context.options();
-    let Some(file) = operands.first() else { return 1 };
-    let name = path::base_name(file);
-    let name = operands.get(1).and_then(|suffix| name.strip_suffix(suffix)).unwrap_or(name);
-    context.print_line(name);
+    let line = CommandLine::of(context);
+    let (files, suffix) = match &line.operands[..] {
+        [] => return fail_usage("missing operand", context),
+        all if !line.options.is_empty() => (all, line.value("-s")),
+        [_, _, extra, ..] => return fail_usage(&format!("extra operand '{extra}'"), context),
+        all => (&all[..1], all.get(1).map(String::as_str)),
+    };
+
+    for file in files {
+        let name = path::base_name(file);
+        let stem = suffix.and_then(|suffix| name.strip_suffix(suffix));
+        context.print_line(stem.filter(|stem| !stem.is_empty()).unwrap_or(name));
+    }
     0
 }
 
-/// `dirname path`
+/// `dirname path…`
 pub fn dirname(context: &mut Context<'_, '_>) -> i32 {
     let (_, operands) = context.options();
-    let Some(file) = operands.first() else { return 1 };
-    let directory = match file.trim_end_matches('/').rsplit_once('/') {
-        Some(("", _)) => "/",
-        Some((directory, _)) => directory,
-        None => ".",
-    };
-    context.print_line(directory);
+    if operands.is_empty() {
+        return fail_usage("missing operand", context);
+    }
+
+    for file in operands {
+        context.print_line(match file.trim_end_matches('/').rsplit_once('/') {
+            Some(("", _)) => "/",
+            Some((directory, _)) => directory,
+            None if file.starts_with('/') => "/",
+            None => ".",
+        });
+    }
     0
 }
 

@@ -1,6 +1,7 @@
 //! `cp` and `mv`.
 
 use super::files::destination;
+use crate::usage::{CommandLine, fail_usage};
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Errno, Node, View, path};
 use podlab_machine::guest::Context;
@@ -17,17 +18,32 @@ pub fn mv(context: &mut Context<'_, '_>) -> i32 {
 }
 
 fn transfer_all(context: &mut Context<'_, '_>, is_move: bool) -> i32 {
-    let (letters, operands) = context.options();
-    let Some((target, sources)) = operands.split_last().filter(|(_, sources)| !sources.is_empty())
-    else {
-        context.print_error("missing file operand");
-        return 1;
+    let line = CommandLine::of(context);
+    let (sources, target) = match (&line.operands[..], line.value("-t")) {
+        ([], _) => return fail_usage("missing file operand", context),
+        (all, Some(directory)) => (all, directory),
+        ([only], None) => {
+            return fail_usage(
+                &format!("missing destination file operand after '{only}'"),
+                context,
+            );
+        }
+        ([sources @ .., target], None) => (sources, target.as_str()),
     };
-    let is_recursive = is_move || letters.contains(['r', 'R', 'a']);
+
+    // Several files would overwrite each other.
+    if sources.len() > 1 || line.has("-t") {
+        let directory = context.path(target);
+        if let Err(error) = context.view().and_then(|view| view.list(&directory)) {
+            context.print_error(&format!("target '{target}': {error}"));
+            return 1;
+        }
+    }
+
     let mut status = 0;
     for source in sources {
-        match transfer(context, source, target, is_move, is_recursive) {
-            Ok(name) if letters.contains('v') => {
+        match transfer(context, source, target, is_move, &line) {
+            Ok(Some(name)) if line.has("-v") => {
                 let verb = if is_move && context.flavour == Flavour::Gnu { "renamed " } else { "" };
                 context.print_line(&format!("{verb}'{source}' -> '{name}'"));
             }
@@ -41,14 +57,15 @@ fn transfer_all(context: &mut Context<'_, '_>, is_move: bool) -> i32 {
     status
 }
 
-/// Copies or moves one source and returns its new name. The error is the message to print.
+/// Copies or moves one source and returns its new name, unless it is left alone. The error is the message to print.
 fn transfer(
     context: &mut Context<'_, '_>,
     source: &str,
     target: &str,
     is_move: bool,
-    is_recursive: bool,
-) -> Result<String, String> {
+    line: &CommandLine,
+) -> Result<Option<String>, String> {
+    let is_recursive = is_move || line.has("-r") || line.has("-a");
     let is_gnu = context.flavour == Flavour::Gnu;
     let from = context.path(source);
     let found = if source.is_empty() { Err(Errno::NotFound) } else { node_at(context, &from) };
@@ -64,7 +81,8 @@ fn transfer(
         return Err(format!("{why}omitting directory '{source}'"));
     }
 
-    let to = destination(context, source, target);
+    let to =
+        if line.has("-T") { context.path(target) } else { destination(context, source, target) };
     let is_inside = to != context.path(target);
     let name = if is_inside {
         format!("{}/{}", target.trim_end_matches('/'), path::base_name(source))
@@ -75,7 +93,7 @@ fn transfer(
     if from == to {
         // rename(2) onto itself succeeds, and busybox's mv makes no check of its own.
         return if is_move && !is_gnu {
-            Ok(name)
+            Ok(Some(name))
         } else {
             Err(format!("'{source}' and '{name}' are the same file"))
         };
@@ -89,13 +107,21 @@ fn transfer(
         });
     }
 
+    if let Some(given) = line.last_of(&["-n", "-i"])
+        && context.view().is_ok_and(|view| view.find(&to).is_ok())
+    {
+        let refusal =
+            format!("'{name}' exists; podlab does not ask, so leave out -i to replace it");
+        return if given.key == "-n" { Ok(None) } else { Err(refusal) };
+    }
+
     let placed = context.view().and_then(|mut view| {
         if is_move { view.put_node(&to, node) } else { copy(&mut view, &to, node) }
     });
     let moved = placed
         .and_then(|()| if is_move { context.view()?.remove(&from).map(drop) } else { Ok(()) });
 
-    moved.map(|()| name.clone()).map_err(|error| match (is_gnu, is_move) {
+    moved.map(|()| Some(name.clone())).map_err(|error| match (is_gnu, is_move) {
         (true, true) => format!("cannot move '{source}' to '{name}': {error}"),
         (true, false) => format!("cannot create regular file '{name}': {error}"),
         (false, _) => format!("can't create '{name}': {error}"),

@@ -1,11 +1,12 @@
 //! Making and removing files: `mkdir`, `rmdir`, `rm`, `touch`, `ln`, `mktemp`.
 
-use podlab_guest_common::file_mode::apply_mode;
+use crate::ls::child_path;
+use crate::usage::{CommandLine, fail_usage};
+use podlab_guest_common::file_mode::{apply_mode, is_mode};
 use podlab_machine::fs::view::NodeRef;
-use podlab_machine::fs::{Errno, path};
+use podlab_machine::fs::{Errno, Node, path};
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
-use podlab_machine::options::Arguments;
 
 /// Applies an action to every operand and reports each failure. The status is 1 if any failed.
 fn for_each_operand(
@@ -25,11 +26,16 @@ fn for_each_path(
     (busybox, gnu): (&str, &str),
     mut action: impl FnMut(&mut Context<'_, '_>, &str) -> Result<(), Errno>,
 ) -> i32 {
+    if operands.is_empty() {
+        let what = if context.name() == "touch" { "file operand" } else { "operand" };
+        return fail_usage(&format!("missing {what}"), context);
+    }
+
     let mut status = 0;
     for operand in operands {
-        let file = context.path(operand);
         // An empty operand would otherwise resolve to the working directory.
-        let result = if operand.is_empty() { Err(Errno::NotFound) } else { action(context, &file) };
+        let result =
+            if operand.is_empty() { Err(Errno::NotFound) } else { action(context, operand) };
         if let Err(error) = result {
             let template = if context.flavour == Flavour::Busybox { busybox } else { gnu };
             context.print_error(&format!("{}: {error}", template.replace("{}", operand)));
@@ -39,81 +45,140 @@ fn for_each_path(
     status
 }
 
-/// `mkdir [-p] [-m mode] path…`
+/// `mkdir [-pv] [-m mode] path…`
 pub fn mkdir(context: &mut Context<'_, '_>) -> i32 {
-    let arguments = Arguments::parse(&context.argv[1..], "m");
-    let makes_parents = arguments.letters.contains('p');
-    let mode = arguments.value('m').map(|text| apply_mode(0o777, &text));
-    let operands: Vec<&str> = arguments.operands.iter().map(String::as_str).collect();
+    let line = CommandLine::of(context);
+    if let Some(text) = line.value("-m").filter(|text| !is_mode(text)) {
+        context.print_error(&format!("invalid mode '{text}'"));
+        return 1;
+    }
+    let mode = line.value("-m").map(|text| apply_mode(0o777, text));
+    let operands: Vec<&str> = line.operands.iter().map(String::as_str).collect();
 
     // busybox's wording, then GNU's.
     let templates = ("can't create directory '{}'", "cannot create directory '{}'");
-    for_each_path(&operands, context, templates, |context, file| {
-        let mut view = context.view()?;
-        if !makes_parents {
-            view.make_directory(file, 0o777)?;
-            // An explicit mode overrides the umask.
-            return mode.map_or(Ok(()), |mode| view.set_meta(file, |meta| meta.mode = mode));
-        }
+    for_each_path(&operands, context, templates, |context, name| {
+        let file = context.path(name);
+        let made = if line.has("-p") {
+            make_directories(name, context)?
+        } else {
+            context.view()?.make_directory(&file, 0o777)?;
+            vec![name]
+        };
 
-        let parts = path::parts("/", file);
-        for length in 1..=parts.len() {
-            let directory = format!("/{}", parts[..length].join("/"));
-            match view.find(&directory) {
-                Ok(NodeRef::Directory(_)) => {}
-                Ok(_) => return Err(Errno::Exists),
-                Err(_) => {
-                    view.make_directory(&directory, 0o777)?;
-                    if let Some(mode) = mode.filter(|_| length == parts.len()) {
-                        view.set_meta(&directory, |meta| meta.mode = mode)?;
-                    }
-                }
-            }
+        // An explicit mode overrides the umask.
+        if let Some(mode) = mode.filter(|_| !made.is_empty()) {
+            context.view()?.set_meta(&file, |meta| meta.mode = mode)?;
+        }
+        for name in made.iter().filter(|_| line.has("-v")) {
+            context.print_line(&match context.flavour {
+                Flavour::Gnu => format!("mkdir: created directory '{name}'"),
+                Flavour::Busybox => format!("created directory: '{name}'"),
+            });
         }
         Ok(())
     })
 }
 
+/// Makes a directory and those above it, and returns the names of those that were missing.
+pub(crate) fn make_directories<'n>(
+    name: &'n str,
+    context: &mut Context<'_, '_>,
+) -> Result<Vec<&'n str>, Errno> {
+    let cwd = context.cwd();
+    let mut view = context.view()?;
+    let ends = name.match_indices('/').map(|(end, _)| end).chain([name.len()]);
+
+    let mut made = Vec::new();
+    for above in ends.filter(|end| *end > 0).map(|end| &name[..end]) {
+        let directory = path::absolute(&cwd, above);
+        match view.find(&directory) {
+            Ok(NodeRef::Directory(_)) => {}
+            Ok(_) => return Err(Errno::Exists),
+            Err(_) => {
+                view.make_directory(&directory, 0o777)?;
+                made.push(above);
+            }
+        }
+    }
+    Ok(made)
+}
+
 /// `rmdir path…`
 pub fn rmdir(context: &mut Context<'_, '_>) -> i32 {
-    for_each_operand(context, "'{}'", "failed to remove '{}'", |context, file| {
+    for_each_operand(context, "'{}'", "failed to remove '{}'", |context, name| {
+        let file = context.path(name);
         let mut view = context.view()?;
-        match view.find(file)? {
-            NodeRef::Directory(_) if !view.list(file)?.is_empty() => Err(Errno::NotEmpty),
-            NodeRef::Directory(_) => view.remove(file).map(|_| ()),
+        match view.find(&file)? {
+            NodeRef::Directory(_) if !view.list(&file)?.is_empty() => Err(Errno::NotEmpty),
+            NodeRef::Directory(_) => view.remove(&file).map(|_| ()),
             _ => Err(Errno::NotDirectory),
         }
     })
 }
 
-/// `rm [-r] [-f] path…`
+/// `rm [-dfrv] path…`
 pub fn rm(context: &mut Context<'_, '_>) -> i32 {
     let (letters, mut operands) = context.options();
     let is_recursive = letters.contains(['r', 'R']);
     let is_forced = letters.contains('f');
     // `rm -f ""` succeeds, as it does for any missing file.
     operands.retain(|operand| !is_forced || !operand.is_empty());
-    for_each_path(
-        &operands,
-        context,
-        ("can't remove '{}'", "cannot remove '{}'"),
-        |context, file| {
-            let mut view = context.view()?;
-            let place = view.resolve_link(file)?;
-            match view.node_at(&place) {
-                Some(NodeRef::Directory(_)) if !is_recursive => Err(Errno::IsDirectory),
-                Some(_) => view.remove(file).map(|_| ()),
-                None if is_forced => Ok(()),
-                None => Err(Errno::NotFound),
+    if is_forced && operands.is_empty() {
+        return 0;
+    }
+
+    let templates = ("can't remove '{}'", "cannot remove '{}'");
+    for_each_path(&operands, context, templates, |context, name| {
+        let file = context.path(name);
+        let mut view = context.view()?;
+        let place = view.resolve_link(&file)?;
+        let removed = match view.node_at(&place) {
+            Some(NodeRef::Directory(directory)) if !is_recursive => {
+                match (letters.contains('d'), directory.is_empty()) {
+                    (false, _) => return Err(Errno::IsDirectory),
+                    (true, false) => return Err(Errno::NotEmpty),
+                    (true, true) => view.remove(&file)?,
+                }
             }
-        },
-    )
+            Some(_) => view.remove(&file)?,
+            None if is_forced => return Ok(()),
+            None => return Err(Errno::NotFound),
+        };
+
+        if letters.contains('v') {
+            print_removed(name, &removed, context);
+        }
+        Ok(())
+    })
 }
 
-/// `touch path…`
+/// Names what was in a directory before the directory itself.
+fn print_removed(name: &str, node: &Node, context: &mut Context<'_, '_>) {
+    let mut lines = Vec::new();
+    let mut pending = vec![(name.to_owned(), node)];
+    while let Some((name, node)) = pending.pop() {
+        let Node::Directory(directory) = node else {
+            lines.push(format!("removed '{name}'"));
+            continue;
+        };
+        let colon = if context.flavour == Flavour::Busybox { ":" } else { "" };
+        lines.push(format!("removed directory{colon} '{name}'"));
+        pending.extend(directory.iter().map(|(inner, node)| (child_path(&name, inner), node)));
+    }
+
+    for line in lines.iter().rev() {
+        context.print_line(line);
+    }
+}
+
+/// `touch [-c] path…`
 pub fn touch(context: &mut Context<'_, '_>) -> i32 {
-    for_each_operand(context, "{}", "cannot touch '{}'", |context, file| {
-        context.view()?.touch(file)
+    let (letters, _) = context.options();
+    for_each_operand(context, "{}", "cannot touch '{}'", |context, name| {
+        let file = context.path(name);
+        let mut view = context.view()?;
+        if letters.contains('c') && view.find(&file).is_err() { Ok(()) } else { view.touch(&file) }
     })
 }
 
@@ -128,13 +193,24 @@ pub(super) fn destination(context: &mut Context<'_, '_>, source: &str, target: &
 /// `ln -s target name`; hard links are not modelled.
 pub fn ln(context: &mut Context<'_, '_>) -> i32 {
     let (letters, operands) = context.options();
-    let [target, name] = operands.as_slice() else { return 1 };
+    let (target, name) = match operands[..] {
+        [] => return fail_usage("missing file operand", context),
+        [target] => (target, "."),
+        [target, name] => (target, name),
+        _ => return fail_usage("podlab makes one link at a time", context),
+    };
     if !letters.contains('s') {
         context.print_error("podlab models symbolic links only (ln -s)");
         return 1;
     }
 
-    let file = destination(context, target, name);
+    let own = context.path(name);
+    let is_link = context.view().is_ok_and(|view| {
+        view.resolve_link(&own)
+            .is_ok_and(|place| matches!(view.node_at(&place), Some(NodeRef::Link(_))))
+    });
+    let file =
+        if is_link && letters.contains('n') { own } else { destination(context, target, name) };
     let result = context.view().and_then(|mut view| {
         if letters.contains('f')
             && view.resolve_link(&file).is_ok_and(|place| view.node_at(&place).is_some())
@@ -145,7 +221,12 @@ pub fn ln(context: &mut Context<'_, '_>) -> i32 {
     });
 
     match result {
-        Ok(()) => 0,
+        Ok(()) => {
+            if letters.contains('v') {
+                context.print_line(&format!("'{name}' -> '{target}'"));
+            }
+            0
+        }
         Err(error) => {
             context.print_error(&match context.flavour {
                 Flavour::Gnu => format!("failed to create symbolic link '{name}': {error}"),
@@ -156,23 +237,7 @@ pub fn ln(context: &mut Context<'_, '_>) -> i32 {
     }
 }
 
-/// `mktemp [-d]`
+/// `mktemp [-d] [-p directory] [template]`
 pub fn mktemp(context: &mut Context<'_, '_>) -> i32 {
-    let (letters, _) = context.options();
-    let number = context.kernel.shared.allocate_id();
-    let file = format!("/tmp/tmp.{:06}", number % 1_000_000);
-    let result = context.view().and_then(|mut view| {
-        if letters.contains('d') { view.make_directory(&file, 0o700) } else { view.touch(&file) }
-    });
-
-    match result {
-        Ok(()) => {
-            context.print_line(&file);
-            0
-        }
-        Err(error) => {
-            context.print_error(&format!("{file}: {error}"));
-            1
-        }
-    }
+    crate::utilities::random::mktemp(context)
 }

@@ -7,9 +7,18 @@ use super::interface::{Interface, in_subnet, interfaces};
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
 
+/// podlab has only IPv4, and colours are for terminals that ask for them.
+const OPTIONS: [&str; 5] = ["-4", "-br", "-brief", "-c", "-color"];
+
 /// `ip [-4] [-br] addr|link|route`
 pub fn ip(context: &mut Context<'_, '_>) -> i32 {
     let (letters, operands) = context.options();
+    let mut options = context.argv[1..].iter().filter(|arg| arg.starts_with('-'));
+    if let Some(option) = options.find(|arg| !OPTIONS.contains(&arg.as_str())) {
+        context.print_error(&format!("podlab does not model the option {option}"));
+        return 1;
+    }
+
     let object = operands.first().copied().unwrap_or("help");
     if let Some(&("add" | "del" | "delete" | "set" | "replace" | "flush")) = operands.get(1) {
         if context.kernel.is_capable(context.host, "NET_ADMIN") {

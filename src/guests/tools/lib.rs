@@ -1,8 +1,7 @@
 //! Unix tools, each as a small function or a small state machine over virtual time.
 //!
-//! Messages are those of busybox 1.36 or GNU, depending on the image. **Not modelled.** Options
-//! that a tool's file does not name are ignored if they have no visible effect, and rejected
-//! otherwise.
+//! Messages are those of busybox 1.36 or GNU, depending on the image. `assets/tools.txt` lists the
+//! options of each tool; any other is refused, or named as not modelled.
 
 pub mod allocate;
 mod awk;
@@ -10,6 +9,7 @@ pub mod basics;
 mod compat;
 pub mod copy_move;
 pub mod date;
+mod date_input;
 pub mod du;
 mod endless;
 pub mod expr;
@@ -19,10 +19,12 @@ mod interface;
 pub mod ip;
 mod job;
 pub mod ls;
+mod ls_layout;
 pub mod memory;
 pub mod mounts;
 pub mod net;
 pub mod netstat;
+mod perl_regex;
 pub mod permissions;
 mod posix_regex;
 pub mod ps;
@@ -34,7 +36,11 @@ pub mod sysctl;
 pub mod system_info;
 mod table;
 pub mod tar;
+mod terminal;
 mod text_tools;
+mod usage;
+mod utilities;
+mod whole_input;
 
 #[cfg(fuzzing)]
 pub use awk::compile_program as compile_awk;

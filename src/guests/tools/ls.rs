@@ -1,11 +1,12 @@
 //! `ls`.
 //!
-//! **Not modelled.** Columns and colours on a terminal: names are printed one per line, as to a
-//! pipe.
+//! **Not modelled.** `LS_COLORS`: colours are the defaults for directories, links and programs.
 
 use std::cmp::Reverse;
 
 use super::memory::human_size;
+use crate::ls_layout::Layout;
+use crate::usage::{CommandLine, fail_usage};
 use podlab_engine::Sort;
 use podlab_guest_common::users::{NamesById, group_names, user_names};
 use podlab_machine::fs::view::NodeRef;
@@ -38,14 +39,23 @@ impl FileInfo {
 /// The options of a listing.
 struct Listing {
     letters: String,
+    layout: Layout,
     flavour: Flavour,
     users: NamesById,
     groups: NamesById,
 }
 
-/// `ls [-aAdhlLnrRStU1] path…`
+/// `ls [-aACdFhlLnprRStU1] path…`
 pub fn ls(context: &mut Context<'_, '_>) -> i32 {
-    let (letters, operands) = context.options();
+    let line = CommandLine::of(context);
+    let layout = match Layout::new(&line, context) {
+        Ok(layout) => layout,
+        Err(text) => return fail_usage(&text, context),
+    };
+    let letters: String =
+        line.options.iter().filter_map(|given| given.key.chars().nth(1)).collect();
+    let operands: Vec<&str> = line.operands.iter().map(String::as_str).collect();
+
     let container =
         context.kernel.sandbox.processes.get(&context.host).and_then(|process| process.container);
     let (users, groups) =
@@ -55,7 +65,7 @@ pub fn ls(context: &mut Context<'_, '_>) -> i32 {
             }
             None => Default::default(),
         };
-    let listing = Listing { letters, flavour: context.flavour, users, groups };
+    let listing = Listing { letters, layout, flavour: context.flavour, users, groups };
 
     let operands = if operands.is_empty() { vec!["."] } else { operands };
     let is_one_of_many = operands.len() > 1;
@@ -85,11 +95,22 @@ pub fn ls(context: &mut Context<'_, '_>) -> i32 {
         }
     }
 
-    let has_title = is_one_of_many || listing.has('R');
-    let mut is_first = files.is_empty();
     listing.sort(&mut files);
     context.print(&listing.format_rows(&files));
+    let has_title = is_one_of_many || listing.has('R');
+    status.max(list_directories(directories, has_title, files.is_empty(), &listing, context))
+}
 
+/// Takes the path and the name of each, and returns the exit code. `is_first` says that nothing has
+/// been printed yet.
+fn list_directories(
+    mut directories: Vec<(String, String)>,
+    has_title: bool,
+    mut is_first: bool,
+    listing: &Listing,
+    context: &mut Context<'_, '_>,
+) -> i32 {
+    let mut status = 0;
     // A stack, so the order is reversed; with `-R` what lies below is listed next.
     directories.stable_sort_by(|one, other| other.1.cmp(&one.1));
     while let Some((full, name)) = directories.pop() {
@@ -206,7 +227,7 @@ impl Listing {
 
     fn format_rows(&self, rows: &[FileInfo]) -> String {
         if !self.has('l') && !self.has('n') {
-            return rows.iter().map(|row| format!("{}\n", row.name)).collect();
+            return self.layout.arrange(rows);
         }
 
         let cells: Vec<[String; 3]> = rows
@@ -238,7 +259,7 @@ impl Listing {
         let line = |(row, [user, group, size]): (&FileInfo, &[String; 3])| {
             let bits = format_mode(row);
             let time = format_mtime(row);
-            let name = &row.name;
+            let name = self.layout.label(row, true).text;
             let target = &row.target;
             format!(
                 "{bits} {links} {user:<users$} {group:<groups$} {size:>sizes$} {time} {name}{target}\n"

@@ -1,29 +1,43 @@
 //! `chmod` and `chown`: file modes and ownership.
 
-use podlab_guest_common::file_mode::apply_mode;
+use crate::usage::{CommandLine, fail_usage};
+use podlab_guest_common::file_mode::{apply_mode, is_mode};
 use podlab_machine::fs::tree::Meta;
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Errno, View};
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
 
-/// Option letters. Any other letter after a dash is a mode, like `-x`.
-const OPTIONS: &str = "RcfhvHLP";
-
 /// `chmod [-R] mode path…`: octal, or `+x` and the like.
 pub fn chmod(context: &mut Context<'_, '_>) -> i32 {
-    let (is_recursive, args) = parse_args(context);
-    let Some((mode, files)) = args.split_first() else { return 1 };
+    let line = CommandLine::of(context);
+    let [mode, files @ ..] = &line.operands[..] else {
+        return fail_usage("missing operand", context);
+    };
+    if files.is_empty() {
+        return fail_usage(&format!("missing operand after '{mode}'"), context);
+    }
+    if !is_mode(mode) {
+        let colon = if context.flavour == Flavour::Gnu { ":" } else { "" };
+        return fail_usage(&format!("invalid mode{colon} '{mode}'"), context);
+    }
+
     let change = |meta: &mut Meta| meta.mode = apply_mode(meta.mode, mode);
-    change_each(context, files, is_recursive, "permissions", &|view, file| {
+    change_each(context, files, line.has("-R"), "permissions", &|view, file| {
         view.set_meta(file, change)
     })
 }
 
 /// `chown [-R] user[:group] path…`, by number or by name.
 pub fn chown(context: &mut Context<'_, '_>) -> i32 {
-    let (is_recursive, args) = parse_args(context);
-    let Some((owner, files)) = args.split_first() else { return 1 };
+    let line = CommandLine::of(context);
+    let [owner, files @ ..] = &line.operands[..] else {
+        return fail_usage("missing operand", context);
+    };
+    if files.is_empty() {
+        return fail_usage(&format!("missing operand after '{owner}'"), context);
+    }
+
     let (user, group) = match parse_owner(context, owner) {
         Ok(found) => found,
         Err(text) => {
@@ -31,14 +45,14 @@ pub fn chown(context: &mut Context<'_, '_>) -> i32 {
             return 1;
         }
     };
-    change_each(context, files, is_recursive, "ownership", &|view, file| {
+    change_each(context, files, line.has("-R"), "ownership", &|view, file| {
         view.set_owner(file, user, group)
     })
 }
 
 /// Resolves `user:group` to a UID and GID in this container; `user:` selects the user's primary
 /// group.
-fn parse_owner(
+pub(crate) fn parse_owner(
     context: &mut Context<'_, '_>,
     owner: &str,
 ) -> Result<(Option<u32>, Option<u32>), String> {
@@ -87,16 +101,9 @@ fn lookup_id(text: &str, name: &str, field: usize) -> Result<Option<u32>, ()> {
     found.or_else(|| name.parse().ok()).map(Some).ok_or(())
 }
 
-/// Returns whether `-R` is given, and the operands.
-fn parse_args<'a>(context: &Context<'a, '_>) -> (bool, Vec<&'a String>) {
-    let (options, args): (Vec<_>, Vec<_>) =
-        context.argv[1..].iter().partition(|arg| is_option(arg));
-    (options.iter().any(|option| option.contains('R') || *option == "--recursive"), args)
-}
-
 fn change_each(
     context: &mut Context<'_, '_>,
-    operands: &[&String],
+    operands: &[String],
     is_recursive: bool,
     what: &str,
     change: &dyn Fn(&mut View<'_>, &str) -> Result<(), Errno>,
@@ -147,11 +154,4 @@ fn walk(view: &View<'_>, path: &str) -> Vec<String> {
 fn read_or_empty(context: &mut Context<'_, '_>, file: &str) -> String {
     let bytes = context.view().ok().and_then(|view| view.read(file).ok()).unwrap_or_default();
     String::from_utf8_lossy(&bytes).into_owned()
-}
-
-/// A mode such as `-x` starts with a dash too, so only known letters make an option.
-fn is_option(arg: &str) -> bool {
-    arg.strip_prefix('-').is_some_and(|letters| {
-        letters == "-recursive" || letters.chars().all(|letter| OPTIONS.contains(letter))
-    })
 }

@@ -1,5 +1,6 @@
 //! `ps`, `pidof`, `pgrep` and `pkill`: the processes of the namespace.
 
+use crate::usage::CommandLine;
 use podlab_engine::Sort;
 use podlab_guest_common::users::user_names;
 use podlab_machine::cri::SignalSender;
@@ -112,8 +113,11 @@ fn daemon_row(daemon: Daemon) -> ProcessRow {
 /// `ps`: every process of the namespace, as busybox shows them, or as procps does with `-ef`, `aux`
 /// and `-o`.
 pub fn ps(context: &mut Context<'_, '_>) -> i32 {
-    let rows = process_rows(context.host, context.kernel);
-    let arguments = Arguments::parse(&context.argv[1..], "o");
+    let line = CommandLine::of(context);
+    let mut rows = process_rows(context.host, context.kernel);
+    rows.retain(|row| is_selected(row, &line));
+
+    let arguments = Arguments::parse(&context.argv[1..], "opC");
     let columns: Vec<String> = arguments
         .values
         .iter()
@@ -122,7 +126,11 @@ pub fn ps(context: &mut Context<'_, '_>) -> i32 {
         .collect();
     let has = |letter| arguments.letters.contains(letter);
     // BSD options have no dash, so `aux` arrives as an operand.
-    let is_bsd = arguments.operands.iter().any(|arg| arg.contains('u'));
+    let is_bsd = has('u') || arguments.operands.iter().any(|arg| arg.contains('u'));
+    if has('u') && !arguments.operands.is_empty() {
+        context.print_error("podlab does not model selecting by user");
+        return 1;
+    }
 
     let text = if !columns.is_empty() {
         format_columns(&rows, &columns, context.flavour == Flavour::Busybox)
@@ -145,8 +153,18 @@ pub fn ps(context: &mut Context<'_, '_>) -> i32 {
             + &rows.iter().map(default_line).collect::<String>()
     };
 
-    context.print(&text);
-    0
+    let body = text.split_once('\n').filter(|_| line.has("--no-headers"));
+    context.print(body.map_or(&text, |(_, body)| body));
+    i32::from(rows.is_empty())
+}
+
+/// `-p` and `-C`
+fn is_selected(row: &ProcessRow, line: &CommandLine) -> bool {
+    let pids = line.values("-p").join(",");
+    let names = line.values("-C").join(",");
+    (pids.is_empty() && names.is_empty())
+        || pids.split([',', ' ']).any(|pid| pid.parse() == Ok(row.pid))
+        || names.split([',', ' ']).any(|name| name == row.name)
 }
 
 /// Marks zombies as procps does.
@@ -364,6 +382,7 @@ pub fn pgrep(context: &mut Context<'_, '_>) -> i32 {
             Some((pid, cause)) if sends_signal => {
                 context.kernel.signal_any(row.host, signal, SignalSender::Process(pid), cause)
             }
+            _ if has('a') => context.print_line(&format!("{} {}", row.pid, row.command)),
             _ if has('l') => context.print_line(&format!("{} {}", row.pid, row.name)),
             _ => context.print_line(&row.pid.to_string()),
         }

@@ -1,34 +1,88 @@
 //! `readlink` and `realpath`: resolve symbolic links.
 
+use crate::usage::{CommandLine, fail_usage};
 use podlab_machine::fs::view::NodeRef;
+use podlab_machine::fs::{Errno, path};
 use podlab_machine::guest::Context;
 
-/// `readlink [-f] path`, `realpath path…`
+/// `readlink [-efmn] path…`, `realpath [-emqs] path…`
 pub fn readlink(context: &mut Context<'_, '_>) -> i32 {
-    let (letters, operands) = context.options();
-    let canonicalizes = context.name() == "realpath" || letters.contains(['f', 'e', 'm']);
-    let mut status = i32::from(operands.is_empty());
-    for operand in operands {
-        let file = context.path(operand);
-        let target = context.view().and_then(|view| {
-            if canonicalizes {
-                return view.canonical(&file).map(Some);
-            }
-            let place = view.resolve_link(&file)?;
-            Ok(match view.node_at(&place) {
-                Some(NodeRef::Link(target)) => Some(target.to_owned()),
-                _ => None,
-            })
-        });
+    let line = CommandLine::of(context);
+    if line.operands.is_empty() {
+        return fail_usage("missing operand", context);
+    }
+
+    let is_realpath = context.name() == "realpath";
+    let mut status = 0;
+    for operand in &line.operands {
+        let target = if is_realpath || line.last_of(&["-f", "-e", "-m"]).is_some() {
+            real_path(operand, &line, context)
+        } else {
+            link_target(operand, context)
+        };
+
         match target {
-            Ok(Some(target)) => context.print_line(&target),
-            Err(error) if context.name() == "realpath" => {
-                context.print_error(&format!("{operand}: {error}"));
+            Ok(target) if line.has("-n") => context.print(&target),
+            Ok(target) => context.print_line(&target),
+            Err(error) => {
+                // `readlink` fails without a word.
+                if is_realpath && !line.has("-q") {
+                    context.print_error(&format!("{operand}: {error}"));
+                }
                 status = 1;
             }
-            // `readlink` fails without a word.
-            _ => status = 1,
         }
     }
     status
+}
+
+fn link_target(name: &str, context: &mut Context<'_, '_>) -> Result<String, Errno> {
+    let file = context.path(name);
+    let view = context.view()?;
+    match view.node_at(&view.resolve_link(&file)?) {
+        Some(NodeRef::Link(target)) => Ok(target.to_owned()),
+        _ => Err(Errno::NotFound),
+    }
+}
+
+fn real_path(
+    name: &str,
+    line: &CommandLine,
+    context: &mut Context<'_, '_>,
+) -> Result<String, Errno> {
+    let file = canonical(name, line, context)?;
+    let Some(base) = line.value("--relative-to") else { return Ok(file) };
+
+    let base = path::parts("/", &canonical(base, line, context)?);
+    let file = path::parts("/", &file);
+    let shared = base.iter().zip(&file).take_while(|(one, other)| one == other).count();
+    let up = base[shared..].iter().map(|_| "..");
+    let parts: Vec<&str> = up.chain(file[shared..].iter().map(String::as_str)).collect();
+    Ok(if parts.is_empty() { ".".to_owned() } else { parts.join("/") })
+}
+
+fn canonical(
+    name: &str,
+    line: &CommandLine,
+    context: &mut Context<'_, '_>,
+) -> Result<String, Errno> {
+    let file = context.path(name);
+    let view = context.view()?;
+    if line.has("-e") {
+        view.find(&file)?;
+    }
+    if line.has("-s") {
+        return Ok(file);
+    }
+    if !line.has("-m") {
+        return view.canonical(&file);
+    }
+
+    // Links are followed as far as the path exists.
+    let mut resolved = "/".to_owned();
+    for part in path::parts("/", &file) {
+        let next = path::absolute(&resolved, &part);
+        resolved = view.canonical(&next).unwrap_or(next);
+    }
+    Ok(resolved)
 }

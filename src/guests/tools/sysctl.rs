@@ -1,26 +1,31 @@
 //! `sysctl`: reads kernel parameters, and in a privileged container sets them.
 //!
-//! **Not modelled.** Their effects. A parameter of the whole node changes only for the Pod that
-//! sets it.
+//! **Not modelled.** Their effects. A parameter of the whole node changes only for the Pod or the
+//! login that sets it.
 
 use std::sync::Arc;
 
+use crate::usage::CommandLine;
+use crate::whole_input::read_option_file;
 use podlab_machine::guest::Context;
 
-/// `sysctl [-anqw] [name[=value]…]`
+/// `sysctl [-anqw] [name[=value]…]`, `sysctl -p [file…]`, `sysctl --system`
 pub fn sysctl(context: &mut Context<'_, '_>) -> i32 {
-    let (letters, operands) = context.options();
-    let operands: Vec<String> = if letters.contains('a') {
+    let line = CommandLine::of(context);
+    let operands: Vec<String> = if line.has("-a") {
         context.kernel.sysctls().into_keys().map(str::to_owned).collect()
+    } else if line.has("-p") || line.has("--system") {
+        let Some(settings) = read_settings(&line, context) else { return 1 };
+        settings
     } else {
-        operands.into_iter().map(str::to_owned).collect()
+        line.operands.clone()
     };
 
     let mut status = 0;
     for operand in operands {
         match apply(&operand, context) {
-            Ok(_) if letters.contains('q') => {}
-            Ok((_, value)) if letters.contains('n') => context.print_line(&value),
+            Ok(_) if line.has("-q") => {}
+            Ok((_, value)) if line.has("-n") => context.print_line(&value),
             Ok((name, value)) => context.print_line(&format!("{name} = {value}")),
             Err(message) => {
                 context.print_error(&message);
@@ -31,10 +36,41 @@ pub fn sysctl(context: &mut Context<'_, '_>) -> i32 {
     status
 }
 
+/// The `name=value` lines of the files; `None` if one that was asked for is missing.
+fn read_settings(line: &CommandLine, context: &mut Context<'_, '_>) -> Option<Vec<String>> {
+    let is_system = line.has("--system");
+    let mut files = line.operands.clone();
+    if is_system {
+        let names = context.view().and_then(|view| view.list("/etc/sysctl.d")).unwrap_or_default();
+        let names = names.iter().filter(|name| name.ends_with(".conf"));
+        files = names.map(|name| format!("/etc/sysctl.d/{name}")).collect();
+    }
+    if is_system || files.is_empty() {
+        files.push("/etc/sysctl.conf".to_owned());
+    }
+
+    let mut settings = Vec::new();
+    for file in files {
+        let text = match read_option_file(&file, context) {
+            Ok(text) => text,
+            Err(_) if is_system => continue,
+            Err(error) => {
+                context.print_error(&format!("cannot open \"{file}\": {error}"));
+                return None;
+            }
+        };
+        let lines = text.lines().filter(|line| !line.trim_start().starts_with(['#', ';']));
+        let pairs = lines.filter_map(|line| line.split_once('='));
+        settings.extend(pairs.map(|(name, value)| format!("{}={}", name.trim(), value.trim())));
+    }
+    Some(settings)
+}
+
 fn apply(operand: &str, context: &mut Context<'_, '_>) -> Result<(String, String), String> {
     let name = operand.split('=').next().unwrap_or_default().replace('/', ".");
     if let Some((_, value)) = operand.split_once('=') {
-        if !context.kernel.is_capable(context.host, "SYS_ADMIN") {
+        let kernel = &context.kernel;
+        if !kernel.sandbox.is_login() && !kernel.is_capable(context.host, "SYS_ADMIN") {
             return Err(format!("error setting key '{name}': Read-only file system"));
         }
         let own = &mut Arc::make_mut(&mut context.kernel.sandbox.config).sysctls;

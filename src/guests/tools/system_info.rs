@@ -78,7 +78,18 @@ pub fn id(context: &mut Context<'_, '_>) -> i32 {
         groups.insert(0, group);
     }
 
-    let (letters, _) = context.options();
+    let (letters, operands) = context.options();
+    if let Some(other) =
+        operands.iter().find(|name| users.get(&user).is_none_or(|own| own != *name))
+    {
+        if users.values().any(|name| name == other) {
+            context.print_error("podlab shows only your own user here");
+        } else {
+            context.print_error(&format!("'{other}': no such user"));
+        }
+        return 1;
+    }
+
     let one =
         |number: u32, names: &NamesById| match names.get(&number).filter(|_| letters.contains('n'))
         {
@@ -127,23 +138,33 @@ pub fn whoami(context: &mut Context<'_, '_>) -> i32 {
     }
 }
 
-/// `uname [-a] [-n] [-r] [-m]`
+/// `uname [-amnoprsv]`
 pub fn uname(context: &mut Context<'_, '_>) -> i32 {
     let node = context.kernel.sandbox.config.hostname.to_string();
     let (letters, _) = context.options();
-    let text = match letters.chars().next() {
-        Some('a') => format!("Linux {node} 6.8.0 #1 SMP x86_64 GNU/Linux"),
-        Some('n') => node,
-        Some('r') => "6.8.0".to_owned(),
-        Some('m') => "x86_64".to_owned(),
-        _ => "Linux".to_owned(),
-    };
-    context.print_line(&text);
+    let facts = [
+        ("s", "Linux"),
+        ("n", &node),
+        ("r", "6.8.0"),
+        ("v", "#1 SMP"),
+        ("mp", "x86_64"),
+        ("o", "GNU/Linux"),
+    ];
+
+    let letters = if letters.is_empty() { "s" } else { &letters };
+    let wanted = facts.iter().filter(|(own, _)| letters.contains(|c| c == 'a' || own.contains(c)));
+    let wanted: Vec<&str> = wanted.map(|(_, fact)| *fact).collect();
+    context.print_line(&wanted.join(" "));
     0
 }
 
 /// `nproc`: the processors that it may use; a CPU limit does not show here, as on Linux.
 pub fn nproc(context: &mut Context<'_, '_>) -> i32 {
+    if context.argv.iter().any(|arg| arg == "--all") {
+        context.print_line(&context.kernel.shared.processors.to_string());
+        return 0;
+    }
+
     let container =
         context.kernel.sandbox.processes.get(&context.host).and_then(|process| process.container);
     let container =

@@ -11,10 +11,8 @@ use crate::guest::Registry;
 use crate::image::Catalogue;
 use crate::image::executable::{Dialect, Executable, Flavour, Tool};
 
-const SCRIPTS: [(&str, &str); 1] = [
-    // Every session is root's already.
-    ("sudo", "case $1 in -i|-s|su) exec bash;; esac\nexec env \"$@\""),
-];
+/// What bash asks about a command that it does not find. It is in no folder of `$PATH`.
+const NOT_FOUND_HELPER: &str = "command-not-found";
 
 /// Folders that every machine with a kubelet has.
 const DIRECTORIES: [&str; 18] = [
@@ -65,6 +63,8 @@ fn common_files() -> Directory {
         root.insert(folder, Node::Directory(Directory::default()));
     }
 
+    root.insert(&format!("/usr/lib/{NOT_FOUND_HELPER}"), tool(NOT_FOUND_HELPER));
+
     // Ubuntu has a merged /usr.
     for (link, target) in [("/bin", "usr/bin"), ("/sbin", "usr/bin"), ("/lib", "usr/lib")] {
         root.insert(link, Node::Link(target.into()));
@@ -80,19 +80,19 @@ fn common_files() -> Directory {
     root
 }
 
+fn tool(name: &str) -> Node {
+    Node::executable(Executable::Tool(Tool { name: name.into(), flavour: Flavour::Gnu }))
+}
+
 /// The contents of `/usr/bin`.
 pub(crate) fn programs(guests: &Registry) -> Directory {
     let mut folder = Directory::default();
     for name in guests.tools_of_nodes() {
-        let tool = Tool { name: name.into(), flavour: Flavour::Gnu };
-        folder.insert(name, Node::executable(Executable::Tool(tool)));
+        folder.insert(name, tool(name));
     }
     for (name, dialect) in [("sh", Dialect::Dash), ("dash", Dialect::Dash), ("bash", Dialect::Bash)]
     {
         folder.insert(name, Node::executable(Executable::Shell(dialect)));
-    }
-    for (name, script) in SCRIPTS {
-        folder.insert(name, Node::File(File::new(format!("#!/bin/sh\n{script}\n"), 0o755)));
     }
     folder
 }

@@ -285,11 +285,18 @@ impl Filter {
             Self::Sort(sort) => Box::new(sort),
             Self::Sed(sed) => sed,
             Self::Uniq { last, count, shows_count, only_repeated } => {
-                Box::new(Uniq { last, count, shows_count, only_repeated })
+                Box::new(Uniq { last, count, shows_count, ignores_case: false, only_repeated })
             }
             Self::Cut { delimiter, ranges, is_chars, only_delimited } => {
-                let unit = if is_chars { Unit::Characters } else { Unit::Fields };
-                Box::new(Cut { unit, ranges, delimiter, only_delimited })
+                let unit = if is_chars { Unit::Bytes } else { Unit::Fields };
+                Box::new(Cut {
+                    unit,
+                    ranges,
+                    delimiter,
+                    only_delimited,
+                    is_inverted: false,
+                    output_delimiter: None,
+                })
             }
             Self::Tr { from, to, deletes, squeezes, is_inverted } => Box::new(Tr {
                 from,
@@ -338,11 +345,11 @@ impl Filter {
         }
     }
 
-    fn from_uniq(Uniq { last, count, shows_count, only_repeated }: Uniq) -> Self {
+    fn from_uniq(Uniq { last, count, shows_count, only_repeated, .. }: Uniq) -> Self {
         Self::Uniq { last, count, shows_count, only_repeated }
     }
 
-    fn from_cut(Cut { unit, ranges, delimiter, only_delimited }: Cut) -> Self {
+    fn from_cut(Cut { unit, ranges, delimiter, only_delimited, .. }: Cut) -> Self {
         Self::Cut { delimiter, ranges, is_chars: unit != Unit::Fields, only_delimited }
     }
 

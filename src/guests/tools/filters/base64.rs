@@ -1,10 +1,11 @@
-//! `base64 [-d] [-w width]`: encodes or decodes.
+//! `base64 [-di] [-w width]`: encodes or decodes.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 
 use super::invocation::Invocation;
 use super::{Demand, Effect, Filter, Profile, print_line};
+use podlab_machine::image::executable::Flavour;
 
 /// The line length without `-w`.
 const DEFAULT_WIDTH: usize = 76;
@@ -14,20 +15,50 @@ pub struct Base64 {
     decodes: bool,
     /// 0 disables wrapping.
     width: usize,
+    /// `-i`, and always in busybox.
+    ignores_garbage: bool,
     bytes: Vec<u8>,
+    flavour: Flavour,
+    has_failed: bool,
 }
 
 impl Base64 {
     #[must_use]
     pub fn new(decodes: bool, width: Option<usize>) -> Self {
-        Self { decodes, width: width.unwrap_or(DEFAULT_WIDTH), bytes: Vec::new() }
+        Self {
+            decodes,
+            width: width.unwrap_or(DEFAULT_WIDTH),
+            ignores_garbage: false,
+            bytes: Vec::new(),
+            flavour: Flavour::Gnu,
+            has_failed: false,
+        }
     }
 
-    fn decode(&self, out: &mut Vec<u8>) -> i32 {
-        let encoded: Vec<u8> = self.bytes.iter().copied().filter(|byte| *byte != b'\n').collect();
-        let Ok(decoded) = STANDARD.decode(encoded) else { return 1 };
-        out.extend(decoded);
-        0
+    /// Prints what comes before an error too, which is how people read tokens that lack their
+    /// padding. Returns whether all was valid.
+    fn decode(&self, out: &mut Vec<u8>) -> bool {
+        let mut encoded = self.bytes.clone();
+        encoded.retain(|byte| match byte {
+            b'\n' => false,
+            _ => !self.ignores_garbage || *byte == b'=' || digit(*byte).is_some(),
+        });
+
+        for group in encoded.chunks(4) {
+            let digits: Vec<u8> = group.iter().map_while(|byte| digit(*byte)).collect();
+            let is_whole = group.len() == 4
+                && digits.len() >= 2
+                && group[digits.len()..].iter().all(|byte| *byte == b'=');
+
+            if is_whole || self.flavour == Flavour::Gnu {
+                let pairs = (1..).zip(digits.windows(2));
+                out.extend(pairs.map(|(at, pair)| pair[0] << (2 * at) | pair[1] >> (6 - 2 * at)));
+            }
+            if !is_whole {
+                return false;
+            }
+        }
+        true
     }
 
     fn encode(&self, out: &mut Vec<u8>) {
@@ -46,7 +77,12 @@ impl Base64 {
 impl Filter for Base64 {
     fn parse(invocation: &mut Invocation<'_>) -> Result<Self, String> {
         let arguments = invocation.options("w");
-        Ok(Self::new(arguments.letters.contains(['d', 'D']), arguments.number('w')))
+        let flavour = invocation.flavour;
+        Ok(Self {
+            ignores_garbage: arguments.letters.contains('i') || flavour == Flavour::Busybox,
+            flavour,
+            ..Self::new(arguments.letters.contains('d'), arguments.number('w'))
+        })
     }
 
     fn profile(&self) -> Profile {
@@ -60,9 +96,27 @@ impl Filter for Base64 {
 
     fn on_end(&mut self, out: &mut Vec<u8>) -> i32 {
         if self.decodes {
-            return self.decode(out);
+            self.has_failed = !self.decode(out);
+        } else {
+            self.encode(out);
         }
-        self.encode(out);
-        0
+        i32::from(self.has_failed)
+    }
+
+    fn take_error(&mut self) -> Option<String> {
+        let text = if self.flavour == Flavour::Gnu { "invalid input" } else { "truncated input" };
+        std::mem::take(&mut self.has_failed).then(|| text.to_owned())
+    }
+}
+
+/// The six bits that a character stands for.
+fn digit(byte: u8) -> Option<u8> {
+    match byte {
+        b'A'..=b'Z' => Some(byte - b'A'),
+        b'a'..=b'z' => Some(byte - b'a' + 26),
+        b'0'..=b'9' => Some(byte - b'0' + 52),
+        b'+' => Some(62),
+        b'/' => Some(63),
+        _ => None,
     }
 }

@@ -7,6 +7,9 @@ use sha2::{Digest as _, Sha256, Sha512};
 
 use super::invocation::Invocation;
 use super::{Demand, Effect, Filter, Profile, print_line};
+use crate::usage::CommandLine;
+use crate::whole_input::{Input, WholeInput};
+use podlab_machine::guest::{CommandError, Context, Guest};
 
 #[derive(Clone, Debug)]
 enum Digest {
@@ -45,6 +48,78 @@ impl Digest {
     }
 }
 
+pub(crate) fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
+    if CommandLine::of(context).has("-c") {
+        return Ok(WholeInput::of_operands(context, check));
+    }
+    super::start::<Checksum>(context)
+}
+
+/// `-c`, in the words of GNU.
+fn check(line: &CommandLine, lists: Vec<Input>, context: &mut Context<'_, '_>) -> i32 {
+    let mut status = 0;
+    for Input { name, bytes } in lists {
+        let checked = match bytes {
+            Ok(bytes) => check_list(&name, &String::from_utf8_lossy(&bytes), line, context),
+            Err(error) => Err(format!("{name}: {error}")),
+        };
+        if let Err(text) = checked {
+            if !line.has("--status") {
+                context.print_error(&text);
+            }
+            status = 1;
+        }
+    }
+    status
+}
+
+fn check_list(
+    name: &str,
+    list: &str,
+    line: &CommandLine,
+    context: &mut Context<'_, '_>,
+) -> Result<(), String> {
+    let length = 2 * Digest::new(context.name()).finish().len();
+    let entries = list.lines().filter_map(|entry| entry.split_once(' '));
+    let entries: Vec<_> = entries.filter(|(sum, _)| sum.len() == length).collect();
+    if entries.is_empty() {
+        let name = if name == "-" { "'standard input'" } else { name };
+        return Err(format!("{name}: no properly formatted checksum lines found"));
+    }
+
+    let mut wrong = 0;
+    let mut unread = 0;
+    for (sum, file) in entries {
+        let file = file.strip_prefix([' ', '*']).unwrap_or(file);
+        let path = context.path(file);
+        let verdict = match context.view().and_then(|view| view.read(&path)) {
+            Ok(bytes) => {
+                let mut digest = Digest::new(context.name());
+                digest.update(&bytes);
+                let is_intact = hex::encode(&digest.finish()).eq_ignore_ascii_case(sum);
+                wrong += usize::from(!is_intact);
+                if is_intact { "OK" } else { "FAILED" }
+            }
+            Err(error) => {
+                context.print_error(&format!("{file}: {error}"));
+                unread += 1;
+                "FAILED open or read"
+            }
+        };
+        if !(line.has("--status") || (verdict == "OK" && line.has("--quiet"))) {
+            context.print_line(&format!("{file}: {verdict}"));
+        }
+    }
+
+    match (wrong, unread) {
+        (0, 0) => Ok(()),
+        (0, 1) => Err("WARNING: 1 listed file could not be read".to_owned()),
+        (0, _) => Err(format!("WARNING: {unread} listed files could not be read")),
+        (1, _) => Err("WARNING: 1 computed checksum did NOT match".to_owned()),
+        _ => Err(format!("WARNING: {wrong} computed checksums did NOT match")),
+    }
+}
+
 /// Prints the digest and the name of each input.
 #[derive(Clone, Debug)]
 pub struct Checksum {
@@ -62,9 +137,7 @@ impl Checksum {
 
 impl Filter for Checksum {
     fn parse(invocation: &mut Invocation<'_>) -> Result<Self, String> {
-        if invocation.options("").letters.contains('c') {
-            return Err("podlab does not model --check".to_owned());
-        }
+        invocation.options("");
         Ok(Self::new(invocation.name))
     }
 

@@ -17,6 +17,7 @@ pub(super) struct Follow {
     filter: Option<Box<dyn Filter>>,
     /// `-F`: a file that is missing may appear later.
     retries: bool,
+    has_titles: bool,
     flavour: Flavour,
     /// The index of the file under whose title the output stands.
     last_printed: Option<usize>,
@@ -33,6 +34,7 @@ impl Follow {
     pub(super) fn new(filter: Box<dyn Filter>, invocation: Invocation<'_>) -> Self {
         let Invocation { args, flavour, inputs, .. } = invocation;
         Self {
+            has_titles: inputs.files.len() > 1 && !inputs.hides_titles,
             files: inputs.files.into_iter().map(|name| FollowedFile { name, seen: None }).collect(),
             filter: Some(filter),
             retries: args
@@ -86,7 +88,7 @@ impl Follow {
     }
 
     fn print_title(&mut self, index: usize, out: &mut Output) {
-        if self.files.len() > 1 && self.last_printed != Some(index) {
+        if self.has_titles && self.last_printed != Some(index) {
             let gap = if self.last_printed.is_some() { "\n" } else { "" };
             out.print(&format!("{gap}==> {} <==\n", self.files[index].name));
             self.last_printed = Some(index);

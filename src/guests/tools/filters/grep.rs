@@ -1,17 +1,68 @@
 //! `grep`, `egrep` and `fgrep`: print the lines that match a pattern.
 //!
-//! **Not modelled.** `-f`, `-z`, colours; `-P` is read like `-E`.
+//! **Not modelled.** Binary files are searched as text, and `GREP_COLORS` is not read.
 
 use std::collections::VecDeque;
 
 use super::invocation::{Invocation, plain_open_error, values_of};
+use super::matcher::Matcher;
 use super::selection::FileSelection;
 use super::{Demand, Filter, print_line};
+use crate::perl_regex::LimitExceeded;
+use crate::run::Completed;
+use crate::terminal::wants_colour;
+use crate::usage::{CommandLine, Given, usage_error, with_arguments};
+use crate::whole_input::read_option_file;
+use podlab_machine::guest::{CommandError, Context, Guest};
 use podlab_machine::image::executable::Flavour;
-use regex::Regex;
-
-use crate::posix_regex::{Syntax, translate_regex};
 use podlab_machine::options::Arguments;
+
+/// The exit code of an error; 1 means that nothing matched.
+const TROUBLE: i32 = 2;
+
+/// The default colours. Source: grep(1), `GREP_COLORS`.
+const MATCH_COLOUR: &str = "01;31";
+const NAME_COLOUR: &str = "35";
+const NUMBER_COLOUR: &str = "32";
+const SEPARATOR_COLOUR: &str = "36";
+
+/// Settles the options that depend on files or on the terminal, and starts the filter.
+pub(crate) fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
+    let mut line = CommandLine::of(context);
+    if line.operands.is_empty() && line.last_of(&["-e", "-f"]).is_none() {
+        let text = "Usage: grep [OPTION]... PATTERNS [FILE]...";
+        context.err.extend(format!("{}\n", usage_error(text, "grep", context.flavour)).bytes());
+        return Ok(Completed::boxed(context, TROUBLE));
+    }
+
+    let mut has_no_pattern = false;
+    for given in &mut line.options {
+        match given.key {
+            Given::DASHED => given.replace("-C", given.text().to_owned()),
+            "-f" => {
+                let patterns = read_option_file(given.text(), context)
+                    .map_err(|error| (TROUBLE, format!("{}: {error}", given.text())))?;
+                has_no_pattern |= patterns.is_empty();
+                given.replace("-e", patterns.strip_suffix('\n').unwrap_or(&patterns).to_owned());
+            }
+            "--color" => {
+                let when = given.value.as_deref().unwrap_or("auto");
+                let is_wanted = wants_colour(when, context)
+                    .ok_or_else(|| (TROUBLE, format!("invalid argument '{when}' for '--color'")))?;
+                // busybox accepts the option, and has no colours.
+                let is_shown = is_wanted && context.flavour == Flavour::Gnu;
+                given.replace("--color", if is_shown { "always" } else { "never" }.to_owned());
+            }
+            _ => {}
+        }
+    }
+
+    // No pattern matches no line, which is what the opposite of the empty pattern does.
+    if has_no_pattern && line.values("-e").len() == 1 {
+        line.toggle("-v");
+    }
+    with_arguments(&line.argv(context.name()), context, super::start::<Grep>)
+}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum OutputMode {
@@ -45,11 +96,18 @@ impl OutputMode {
 
 #[derive(Clone, Debug)]
 pub struct Grep {
-    regex: Regex,
+    matcher: Matcher,
     is_inverted: bool,
     mode: OutputMode,
     shows_line_numbers: bool,
     shows_file_names: bool,
+    has_colours: bool,
+    /// `--` is printed between groups of lines.
+    separates_groups: bool,
+    /// The one operand of `-r`, which is not named if it is a file.
+    only_operand: Option<String>,
+    /// `-r` without an operand, which shows paths without `./`.
+    hides_dot: bool,
     /// `-m`
     max_count: u64,
     /// `-B`
@@ -67,6 +125,8 @@ pub struct Grep {
     after_context_left: usize,
     /// The number of the last line printed from this file, or 0.
     last_shown: u64,
+    has_given_up: bool,
+    error: Option<String>,
 }
 
 impl Grep {
@@ -86,11 +146,15 @@ impl Grep {
         let has_many_files = files.len() > 1 || letters.contains(['r', 'R']);
 
         Ok(Self {
-            regex: compile(&patterns.join("\n"), letters)?,
+            matcher: Matcher::new(&patterns.join("\n"), letters)?,
             is_inverted: letters.contains('v'),
             mode: OutputMode::from_letters(letters),
             shows_line_numbers: letters.contains('n'),
             shows_file_names: letters.contains('H') || (has_many_files && !letters.contains('h')),
+            has_colours: false,
+            separates_groups: true,
+            only_operand: None,
+            hides_dot: false,
             max_count: arguments.number('m').map_or(u64::MAX, |max_count| max_count as u64),
             before: arguments.number('B').unwrap_or(around),
             after: arguments.number('A').unwrap_or(around),
@@ -102,6 +166,8 @@ impl Grep {
             before_context: VecDeque::new(),
             after_context_left: 0,
             last_shown: 0,
+            has_given_up: false,
+            error: None,
         })
     }
 
@@ -111,44 +177,48 @@ impl Grep {
             return;
         }
 
-        let name = if self.shows_file_names { format!("{}:", self.file) } else { String::new() };
+        let name = self.name_prefix(':');
         match self.mode {
             OutputMode::Count => print_line(format!("{name}{}", self.match_count), out),
-            OutputMode::FilesWithoutMatch if self.match_count == 0 => print_line(&self.file, out),
+            OutputMode::FilesWithoutMatch if self.match_count == 0 => {
+                print_line(self.paint(&self.file, NAME_COLOUR), out)
+            }
             _ => {}
         }
     }
 
     /// Returns `false` if no more input is needed.
-    fn search(&mut self, line: &str, out: &mut Vec<u8>) -> bool {
+    fn search(&mut self, line: &str, out: &mut Vec<u8>) -> Result<bool, LimitExceeded> {
         self.line_number += 1;
 
         if self.match_count >= self.max_count {
             // The `-m` limit is reached, but trailing context is still printed.
             self.print_after_context(line, out);
-            return self.after_context_left > 0 || self.shows_file_names;
+            return Ok(self.after_context_left > 0 || self.shows_file_names);
         }
 
-        if self.regex.is_match(line) == self.is_inverted {
+        if self.matcher.is_match(line)? == self.is_inverted {
             if !self.print_after_context(line, out) && self.before > 0 {
                 self.before_context.push_back((self.line_number, line.to_owned()));
                 if self.before_context.len() > self.before {
                     self.before_context.pop_front();
                 }
             }
-            return true;
+            return Ok(true);
         }
 
         self.match_count += 1;
         let had_found = std::mem::replace(&mut self.has_found, true);
         match self.mode {
-            OutputMode::Quiet => return false,
-            OutputMode::FilesWithMatches if self.match_count == 1 => print_line(&self.file, out),
+            OutputMode::Quiet => return Ok(false),
+            OutputMode::FilesWithMatches if self.match_count == 1 => {
+                print_line(self.paint(&self.file, NAME_COLOUR), out)
+            }
             OutputMode::FilesWithMatches => {}
             OutputMode::Matches if !self.is_inverted => {
-                let found = self.regex.find_iter(line).filter(|found| !found.is_empty());
-                for found in found.map(|found| found.range()).collect::<Vec<_>>() {
-                    self.print_line(self.line_number, &line[found], ':', out);
+                for found in self.matcher.find_all(line)? {
+                    let text = self.paint(&line[found], MATCH_COLOUR);
+                    self.print_line(self.line_number, &text, ':', out);
                 }
             }
             OutputMode::Lines => {
@@ -156,21 +226,59 @@ impl Grep {
                 let first = before_context.front().map_or(self.line_number, |(number, _)| *number);
                 // `last_shown == 0`: the previous match was in another file.
                 let has_gap = had_found && (self.last_shown == 0 || first > self.last_shown + 1);
-                if (self.before > 0 || self.after > 0) && has_gap {
-                    out.extend_from_slice(b"--\n");
+                if (self.before > 0 || self.after > 0) && has_gap && self.separates_groups {
+                    print_line(self.paint("--", SEPARATOR_COLOUR), out);
                 }
 
                 for (number, line) in &before_context {
                     self.print_line(*number, line, '-', out);
                 }
-                self.print_line(self.line_number, line, ':', out);
+                let marked = self.mark_matches(line)?;
+                self.print_line(self.line_number, &marked, ':', out);
                 self.after_context_left = self.after;
             }
             _ => {}
         }
 
         // With several files, reaching `-m` in one must not end the input.
-        self.match_count < self.max_count || self.after_context_left > 0 || self.shows_file_names
+        Ok(self.match_count < self.max_count
+            || self.after_context_left > 0
+            || self.shows_file_names)
+    }
+
+    fn paint(&self, text: &str, colour: &str) -> String {
+        if self.has_colours {
+            format!("\x1b[{colour}m\x1b[K{text}\x1b[m\x1b[K")
+        } else {
+            text.into()
+        }
+    }
+
+    fn mark_matches(&mut self, line: &str) -> Result<String, LimitExceeded> {
+        let found = if self.has_colours { self.matcher.find_all(line)? } else { Vec::new() };
+        let mut marked = String::new();
+        let mut done = 0;
+        for range in found {
+            // `\K` in a lookbehind can start a match before the end of the last.
+            let start = range.start.max(done);
+            marked += &line[done..start];
+            marked += &self.paint(&line[start..range.end], MATCH_COLOUR);
+            done = range.end;
+        }
+        Ok(marked + &line[done..])
+    }
+
+    /// A name or a number, and the mark after it.
+    fn prefix(&self, text: &str, colour: &str, mark: char) -> String {
+        self.paint(text, colour) + &self.paint(&mark.to_string(), SEPARATOR_COLOUR)
+    }
+
+    fn name_prefix(&self, mark: char) -> String {
+        if self.shows_file_names && self.only_operand.as_ref() != Some(&self.file) {
+            self.prefix(&self.file, NAME_COLOUR, mark)
+        } else {
+            String::new()
+        }
     }
 
     /// Prints the line if it is within `-A` of a match, and returns whether it was.
@@ -185,20 +293,23 @@ impl Grep {
 
     fn print_line(&mut self, number: u64, line: &str, mark: char, out: &mut Vec<u8>) {
         self.last_shown = number;
-        let name =
-            if self.shows_file_names { format!("{}{mark}", self.file) } else { String::new() };
-        let number =
-            if self.shows_line_numbers { format!("{number}{mark}") } else { String::new() };
+        let name = self.name_prefix(mark);
+        let number = if self.shows_line_numbers {
+            self.prefix(&number.to_string(), NUMBER_COLOUR, mark)
+        } else {
+            String::new()
+        };
         print_line(format!("{name}{number}{line}"), out);
     }
 }
 
 impl Filter for Grep {
     fn parse(invocation: &mut Invocation<'_>) -> Result<Self, String> {
-        // 1 means that nothing matched.
-        invocation.inputs.failure_code = 2;
+        invocation.inputs.failure_code = TROUBLE;
         invocation.inputs.open_error = plain_open_error;
 
+        let line = invocation.command_line()?;
+        let is_gnu = invocation.flavour == Flavour::Gnu;
         let mut arguments = match invocation.flavour {
             Flavour::Gnu => invocation.options(&format!("emABC{}", FileSelection::OPTIONS)),
             Flavour::Busybox => {
@@ -215,12 +326,20 @@ impl Filter for Grep {
         }
 
         let inputs = &mut invocation.inputs;
-        let grep = Self::new(&arguments, &mut inputs.files)?;
+        let mut grep = Self::new(&arguments, &mut inputs.files)?;
+        grep.has_colours = line.value("--color") == Some("always");
+        grep.separates_groups = !line.has("--no-group-separator");
+
         inputs.is_silent = arguments.letters.contains('s');
         inputs.is_recursive = arguments.letters.contains(['r', 'R']);
         inputs.selection = FileSelection::new(&arguments);
-        if inputs.is_recursive && inputs.files.is_empty() {
-            inputs.files.push(".".to_owned());
+        match &inputs.files[..] {
+            [] if inputs.is_recursive => {
+                inputs.files.push(".".to_owned());
+                grep.hides_dot = is_gnu;
+            }
+            [only] if is_gnu && !line.has("-H") => grep.only_operand = Some(only.clone()),
+            _ => {}
         }
         Ok(grep)
     }
@@ -229,7 +348,8 @@ impl Filter for Grep {
         self.end_file(out);
 
         self.has_file = true;
-        self.file = file.unwrap_or("(standard input)").to_owned();
+        let file = file.filter(|file| *file != "-").unwrap_or("(standard input)");
+        self.file = file.strip_prefix("./").filter(|_| self.hides_dot).unwrap_or(file).to_owned();
         self.line_number = 0;
         self.match_count = 0;
         self.after_context_left = 0;
@@ -238,41 +358,29 @@ impl Filter for Grep {
     }
 
     fn on_input(&mut self, line: &[u8], out: &mut Vec<u8>) -> Demand {
-        Demand::more_if(self.search(&String::from_utf8_lossy(line), out))
+        let wants_more = self.search(&String::from_utf8_lossy(line), out);
+        if wants_more.is_err() {
+            self.has_given_up = true;
+            self.error = Some(format!("{}: exceeded PCRE's backtracking limit", self.file));
+        }
+        Demand::more_if(wants_more == Ok(true))
     }
 
     fn on_end(&mut self, out: &mut Vec<u8>) -> i32 {
         self.end_file(out);
-        i32::from(!self.has_found)
+        if self.has_given_up { TROUBLE } else { i32::from(!self.has_found) }
+    }
+
+    fn take_work(&mut self) -> u64 {
+        self.matcher.take_work()
+    }
+
+    fn take_error(&mut self) -> Option<String> {
+        self.error.take()
     }
 }
 
 /// Whether an argument is one of the options of [`FileSelection`], which busybox lacks.
 fn selects_files(arg: &str) -> bool {
     arg.starts_with("--include") || arg.starts_with("--exclude")
-}
-
-/// Compiles patterns, one to a line, into a regular expression that matches any of them.
-fn compile(patterns: &str, letters: &str) -> Result<Regex, String> {
-    let syntax = if letters.contains(['E', 'P']) { Syntax::Extended } else { Syntax::Basic };
-    let mut alternatives = Vec::new();
-    for pattern in patterns.split('\n') {
-        alternatives.push(if letters.contains('F') {
-            regex::escape(pattern)
-        } else {
-            translate_regex(pattern, syntax)
-        });
-    }
-
-    let mut pattern = alternatives.join("|");
-    if letters.contains('w') {
-        pattern = format!(r"\b(?:{pattern})\b");
-    }
-    if letters.contains('x') {
-        pattern = format!("^(?:{pattern})$");
-    }
-    if letters.contains('i') {
-        pattern = format!("(?i){pattern}");
-    }
-    Regex::new(&pattern).map_err(|_| format!("bad regex '{patterns}'"))
 }

@@ -5,12 +5,13 @@ use std::collections::VecDeque;
 use super::invocation::{Invocation, usual_open_error};
 use super::{Demand, Filter, LINE_OVERHEAD, Profile, Zeros, print_line};
 use crate::allocate::parse_size;
+use crate::usage::Given;
 use podlab_machine::fs::Errno;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::image::spec::parse_bytes;
 
 /// The lines that `head` and `tail` print without options.
-pub(super) const DEFAULT_LINES: usize = 10;
+const DEFAULT_LINES: usize = 10;
 
 #[derive(Clone, Debug)]
 pub(crate) enum Head {
@@ -34,23 +35,15 @@ pub(crate) enum Head {
 
 impl Filter for Head {
     fn parse(invocation: &mut Invocation<'_>) -> Result<Self, String> {
-        let arguments = invocation.options("nc");
-        invocation.inputs.has_titles = true;
-        invocation.inputs.open_error = open_error;
-
-        if let Some(bytes) = arguments.value('c') {
-            return Ok(match bytes.strip_prefix('-') {
-                Some(count) => {
-                    Self::AllButLastBytes { count: byte_count(count), held: VecDeque::new() }
-                }
-                None => Self::Bytes { left: byte_count(&bytes) },
-            });
-        }
-        Ok(match arguments.value('n').as_deref().and_then(|lines| lines.strip_prefix('-')) {
-            Some(count) => {
-                Self::AllButLastLines { count: count.parse().unwrap_or(0), held: VecDeque::new() }
+        Ok(match Amount::parse(invocation)? {
+            Amount { unit: Unit::Lines, sign: Some('-'), count } => {
+                Self::AllButLastLines { count, held: VecDeque::new() }
             }
-            None => Self::Lines { left: arguments.number('n').unwrap_or(DEFAULT_LINES) },
+            Amount { unit: Unit::Lines, count, .. } => Self::Lines { left: count },
+            Amount { unit: Unit::Bytes, sign: Some('-'), count } => {
+                Self::AllButLastBytes { count, held: VecDeque::new() }
+            }
+            Amount { unit: Unit::Bytes, count, .. } => Self::Bytes { left: count },
         })
     }
 
@@ -106,10 +99,53 @@ impl Filter for Head {
     }
 }
 
-/// The value of `-c`, in which `M` is a power of 1024 and `MB` one of 1000.
-pub(super) fn byte_count(text: &str) -> usize {
-    let bytes = parse_size(text).or_else(|| parse_bytes(text)).unwrap_or(0);
-    usize::try_from(bytes).unwrap_or(usize::MAX)
+/// How much `head` or `tail` is asked for.
+pub(super) struct Amount {
+    pub(super) unit: Unit,
+    pub(super) sign: Option<char>,
+    pub(super) count: usize,
+}
+
+pub(super) enum Unit {
+    Lines,
+    Bytes,
+}
+
+impl Amount {
+    /// Also notes how the two tools read their files.
+    pub(super) fn parse(invocation: &mut Invocation<'_>) -> Result<Self, String> {
+        let line = invocation.command_line()?;
+        invocation.inputs.has_titles = true;
+        invocation.inputs.hides_titles = line.has("-q");
+        invocation.inputs.follows = line.last_of(&["-f", "-F", "--follow"]).is_some();
+        invocation.inputs.open_error = open_error;
+
+        let Some(given) = line.last_of(&["-n", "-c", Given::DASHED]) else {
+            return Ok(Self { unit: Unit::Lines, sign: None, count: DEFAULT_LINES });
+        };
+        let (unit, name) =
+            if given.key == "-c" { (Unit::Bytes, "bytes") } else { (Unit::Lines, "lines") };
+        let text = given.text();
+        let sign = text.chars().next().filter(|c| "+-".contains(*c));
+
+        let count = parse_count(&text[usize::from(sign.is_some())..]).ok_or_else(|| {
+            let text = text.strip_prefix('-').unwrap_or(text);
+            match invocation.flavour {
+                Flavour::Gnu => format!("invalid number of {name}: '{text}'"),
+                Flavour::Busybox => format!("invalid number '{}'", text.trim_start_matches('+')),
+            }
+        })?;
+        Ok(Self { unit, sign, count })
+    }
+}
+
+/// `M` is a power of 1024, and `MB` one of 1000.
+fn parse_count(text: &str) -> Option<usize> {
+    if !text.starts_with(|c: char| c.is_ascii_digit()) || text.contains('.') {
+        return None;
+    }
+    let count = text.parse().ok().or_else(|| parse_size(text)).or_else(|| parse_bytes(text))?;
+    Some(usize::try_from(count).unwrap_or(usize::MAX))
 }
 
 /// The message of `head` and `tail`.

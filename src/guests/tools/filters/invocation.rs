@@ -1,6 +1,7 @@
 //! The command line of a filter, and what it says about the inputs.
 
 use super::selection::FileSelection;
+use crate::usage::{CommandLine, usage_error};
 use podlab_machine::fs::Errno;
 use podlab_machine::fs::path::base_name;
 use podlab_machine::image::executable::Flavour;
@@ -33,6 +34,18 @@ impl<'a> Invocation<'a> {
         self.inputs.files.clone_from(&arguments.operands);
         arguments
     }
+
+    /// The options by the tool's entry in `assets/tools.txt`. The operands become the files to read.
+    pub(crate) fn command_line(&mut self) -> Result<CommandLine, String> {
+        let line = CommandLine::parse(self.name, self.args, self.flavour).ok_or("wrong options")?;
+        self.inputs.files.clone_from(&line.operands);
+        Ok(line)
+    }
+
+    /// The error for a command line that makes no sense.
+    pub(crate) fn misuse(&self, text: &str) -> String {
+        usage_error(text, self.name, self.flavour)
+    }
 }
 
 /// The files that a filter reads, and how it reads them.
@@ -42,6 +55,8 @@ pub(crate) struct Inputs {
     pub(crate) files: Vec<String>,
     /// With several files, each gets a title and a fresh filter, as in `head`.
     pub(crate) has_titles: bool,
+    /// `head -q`: they get the fresh filter without the title.
+    pub(crate) hides_titles: bool,
     /// `tail -f`: the end of the input is only a pause.
     pub(crate) follows: bool,
     /// `grep -r`: directories stand for the files below them.
@@ -59,6 +74,8 @@ pub(crate) struct Inputs {
     pub(crate) copies: Vec<String>,
     /// `tee -a`
     pub(crate) appends_to_copies: bool,
+    /// `sort -o`: the file that gets what the filter prints at the end.
+    pub(crate) output: Option<String>,
 }
 
 impl Default for Inputs {
@@ -66,6 +83,7 @@ impl Default for Inputs {
         Self {
             files: Vec::new(),
             has_titles: false,
+            hides_titles: false,
             follows: false,
             is_recursive: false,
             selection: FileSelection::default(),
@@ -75,6 +93,7 @@ impl Default for Inputs {
             open_error: usual_open_error,
             copies: Vec::new(),
             appends_to_copies: false,
+            output: None,
         }
     }
 }

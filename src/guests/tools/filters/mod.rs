@@ -14,6 +14,7 @@ pub(crate) mod grep;
 pub(crate) mod head;
 pub(crate) mod invocation;
 mod lines;
+mod matcher;
 pub(crate) mod nl;
 pub(crate) mod od;
 pub(crate) mod rev;
@@ -75,6 +76,16 @@ pub(crate) trait Filter: Any + CloneFilter + Debug + Send + Sync {
     }
 
     fn on_resume(&mut self, _out: &mut Vec<u8>) {}
+
+    /// A message for standard error, which is printed after the tool's name.
+    fn take_error(&mut self) -> Option<String> {
+        None
+    }
+
+    /// Its work beyond reading the input since the last call, counted in bytes read.
+    fn take_work(&mut self) -> u64 {
+        0
+    }
 
     /// The bytes that it holds back in podlab's own memory.
     fn held_bytes(&self) -> usize {

@@ -32,9 +32,12 @@ impl Nl {
             None => DEFAULT_WIDTH,
         };
 
+        check_choice(arguments, 'b', &["a", "t", "n"], "body numbering style")?;
+        check_choice(arguments, 'n', &["ln", "rn", "rz"], "line numbering format")?;
+
         Ok(Self {
-            next: arguments.value('v').and_then(|text| text.parse().ok()).unwrap_or(1),
-            step: arguments.value('i').and_then(|text| text.parse().ok()).unwrap_or(1),
+            next: number_or_one(arguments, 'v', "starting line number")?,
+            step: number_or_one(arguments, 'i', "line number increment")?,
             width,
             separator: arguments.value('s').unwrap_or_else(|| "\t".to_owned()),
             body_style: arguments.value('b').and_then(|text| text.chars().next()).unwrap_or('t'),
@@ -71,6 +74,24 @@ impl Nl {
         };
         number + &self.separator
     }
+}
+
+fn check_choice(
+    arguments: &Arguments,
+    letter: char,
+    choices: &[&str],
+    what: &str,
+) -> Result<(), String> {
+    match arguments.value(letter).filter(|text| !choices.contains(&text.as_str())) {
+        Some(text) if text.starts_with('p') => Err("podlab does not model patterns here".into()),
+        Some(text) => Err(format!("invalid {what}: '{text}'")),
+        None => Ok(()),
+    }
+}
+
+fn number_or_one(arguments: &Arguments, letter: char, what: &str) -> Result<i64, String> {
+    let Some(text) = arguments.value(letter) else { return Ok(1) };
+    text.parse().map_err(|_| format!("invalid {what}: '{text}'"))
 }
 
 impl Filter for Nl {

@@ -120,6 +120,9 @@ impl Filter for Od {
         }
 
         let arguments = invocation.options("tA");
+        if let Some(base) = arguments.value('A').filter(|base| base != "n" && base != "o") {
+            return Err(format!("podlab does not model the offsets of -A {base}"));
+        }
         Self::new(
             &arguments.letters,
             arguments.value('t').as_deref(),

@@ -9,33 +9,50 @@ use podlab_machine::fs::Errno;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::options::Arguments;
 
-/// `-k 2,3n`
+/// `-k 2.3,4n`
 #[derive(Clone, Debug)]
 struct Key {
-    first: usize,
-    last: Option<usize>,
+    first: Position,
+    last: Option<Position>,
     flags: String,
 }
 
+/// A field, and a character in it. Both count from 1, and the character 0 is none.
+#[derive(Clone, Copy, Debug)]
+struct Position {
+    field: usize,
+    character: usize,
+}
+
 impl Key {
-    fn parse(text: &str) -> Self {
-        let (first, last) = text.split_once(',').unwrap_or((text, ""));
-        Self {
-            first: field_number(first).unwrap_or(1),
-            last: field_number(last),
-            flags: format!("{}{}", key_flags(first), key_flags(last)),
+    fn parse(text: &str) -> Result<Self, String> {
+        let mut flags = String::new();
+        let mut positions = Vec::new();
+        for part in text.splitn(2, ',') {
+            let letters = part.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.');
+            let numbers = &part[..part.len() - letters.len()];
+            let (field, character) = numbers.split_once('.').unwrap_or((numbers, "0"));
+            let (Ok(field), Ok(character)) = (field.parse(), character.parse()) else {
+                let place = if positions.is_empty() { "at field start" } else { "after ','" };
+                return Err(format!("invalid number {place}: invalid count at start of '{part}'"));
+            };
+            if field == 0 {
+                return Err(format!("field number is zero: invalid field specification '{text}'"));
+            }
+            positions.push(Position { field, character });
+            flags += letters;
+        }
+
+        match flags.chars().find(|letter| !"bfghnrV".contains(*letter)) {
+            None => Ok(Self { first: positions[0], last: positions.get(1).copied(), flags }),
+            Some(letter @ ('d' | 'i' | 'M' | 'R')) => {
+                Err(format!("podlab does not model the order {letter}"))
+            }
+            Some(_) => {
+                Err(format!("stray character in field spec: invalid field specification '{text}'"))
+            }
         }
     }
-}
-
-/// The `2` of `2.3n`.
-fn field_number(position: &str) -> Option<usize> {
-    position[..leading_digits(position)].parse().ok()
-}
-
-/// The `n` of `2.3n`.
-fn key_flags(position: &str) -> &str {
-    position.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.')
 }
 
 #[derive(Clone, Debug)]
@@ -49,7 +66,7 @@ pub struct Sort {
 impl Sort {
     #[must_use]
     pub fn new(arguments: &Arguments) -> Self {
-        let keys = values_of(arguments, 'k').into_iter().map(Key::parse).collect();
+        let keys = values_of(arguments, 'k').into_iter().flat_map(Key::parse).collect();
         let separator = arguments.value('t').and_then(|text| text.chars().next());
         Self { lines: Vec::new(), flags: arguments.letters.clone(), separator, keys }
     }
@@ -82,12 +99,16 @@ impl Sort {
         let orders = self.keys.iter().map(|key| {
             // A key with flags of its own ignores the global ones.
             let flags = if key.flags.is_empty() { &self.flags } else { &key.flags };
-            compare_with_flags(self.key_text(left, key), self.key_text(right, key), flags)
+            compare_with_flags(
+                self.key_text(left, key, flags),
+                self.key_text(right, key, flags),
+                flags,
+            )
         });
         orders.fold(Ordering::Equal, Ordering::then)
     }
 
-    fn key_text<'l>(&self, line: &'l str, key: &Key) -> &'l str {
+    fn key_text<'l>(&self, line: &'l str, key: &Key, flags: &str) -> &'l str {
         let mut fields = Vec::new();
         let mut from = 0;
         match self.separator {
@@ -110,13 +131,22 @@ impl Sort {
         }
         fields.push((from, line.len()));
 
-        let Some((start, _)) = fields.get(key.first.saturating_sub(1)) else { return "" };
-        let end = key
-            .last
-            .and_then(|last| fields.get(last.saturating_sub(1)))
-            .map_or(line.len(), |(_, end)| *end);
-        line.get(*start..end).unwrap_or("")
+        let Some(&first) = fields.get(key.first.field - 1) else { return "" };
+        let start = offset(line, first, key.first.character.saturating_sub(1), flags);
+        let end = match key.last.map(|last| (fields.get(last.field - 1), last.character)) {
+            Some((Some(&(_, end)), 0)) => end,
+            Some((Some(&last), count)) => offset(line, last, count, flags),
+            _ => line.len(),
+        };
+        line.get(start..end).unwrap_or("")
     }
+}
+
+/// Where in the line a field is after `count` characters.
+fn offset(line: &str, (start, end): (usize, usize), count: usize, flags: &str) -> usize {
+    let field = &line[start..end];
+    let blanks = if flags.contains('b') { field.len() - field.trim_start().len() } else { 0 };
+    (start + blanks).saturating_add(count).min(line.len())
 }
 
 fn open_error(file: &str, error: Errno, flavour: Flavour) -> String {
@@ -133,7 +163,16 @@ impl Filter for Sort {
         invocation.inputs.failure_code = 2;
         invocation.inputs.stops_at_open_error = true;
         invocation.inputs.open_error = open_error;
-        Ok(Self::new(&invocation.options("kt")))
+
+        let arguments = invocation.options("kto");
+        for key in values_of(&arguments, 'k') {
+            Key::parse(key)?;
+        }
+        if let Some(text) = arguments.value('t').filter(|text| text.chars().count() > 1) {
+            return Err(format!("multi-character tab '{text}'"));
+        }
+        invocation.inputs.output = arguments.value('o');
+        Ok(Self::new(&arguments))
     }
 
     fn profile(&self) -> Profile {
@@ -161,6 +200,8 @@ fn compare_with_flags(mut left: &str, mut right: &str, flags: &str) -> Ordering 
 
     let order = if flags.contains('n') {
         leading_number(left).total_cmp(&leading_number(right))
+    } else if flags.contains('g') {
+        general_number(left).total_cmp(&general_number(right))
     } else if flags.contains('h') {
         human_number(left).total_cmp(&human_number(right))
     } else if flags.contains('V') {
@@ -181,6 +222,13 @@ fn number_length(text: &str) -> usize {
 
 fn leading_number(text: &str) -> f64 {
     text.trim_start()[..number_length(text)].parse().unwrap_or(0.0)
+}
+
+/// `-g`: it may have an exponent, and what is no number comes first.
+fn general_number(text: &str) -> f64 {
+    let mut words = text.trim_start().split(|c: char| !c.is_ascii_digit() && !"+-.eE".contains(c));
+    let number = words.next().unwrap_or_default().trim_end_matches(['+', '-', 'e', 'E']);
+    number.parse().unwrap_or(f64::NEG_INFINITY)
 }
 
 /// `-h`: `2K` is less than `1M`.

@@ -11,6 +11,7 @@ use super::invocation::{Inputs, Invocation};
 use super::{Demand, Effect, Filter, LINE_OVERHEAD, Zeros};
 use crate::endless::{self, ZEROS_READ_SIZE};
 use crate::run::{LINE_COST_FACTOR, count_lines, standard_input};
+use crate::whole_input::write_file;
 use podlab_engine::SimDuration;
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::{Guest, GuestContext, Output, Step};
@@ -61,33 +62,12 @@ pub(crate) struct Stream {
 
 impl Guest for Stream {
     fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
-        if let Some(bytes) = &mut self.hoarded_bytes {
-            *bytes += HOARD_STEP_BYTES;
-            if ctx.kernel.set_memory_usage(ctx.host, *bytes) {
-                return Step::Exit(ExitStatus::OomKilled);
-            }
-            return Step::until(Some(ctx.now() + HOARD_PERIOD));
+        let step = self.advance(ctx);
+        self.uncharged_bytes += self.filter.take_work();
+        if let Some(text) = self.filter.take_error() {
+            self.print_error(&text, &mut ctx.out);
         }
-        if !self.inputs.copies.is_empty() {
-            return self.open_copies(ctx);
-        }
-
-        if self.filter.has_overflowed() {
-            return self.give_up_storing(HOARD_START_BYTES, ctx);
-        }
-        if self.filter.is_suspended() {
-            self.uncharged_bytes += RESUME_COST;
-            self.filter.on_resume(&mut ctx.out.stdout);
-            return Step::Again;
-        }
-        if self.feed_lines(&mut ctx.out.stdout) == Demand::Enough {
-            return self.stop_reading(ctx);
-        }
-
-        match self.input {
-            Some(input) => self.read(input, ctx),
-            None => self.next_input(ctx),
-        }
+        step
     }
 
     fn held_bytes(&self) -> u64 {
@@ -120,6 +100,36 @@ impl Stream {
 
     pub(crate) fn only_hashes(&self) -> bool {
         self.filter.profile().effect == Effect::Checksum
+    }
+
+    fn advance(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        if let Some(bytes) = &mut self.hoarded_bytes {
+            *bytes += HOARD_STEP_BYTES;
+            if ctx.kernel.set_memory_usage(ctx.host, *bytes) {
+                return Step::Exit(ExitStatus::OomKilled);
+            }
+            return Step::until(Some(ctx.now() + HOARD_PERIOD));
+        }
+        if !self.inputs.copies.is_empty() {
+            return self.open_copies(ctx);
+        }
+
+        if self.filter.has_overflowed() {
+            return self.give_up_storing(HOARD_START_BYTES, ctx);
+        }
+        if self.filter.is_suspended() {
+            self.uncharged_bytes += RESUME_COST;
+            self.filter.on_resume(&mut ctx.out.stdout);
+            return Step::Again;
+        }
+        if self.feed_lines(&mut ctx.out.stdout) == Demand::Enough {
+            return self.stop_reading(ctx);
+        }
+
+        match self.input {
+            Some(input) => self.read(input, ctx),
+            None => self.next_input(ctx),
+        }
     }
 
     fn print_error(&self, text: &str, out: &mut Output) {
@@ -290,6 +300,7 @@ impl Stream {
             if self.filter.is_suspended() {
                 return Step::Again;
             }
+            self.redirect_output(ctx);
             return Step::exit(if self.error_code > 0 { self.error_code } else { code });
         }
         if has_started && let Some(initial) = &self.initial_filter {
@@ -315,6 +326,15 @@ impl Stream {
         Step::Again
     }
 
+    fn redirect_output(&mut self, ctx: &mut GuestContext<'_, '_>) {
+        let Some(file) = self.inputs.output.take() else { return };
+        let bytes = std::mem::take(&mut ctx.out.stdout);
+        if let Err(error) = write_file(&file, OpenMode::Write, &bytes, ctx) {
+            self.error_code = self.inputs.failure_code;
+            self.print_error(&format!("open failed: {file}: {error}"), &mut ctx.out);
+        }
+    }
+
     /// Opens the next file; without any it is standard input.
     fn open_input(&mut self, ctx: &mut GuestContext<'_, '_>) {
         let file = self.inputs.files.get(self.next_file).cloned();
@@ -331,7 +351,7 @@ impl Stream {
         }
 
         self.filter.on_open(file.as_deref(), &mut ctx.out.stdout);
-        if self.initial_filter.is_some() {
+        if self.initial_filter.is_some() && !self.inputs.hides_titles {
             let gap = if self.next_file > 1 { "\n" } else { "" };
             let title = file.as_deref().unwrap_or("standard input");
             ctx.out.print(&format!("{gap}==> {title} <==\n"));

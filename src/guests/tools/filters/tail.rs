@@ -4,7 +4,7 @@
 
 use std::collections::VecDeque;
 
-use super::head::{DEFAULT_LINES, byte_count, open_error};
+use super::head::{Amount, Unit};
 use super::invocation::Invocation;
 use super::{Demand, Filter, LINE_OVERHEAD, Profile, Zeros, print_line};
 
@@ -34,25 +34,20 @@ pub(crate) enum Tail {
 
 impl Filter for Tail {
     fn parse(invocation: &mut Invocation<'_>) -> Result<Self, String> {
-        let arguments = invocation.options("nc");
-        invocation.inputs.has_titles = true;
-        invocation.inputs.open_error = open_error;
-        invocation.inputs.follows = arguments.letters.contains(['f', 'F']);
-
-        if let Some(bytes) = arguments.value('c') {
-            if let Some(first) = bytes.strip_prefix('+') {
-                return Ok(Self::FromByte { skips: byte_count(first).saturating_sub(1) });
+        Ok(match Amount::parse(invocation)? {
+            Amount { unit: Unit::Lines, sign: Some('+'), count } => {
+                Self::FromLine { first: count, seen: 0 }
             }
-            let count = byte_count(bytes.strip_prefix('-').unwrap_or(&bytes));
-            return Ok(Self::LastBytes { count, held: VecDeque::new() });
-        }
-
-        let lines = arguments.value('n').unwrap_or_default();
-        if let Some(first) = lines.strip_prefix('+') {
-            return Ok(Self::FromLine { first: first.parse().unwrap_or(1), seen: 0 });
-        }
-        let count = lines.strip_prefix('-').unwrap_or(&lines).parse().unwrap_or(DEFAULT_LINES);
-        Ok(Self::LastLines { count, held: VecDeque::new() })
+            Amount { unit: Unit::Lines, count, .. } => {
+                Self::LastLines { count, held: VecDeque::new() }
+            }
+            Amount { unit: Unit::Bytes, sign: Some('+'), count } => {
+                Self::FromByte { skips: count.saturating_sub(1) }
+            }
+            Amount { unit: Unit::Bytes, count, .. } => {
+                Self::LastBytes { count, held: VecDeque::new() }
+            }
+        })
     }
 
     fn profile(&self) -> Profile {

@@ -57,9 +57,10 @@ impl Filter for Tr {
         let letters = invocation.options("").letters;
         // The operands are sets, not files.
         let sets = std::mem::take(&mut invocation.inputs.files);
+        check_sets(&sets, &letters).map_err(|text| invocation.misuse(&text))?;
 
         Ok(Self {
-            from: expand_set(sets.first().ok_or("missing operand")?),
+            from: expand_set(&sets[0]),
             to: sets.get(1).map_or_else(Vec::new, |set| expand_set(set)),
             is_inverted: letters.contains(['c', 'C']),
             deletes: letters.contains('d'),
@@ -77,6 +78,26 @@ impl Filter for Tr {
         let translated: String = text.chars().filter_map(|c| self.translate(c)).collect();
         out.extend_from_slice(translated.as_bytes());
         Demand::More
+    }
+}
+
+fn check_sets(sets: &[String], letters: &str) -> Result<(), String> {
+    let (wanted, job) = match (letters.contains('d'), letters.contains('s')) {
+        (false, false) => (2..=2, "translating"),
+        (true, true) => (2..=2, "both deleting and squeezing repeats"),
+        (true, false) => (1..=1, ""),
+        (false, true) => (1..=2, ""),
+    };
+    match sets {
+        _ if wanted.contains(&sets.len()) => Ok(()),
+        [] => Err("missing operand".to_owned()),
+        [only] => {
+            Err(format!("missing operand after '{only}'\nTwo strings must be given when {job}."))
+        }
+        [_, extra] => Err(format!(
+            "extra operand '{extra}'\nOnly one string may be given when deleting without squeezing repeats."
+        )),
+        _ => Err(format!("extra operand '{}'", sets[*wanted.end()])),
     }
 }
 

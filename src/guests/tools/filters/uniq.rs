@@ -1,4 +1,4 @@
-//! `uniq [-c] [-d | -u]`: prints one line for each run of equal lines.
+//! `uniq [-ci] [-d | -u]`: prints one line for each run of equal lines.
 
 use super::invocation::Invocation;
 use super::{Demand, Filter, print_line};
@@ -11,6 +11,8 @@ pub(crate) struct Uniq {
     pub(crate) count: u64,
     /// `-c`
     pub(crate) shows_count: bool,
+    /// `-i`
+    pub(crate) ignores_case: bool,
     /// `Some(true)` for `-d`, `Some(false)` for `-u`.
     pub(crate) only_repeated: Option<bool>,
 }
@@ -33,17 +35,30 @@ impl Uniq {
 impl Filter for Uniq {
     fn parse(invocation: &mut Invocation<'_>) -> Result<Self, String> {
         let letters = invocation.options("").letters;
+        if invocation.inputs.files.len() > 1 {
+            return Err("podlab does not model an output file here; use >".to_owned());
+        }
+
         let only_repeated = match (letters.contains('u'), letters.contains('d')) {
             (true, _) => Some(false),
             (false, true) => Some(true),
             (false, false) => None,
         };
-        Ok(Self { last: None, count: 0, shows_count: letters.contains('c'), only_repeated })
+        Ok(Self {
+            last: None,
+            count: 0,
+            shows_count: letters.contains('c'),
+            ignores_case: letters.contains('i'),
+            only_repeated,
+        })
     }
 
     fn on_input(&mut self, line: &[u8], out: &mut Vec<u8>) -> Demand {
         let line = String::from_utf8_lossy(line);
-        if self.last.as_deref() == Some(&line) {
+        let is_repeat = self.last.as_deref().is_some_and(|last| {
+            last == line || (self.ignores_case && last.eq_ignore_ascii_case(&line))
+        });
+        if is_repeat {
             self.count += 1;
         } else {
             self.end_run(out);

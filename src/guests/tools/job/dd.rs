@@ -12,11 +12,33 @@ use podlab_machine::kernel::descriptor::{OpenId, OpenKind, OpenMode, ReadOutcome
 const DISCARDED_PER_MICRO: u64 = 10_000;
 
 pub(crate) fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
+    for operand in &context.argv[1..] {
+        check_operand(operand).map_err(|text| (1, text))?;
+    }
+
     if let Some(copy) = DeviceCopy::new(context) {
         return Ok(Box::new(copy));
     }
     let code = allocate::dd(context);
     Ok(Completed::boxed(context, code))
+}
+
+fn check_operand(operand: &str) -> Result<(), String> {
+    match operand.split_once('=') {
+        Some(("bs" | "count", size)) if parse_size(size).is_none() => {
+            Err(format!("invalid number: '{size}'"))
+        }
+        Some(("if" | "of" | "bs" | "count" | "status", _)) => Ok(()),
+        // Every write reaches the disk at once, and every read is a whole block.
+        Some((
+            "conv" | "iflag" | "oflag",
+            "fsync" | "fdatasync" | "direct" | "dsync" | "sync" | "fullblock",
+        )) => Ok(()),
+        Some(("conv" | "iflag" | "oflag" | "ibs" | "obs" | "cbs" | "seek" | "skip", _)) => {
+            Err(format!("podlab does not model {operand}"))
+        }
+        _ => Err(format!("unrecognized operand '{operand}'")),
+    }
 }
 
 #[derive(Clone, Debug)]

@@ -1,6 +1,6 @@
 //! `getent`: queries the hosts, passwd and group databases.
 
-use podlab_guest_common::resolve::{Resolution, Resolver, resolve_locally};
+use podlab_guest_common::resolve::{Resolution, Resolver, hosts_entries, resolve_locally};
 use podlab_machine::cri::resolved_address;
 use podlab_machine::guest::{CommandError, Context, Guest, GuestContext};
 use podlab_machine::kernel::process::WaitReason;
@@ -27,6 +27,14 @@ impl Getent {
         match (*database, keys.first()) {
             ("hosts" | "ahosts" | "ahostsv4", Some(name)) => {
                 let is_ahosts = *database != "hosts";
+                let entry = hosts_entries(context.kernel).into_iter().find(|entry| {
+                    entry.has_name(name) || (!is_ahosts && name.parse() == Ok(entry.address))
+                });
+                if let Some(entry) = entry.filter(|entry| !entry.names.is_empty()) {
+                    let names = if is_ahosts { &entry.names[..1] } else { &entry.names };
+                    let text = format_host(&entry.address.to_string(), &names.join(" "), is_ahosts);
+                    return Ok(Self::Done(text, 0));
+                }
                 if let Some(address) = resolve_locally(name, context.kernel) {
                     return Ok(Self::Done(format_host(&address.to_string(), name, is_ahosts), 0));
                 }

@@ -1,6 +1,7 @@
 //! `seq [-w] [-s separator] [first [step]] last`: prints a sequence of integers.
 
 use crate::run::LINE_COST_FACTOR;
+use crate::usage::{CommandLine, usage_error};
 use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Step};
 
 /// The bytes after which it writes what it has.
@@ -23,30 +24,17 @@ pub(crate) struct Seq {
 
 impl Seq {
     pub(crate) fn new(context: &Context<'_, '_>) -> Result<Self, CommandError> {
-        // This is not getopt's syntax: `-2` is an operand.
-        let mut separator = "\n";
-        let mut is_padded = false;
-        let mut args = &context.argv[1..];
-        loop {
-            args = match args {
-                [] => return Err((1, "missing operand".to_owned())),
-                [option] if option == "-s" => &[],
-                [option, value, rest @ ..] if option == "-s" => {
-                    separator = value;
-                    rest
-                }
-                [option, rest @ ..] if option.starts_with("-s") => {
-                    separator = &option[2..];
-                    rest
-                }
-                [option, rest @ ..] if option == "-w" => {
-                    is_padded = true;
-                    rest
-                }
-                _ => break,
-            };
+        let line = CommandLine::of(context);
+        let args = &line.operands;
+        if args.is_empty() {
+            return Err((1, usage_error("missing operand", "seq", context.flavour)));
+        }
+        if args.iter().any(|arg| arg.contains('.') && arg.parse::<f64>().is_ok()) {
+            return Err((1, "podlab does not model fractions here".to_owned()));
         }
 
+        let separator = line.value("-s").unwrap_or("\n");
+        let is_padded = line.has("-w");
         let numbers: Option<Vec<i64>> = args.iter().map(|arg| arg.parse().ok()).collect();
         let (first, step, last) = match numbers.as_deref() {
             Some(&[last]) => (1, 1, last),

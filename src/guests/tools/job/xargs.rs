@@ -21,15 +21,8 @@ const PARALLELISM_MAX: usize = 64;
 
 const SYNTAX: Syntax<'static> = Syntax {
     with_value: "nILPds",
-    with_optional_value: "",
-    long_options: &[
-        ("max-args", 'n'),
-        ("max-chars", 's'),
-        ("max-procs", 'P'),
-        ("no-run-if-empty", 'r'),
-        ("replace", 'i'),
-        ("verbose", 't'),
-    ],
+    with_optional_value: "i",
+    long_options: &[],
     stops_at_operand: true,
 };
 
@@ -76,7 +69,7 @@ impl Xargs {
         let placeholder = arguments
             .value('I')
             .or_else(|| arguments.value('i'))
-            .or_else(|| arguments.letters.contains('i').then(|| "{}".to_owned()));
+            .map(|text| if text.is_empty() { "{}".to_owned() } else { text });
         let lines = arguments.number('L');
         let split_mode = if arguments.letters.contains('0') {
             SplitMode::Byte(0)

@@ -27,7 +27,7 @@ impl NetTool {
                 }
                 self.print_dig(resolution, *is_short, *record, out)
             }
-            Tool::Wget { .. } | Tool::Curl { .. } | Tool::Conntrack(_) => 1,
+            Tool::Wget(_) | Tool::Curl(_) | Tool::Conntrack(_) => 1,
         }
     }
 

@@ -25,6 +25,8 @@ impl DnsQuery {
         options: &Options,
         nameserver: Option<IpAddr>,
     ) -> Result<Self, CommandError> {
+        options.check_lookup(tool_name)?;
+
         let mut record = RecordType::A;
         let mut server = nameserver;
         let mut positional = Vec::new();

@@ -5,28 +5,35 @@
 
 mod answers;
 mod conntrack;
+pub(crate) mod curl;
+mod exchange;
 mod http;
 pub(crate) mod listener;
 mod lookup;
 mod netcat;
 mod options;
-mod tls;
+mod url;
+mod wget;
 
 use std::net::{IpAddr, SocketAddr};
 
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+
+use self::curl::Curl;
 use self::listener::Listener;
 use self::netcat::Netcat;
 use self::options::Options;
+use self::wget::Wget;
+use crate::usage::CommandLine;
 use podlab_engine::{SimDuration, SimTime};
-use podlab_guest_common::resolve::{Resolution, Resolver, resolve_locally};
+use podlab_guest_common::resolve::{Resolution, Resolver};
 use podlab_machine::cri::{
-    HttpRequest, Outgoing, OutgoingId, OutgoingResult, RecordType, resolved_address,
+    HttpRequest, HttpResponse, Outgoing, OutgoingId, OutgoingResult, RecordType, resolved_address,
 };
 use podlab_machine::fs::path;
-use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Output, boxed};
-use podlab_machine::http::{parse_header, split_url};
+use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, boxed, boxed_or_message};
 use podlab_machine::image::executable::Flavour;
-use podlab_machine::image::spec::parse_duration;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::{HostPid, WaitReason};
 use podlab_machine::kernel::run::Step;
@@ -35,12 +42,7 @@ use podlab_machine::ready;
 /// How long Linux tries to connect before it gives up (six SYNs, tcp_syn_retries).
 const CONNECT_TIMEOUT: SimDuration = SimDuration::from_secs(127);
 
-/// Source: busybox, `networking/wget.c`, `redir_limit`.
-const WGET_REDIRECTS: u8 = 15;
-/// The default of curl's `--max-redirs`.
-const CURL_REDIRECTS: u8 = 50;
-
-/// A running network tool.
+/// A running network tool that asks one question: a lookup, `conntrack` or busybox's `wget`.
 #[derive(Clone, Debug)]
 pub struct NetTool {
     tool: Tool,
@@ -52,34 +54,13 @@ pub struct NetTool {
     timeout: SimDuration,
     stage: Stage,
     address: Option<IpAddr>,
-    resolved_at: SimTime,
-    /// The HTTP status; 0 until there is a response.
-    status: u16,
-    /// `None` if redirects are not followed.
-    redirects_left: Option<u8>,
 }
 
 #[derive(Clone, Debug)]
 enum Tool {
-    Wget {
-        is_quiet: bool,
-        /// `--spider`: nothing is saved.
-        only_checks: bool,
-        /// `-S`
-        shows_headers: bool,
-        output: Option<String>,
-    },
-    Curl {
-        shows_errors: bool,
-        fails_on_http_error: bool,
-        with_headers: bool,
-        output: Option<String>,
-        format: Option<String>,
-        /// `-k`: any certificate will do.
-        is_insecure: bool,
-        /// `--cacert`. No CA that ships with an image has signed anything in the simulation.
-        ca_file: Option<String>,
-    },
+    Wget(http::Download),
+    /// Only for callers of [`NetTool::new`], which has always run curl too.
+    Curl(Box<Curl>),
 
     /// With the server, as in the variants below.
     Nslookup(Flavour, IpAddr),
@@ -106,64 +87,6 @@ impl Tool {
             Self::Nslookup(..) | Self::LibcNslookup(..) | Self::Host(_) | Self::Dig { .. }
         )
     }
-
-    /// `wget` or `curl`, with its output options.
-    fn from_options(tool_name: &str, options: &Options) -> Self {
-        match tool_name {
-            "wget" => Self::Wget {
-                is_quiet: options.has('q'),
-                only_checks: options.has_long("--spider"),
-                shows_headers: options.has('S'),
-                output: options.value("-O"),
-            },
-            _ => Self::Curl {
-                shows_errors: options.has('S') || !options.has('s'),
-                fails_on_http_error: options.has('f'),
-                with_headers: options.has('i') || options.has('I'),
-                output: options.value("-o"),
-                format: options.value("-w"),
-                is_insecure: options.has('k'),
-                ca_file: options.value("--cacert"),
-            },
-        }
-    }
-}
-
-fn build_request(
-    options: &Options,
-    name: &str,
-    port: u16,
-    path: &str,
-    is_secure: bool,
-) -> HttpRequest {
-    let mut request = HttpRequest::get(port, path);
-    let data = options.value("-d").or(options.value("--post-data"));
-    request.method = match options.value("-X") {
-        Some(method) => method.as_str().into(),
-        None if options.has('I') => "HEAD".into(),
-        None if data.is_some() => "POST".into(),
-        None => "GET".into(),
-    };
-    request.body = data.unwrap_or_default().into_bytes();
-
-    let headers = [options.all_values("-H"), options.all_values("--header")].concat();
-    request.headers = headers.iter().filter_map(|line| parse_header(line)).collect();
-    if !request.headers.iter().any(|(name, _)| name.eq_ignore_ascii_case("host")) {
-        request.headers.push(("Host".into(), name.into()));
-    }
-
-    // The name in the TLS handshake is that of the URL, whatever `Host` says.
-    request.tls = is_secure.then(|| name.into());
-    request
-}
-
-/// The address from curl's `--resolve NAME:PORT:ADDRESS`, which takes the place of a lookup.
-fn given_address(options: &Options, name: &str, port: u16) -> Option<IpAddr> {
-    let wanted = format!("{name}:{port}");
-    options.all_values("--resolve").iter().find_map(|entry| {
-        let (place, address) = entry.rsplit_once(':')?;
-        if place == wanted { address.parse().ok() } else { None }
-    })
 }
 
 #[derive(Clone, Debug)]
@@ -173,9 +96,20 @@ enum Stage {
     Resolved(IpAddr),
 }
 
-/// Starts any of the tools but `nc`.
+/// Starts a tool that is a [`NetTool`].
 pub(super) fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
     boxed(NetTool::new(context.argv, context.flavour, context.host, context.kernel))
+}
+
+pub(super) fn start_curl(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
+    Ok(Box::new(Curl::new(CommandLine::of(context))))
+}
+
+pub(super) fn start_wget(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
+    match context.flavour {
+        Flavour::Busybox => start(context),
+        Flavour::Gnu => boxed_or_message(Wget::new(context)),
+    }
 }
 
 /// Starts `nc`, as a server or as a client.
@@ -202,33 +136,15 @@ impl NetTool {
             return Self::conntrack(&tool_name, &options, host, kernel);
         }
 
-        let target = options.operands.first().cloned().ok_or((1, "missing URL".to_owned()))?;
-        let (name, port, request_path, is_secure) = split_url(&target)?;
-        let tool = Tool::from_options(&tool_name, &options);
-        let timeout_options = ["-m", "-T", "--connect-timeout"].iter();
-        let timeout = timeout_options
-            .filter_map(|name| options.value(name))
-            .find_map(|text| parse_duration(&text));
-
-        let mut request = build_request(&options, &name, port, &request_path, is_secure);
-        if request.header("user-agent").is_none() {
-            request.headers.push(("User-Agent".into(), options.user_agent(&tool_name)));
+        if tool_name != "curl" {
+            return Self::wget(&options, host, kernel);
         }
 
-        let given = given_address(&options, &name, port);
-        let stage = match given.or_else(|| resolve_locally(&name, kernel)) {
-            Some(address) => Stage::Resolved(address),
-            None => Stage::Resolving(Resolver::new(&name, host, kernel)),
-        };
-
-        let started = Self::with_stage(tool, name, request, stage, kernel.now);
-        // wget follows redirects by itself, curl only with `-L`.
-        let redirects_left = if tool_name == "wget" {
-            Some(WGET_REDIRECTS)
-        } else {
-            options.has('L').then_some(CURL_REDIRECTS)
-        };
-        Ok(Self { redirects_left, timeout: timeout.unwrap_or(CONNECT_TIMEOUT), ..started })
+        let line = CommandLine::parse("curl", &argv[1..], flavour);
+        let curl = Curl::new(line.ok_or((2, "wrong options".to_owned()))?);
+        let unused = Stage::Resolved(IpAddr::from([0; 4]));
+        let tool = Tool::Curl(Box::new(curl));
+        Ok(Self::with_stage(tool, tool_name, HttpRequest::get(0, "/"), unused, kernel.now))
     }
 
     fn with_stage(
@@ -247,38 +163,20 @@ impl NetTool {
             timeout: CONNECT_TIMEOUT,
             stage,
             address: None,
-            resolved_at: now,
-            status: 0,
-            redirects_left: None,
         }
     }
 
     /// Returns the exit code, once there is one.
-    fn advance(
-        &mut self,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut Output,
-    ) -> Result<i32, Step> {
-        // One limit covers the lookup and all redirects.
-        let deadline = self.started_at + self.timeout;
+    fn advance(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<i32, Step> {
         loop {
             match &mut self.stage {
                 Stage::Resolving(resolver) => {
-                    let resolution = resolver.step(host, kernel);
+                    let resolution = resolver.step(ctx.host, ctx.kernel);
                     if let Resolution::Waiting(request, until) = resolution {
-                        if kernel.now >= deadline {
-                            kernel.cancel_request(request);
-                            return Ok(self.report_timeout(kernel.now, out));
-                        }
-                        return Err(Step::Wait(
-                            WaitReason::Response(request),
-                            Some(until.min(deadline)),
-                        ));
+                        return self.wait_for(request, until, ctx);
                     }
-
                     if self.tool.is_lookup() {
-                        return Ok(self.print_records(&resolution, out));
+                        return Ok(self.print_records(&resolution, &mut ctx.out));
                     }
 
                     let found = match &resolution {
@@ -286,156 +184,75 @@ impl NetTool {
                         _ => None,
                     };
                     match found {
-                        Some(address) => {
-                            self.stage = Stage::Resolved(address);
-                            self.resolved_at = kernel.now;
-                        }
-                        None => return Ok(self.report_unknown_host(out)),
+                        Some(address) => self.stage = Stage::Resolved(address),
+                        None => return Ok(self.report_unknown_host(&mut ctx.out)),
                     }
                 }
                 Stage::Resolved(address) => {
                     let to = SocketAddr::new(*address, self.port);
                     self.address = Some(*address);
-                    self.print_connecting(to, out);
+                    self.print_connecting(to, &mut ctx.out);
                     let what = Outgoing::Http { to, request: self.request.clone() };
-                    self.stage = Stage::AwaitingResponse(kernel.send_request(host, what), to);
+                    self.stage =
+                        Stage::AwaitingResponse(ctx.kernel.send_request(ctx.host, what), to);
                 }
-                Stage::AwaitingResponse(request, to) => {
-                    let request = *request;
-                    let to = *to;
-                    match kernel.take_response(request) {
-                        Some(OutgoingResult::Http(response)) if self.is_redirected(&response) => {
-                            if let Some(code) = self.follow_redirect(&response, host, kernel, out) {
-                                return Ok(code);
-                            }
-                        }
-                        Some(result) => return Ok(self.finish(result, to, host, kernel, out)),
-                        None if kernel.now >= deadline => {
-                            kernel.cancel_request(request);
-                            return Ok(self.report_timeout(kernel.now, out));
-                        }
-                        None => {
-                            return Err(Step::Wait(WaitReason::Response(request), Some(deadline)));
-                        }
+                &mut Stage::AwaitingResponse(request, to) => {
+                    let Some(result) = ctx.kernel.take_response(request) else {
+                        return self.wait_for(request, SimTime::MAX, ctx);
+                    };
+                    if let (OutgoingResult::Conntrack(table), Tool::Conntrack(report)) =
+                        (&result, &self.tool)
+                    {
+                        ctx.out.print(&conntrack::format_report(table, *report));
+                        return Ok(0);
+                    }
+                    if let Some(code) = self.on_result(&result, to, ctx) {
+                        return Ok(code);
                     }
                 }
             }
         }
     }
 
-    fn print_connecting(&self, to: SocketAddr, out: &mut Output) {
-        if let Tool::Wget { is_quiet: false, .. } = self.tool {
-            out.eprint(&format!("Connecting to {} ({to})\n", with_port(&self.name, self.port)));
-        }
-    }
-
-    /// Prints an error of `curl`, unless it is silent, and returns its exit code.
-    fn fail_curl(&self, code: i32, text: &str, out: &mut Output) -> i32 {
-        if let Tool::Curl { shows_errors: true, .. } = self.tool {
-            out.eprint(&format!("curl: ({code}) {text}\n"));
-        }
-        code
-    }
-
-    fn is_curl(&self) -> bool {
-        matches!(self.tool, Tool::Curl { .. })
-    }
-
-    fn report_unknown_host(&self, out: &mut Output) -> i32 {
-        if self.is_curl() {
-            return self.fail_curl(6, &format!("Could not resolve host: {}", self.name), out);
-        }
-        fail_wget(&format!("bad address '{}'", with_port(&self.name, self.port)), out)
-    }
-
-    fn report_timeout(&self, now: SimTime, out: &mut Output) -> i32 {
-        if self.is_curl() {
-            let millis = now.since(self.started_at).as_millis();
-            let text =
-                format!("Operation timed out after {millis} milliseconds with 0 bytes received");
-            return self.fail_curl(28, &text, out);
-        }
-        fail_wget("download timed out", out)
-    }
-
-    fn report_no_connection(
+    /// Waits for a response, at most `until` then. Returns the exit code if the time is up.
+    fn wait_for(
         &self,
-        failure: &OutgoingResult,
-        to: SocketAddr,
-        now: SimTime,
-        out: &mut Output,
-    ) -> i32 {
-        let why = match failure {
-            OutgoingResult::NoRoute => "No route to host",
-            _ if self.is_curl() => "Couldn't connect to server",
-            _ => "Connection refused",
-        };
-
-        if self.is_curl() {
-            let Self { name, port, .. } = self;
-            let millis = now.since(self.started_at).as_millis();
-            let text = format!("Failed to connect to {name} port {port} after {millis} ms: {why}");
-            return self.fail_curl(7, &text, out);
+        request: OutgoingId,
+        until: SimTime,
+        ctx: &mut GuestContext<'_, '_>,
+    ) -> Result<i32, Step> {
+        // One limit covers the lookup and all redirects.
+        let deadline = self.started_at + self.timeout;
+        if ctx.now() < deadline {
+            return Err(Step::Wait(WaitReason::Response(request), Some(until.min(deadline))));
         }
-        fail_wget(&format!("can't connect to remote host ({}): {why}", to.ip()), out)
-    }
-
-    fn finish(
-        &mut self,
-        result: OutgoingResult,
-        to: SocketAddr,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut Output,
-    ) -> i32 {
-        let response = match &result {
-            OutgoingResult::Http(response) => Some(response),
-            _ => None,
-        };
-        let is_connected = response.is_some() || result == OutgoingResult::Connected;
-        if is_connected && let Some(code) = self.verify_tls(response, host, kernel, out) {
-            return code;
-        }
-
-        self.status = response.map_or(0, |response| response.status);
-        match (result, &self.tool) {
-            (OutgoingResult::Http(response), Tool::Wget { .. }) => {
-                self.finish_wget(&response, host, kernel, out)
-            }
-            (OutgoingResult::Http(response), _) => self.finish_curl(&response, host, kernel, out),
-
-            (OutgoingResult::Conntrack(table), Tool::Conntrack(report)) => {
-                out.print(&conntrack::format_report(&table, *report));
-                0
-            }
-            (OutgoingResult::Reset, Tool::Curl { .. }) => {
-                self.fail_curl(56, "Recv failure: Connection reset by peer", out)
-            }
-            (OutgoingResult::Reset, _) => {
-                fail_wget("error getting response: Connection reset by peer", out)
-            }
-            (failure, _) => self.report_no_connection(&failure, to, kernel.now, out),
-        }
+        ctx.kernel.cancel_request(request);
+        Ok(http::fail("download timed out", &mut ctx.out))
     }
 }
 
 impl Guest for NetTool {
     fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
-        let (host, kernel, out) = ctx.split();
-
-        let code = ready!(self.advance(host, kernel, out));
-        self.write_out(kernel.now, out);
-        Step::exit(code)
+        match &mut self.tool {
+            Tool::Curl(curl) => curl.step(ctx),
+            _ => Step::exit(ready!(self.advance(ctx))),
+        }
     }
 }
 
-/// Prints an error of `wget` and returns its exit code, which in busybox is always 1.
-fn fail_wget(text: &str, out: &mut Output) -> i32 {
-    out.eprint(&format!("wget: {text}\n"));
-    1
+fn is_redirect(response: &HttpResponse) -> bool {
+    matches!(response.status, 301..=303 | 307 | 308) && response.header("location").is_some()
 }
 
-/// busybox leaves out the port 80.
-fn with_port(name: &str, port: u16) -> String {
-    if port == 80 { name.to_owned() } else { format!("{name}:{port}") }
+/// The header `Authorization` for `user:password`.
+fn basic_authorization(credentials: &str) -> String {
+    let colon = if credentials.contains(':') { "" } else { ":" };
+    format!("Basic {}", STANDARD.encode(format!("{credentials}{colon}")))
+}
+
+/// Makes the directories above a file. A failure shows when the file is written.
+fn make_parents(file: &str, ctx: &mut GuestContext<'_, '_>) {
+    for (end, _) in file.match_indices('/').filter(|(end, _)| *end > 0) {
+        let _reported_later = ctx.make_directory(&file[..end], 0o755);
+    }
 }

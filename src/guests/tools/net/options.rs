@@ -1,62 +1,24 @@
 //! The command line of a network tool.
 
+use podlab_machine::guest::CommandError;
 use podlab_machine::options::{Arg, Parser};
+
+/// The words of `dig` that have their effect, or hide what podlab never prints. The simulated name
+/// servers answer alike by UDP and TCP.
+const DIG_WORDS: &str = "+short +noshort +search +nosearch +noall +answer +tcp +notcp +nocmd +nostats +noedns +nocookie";
+const NSLOOKUP_OPTIONS: [&str; 4] = ["-type", "-q", "-query", "-querytype"];
 
 fn options_with_value(tool: &str) -> &'static [&'static str] {
     match tool {
         "wget" => &["-O", "-T", "-t", "-U", "--tries", "--post-data", "--header"],
-        "curl" => &[
-            "-o",
-            "-m",
-            "--connect-timeout",
-            "-w",
-            "-X",
-            "-d",
-            "-H",
-            "-A",
-            "-u",
-            "--retry",
-            "--cacert",
-            "--resolve",
-            "--interface",
-        ],
+        "host" => &["-t"],
         "nc" => &["-w", "-p", "-i", "-q", "-s", "-c", "--max-conns"],
         "dig" => &["-x", "-t", "-p", "-b"],
         _ => &[],
     }
 }
 
-fn short_option(tool: &str, long: &str) -> Option<char> {
-    Some(match (tool, long) {
-        ("curl", "--silent") => 's',
-        ("curl", "--show-error") => 'S',
-        ("curl", "--location") => 'L',
-        ("wget", "--server-response") => 'S',
-        ("curl", "--fail") => 'f',
-        ("curl", "--include") => 'i',
-        ("curl", "--head") => 'I',
-        ("curl", "--insecure") => 'k',
-        ("curl", "--output") => 'o',
-        ("curl", "--write-out") => 'w',
-        ("curl", "--max-time") => 'm',
-        ("curl", "--request") => 'X',
-        ("curl", "--data" | "--data-raw") => 'd',
-        ("curl", "--header") => 'H',
-        ("curl", "--user-agent") => 'A',
-        ("curl", "--user") => 'u',
-        ("wget", "--user-agent") => 'U',
-        ("nc", "--listen") => 'l',
-        ("nc", "--keep-open") => 'k',
-        ("nc", "--sh-exec") => 'c',
-        ("wget", "--quiet") => 'q',
-        ("wget", "--output-document") => 'O',
-        ("wget", "--timeout") => 'T',
-        _ => return None,
-    })
-}
-
-/// Options are named as they are typed, and by their letter if they have one. Unknown ones are
-/// accepted.
+/// Options are named by their letter if they have one. They have been checked.
 pub(super) struct Options {
     letters: String,
     values: Vec<(String, String)>,
@@ -96,16 +58,28 @@ impl Options {
     }
 
     fn add_long(&mut self, tool: &str, name: String, parser: &mut Parser<'_>) {
-        if let Some(letter) = short_option(tool, &name) {
-            return self.add_short(tool, letter, parser);
-        }
-
         let value = if options_with_value(tool).contains(&name.as_str()) {
             parser.value().ok()
         } else {
             parser.optional_value()
         };
         self.values.push((name, value.unwrap_or("").to_owned()));
+    }
+
+    /// Refuses what `dig` and `nslookup` take in a syntax of their own, unless it is modelled.
+    pub(super) fn check_lookup(&self, tool: &str) -> Result<(), CommandError> {
+        let mut words = self.operands.iter().filter(|word| word.starts_with('+'));
+        let word =
+            words.find(|word| !DIG_WORDS.split(' ').any(|own| own.eq_ignore_ascii_case(word)));
+        let mut names = self.values.iter().map(|(name, _)| name);
+        let name = names.find(|name| !NSLOOKUP_OPTIONS.contains(&name.as_str()));
+
+        let unknown = match tool {
+            "nslookup" if !self.letters.is_empty() => Some(format!("-{}", self.letters)),
+            "nslookup" => name.cloned(),
+            _ => word.cloned(),
+        };
+        unknown.map_or(Ok(()), |option| Err((1, format!("podlab does not model {option}"))))
     }
 
     #[must_use]
@@ -127,13 +101,6 @@ impl Options {
     #[must_use]
     pub(super) fn value(&self, name: &str) -> Option<String> {
         self.values.iter().find(|(found, _)| found == name).map(|(_, value)| value.clone())
-    }
-
-    /// The defaults are those of busybox, and of curl in Debian 12.
-    #[must_use]
-    pub(super) fn user_agent(&self, tool: &str) -> String {
-        let (option, default) = if tool == "wget" { ("-U", "Wget") } else { ("-A", "curl/7.88.1") };
-        self.value(option).unwrap_or_else(|| default.to_owned())
     }
 
     #[must_use]

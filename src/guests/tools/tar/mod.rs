@@ -1,7 +1,7 @@
 //! `tar`: creates, lists and extracts ustar archives. `kubectl cp` depends on it.
 //!
 //! Source: POSIX.1-1988, `ustar Interchange Format`; messages as busybox 1.36 and GNU tar 1.34 word
-//! them. **Not modelled.** Compression, sparse files, owners on extraction for users other than
+//! them. **Not modelled.** Compression other than gzip, sparse files, owners on extraction for users other than
 //! root. Programs of the image catalogue have no bytes and are left out.
 
 mod header;
@@ -10,6 +10,7 @@ mod process;
 
 pub(crate) use process::start;
 
+use podlab_guest_common::gzip;
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Directory, Errno, File, Node, path};
 use podlab_machine::guest::Context;
@@ -30,6 +31,10 @@ pub struct Tar {
     is_verbose: bool,
     /// `-m`: extracted files get the current time as their mtime.
     touches: bool,
+    /// `-z`. An archive that is read needs no such option.
+    compresses: bool,
+    /// `--strip-components`
+    stripped: usize,
     operands: Vec<String>,
 }
 
@@ -66,6 +71,12 @@ impl Tar {
 
         match self.mode {
             Mode::Create => self.create(&working_directory, context),
+            Mode::Extract | Mode::List if self.compresses || gzip::is_gzip(input) => {
+                match gzip::decompress(input) {
+                    Ok(archive) => self.extract(&archive, &working_directory, context),
+                    Err(error) => fail(&format!("gzip: {error}"), "invalid magic", context),
+                }
+            }
             Mode::Extract | Mode::List => self.extract(input, &working_directory, context),
         }
     }
@@ -115,6 +126,9 @@ impl Tar {
             );
         }
 
+        if self.compresses {
+            archive = gzip::compress(&archive);
+        }
         if self.archive == "-" {
             context.out.extend(archive);
             return status;
@@ -258,10 +272,13 @@ impl Tar {
         working_directory: &str,
         context: &mut Context<'_, '_>,
     ) -> Result<(), Errno> {
-        let file = path::absolute(
-            working_directory,
-            header.name.trim_start_matches('/').trim_end_matches('/'),
-        );
+        let parts = header.name.split('/').filter(|part| !part.is_empty());
+        let name = parts.skip(self.stripped).collect::<Vec<_>>().join("/");
+        if name.is_empty() {
+            return Ok(());
+        }
+
+        let file = path::absolute(working_directory, &name);
         let now = context.kernel.now;
         let user =
             context.kernel.sandbox.processes.get(&context.host).map_or(0, |process| process.user);

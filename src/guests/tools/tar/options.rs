@@ -4,7 +4,7 @@ use super::{Mode, Tar};
 use podlab_machine::options::{Arg, OptionError, Parser};
 
 /// The letters that [`parse`] knows.
-const LETTERS: &str = "cxtvmophkfC";
+const LETTERS: &str = "cxtvmophkzfC";
 
 #[derive(Debug, thiserror::Error)]
 pub(super) enum UsageError {
@@ -14,6 +14,8 @@ pub(super) enum UsageError {
     NotModelled(String),
     #[error("You must specify one of the '-Acdtrux', '--delete' or '--test-label' options")]
     NoMode,
+    #[error("{0}: Invalid number of elements")]
+    NotACount(String),
 }
 
 pub(super) fn parse(args: &[String]) -> Result<Tar, UsageError> {
@@ -22,6 +24,8 @@ pub(super) fn parse(args: &[String]) -> Result<Tar, UsageError> {
     let mut working_directory = None;
     let mut is_verbose = false;
     let mut touches = false;
+    let mut compresses = false;
+    let mut stripped = 0;
     let mut operands = Vec::new();
 
     let mut has_seen_letters = false;
@@ -34,6 +38,11 @@ pub(super) fn parse(args: &[String]) -> Result<Tar, UsageError> {
             Arg::Short('t') | Arg::Long("list") => mode = Some(Mode::List),
             Arg::Short('v') | Arg::Long("verbose") => is_verbose = true,
             Arg::Short('m') | Arg::Long("touch") => touches = true,
+            Arg::Short('z') | Arg::Long("gzip" | "gunzip") => compresses = true,
+            Arg::Long("strip-components" | "strip") => {
+                let count = parser.value()?;
+                stripped = count.parse().map_err(|_| UsageError::NotACount(count.to_owned()))?;
+            }
             Arg::Short('f') | Arg::Long("file") => archive = value('f', &mut parser)?,
             Arg::Short('C') | Arg::Long("directory") => {
                 working_directory = Some(value('C', &mut parser)?.to_owned());
@@ -51,7 +60,16 @@ pub(super) fn parse(args: &[String]) -> Result<Tar, UsageError> {
 
     let mode = mode.ok_or(UsageError::NoMode)?;
     let archive = archive.to_owned();
-    Ok(Tar { mode, archive, working_directory, is_verbose, touches, operands })
+    Ok(Tar {
+        mode,
+        archive,
+        working_directory,
+        is_verbose,
+        touches,
+        compresses,
+        stripped,
+        operands,
+    })
 }
 
 /// In `tar cfv FILE`, the value follows all the letters. podlab reads `tar -cfv FILE` in the same
@@ -84,7 +102,7 @@ mod tests {
         for line in ["-cvfa.tar d", "-cfv a.tar d", "cfv a.tar d", "--create -v d --file=a.tar"] {
             assert_eq!(parse(&words(line)).unwrap(), expected, "{line}");
         }
-        assert!(parse(&words("cfz a.tar d")).is_err());
+        assert!(parse(&words("cfj a.tar d")).is_err());
     }
 
     #[test]
@@ -99,6 +117,6 @@ mod tests {
             (tar.mode, tar.operands.as_slice()),
             (Mode::Create, &["/etc/hosts".to_owned()][..])
         );
-        assert!(Tar::parse(&words("czf - x")).is_err());
+        assert!(Tar::parse(&words("cjf - x")).is_err());
     }
 }

@@ -4,18 +4,62 @@ use podlab_engine::SortedSet;
 use similar::{Algorithm, DiffOp, capture_diff_slices, group_diff_ops};
 
 use super::{Input, Outcome, TextTool, absolute_path, lossy_string};
+use crate::terminal::wants_colour;
+use crate::usage::CommandLine;
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{View, path};
-use podlab_machine::guest::{format_time as time_of, unix_millis};
+use podlab_machine::guest::{CommandError, Context, format_time as time_of, unix_millis};
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
+use podlab_machine::options::Arguments;
 
 /// Lines around a change in `diff -u`.
 const CONTEXT: usize = 3;
 
 /// A larger differing region is reported as one change, which is correct but not minimal.
 const LINES_MAX: usize = 10_000;
+
+/// The letter that stands for `--color`, if colours are wanted.
+const COLOURED: char = '*';
+
+/// Notes the options that have no letter of their own.
+pub(super) fn add_long_options(
+    arguments: &mut Arguments,
+    context: &Context<'_, '_>,
+) -> Result<(), CommandError> {
+    let line = CommandLine::of(context);
+    match line.value("--unified") {
+        Some("") => arguments.letters.push('u'),
+        Some(count) => arguments.values.push(('U', count.to_owned())),
+        None => {}
+    }
+
+    if let Some(when) = line.value("--color") {
+        let is_wanted = wants_colour(if when.is_empty() { "auto" } else { when }, context);
+        let is_wanted = is_wanted.ok_or_else(|| (2, format!("invalid color '{when}'")))?;
+        arguments.letters.extend(is_wanted.then_some(COLOURED));
+    }
+    Ok(())
+}
+
+/// Colours the lines by how they begin. Source: diff(1), `--palette`.
+fn paint(changes: &[u8]) -> Vec<u8> {
+    let is_unified = changes.starts_with(b"--- ");
+    let mut painted = Vec::new();
+    for (number, line) in super::lines(changes).into_iter().enumerate() {
+        let colour = match (is_unified, line.first()) {
+            (true, _) if number < 2 => "\x1b[1m",
+            (true, Some(b'-')) | (false, Some(b'<')) => "\x1b[31m",
+            (true, Some(b'+')) | (false, Some(b'>')) => "\x1b[32m",
+            (true, Some(b'@')) | (false, Some(b'0'..=b'9')) => "\x1b[36m",
+            _ => "",
+        };
+        let end = if colour.is_empty() { "\n" } else { "\x1b[0m\n" };
+        painted.extend([colour.as_bytes(), line, end.as_bytes()].concat());
+    }
+    painted
+}
 
 /// Normalizes a line for `-i`, `-b` and `-w`.
 fn comparison_key(line: &[u8], tool: &TextTool) -> Vec<u8> {
@@ -173,7 +217,7 @@ fn compare(
             );
         }
     } else {
-        out.extend(found);
+        out.extend(if tool.has(COLOURED) { paint(&found) } else { found });
     }
 
     if !differs && tool.has('s') {

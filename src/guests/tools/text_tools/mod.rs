@@ -77,7 +77,8 @@ fn lossy_string(text: &[u8]) -> String {
 impl TextTool {
     pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
         let name = context.name().to_owned();
-        let arguments = Arguments::parse(&context.argv[1..], options_with_value(&name));
+        let mut arguments = Arguments::parse(&context.argv[1..], options_with_value(&name));
+        diff::add_long_options(&mut arguments, context)?;
         let operands = &arguments.operands;
         let operand_counts = match &*name {
             "paste" | "split" => 1..=usize::MAX,

@@ -1,6 +1,6 @@
 //! `sed`: addresses, ranges, the pattern space and the hold space, branches.
 //!
-//! **Not modelled.** `r`, `w`, `e`, `l`, script files (`-f`), NUL-terminated lines (`-z`).
+//! **Not modelled.** `r`, `w`, `e`, `l`, NUL-terminated lines (`-z`).
 
 mod command;
 mod replace;
@@ -13,12 +13,28 @@ use super::invocation::{Invocation, values_of};
 use super::{Demand, Filter};
 use crate::run::Completed;
 use crate::sed_in_place::edit_in_place;
+use crate::usage::{CommandLine, with_arguments};
+use crate::whole_input::read_option_file;
 use podlab_machine::guest::{CommandError, Context, Guest};
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::options::Arguments;
 
 /// Starts `sed`, which is a filter unless it has the option `-i`.
 pub(crate) fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
+    let mut line = CommandLine::of(context);
+    if !line.has("-f") {
+        return start_with_script(context);
+    }
+
+    for given in line.options.iter_mut().filter(|given| given.key == "-f") {
+        let script = read_option_file(given.text(), context)
+            .map_err(|error| (4, format!("couldn't open file {}: {error}", given.text())))?;
+        given.replace("-e", script);
+    }
+    with_arguments(&line.argv(context.name()), context, start_with_script)
+}
+
+fn start_with_script(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
     match edit_in_place(context) {
         Some(code) => Ok(Completed::boxed(context, code)),
         None => super::start::<Sed>(context),

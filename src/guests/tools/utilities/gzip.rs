@@ -1,0 +1,102 @@
+//! `gzip`, `gunzip` and `zcat`. Messages are those of gzip 1.12.
+//!
+//! The compressed bytes are valid, and differ from those of the real gzip.
+
+use crate::terminal::is_terminal;
+use crate::usage::CommandLine;
+use crate::whole_input::{Input, WholeInput};
+use podlab_guest_common::gzip::{GzipError, compress, decompress};
+use podlab_machine::fs::view::NodeRef;
+use podlab_machine::fs::{Errno, File, Node};
+use podlab_machine::guest::{CommandError, Context, Guest};
+
+/// An exit code and its message.
+type Failure = (i32, String);
+
+const ERROR: i32 = 1;
+const WARNING: i32 = 2;
+
+pub(crate) fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
+    let line = CommandLine::of(context);
+    let prints = line.operands.is_empty() || line.has("-c");
+    if prints && !unpacks(&line, context) && !line.has("-f") && is_terminal(context) {
+        let text = "compressed data not written to a terminal. Use -f to force compression.";
+        return Err((ERROR, format!("{text}\nFor help, type: gzip -h")));
+    }
+    Ok(WholeInput::of_operands(context, run))
+}
+
+fn unpacks(line: &CommandLine, context: &Context<'_, '_>) -> bool {
+    context.name() != "gzip" || line.has("-d") || line.has("-t")
+}
+
+fn run(line: &CommandLine, inputs: Vec<Input>, context: &mut Context<'_, '_>) -> i32 {
+    let mut status = 0;
+    for input in inputs {
+        if let Err((code, text)) = convert(input, line, context) {
+            context.err.extend(format!("{text}\n").bytes());
+            status = if status == ERROR { ERROR } else { code };
+        }
+    }
+    status
+}
+
+fn convert(input: Input, line: &CommandLine, context: &mut Context<'_, '_>) -> Result<(), Failure> {
+    let name = if input.name == "-" { "stdin" } else { &input.name };
+    let bytes = input.bytes.map_err(|error| match error {
+        Errno::IsDirectory => (WARNING, format!("gzip: {name} is a directory -- ignored")),
+        error => (ERROR, format!("gzip: {name}: {error}")),
+    })?;
+
+    let unpacks = unpacks(line, context);
+    let prints = input.name == "-" || line.has("-c") || context.name() == "zcat";
+    let target = if prints || line.has("-t") { None } else { Some(target_name(name, unpacks)?) };
+    let converted = if unpacks { decompress(&bytes) } else { Ok(compress(&bytes)) };
+    let converted =
+        converted.map_err(|error: GzipError| (ERROR, format!("\ngzip: {name}: {error}")))?;
+
+    let Some(target) = target else {
+        if !line.has("-t") {
+            context.out.extend(converted);
+        }
+        return Ok(());
+    };
+    replace(name, &target, converted, line, context).map_err(|error| match error {
+        Errno::Exists => (WARNING, format!("gzip: {target} already exists;\tnot overwritten")),
+        error => (ERROR, format!("gzip: {target}: {error}")),
+    })
+}
+
+fn target_name(name: &str, unpacks: bool) -> Result<String, Failure> {
+    match (unpacks, name.strip_suffix(".gz"), name.strip_suffix(".tgz")) {
+        (true, Some(stem), _) => Ok(stem.to_owned()),
+        (true, _, Some(stem)) => Ok(format!("{stem}.tar")),
+        (true, ..) => Err((WARNING, format!("gzip: {name}: unknown suffix -- ignored"))),
+        (false, Some(_), _) => {
+            Err((0, format!("gzip: {name} already has .gz suffix -- unchanged")))
+        }
+        (false, ..) => Ok(format!("{name}.gz")),
+    }
+}
+
+/// The new file gets the owner, the permissions and the time of the old one.
+fn replace(
+    old: &str,
+    new: &str,
+    bytes: Vec<u8>,
+    line: &CommandLine,
+    context: &mut Context<'_, '_>,
+) -> Result<(), Errno> {
+    let old = context.path(old);
+    let new = context.path(new);
+    let mut view = context.view()?;
+    if view.find(&new).is_ok() && !line.has("-f") {
+        return Err(Errno::Exists);
+    }
+
+    let NodeRef::File(&File { meta, .. }) = view.find(&old)? else {
+        return Err(Errno::IsDirectory);
+    };
+    view.put_node(&new, Node::File(File { meta, ..File::new(bytes, meta.mode) }))?;
+    if line.has("-k") { Ok(()) } else { view.remove(&old).map(drop) }
+}

@@ -1,0 +1,94 @@
+//! `/usr/lib/command-not-found`, which bash calls for a command that it does not find: it explains
+//! a tool that podlab lacks, or suggests one whose name is close.
+
+use podlab_machine::guest::Context;
+use podlab_model::suggest::closest;
+
+/// The exit code of a shell for a command that does not exist.
+const NOT_FOUND: i32 = 127;
+
+const DOCKER: &str = "The closest kubectl commands are:
+  docker ps      kubectl get pods
+  docker run     kubectl run NAME --image=IMAGE
+  docker logs    kubectl logs NAME
+  docker exec    kubectl exec -it NAME -- sh
+  docker rm -f   kubectl delete pod NAME
+On a node, crictl shows the containers. Images cannot be built.";
+
+/// Tools that a real exam host has or that courses install, and what to use instead.
+const MISSING: &[(&str, &str)] = &[
+    ("docker podman nerdctl buildah skopeo docker-compose", DOCKER),
+    ("ctr runc", "On a node, crictl shows containers and images."),
+    ("kustomize", "kubectl has it built in: kubectl kustomize DIR, kubectl apply -k DIR."),
+    ("kubectx", "Use kubectl config get-contexts and kubectl config use-context NAME."),
+    ("kubens", "Use kubectl config set-context --current --namespace=NAME."),
+    ("k9s", "The app's own screens show the cluster; or use watch kubectl get pods."),
+    ("stern kubetail", "Use kubectl logs -f -l KEY=VALUE --prefix."),
+    ("minikube kind k3s k3d microk8s", "The cluster is running already: kubectl get nodes."),
+    ("tmux screen byobu", "The app has a second tab for a watch, and jobs can run with &."),
+    ("emacs ed pico nvim gedit code mc", "The editors here are vim and nano."),
+    (
+        "python python3 pip pip3 perl ruby node npm go java php",
+        "Use bash and awk for scripts, jq for JSON, and yq for YAML.",
+    ),
+    ("make gcc cc g++", "Nothing can be compiled here."),
+    ("git", "Nothing can be cloned: the simulation does not reach the internet."),
+    ("tcpdump tshark traceroute tracepath mtr", "podlab trace shows each hop of a request."),
+    ("strace ltrace gdb perf", "Simulated processes make no real system calls."),
+    ("telnet nmap socat", "Use nc -zv HOST PORT to test a port."),
+    ("lsof fuser", "Use ss -ltnp for ports, and ps for processes."),
+    ("htop atop pstree vmstat iostat uptime", "Use top, ps and free, or kubectl top."),
+    ("http ab hey wrk siege", "Use curl, in a loop if need be."),
+    ("route arp brctl", "Use ip route and ip link."),
+    ("service", "Use systemctl."),
+    ("rsync sftp", "Use scp."),
+    ("zip unzip xz bzip2 zstd", "Use tar and gzip."),
+    ("bc dc", "Use $((1 + 2)), or awk for fractions."),
+    ("xxd hexdump strings", "Use od -c or od -An -tx1."),
+    ("rg ag", "Use grep -r."),
+    ("killall", "Use pkill."),
+    ("cfssl cfssljson", "Use openssl."),
+    ("yamllint kubeconform kubeval", "Use kubectl apply --dry-run=server -f FILE."),
+    ("crontab at", "Use a CronJob, or a loop with sleep."),
+    ("useradd adduser usermod groupadd passwd", "Everybody is root here."),
+    ("swapoff swapon", "The machines have no swap."),
+    ("modprobe lsmod", "The kernel has what Kubernetes needs."),
+    ("snap dpkg yum dnf apk brew", "Nothing can be installed but Kubernetes' packages, with apt."),
+    ("gpg ssh-keygen ssh-copy-id ssh-keyscan patch lsblk lscpu nsenter nft ufw", ""),
+    ("terraform tofu ansible flux argocd istioctl linkerd cilium calicoctl velero", ""),
+    ("trivy falco kube-bench kubesec bom cosign aws az gcloud eksctl", ""),
+];
+
+/// What podlab has to say about a tool that it lacks, with its last newline.
+pub(crate) fn explanation(name: &str) -> Option<String> {
+    let (_, advice) = MISSING.iter().find(|(names, _)| names.split(' ').any(|own| own == name))?;
+    let separator = if advice.is_empty() { "" } else { "\n" };
+    Some(format!("podlab: {name} is not part of this simulation.{separator}{advice}\n"))
+}
+
+/// `command-not-found [--] NAME [ARG]...`
+pub(crate) fn command_not_found(context: &mut Context<'_, '_>) -> i32 {
+    let Some(name) = context.argv[1..].iter().find(|word| *word != "--") else { return NOT_FOUND };
+
+    let text = explanation(name).unwrap_or_else(|| {
+        let hint =
+            suggestion(name, context).map(|other| format!("podlab: did you mean {other}?\n"));
+        format!("{name}: command not found\n{}", hint.unwrap_or_default())
+    });
+    context.err.extend(text.bytes());
+    NOT_FOUND
+}
+
+fn suggestion(name: &str, context: &mut Context<'_, '_>) -> Option<String> {
+    // Some command is one edit away from nearly every short word, and none from a very long one.
+    if !(3..=32).contains(&name.len()) {
+        return None;
+    }
+
+    let search_path = context.env.get("PATH")?.clone();
+    let view = context.view().ok()?;
+    let commands: Vec<_> =
+        search_path.split(':').flat_map(|folder| view.list(folder).unwrap_or_default()).collect();
+    let others = commands.iter().map(|command| &**command).filter(|command| *command != name);
+    closest(name, others).map(str::to_owned)
+}
