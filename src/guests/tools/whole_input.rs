@@ -36,10 +36,15 @@ impl InputReader {
     /// The error is the step to take until all is read.
     pub(crate) fn read(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<Vec<Input>, Step> {
         while let Some(name) = self.names.get(self.inputs.len()) {
-            let opened = self.reader.take().map_or_else(|| open(name, ctx), Ok);
-            let bytes = match opened {
-                Ok(reader) => Ok(self.reader.insert(reader).read_to_end(ctx.host, ctx.kernel)?),
-                Err(error) => Err(error),
+            let bytes = if is_stream(&ctx.absolute_path(name)) || name == "-" {
+                match self.reader.take().map_or_else(|| open(name, ctx), Ok) {
+                    Ok(reader) => {
+                        Ok(self.reader.insert(reader).read_to_end(ctx.host, ctx.kernel)?)
+                    }
+                    Err(error) => Err(error),
+                }
+            } else {
+                ctx.read(name).map(|bytes| bytes.to_vec())
             };
 
             self.reader = None;
@@ -54,6 +59,12 @@ impl InputReader {
         self.names.clear();
         Ok(std::mem::take(&mut self.inputs))
     }
+}
+
+/// Whether a file has to be opened. Others are not, because an open file takes one of the numbers
+/// from which the machine names its containers, and saved attempts depend on those.
+fn is_stream(path: &str) -> bool {
+    path.starts_with("/proc/") || (path.starts_with("/dev/") && path != "/dev/null")
 }
 
 fn open(name: &str, ctx: &mut GuestContext<'_, '_>) -> Result<LineReader, Errno> {
@@ -78,7 +89,7 @@ pub(crate) fn read_option_file(
     text.map_err(|error| error.to_string())
 }
 
-/// Writes a file, or a device such as `/dev/null`. A pipe must have room for all of it.
+/// Writes a file, or a device such as `/dev/stdout`. A pipe must have room for all of it.
 pub(crate) fn write_file(
     name: &str,
     mode: OpenMode,
@@ -86,8 +97,15 @@ pub(crate) fn write_file(
     ctx: &mut GuestContext<'_, '_>,
 ) -> Result<(), Errno> {
     let path = ctx.absolute_path(name);
-    let open = ctx.kernel.open_path(ctx.host, &path, mode)?;
+    if !is_stream(&path) {
+        let mut view = ctx.view()?;
+        if mode != OpenMode::Append {
+            view.truncate(&path)?;
+        }
+        return view.write(&path, None, bytes).map(drop);
+    }
 
+    let open = ctx.kernel.open_path(ctx.host, &path, mode)?;
     let mut result = Ok(());
     while !bytes.is_empty() && result.is_ok() {
         match ctx.kernel.write(open, bytes) {

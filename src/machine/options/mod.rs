@@ -1,7 +1,8 @@
 //! Command lines in the syntax of `getopt_long`: `-la`, `-n3`, `-n 3`, `--lines=3`, `--lines 3`.
 //!
 //! [`Parser`] yields the options one by one, for a tool that rejects wrong ones or cares about
-//! their order. [`Arguments`] collects them all and never fails, which is enough for most tools.
+//! their order. [`Arguments`] collects them all and never fails, so it is only for a command line
+//! that has been checked, as those of the Unix tools are by `assets/tools.txt`.
 
 mod parser;
 
@@ -37,8 +38,9 @@ pub struct Arguments {
     pub operands: Vec<String>,
 }
 
-/// Long options and their short equivalents, for all tools. Unlisted ones are ignored, as they
-/// change nothing that podlab shows. Punctuation stands in for options without a short form.
+/// Long options and their short equivalents, for all tools. Unlisted ones are skipped: the check
+/// has refused them, or the tool reads them itself. Punctuation stands in for options without a
+/// short form.
 const LONG_OPTIONS: &[(&str, char)] = &[
     ("after-context", 'A'),
     ("all", 'a'),

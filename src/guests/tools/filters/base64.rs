@@ -52,7 +52,9 @@ impl Base64 {
 
             if is_whole || self.flavour == Flavour::Gnu {
                 let pairs = (1..).zip(digits.windows(2));
-                out.extend(pairs.map(|(at, pair)| pair[0] << (2 * at) | pair[1] >> (6 - 2 * at)));
+                out.extend(
+                    pairs.map(|(at, pair)| (pair[0] << (2 * at)) | (pair[1] >> (6 - 2 * at))),
+                );
             }
             if !is_whole {
                 return false;

@@ -208,7 +208,8 @@ impl Wget {
     }
 
     fn say_connecting(&mut self, host: &str, to: SocketAddr) {
-        let (address, port) = (to.ip(), to.port());
+        let address = to.ip();
+        let port = to.port();
         if host.parse::<IpAddr>().is_ok() {
             self.say(&format!("Connecting to {to}... "));
         } else {
