@@ -21,7 +21,7 @@ fn run<F: Filter>(line: &str, input: &str) -> (String, i32) {
     }
 
     let code = filter.on_end(&mut out);
-    (String::from_utf8(out).unwrap(), code)
+    (String::from_utf8_lossy(&out).into_owned(), code)
 }
 
 #[test]
