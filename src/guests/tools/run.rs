@@ -32,7 +32,7 @@ pub(crate) const LINE_COST_FACTOR: u64 = 8;
 
 /// How long a filter that somebody watches holds its output for a pipe, while it waits for input.
 /// A pipeline that ends at once does not pay for a write after each read.
-const LINGER: SimDuration = SimDuration::from_millis(10);
+pub(crate) const LINGER: SimDuration = SimDuration::from_millis(10);
 
 /// A running tool.
 #[derive(Clone, Debug)]
@@ -321,7 +321,7 @@ impl Guest for ToolProcess {
 
 /// Whether the process belongs to a person: it runs on the machine itself, on a terminal, or for a
 /// client that shows its output as it comes.
-fn is_watched(host: HostPid, kernel: &Kernel<'_>) -> bool {
+pub(crate) fn is_watched(host: HostPid, kernel: &Kernel<'_>) -> bool {
     let sandbox = &kernel.sandbox;
     let Some(process) = sandbox.processes.get(&host) else { return false };
     let mut files = process.descriptors.values().filter_map(|open| sandbox.open.get(open));

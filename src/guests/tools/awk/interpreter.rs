@@ -9,6 +9,8 @@ use super::record::{FIELDS_MAX, Record};
 use super::regex_cache::RegexCache;
 use super::streams::{BUFFER_SIZE, Reader, Streams};
 use super::value::{Value, to_integer};
+use crate::run::{LINGER, is_watched};
+use podlab_engine::SimTime;
 use podlab_machine::guest::{Guest, GuestContext, Output};
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::Kernel;
@@ -86,6 +88,8 @@ pub(crate) struct Awk {
     pub(super) record_separator_regex: Option<(Arc<str>, Arc<regex::bytes::Regex>)>,
     pub(super) streams: Streams,
     pub(super) stdout_buffer: Vec<u8>,
+    /// When the buffer is written, if no input comes first.
+    flush_at: Option<SimTime>,
     pub(super) phase: Phase,
     pub(super) status: i32,
     /// Operands that are still to be read.
@@ -133,6 +137,7 @@ impl Awk {
             record_separator_regex: None,
             streams: Streams::default(),
             stdout_buffer: Vec::new(),
+            flush_at: None,
             phase: Phase::Begin,
             status: 0,
             files: VecDeque::new(),
@@ -320,6 +325,25 @@ impl Awk {
     }
 }
 
+impl Awk {
+    /// Makes a wait end soon, to write the buffered lines if somebody watches for them.
+    fn linger(&mut self, step: Step, host: HostPid, kernel: &Kernel<'_>, out: &mut Output) -> Step {
+        let Step::Wait(reason @ WaitReason::Pipe(_), None) = step else { return step };
+        if self.stdout_buffer.is_empty() || !is_watched(host, kernel) {
+            self.flush_at = None;
+            return step;
+        }
+
+        let due = *self.flush_at.get_or_insert(kernel.now + LINGER);
+        if kernel.now < due {
+            return Step::Wait(reason, Some(due));
+        }
+        self.flush_at = None;
+        out.stdout.append(&mut self.stdout_buffer);
+        step
+    }
+}
+
 impl Guest for Awk {
     fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
         let (host, kernel, out) = ctx.split();
@@ -338,7 +362,7 @@ impl Guest for Awk {
                         if step == Step::Again {
                             out.stdout.append(&mut self.stdout_buffer);
                         }
-                        return step;
+                        return self.linger(step, host, kernel, out);
                     }
                     Err(Interrupt::OpenError(text)) => {
                         return Step::exit(self.fail(&format!("awk: {text}\n"), out));
