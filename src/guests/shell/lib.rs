@@ -6,7 +6,7 @@
 //! [`Dialect`] decides.
 //!
 //! **Not modelled.** Aliases in scripts, `coproc`, `select`, extended patterns such as
-//! `@(a|b)`. These are either reported or taken literally.
+//! `@(a|b)`; `docs/jobs.md` has the list. These are either reported or taken literally.
 //!
 //! Reading order: [`ast`], [`parse`], [`expand`], [`frame`], [`step`], [`simple`], [`builtin`],
 //! [`interactive`].

@@ -14,7 +14,7 @@ use podlab_machine::image::Dialect;
 pub(super) enum Until {
     /// At a blank or an operator.
     Blank,
-    /// At a blank, parentheses and bars being ordinary: the right side of `=~`.
+    /// At a blank outside parentheses, bars being ordinary: the right side of `=~`.
     Regex,
     /// At `"`.
     Quote,
@@ -47,9 +47,7 @@ impl Until {
     fn is_end(self, rest: &str, open: usize) -> bool {
         match self {
             Self::Blank => rest.starts_with([' ', '\t', '\n', ';', '&', '|', '<', '>', '(', ')']),
-            Self::Regex => {
-                rest.starts_with([' ', '\t', '\n']) || (open == 0 && rest.starts_with(')'))
-            }
+            Self::Regex => open == 0 && rest.starts_with([' ', '\t', '\n', ')']),
             Self::Quote => rest.starts_with('"'),
             Self::Brace | Self::QuotedBrace => rest.starts_with('}'),
             Self::Slash => rest.starts_with(['/', '}']),
