@@ -1,8 +1,10 @@
 //! Tests of the guests on a machine, through the calls of the container runtime.
 
+mod bash;
 mod bench;
 mod data_servers;
 mod images;
+mod job_control;
 mod jobs;
 mod jq;
 mod judged;

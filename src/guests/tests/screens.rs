@@ -7,19 +7,26 @@ use podlab_machine::runtime::login::Login;
 use super::bench::Bench;
 
 #[derive(Clone)]
-struct Terminal {
-    bench: Bench,
-    exec: ExecId,
+pub(super) struct Terminal {
+    pub(super) bench: Bench,
+    pub(super) exec: ExecId,
 }
 
 impl Terminal {
     fn log_in() -> Self {
-        let mut bench = Bench::new();
+        Self::log_in_with(&[])
+    }
+
+    pub(super) fn log_in_with(env: &[(&str, &str)]) -> Self {
+        Self::log_in_to(Bench::new(), env)
+    }
+
+    pub(super) fn log_in_to(mut bench: Bench, env: &[(&str, &str)]) -> Self {
         let live = Some(StreamOptions { stdin: true, tty: true });
         let login = Login {
             address: [10, 0, 0, 1].into(),
             dns: DnsConfig::default(),
-            env: Vec::new(),
+            env: env.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect(),
             command: ExecConfig { argv: vec!["bash".into()], live, ..Default::default() },
         };
         let (_, exec) = bench.machine.log_in(bench.now, login, CauseId::NONE).unwrap();
@@ -28,14 +35,23 @@ impl Terminal {
     }
 
     /// Sends keys in one piece, and lets a second pass.
-    fn press(&mut self, keys: &str) -> &mut Self {
+    pub(super) fn press(&mut self, keys: &str) -> &mut Self {
         self.bench.machine.write_stdin(self.bench.now, self.exec, keys.as_bytes(), CauseId::NONE);
         self.bench.seconds(1);
         self
     }
 
-    fn screen(&self) -> vt100::Screen {
-        let mut parser = vt100::Parser::default();
+    pub(super) fn screen(&self) -> vt100::Screen {
+        self.shown_by(vt100::Parser::default())
+    }
+
+    /// A screen from which nothing scrolls away.
+    pub(super) fn long_screen(&self) -> vt100::Screen {
+        let side = 100.try_into().unwrap();
+        self.shown_by(vt100::Parser::new(side, side, 0))
+    }
+
+    fn shown_by(&self, mut parser: vt100::Parser) -> vt100::Screen {
         for event in &self.bench.events {
             if let MachineEventKind::ExecOutput { bytes, .. } = &event.what {
                 parser.process(bytes);
@@ -51,7 +67,7 @@ impl Terminal {
     }
 
     /// What a command prints on an empty screen.
-    fn output(&mut self, command: &str) -> String {
+    pub(super) fn output(&mut self, command: &str) -> String {
         let contents = self.press(&format!("clear; {command}\r")).screen().contents();
         contents.rsplit_once('\n').map_or("", |(output, _prompt)| output).to_owned()
     }
