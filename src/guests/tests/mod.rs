@@ -7,6 +7,7 @@ mod jobs;
 mod jq;
 mod judged;
 mod postgres;
+mod readline;
 mod redis;
 mod registry;
 mod runtime;

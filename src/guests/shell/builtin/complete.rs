@@ -132,6 +132,7 @@ impl Shell {
                     let Some((action, ..)) = found else {
                         return Err(self.unknown_action(builtin, name));
                     };
+                    spec.actions.retain(|other| other != action);
                     spec.actions.push(*action);
                 }
             }

@@ -11,6 +11,7 @@ use crate::readline::scanner::Scanner;
 use podlab_machine::guest::format_time;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
+use podlab_model::limits::OUTPUT_BYTES;
 
 const SYNTAX: Syntax = Syntax {
     letters: "acd:nprsw",
@@ -67,6 +68,9 @@ impl Shell {
         let mut out = String::new();
         let mut err = String::new();
         for word in words {
+            if out.len() > OUTPUT_BYTES {
+                return output_too_long();
+            }
             match expand(word, &Scanner::default(), &self.state.bash.history) {
                 Ok(expansion) => {
                     out += &format!("{}\n", expansion.as_ref().map_or(word, |it| &it.text));
@@ -137,10 +141,17 @@ impl Shell {
         let mut out = String::new();
         let skipped = history.len().saturating_sub(count);
         for (index, entry) in history.entries().iter().enumerate().skip(skipped) {
+            if out.len() > OUTPUT_BYTES {
+                return output_too_long();
+            }
             let time = format.as_ref().map(|format| format_time(entry.unix_millis, format));
             let number = history.number_of(index);
             out += &format!("{number:>5}  {}{}\n", time.unwrap_or_default(), entry.text);
         }
         Outcome::output(out)
     }
+}
+
+fn output_too_long() -> Outcome {
+    Outcome::error(1, format!("podlab: history prints at most {} MiB\n", OUTPUT_BYTES >> 20))
 }

@@ -87,6 +87,7 @@ const BUILTINS: &[&str] = &[
 const BASHISMS: &[&str] = &["let", "source"];
 
 const BASH_ONLY: &[&str] = &[
+    "bind",
     "builtin",
     "compgen",
     "complete",
@@ -95,6 +96,7 @@ const BASH_ONLY: &[&str] = &[
     "dirs",
     "disown",
     "enable",
+    "fc",
     "history",
     "mapfile",
     "popd",
@@ -162,6 +164,9 @@ impl Shell {
             "unalias" if is_bash => self.bash_unalias(argv).unwrap_or_else(identity),
             "alias" | "unalias" => self.builtin_alias(argv),
             "bg" | "fg" | "disown" | "jobs" => self.builtin_jobs(argv, host, kernel),
+            name @ ("bind" | "fc") => {
+                Outcome::error(1, format!("podlab: its bash does not model {name}\n"))
+            }
             "break" | "continue" => self.builtin_break(argv, host, kernel),
             "builtin" => self.builtin_builtin(arguments, host, kernel),
             "cd" => self.builtin_cd(arguments, host, kernel),

@@ -66,7 +66,7 @@ impl PendingCommand {
         match self.scanner.joint() {
             _ if self.is_empty() => {}
             Joint::Backslash => self.entry.truncate(self.entry.len() - 1),
-            Joint::Newline if self.entry.ends_with('\n') && !self.scanner.is_open() => {}
+
             Joint::Newline => self.entry.push('\n'),
             Joint::Semicolon => self.entry.push_str("; "),
             Joint::Space if self.entry.ends_with(' ') => {}
@@ -78,7 +78,7 @@ impl PendingCommand {
         self.text.push('\n');
         self.line_count += 1;
         self.scanner.feed(line);
-        if was_in_here_document && !self.scanner.is_open() {
+        if was_in_here_document && !self.scanner.is_in_here_document() {
             self.entry.push('\n');
         }
     }
@@ -124,7 +124,9 @@ impl Shell {
     ) -> Next {
         session.saved = None;
         session.lines_read += 1;
-        if !self.state.bash.is_history_literal {
+        // On a terminal without a size, as in saved attempts, an exclamation mark is just that.
+        let has_size = terminal.is_none_or(|id| kernel.reported_terminal_size(id).is_some());
+        if has_size && !self.state.bash.is_history_literal {
             match expand(&line, &session.command.scanner, &self.state.bash.history) {
                 Ok(None) => {}
                 Ok(Some(Expansion { text, is_only_printed })) => {

@@ -116,10 +116,9 @@ impl Display {
         self.refresh(line, out);
         line.cursor = cursor;
 
-        // A text that fills its last row has taken the cursor there already.
-        let has_wrapped =
-            self.at.column == 0 && self.at.row > 0 && line.letters().last() != Some(&'\n');
-        if !has_wrapped || !ending.is_empty() {
+        // A text that fills its last row, or ends with a newline, has taken the cursor there.
+        let is_below = self.at.column == 0 && self.at.row > 0;
+        if !is_below || !ending.is_empty() {
             out.push_str(ending);
             out.push('\n');
         }

@@ -3,6 +3,7 @@
 
 use super::Work;
 use super::display::{INVISIBLE_END, INVISIBLE_START};
+use super::line::LINE_MAX;
 use crate::ast::Word;
 use crate::expand::{Memo, Pause};
 use crate::step::Flow;
@@ -70,7 +71,7 @@ impl Shell {
     ) -> String {
         let mut out = String::new();
         let mut rest = prompt;
-        while let Some((before, after)) = rest.split_once('\\') {
+        while let Some((before, after)) = rest.split_once('\\').filter(|_| out.len() < LINE_MAX) {
             out.push_str(before);
             let mut letters = after.chars();
             let letter = letters.next().unwrap_or('\\');

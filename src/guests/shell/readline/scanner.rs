@@ -80,6 +80,9 @@ impl Scanner {
             if delimiter == if *strips_tabs { line.trim_start_matches('\t') } else { line } {
                 self.here_documents.pop_front();
             }
+            if self.here_documents.is_empty() {
+                self.joint = Joint::Space;
+            }
             return;
         }
 

@@ -19,6 +19,7 @@ use podlab_guest_common::glob::expand_path;
 use podlab_guest_common::pattern;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
+use podlab_model::limits::SHELL_TEXT_BYTES;
 
 const REPLY: &str = "COMPREPLY";
 /// With this status a function says that it has installed a specification, to be tried instead.
@@ -72,6 +73,14 @@ impl Generation {
 
     fn unquoted(&self) -> String {
         unquote(&self.word, self.request.as_ref().and_then(|request| request.quote))
+    }
+
+    /// About how many bytes [`Self::refine`] adds.
+    fn growth(&self) -> usize {
+        let affixes = self.spec.prefix.iter().chain(&self.spec.suffix).map(String::len);
+        let ampersands = self.spec.filter.as_deref().unwrap_or_default().matches('&').count();
+        let of_names = self.names.len().saturating_mul(affixes.sum());
+        of_names.saturating_add(ampersands.saturating_mul(self.word.len()))
     }
 
     /// Applies `-X`, `-P` and `-S`.
@@ -276,6 +285,14 @@ impl Shell {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Flow {
+        if generation.growth() > SHELL_TEXT_BYTES {
+            let text =
+                format!("podlab: completions are limited to {} MiB\n", SHELL_TEXT_BYTES >> 20);
+            Self::write_stderr(&text, host, kernel);
+            self.state.status = 1;
+            return Flow::Continue;
+        }
+
         generation.refine();
         let word = generation.unquoted();
         let Generation { flags, request, names, .. } = generation;

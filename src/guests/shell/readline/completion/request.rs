@@ -138,9 +138,9 @@ impl Call {
             at += length;
         }
 
-        // Between words, the cursor is in an empty one.
+        // Between words the cursor is in an empty one, unless it is on the last blank before a word.
         let index = words.iter().position(|word| word.end >= point).unwrap_or(words.len());
-        if words.get(index).is_none_or(|word| word.start > point) {
+        if words.get(index).is_none_or(|word| word.start > point + 1) {
             words.insert(index, point..point);
         }
         Self {

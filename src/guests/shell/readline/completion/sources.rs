@@ -16,6 +16,9 @@ use podlab_machine::signal::Signal;
 const KEYWORDS: &str = "if then else elif fi case esac for select while until do done in function \
     time { } ! [[ ]] coproc";
 
+/// No longer path names a file. Source: `linux/limits.h`.
+const PATH_MAX: usize = 4_096;
+
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum FileFilter {
     All,
@@ -147,7 +150,7 @@ impl Shell {
             expanded.push_str(before);
             let inside = after.strip_prefix('{').unwrap_or(after);
             let (name, following) = inside.split_at(name_length(inside));
-            match self.state.value(name).filter(|value| !value.is_empty()) {
+            match self.state.value(name).filter(|it| !it.is_empty() && expanded.len() < PATH_MAX) {
                 Some(value) => {
                     expanded.push_str(&value);
                     rest = following.strip_prefix('}').unwrap_or(following);
