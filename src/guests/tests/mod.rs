@@ -9,6 +9,7 @@ mod jobs;
 mod jq;
 mod judged;
 mod postgres;
+mod readline;
 mod recorded_tools;
 mod redis;
 mod registry;
