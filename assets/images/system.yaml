@@ -107,6 +107,41 @@
     thenArguments: true
     optionsFor: curl
 
+- name: bitnami/kubectl
+  about: kubectl and jq on Debian. In a Pod, kubectl uses the ServiceAccount.
+  tags: ["1.36.2", "1.36", latest]
+  versions: ["1.16-36", "1.16-36.0-15"]
+  size: 110000000
+  user: "1001"
+  entrypoint: [kubectl]
+  cmd: [--help]
+  env: {HOME: /}
+  shell: dash
+  bash: true
+  tools: gnu
+  extraTools: [kubectl, jq, curl]
+
+- name: registry.k8s.io/kubectl
+  about: Only kubectl, without a shell.
+  tags: ["v1.36.2"]
+  versions: ["v1.28-36.0-15"]
+  size: 19000000
+  entrypoint: [kubectl]
+  extraTools: [/usr/local/bin/kubectl]
+
+- name: alpine/k8s
+  about: kubectl, helm, jq and yq on Alpine.
+  tags: ["1.36.2"]
+  versions: ["1.20-36.0-15"]
+  size: 330000000
+  cmd: [/bin/sh]
+  shell: ash
+  bash: true
+  tools: busybox
+  extraTools: [kubectl, helm, jq, yq, curl]
+  workingDir: /apps
+  directories: [/apps]
+
 - name: nicolaka/netshoot
   about: Tools for looking at a network.
   tags: ["v0.13", latest]

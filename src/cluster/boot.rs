@@ -96,6 +96,8 @@ impl Cluster {
             spec: Arc::new(spec),
         };
 
+        cluster.install_kubeconfigs();
+
         // The order of the actors decides their numbers, and so their random streams and start
         // times.
         cluster.add_control_plane_nodes();

@@ -3,12 +3,13 @@
 //! The process runs its [`Invocation`](crate::Invocation) itself. These are the [steps](crate::Step)
 //! that it cannot carry out on its own machine.
 
+use std::net::IpAddr;
 use std::sync::Arc;
 
 use podlab_apiserver::{Credentials, Request};
 
 use crate::invocation::{Defaults, Reply};
-use crate::kubeconfig::Kubeconfig;
+use crate::kubeconfig::Server;
 
 /// Ids are those of the invocation's steps.
 #[derive(Clone, Debug)]
@@ -20,6 +21,8 @@ pub enum ToServer {
         /// The arguments, as a shell would have to write them.
         line: String,
     },
+    /// Where the requests go, or why the kubeconfig does not say. It comes before the first.
+    Destination(Result<Arc<Destination>, String>),
     Request {
         id: u64,
         request: Box<Request>,
@@ -38,7 +41,14 @@ pub enum ToServer {
         id: u64,
         input: RemoteInput,
     },
-    Kubeconfig(Arc<Kubeconfig>),
+}
+
+/// The server of a kubeconfig.
+#[derive(Clone, Debug)]
+pub struct Destination {
+    pub server: Server,
+    /// Its address, if the process knows that without asking a name server.
+    pub address: Option<IpAddr>,
 }
 
 #[derive(Clone, Debug)]

@@ -21,6 +21,7 @@ use crate::index::ControlPlaneIndex;
 use crate::networking::hop::Origin;
 use crate::nodes::hardware::control_plane_address;
 use crate::pki::Pki;
+use crate::pki::files::serving_names;
 use crate::state::Cluster;
 
 /// Names that the certificate of every API server has. Source: kubeadm,
@@ -213,8 +214,7 @@ fn over_tls(
     pki: &Pki,
     servers: &ControlPlaneNodes,
 ) -> OutgoingResult {
-    let mut names: Vec<String> = CERTIFICATE_NAMES.map(str::to_owned).into();
-    names.extend([servers[server].name.to_string(), control_plane_address(server).to_string()]);
+    let names = serving_names(&servers[server].name, control_plane_address(server));
     let certificate = Certificate {
         subject: "CN=kube-apiserver".to_owned(),
         issuer: "CN=kubernetes".to_owned(),

@@ -178,7 +178,7 @@ impl Transport<'_> {
 
     /// The API server that an actor uses: the local one for the scheduler and controller manager,
     /// else the load balancer's pick.
-    fn server_for(&mut self, id: ActorId) -> Option<ControlPlaneIndex> {
+    pub(crate) fn server_for(&mut self, id: ActorId) -> Option<ControlPlaneIndex> {
         let actor = &mut self.actors[id];
         if let Role::Scheduler(local) | Role::ControllerManager(local) = actor.role {
             return Some(local);

@@ -37,7 +37,7 @@ impl Cluster {
 
         let rotates = pool.kubelet.as_ref().is_none_or(|kubelet| kubelet.rotate_certificates);
         self.hosts.install_kubelet_configuration(node, rotates, self.now);
-        node.install_kubelet_certificate(self.now);
+        node.install_kubelet_certificate(&self.pki, self.now);
 
         if let Some(host) = self.control_plane_of(index) {
             self.nodes[index].install_control_plane_certificates(self.now);

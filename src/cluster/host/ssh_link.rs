@@ -96,7 +96,11 @@ impl Cluster {
 
         let text = String::from_utf8_lossy(&file.bytes()).into_owned();
         match to.path.as_str() {
-            target if scp::KUBECONFIG.contains(&target) => self.pki.load_kubeconfig(&text),
+            target if scp::KUBECONFIG.contains(&target) => {
+                // Saved attempts depend on this taking only the dates from the file.
+                let valid = self.pki.load_kubeconfig(&text);
+                self.redate_kubeconfig_file(&|_| valid);
+            }
             "" | "." => self.kubectl.write_file(name.to_owned(), text),
             target => self.kubectl.write_file(target.to_owned(), text),
         }

@@ -5,13 +5,14 @@ use std::sync::Arc;
 use podlab_apiserver::CallId;
 use podlab_client::Incoming;
 use podlab_engine::{CauseId, SortedMap};
+use podlab_kubectl::Defaults;
 use podlab_kubectl::connection::{FromServer, RemoteInput, ToServer};
-use podlab_kubectl::{Defaults, Reply};
 use podlab_kubelet::{StreamId, StreamInput};
 use podlab_machine::cri::Message;
 
-use super::raw;
+use super::dial::Dialer;
 use super::request_ids::RequestIds;
+use super::requests::Waiting;
 use crate::actor::{ActorId, Role};
 use crate::channels::Peer;
 use crate::index::NodeIndex;
@@ -19,7 +20,7 @@ use crate::state::Cluster;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Connections {
-    open: SortedMap<Peer, Connection>,
+    pub(super) open: SortedMap<Peer, Connection>,
     peers: SortedMap<ActorId, Peer>,
     /// The actors of processes that have exited. They serve again, so that a loop of commands does
     /// not make the cluster grow.
@@ -27,11 +28,14 @@ pub(crate) struct Connections {
 }
 
 #[derive(Clone, Debug)]
-struct Connection {
-    actor: ActorId,
+pub(super) struct Connection {
+    pub(super) actor: ActorId,
     /// The start of the command.
-    cause: CauseId,
-    requests: RequestIds,
+    pub(super) cause: CauseId,
+    pub(super) requests: RequestIds,
+    /// The error is why the process has no server.
+    pub(super) dialer: Result<Arc<Dialer>, String>,
+    pub(super) waiting: Waiting,
 }
 
 impl Cluster {
@@ -44,15 +48,13 @@ impl Cluster {
         let Connection { actor, cause, .. } = *connection;
         match message {
             ToServer::Connect { .. } => unreachable!("it was handled above"),
-            ToServer::Request { id, request } => {
-                let call_id = self.transport().send_as(actor, cause, *request);
-                if let Some(connection) = self.kubectl.connections.open.get_mut(&peer) {
-                    connection.requests.insert(id, call_id);
-                }
+            ToServer::Destination(destination) => {
+                let dialer = destination.map(|destination| Arc::new(Dialer::new(destination)));
+                self.api_connection(peer).dialer = dialer;
             }
+            ToServer::Request { id, request } => self.send_api_request(peer, id, *request),
             ToServer::Document { id, uri, credentials } => {
-                let body = raw::get(self, &uri, &credentials);
-                self.send_to(peer, Message::new(FromServer::Reply(Reply::Document { id, body })));
+                self.get_api_document(peer, id, &uri, credentials)
             }
             ToServer::Cancel { id } => {
                 if let Some(call_id) = connection.requests.call_of(id) {
@@ -65,7 +67,6 @@ impl Cluster {
                     self.send_remote_input(actor, call_id, input, cause);
                 }
             }
-            ToServer::Kubeconfig(config) => self.kubectl.config = config,
         }
     }
 
@@ -80,11 +81,17 @@ impl Cluster {
 
         let cause = self.record(parent, program, "run", "", line);
         let connections = &mut self.kubectl.connections;
-        connections.open.insert(peer, Connection { actor, cause, requests: RequestIds::default() });
+        let connection = Connection {
+            actor,
+            cause,
+            requests: RequestIds::default(),
+            dialer: Err("no configuration has been provided".to_owned()),
+            waiting: Waiting::default(),
+        };
+        connections.open.insert(peer, connection);
         connections.peers.insert(actor, peer);
 
         let defaults = Defaults {
-            kubeconfig: Arc::clone(&self.kubectl.config),
             client_version: self.spec.release(None),
             server_version: self.control_plane.served_version(),
             ..Defaults::admin()
@@ -115,7 +122,7 @@ impl Cluster {
         let (Some(&peer), Some(incoming)) = (connections.peers.get(&actor), incoming) else {
             return;
         };
-        if let Some(reply) = connections.open[&peer].requests.translate(incoming) {
+        if let Some(reply) = self.reply_for(peer, incoming) {
             self.send_to(peer, Message::new(FromServer::Reply(reply)));
         }
     }
@@ -140,7 +147,7 @@ impl Cluster {
     }
 
     /// Tells the kubelet behind a stream that its client has gone.
-    fn close_stream(&mut self, stream: StreamId, cause: CauseId) {
+    pub(super) fn close_stream(&mut self, stream: StreamId, cause: CauseId) {
         if let Some(node) = self.node_with_stream(stream) {
             self.write_to_stream(node, stream, &StreamInput::Closed, cause);
             self.nodes[node].streams.remove(&stream);

@@ -95,7 +95,11 @@ impl Cluster {
             match step {
                 Step::Output { stream, text } => running.print(stream, &text),
                 Step::Edit { text } => running.open_editor(text),
-                Step::Kubeconfig(config) => self.kubectl.save_config(number, config),
+                Step::Kubeconfig(config) => {
+                    let old = self.kubectl.config().clone();
+                    self.kubectl.save_config(number, config);
+                    self.write_kubeconfig_file(&old);
+                }
                 Step::Write { file, text } => self.kubectl.write_file(file, text),
                 Step::Timer { after, id } => {
                     self.deliver(actor, cause, Incoming::Timer(Timer::new(0, id)), after)

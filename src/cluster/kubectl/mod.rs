@@ -4,11 +4,14 @@
 //! Reading order: this file, `invocation`, `raw`; `link` carries out the steps that a command asks
 //! for.
 
+mod config_file;
 mod connections;
+mod dial;
 mod invocation;
 mod link;
 mod raw;
 mod request_ids;
+mod requests;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -17,6 +20,8 @@ use podlab_engine::SortedMap;
 use podlab_kubectl::kubeconfig::Kubeconfig;
 use podlab_kubectl::{Defaults, Invocation, Workspace};
 
+pub use config_file::ADMIN_KUBECONFIG;
+use config_file::ConfigFile;
 use connections::Connections;
 pub use invocation::RunningInvocation;
 
@@ -30,6 +35,7 @@ const FAULT_INVOCATIONS: u64 = u64::MAX / 2;
 #[derive(Clone)]
 pub(crate) struct Kubectl {
     config: Arc<Kubeconfig>,
+    file: ConfigFile,
     invocations: SortedMap<u64, RunningInvocation>,
     connections: Connections,
     /// Files that commands have written for the learner.
@@ -40,6 +46,7 @@ impl Kubectl {
     pub(crate) fn new(config: Kubeconfig) -> Self {
         Self {
             config: Arc::new(config),
+            file: ConfigFile::default(),
             invocations: SortedMap::new(),
             connections: Connections::default(),
             written_files: Vec::new(),

@@ -10,7 +10,7 @@ use podlab_machine::data::etcd;
 use podlab_machine::kernel::Sandbox;
 use podlab_network::{ConnectionSource, Denial, Direction, Flow, Plugin, Route};
 
-use crate::control_plane::ControlPlane;
+use crate::control_plane::{ControlPlane, balancer};
 use crate::index::{AddonIndex, ControlPlaneIndex, NodeIndex};
 use crate::networking::Networking;
 use crate::nodes::Nodes;
@@ -107,7 +107,19 @@ impl Router<'_> {
 
     pub(crate) fn address_of(&self, machine: &str) -> Option<IpAddr> {
         let control_plane = self.control_plane.find(machine).map(control_plane_address);
-        self.nodes.find(machine).map(|node| self.nodes[node].config.address).or(control_plane)
+        let node = self.nodes.find(machine).map(|node| self.nodes[node].config.address);
+        node.or(control_plane).or((machine == balancer::NAME).then_some(balancer::ADDRESS))
+    }
+
+    /// The load balancer of the API passes a connection on to the first server that can answer.
+    fn behind_api_balancer(&self, ip: IpAddr) -> IpAddr {
+        if ip != balancer::ADDRESS {
+            return ip;
+        }
+        let answering = self.control_plane.nodes.iter_enumerated().find(|(_, server)| {
+            server.is_server_running() && self.networking.fabric.can_reach("", &server.name)
+        });
+        control_plane_address(answering.map_or(ControlPlaneIndex(0), |(index, _)| index))
     }
 
     /// The path that the next connection would take. It leaves the random stream as it is.
@@ -128,6 +140,10 @@ impl Router<'_> {
         to: SocketAddr,
         random: &mut Stream,
     ) -> ConnectionPath {
+        let to = match to.port() {
+            API_PORT => SocketAddr::new(self.behind_api_balancer(to.ip()), API_PORT),
+            _ => to,
+        };
         let external: Arc<str> = "".into();
         let source = sender.node.as_ref().unwrap_or(&external);
         let network = &self.networking.services;
@@ -257,7 +273,7 @@ impl Router<'_> {
         if let Some(node) = self.networking.services.node_by_ip(ip) {
             return Some(Arc::clone(node));
         }
-        if let Some(control_plane) = self.control_plane.find_by_ip(ip) {
+        if let Some(control_plane) = self.control_plane.find_by_ip(self.behind_api_balancer(ip)) {
             return Some(Arc::clone(&self.control_plane[control_plane].name));
         }
         self.announcing_node(ip)

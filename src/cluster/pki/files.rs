@@ -2,13 +2,18 @@
 //!
 //! Source: "PKI certificates and requirements" in the documentation of Kubernetes.
 
+use std::net::IpAddr;
+
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 
 use podlab_engine::SimTime;
 use podlab_machine::cri::Certificate;
+use podlab_machine::fs::{Node, path};
 
-use super::{YEAR, unix_seconds, x509};
+use super::kubeconfig::{self, EMBEDDED, Validity};
+use super::{Pki, YEAR, unix_seconds, x509};
+use crate::control_plane::balancer;
 use crate::control_plane::https::CERTIFICATE_NAMES;
 use crate::nodes::node::ClusterNode;
 
@@ -18,14 +23,14 @@ pub(crate) const MANAGER_CONF: &str = "/etc/kubernetes/controller-manager.conf";
 pub(crate) const SCHEDULER_CONF: &str = "/etc/kubernetes/scheduler.conf";
 pub(crate) const KUBELET_CONF: &str = "/etc/kubernetes/kubelet.conf";
 pub(crate) const KUBELET_CURRENT: &str = "/var/lib/kubelet/pki/kubelet-client-current.pem";
-/// The key of a certificate inside a kubeconfig.
-const EMBEDDED: &str = "client-certificate-data:";
+/// The copy of `admin.conf` that `kubeadm init` asks its user to make.
+const ROOT_KUBECONFIG: &str = "/root/.kube/config";
 
 /// A certificate authority that kubeadm creates.
 pub(crate) struct Authority {
     pub(crate) name: &'static str,
     pub(crate) file: &'static str,
-    subject: &'static str,
+    pub(super) subject: &'static str,
 }
 
 pub(crate) const CA: &Authority =
@@ -129,6 +134,11 @@ pub(crate) const LEAVES: [Leaf; 11] = [
 ];
 
 impl Authority {
+    /// An authority signs itself, and lasts ten years.
+    pub(super) fn certificate(&self, from: i64) -> Certificate {
+        Certificate { valid: (from, from + 10 * YEAR), ..self.issue(self.subject, from) }
+    }
+
     /// A certificate that is valid for a year from `from`, in Unix seconds.
     pub(crate) fn issue(&self, subject: &str, from: i64) -> Certificate {
         Certificate {
@@ -144,28 +154,24 @@ impl ClusterNode {
     pub(crate) fn install_control_plane_certificates(&mut self, now: SimTime) {
         let from = unix_seconds(now);
         for authority in AUTHORITIES {
-            // An authority signs itself, and lasts ten years.
-            let certificate = Certificate {
-                valid: (from, from + 10 * YEAR),
-                ..authority.issue(authority.subject, from)
-            };
-            self.write_certificate(authority.file, &certificate, now);
+            self.write_certificate(authority.file, &authority.certificate(from), now);
         }
 
         for leaf in &LEAVES {
             self.issue_certificate(leaf, now);
         }
+
+        let admin = self.read_file(ADMIN_CONF).expect("it has just been written");
+        self.write_file(ROOT_KUBECONFIG, &admin, now);
     }
 
-    pub(crate) fn install_kubelet_certificate(&mut self, now: SimTime) {
+    pub(crate) fn install_kubelet_certificate(&mut self, pki: &Pki, now: SimTime) {
         let subject = format!("O=system:nodes, CN=system:node:{}", self.name);
         self.write_certificate(KUBELET_CURRENT, &CA.issue(&subject, unix_seconds(now)), now);
-        // Unlike the other kubeconfigs, the kubelet's points to a file, which rotation replaces.
-        self.write_file(
-            KUBELET_CONF,
-            &kubeconfig("default-auth", &format!("client-certificate: {KUBELET_CURRENT}")),
-            now,
-        );
+
+        let mut file = pki.kubelet_conf.clone();
+        file.meta.modified = now;
+        drop(self.machine.host_files_mut().put(&path::parts("/", KUBELET_CONF), Node::File(file)));
     }
 
     pub(crate) fn issue_certificate(&mut self, leaf: &Leaf, now: SimTime) {
@@ -173,8 +179,7 @@ impl ClusterNode {
             leaf.authority.issue(&leaf.subject.replace("$HOST", &self.name), unix_seconds(now));
         // Only the API server's certificate is checked against a host name.
         if leaf.file == SERVING {
-            certificate.names =
-                CERTIFICATE_NAMES.into_iter().chain([&*self.name]).map(str::to_owned).collect();
+            certificate.names = serving_names(&self.name, self.config.address);
         }
         self.write_certificate(leaf.file, &certificate, now);
     }
@@ -196,10 +201,19 @@ impl ClusterNode {
     pub(super) fn backdate_certificates(&mut self, seconds: i64, now: SimTime) {
         let leaves = LEAVES.iter().map(|leaf| leaf.file);
         let authorities = AUTHORITIES.map(|authority| authority.file);
-        for file in leaves.chain(authorities).chain([KUBELET_CONF, KUBELET_CURRENT]) {
-            if let Some(old) = self.read_certificate(file) {
-                let valid = (old.valid.0 - seconds, old.valid.1 - seconds);
-                self.write_certificate(file, &Certificate { valid, ..old }, now);
+        let earlier = |valid: Validity| (valid.0 - seconds, valid.1 - seconds);
+        for file in
+            leaves.chain(authorities).chain([KUBELET_CONF, KUBELET_CURRENT, ROOT_KUBECONFIG])
+        {
+            let Some(text) = self.read_file(file) else { continue };
+            if text.contains(EMBEDDED) {
+                self.write_file(file, &kubeconfig::redate(&text, &earlier), now);
+            } else if let Some(old) = parse(&text) {
+                self.write_certificate(
+                    file,
+                    &Certificate { valid: earlier(old.valid), ..old },
+                    now,
+                );
             }
         }
     }
@@ -211,10 +225,30 @@ impl ClusterNode {
         certificate: &Certificate,
         now: SimTime,
     ) {
-        let text =
-            if file.ends_with(".conf") { embed(certificate) } else { x509::to_pem(certificate) };
+        let text = if file.ends_with(".conf") {
+            self.kubeconfig_with(certificate)
+        } else if file == KUBELET_CURRENT {
+            let pair = kubeconfig::key_pair(certificate);
+            String::from_utf8_lossy(&[&pair.certificate[..], &pair.key[..]].concat()).into_owned()
+        } else {
+            x509::to_pem(certificate)
+        };
         self.write_file(file, &text, now);
     }
+
+    /// A kubeconfig with this client certificate, and with the authority that the machine has.
+    pub(crate) fn kubeconfig_with(&self, certificate: &Certificate) -> String {
+        let authority = self.read_file(CA.file).unwrap_or_default();
+        kubeconfig::with_certificate(certificate, authority.as_bytes())
+    }
+}
+
+/// The names and addresses in the certificate of an API server. The cluster is set up with the
+/// balancer as `controlPlaneEndpoint`, and with its address and the loopback as `certSANs`.
+pub(crate) fn serving_names(machine: &str, address: IpAddr) -> Vec<String> {
+    let names = [balancer::NAME].into_iter().chain(CERTIFICATE_NAMES).chain(["localhost", machine]);
+    let addresses = [address, balancer::ADDRESS, [127, 0, 0, 1].into()];
+    names.map(str::to_owned).chain(addresses.map(|address| address.to_string())).collect()
 }
 
 /// The certificate of a PEM file or a kubeconfig.
@@ -224,18 +258,4 @@ pub(crate) fn parse(text: &str) -> Option<Certificate> {
         None => text.into(),
     };
     Certificate::parse_chain(&pem).into_iter().next()
-}
-
-/// A kubeconfig with this client certificate.
-pub(crate) fn embed(certificate: &Certificate) -> String {
-    let user = certificate.subject.rsplit("CN=").next().unwrap_or_default();
-    kubeconfig(user, &format!("{EMBEDDED} {}", STANDARD.encode(x509::to_pem(certificate))))
-}
-
-fn kubeconfig(user: &str, credential: &str) -> String {
-    format!(
-        "apiVersion: v1\nkind: Config\nclusters:\n- name: podlab\n  cluster:\n    server: https://balancer:6443\n\
-         contexts:\n- name: podlab\n  context:\n    cluster: podlab\n    user: {user}\ncurrent-context: podlab\n\
-         users:\n- name: {user}\n  user:\n    {credential}\n"
-    )
 }

@@ -1,7 +1,7 @@
 //! Connects the certificates to the cluster: ages them as a fault.
 
 use super::tls::Tls;
-use super::{Holder, Rotation};
+use super::{DAY, Holder, Rotation};
 use crate::state::Cluster;
 
 impl Cluster {
@@ -16,7 +16,10 @@ impl Cluster {
             }
         }
 
-        self.pki.age(days, &mut self.nodes, self.now);
+        let seconds = i64::from(days) * DAY;
+        self.pki.age(seconds, &mut self.nodes, self.now);
+        self.redate_kubeconfig_file(&|valid| (valid.0 - seconds, valid.1 - seconds));
+
         let mut tls = Tls::new(&mut self.pki, &mut self.hosts, &mut self.nodes, self.now);
         for node in rotating {
             tls.rotate_if_due(node, Rotation::Backdated);

@@ -11,6 +11,7 @@
 //! used towards etcd, kubelets and aggregated APIs; the CertificateSigningRequest of a rotation.
 
 pub(crate) mod files;
+pub(crate) mod kubeconfig;
 mod link;
 pub(crate) mod tls;
 pub(crate) mod x509;
@@ -20,6 +21,7 @@ use std::sync::Arc;
 use podlab_apiserver::{Status, User};
 use podlab_engine::{SimTime, SortedMap};
 use podlab_machine::cri::Certificate;
+use podlab_machine::fs::File;
 use podlab_model::time;
 
 use crate::actor::{Actor, ActorId, Role};
@@ -27,13 +29,14 @@ use crate::control_plane::node::ControlPlaneNode;
 use crate::control_plane::problem::ControlPlaneProblem;
 use crate::fault::ComponentName;
 use crate::index::ControlPlaneIndex;
+use crate::kubectl::SCRIPTED_INVOCATIONS;
 use crate::nodes::Nodes;
 use crate::nodes::node::ClusterNode;
 
 const DAY: i64 = 86_400;
 /// kubeadm's `certificateValidityPeriod`, and the controller manager's
 /// `--cluster-signing-duration`.
-const YEAR: i64 = 365 * DAY;
+pub(crate) const YEAR: i64 = 365 * DAY;
 /// What is left of a certificate when the kubelet rotates it. Upstream picks from 10 % to 30 % of
 /// its lifetime.
 const ROTATION_MARGIN: i64 = YEAR / 5;
@@ -42,7 +45,10 @@ const ROTATION_MARGIN: i64 = YEAR / 5;
 enum Holder {
     Server(ControlPlaneIndex),
     Client(ActorId),
+    /// The user of the current context in the learner's kubeconfig.
     Kubectl,
+    /// The administrator, as whom the commands of scenarios and faults run.
+    Script,
 }
 
 /// When the loaded certificates expire, in Unix seconds.
@@ -55,6 +61,10 @@ pub(crate) struct Pki {
     logged: SortedMap<ActorId, u16>,
     /// The number of API servers.
     servers: usize,
+    /// The certificate of the cluster's authority, in PEM.
+    authority: Arc<[u8]>,
+    /// The same on every machine, which all share its bytes.
+    kubelet_conf: File,
 }
 
 /// A request for which the server or the client has no valid certificate.
@@ -78,12 +88,25 @@ pub(crate) fn unix_seconds(at: SimTime) -> i64 {
 
 impl Pki {
     pub(crate) fn new(servers: usize, now: SimTime) -> Self {
+        let authority = x509::to_pem(&files::CA.certificate(unix_seconds(now)));
         Self {
             initial: unix_seconds(now) + YEAR,
             reloaded: SortedMap::new(),
             logged: SortedMap::new(),
             servers,
+            kubelet_conf: File::new(kubeconfig::of_kubelets(authority.as_bytes()), 0o600),
+            authority: authority.as_bytes().into(),
         }
+    }
+
+    pub(crate) fn authority(&self) -> &[u8] {
+        &self.authority
+    }
+
+    /// The dates of the newest certificate that the administrator has had.
+    pub(crate) fn administrators_validity(&self) -> kubeconfig::Validity {
+        let expiry = self.expiry(Holder::Script);
+        (expiry - YEAR, expiry)
     }
 
     fn expiry(&self, holder: Holder) -> i64 {
@@ -99,9 +122,21 @@ impl Pki {
         self.reloaded.insert(holder, certificate.map_or(0, |certificate| certificate.valid.1));
     }
 
-    /// Replaces the learner's `~/.kube/config`.
-    pub(crate) fn load_kubeconfig(&mut self, text: &str) {
-        self.load(Holder::Kubectl, files::parse(text).as_ref());
+    /// Gives the learner and the scripts the certificate of a kubeconfig, and returns its dates.
+    pub(crate) fn load_kubeconfig(&mut self, text: &str) -> kubeconfig::Validity {
+        let certificate = files::parse(text);
+        self.load(Holder::Kubectl, certificate.as_ref());
+        self.load(Holder::Script, certificate.as_ref());
+        certificate.map_or((0, 0), |certificate| certificate.valid)
+    }
+
+    /// Notes when the certificate of the learner's current user expires, if that user has one.
+    pub(crate) fn load_learners(&mut self, expiry: Option<i64>) {
+        self.reloaded.insert(Holder::Kubectl, expiry.unwrap_or(i64::MAX));
+
+        // Scripts gain from a renewal, and lose nothing by the learner's mistakes.
+        let newest = self.expiry(Holder::Script).max(expiry.unwrap_or(0));
+        self.reloaded.insert(Holder::Script, newest);
     }
 
     /// An API server rereads its certificate whenever the file may have changed.
@@ -151,7 +186,10 @@ impl Pki {
         let client = match actor.role {
             // These are part of the API server, or make their own TLS connection.
             Role::Bootstrap | Role::ApiServices | Role::External => return Ok(()),
-            Role::Kubectl(_) | Role::ApiClient => Some(Holder::Kubectl),
+            // It has been checked against the kubeconfig of its process.
+            Role::ApiClient => return Ok(()),
+            Role::Kubectl(SCRIPTED_INVOCATIONS..) => Some(Holder::Script),
+            Role::Kubectl(_) => Some(Holder::Kubectl),
             Role::Kubelet(_) | Role::Scheduler(_) | Role::ControllerManager(_) => {
                 Some(Holder::Client(actor.id))
             }
@@ -198,8 +236,7 @@ impl Pki {
     }
 
     /// Moves the dates of all certificates back, in memory and on the disks.
-    fn age(&mut self, days: u16, nodes: &mut Nodes, now: SimTime) {
-        let seconds = i64::from(days) * DAY;
+    fn age(&mut self, seconds: i64, nodes: &mut Nodes, now: SimTime) {
         for expiry in self.reloaded.values_mut().chain([&mut self.initial]) {
             *expiry -= seconds;
         }
@@ -265,7 +302,7 @@ fn certificate_on_disk(
 }
 
 /// The common name is the user, and the organizations are its groups.
-fn user_of(subject: &str) -> User {
+pub(crate) fn user_of(subject: &str) -> User {
     let parts = subject.split(", ");
     let organizations = parts.clone().filter_map(|part| part.strip_prefix("O="));
     let groups: Vec<&str> = organizations.chain([User::AUTHENTICATED]).collect();

@@ -28,7 +28,9 @@ impl Cluster {
     /// # Errors
     /// If a folder has that path, or a file is in its way.
     pub fn write_workstation_file(&mut self, name: &str, bytes: Vec<u8>) -> Result<(), Errno> {
-        self.workstation.write_file(name, bytes, self.now)
+        self.workstation.write_file(name, bytes, self.now)?;
+        self.follow_kubeconfig_file();
+        Ok(())
     }
 
     pub(crate) fn on_keys(&mut self, terminal: u8, bytes: &[u8]) {
@@ -65,6 +67,7 @@ impl Cluster {
         for event in self.workstation.machine_mut().advance(self.now) {
             self.on_workstation_event(event);
         }
+        self.follow_kubeconfig_file();
         self.wake_workstation();
     }
 

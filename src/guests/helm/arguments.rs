@@ -9,8 +9,12 @@ use crate::help::{Command, Flag, Manual, Support};
 use crate::host::Host;
 
 /// Variables that stand in for flags.
-const VARIABLES: [(&str, &str); 9] = [
+const VARIABLES: [(&str, &str); 13] = [
     ("HELM_DEBUG", "debug"),
+    ("HELM_KUBEAPISERVER", "kube-apiserver"),
+    ("HELM_KUBECAFILE", "kube-ca-file"),
+    ("HELM_KUBEINSECURE_SKIP_TLS_VERIFY", "kube-insecure-skip-tls-verify"),
+    ("HELM_KUBETLS_SERVER_NAME", "kube-tls-server-name"),
     ("HELM_KUBEASUSER", "kube-as-user"),
     ("HELM_KUBEASGROUPS", "kube-as-group"),
     ("HELM_KUBECONTEXT", "kube-context"),

@@ -40,6 +40,7 @@ use std::sync::Arc;
 use jiff::Timestamp;
 use podlab_apiserver::User;
 use podlab_engine::Seed;
+use podlab_kubectl::kubeconfig::Overrides;
 use podlab_kubectl::{Failure, Session};
 
 use arguments::Arguments;
@@ -64,10 +65,25 @@ pub fn run(
     }
 }
 
-/// The file that `--kubeconfig` names. The caller reads it, or `$KUBECONFIG`, into the session.
+/// What the flags and variables say about the kubeconfig. The caller loads it into the session.
 #[must_use]
-pub fn kubeconfig_flag(arguments: &[String]) -> Option<String> {
-    Arguments::parse(arguments).ok()?.given("kubeconfig").map(str::to_owned)
+pub fn kubeconfig_overrides(words: &[String], host: &dyn Host) -> Overrides {
+    let Ok(mut arguments) = Arguments::parse(words) else { return Overrides::default() };
+    arguments.take_variables(host);
+
+    Overrides {
+        kubeconfig: arguments.text("kubeconfig").to_owned(),
+        context: arguments.text("kube-context").to_owned(),
+        namespace: arguments.text("namespace").to_owned(),
+        server: arguments.text("kube-apiserver").to_owned(),
+        tls_server_name: arguments.text("kube-tls-server-name").to_owned(),
+        certificate_authority: arguments.text("kube-ca-file").to_owned(),
+        insecure_skip_tls_verify: arguments.is_on("kube-insecure-skip-tls-verify"),
+        token: arguments.text("kube-token").to_owned(),
+        as_user: arguments.text("kube-as-user").to_owned(),
+        as_groups: arguments.all("kube-as-group").into_iter().map(str::to_owned).collect(),
+        ..Overrides::default()
+    }
 }
 
 /// The commands or flags that can follow `arguments`, for completion.
@@ -112,6 +128,22 @@ fn start(words: &[String], session: &mut Session<'_>, host: &dyn Host) -> Result
 /// Applies the flags that choose a context, a namespace and a user.
 fn choose_identity(arguments: &Arguments, session: &mut Session<'_>) -> Result<()> {
     let kubeconfig = &session.defaults().kubeconfig;
+    match kubeconfig.client() {
+        // The flags took effect when the files were read.
+        Some(Ok(client)) => {
+            session.set_credentials(client.credentials.clone());
+            session.set_namespace(&client.namespace);
+            return Ok(());
+        }
+        // Many commands need no cluster. The others fail with their first request.
+        Some(Err(_)) => {
+            let namespace = arguments.given("namespace").filter(|name| !name.is_empty());
+            session.set_namespace(namespace.unwrap_or("default"));
+            return Ok(());
+        }
+        None => {}
+    }
+
     let name = arguments.given("kube-context").unwrap_or(kubeconfig.current_name());
     let Some(context) = kubeconfig.contexts().get(name) else {
         bail!("kubernetes cluster unreachable: context {name:?} does not exist")

@@ -14,9 +14,9 @@ use podlab_machine::kernel::channel::Received;
 use podlab_machine::ready;
 
 use crate::editor::Editor;
-use crate::files;
 use crate::helm::Helm;
 use crate::remote_terminal::RemoteTerminal;
+use crate::{config, files};
 
 #[derive(Clone, Debug)]
 pub(crate) struct Client {
@@ -95,6 +95,12 @@ impl Client {
         let Stage::Connecting(input) = &mut self.stage else { return };
         let input = input.take();
 
+        let kubeconfig = match &self.program {
+            Program::Kubectl => config::for_kubectl(&self.line, ctx),
+            Program::Helm(helm) => config::for_helm(&helm.overrides(ctx), ctx),
+        };
+        let defaults = config::apply(kubeconfig, defaults, self.channel, ctx);
+
         let mut invocation;
         match &mut self.program {
             Program::Kubectl => {
@@ -150,7 +156,9 @@ impl Client {
                 self.send(ToServer::Document { id, uri, credentials }, ctx)
             }
             Asked::Cancel { id } => self.send(ToServer::Cancel { id }, ctx),
-            Asked::Kubeconfig(config) => self.send(ToServer::Kubeconfig(config), ctx),
+            Asked::Kubeconfig(changed) => {
+                config::save(&changed, ctx).map_err(|error| fail(&error, ctx))?;
+            }
             Asked::Timer { id, after } => self.timers.push((id, ctx.now() + after)),
             Asked::Edit { text } => {
                 self.editor = Some(Editor::open(&text, ctx).map_err(|error| fail(&error, ctx))?);

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use podlab_engine::Seed;
 use podlab_guest_helm::{Change, FetchError, Host, Repositories};
+use podlab_kubectl::kubeconfig::Overrides;
 use podlab_kubectl::{Invocation, Reply, Session, Step};
 use podlab_machine::guest::{Context, GuestContext};
 
@@ -28,6 +29,11 @@ impl Helm {
         self.arguments
             .iter()
             .any(|word| matches!(word.as_str(), "-" | "-f-") || word.ends_with("=-"))
+    }
+
+    pub(crate) fn overrides(&self, ctx: &mut GuestContext<'_, '_>) -> Overrides {
+        let host = Process { helm: self, ctx: RefCell::new(ctx) };
+        podlab_guest_helm::kubeconfig_overrides(&self.arguments, &host)
     }
 
     /// Starts the command, or resumes it with a reply.

@@ -3,9 +3,10 @@
 //! What they do is in `podlab_kubectl` and `podlab_guest_helm`. This crate gives them a process:
 //! files, standard streams, a terminal, an editor, and a channel to the cluster's API.
 //!
-//! Reading order: `client`, `files`, `editor`, `remote_terminal`, `helm`, `implied`.
+//! Reading order: `client`, `config`, `files`, `editor`, `remote_terminal`, `helm`, `implied`.
 
 mod client;
+mod config;
 mod editor;
 mod files;
 mod helm;

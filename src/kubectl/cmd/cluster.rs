@@ -12,6 +12,8 @@ use crate::session::Session;
 
 /// The kustomize that kubectl v1.36.2 is built with.
 const KUSTOMIZE_VERSION: &str = "v5.8.1";
+const ADVICE: &str =
+    "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n";
 
 flags! {
     pub(crate) struct VersionFlags {
@@ -79,8 +81,12 @@ pub(crate) fn info(session: &mut Session<'_>, args: &Args) -> Result<(), Failure
     }
 
     let server = session.defaults().server.clone();
-    let list =
-        session.list(Kind::Service, "kube-system", "kubernetes.io/cluster-service=true", "")?;
+    let list = session.list(Kind::Service, "kube-system", "kubernetes.io/cluster-service=true", "");
+    // The real one gives this advice before an error too. Saved attempts are without it.
+    if list.is_err() && session.defaults().kubeconfig.client().is_some() {
+        session.out(ADVICE);
+    }
+    let list = list?;
 
     session.line(&format!("Kubernetes control plane is running at {server}"));
     for service in &list.items {
@@ -90,8 +96,6 @@ pub(crate) fn info(session: &mut Session<'_>, args: &Args) -> Result<(), Failure
             format!("{server}/api/v1/namespaces/kube-system/services/{}:dns/proxy", service.name());
         session.line(&format!("{name} is running at {path}"));
     }
-    session.out(
-        "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n",
-    );
+    session.out(ADVICE);
     Ok(())
 }

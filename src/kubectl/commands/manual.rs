@@ -51,7 +51,9 @@ fn covers(path: &str, command: &CommandSpec) -> bool {
 pub(crate) fn flags(command: &CommandSpec) -> Vec<FlagHelp> {
     let entries = entries(command);
     let mut specs = (command.flags)();
-    NamespaceFlag::declare_all(&mut specs);
+    if !specs.iter().any(|spec| spec.name.is("namespace")) {
+        NamespaceFlag::declare_all(&mut specs);
+    }
 
     specs.into_iter().map(|spec| flag_help(spec, &entries)).collect()
 }

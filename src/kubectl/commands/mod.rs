@@ -12,6 +12,7 @@ use super::flags::{FlagSet, FlagSpec, Flags};
 use super::session::Session;
 use super::words;
 
+pub(crate) mod config_table;
 mod create_table;
 pub(crate) mod global;
 mod help;
@@ -73,7 +74,7 @@ use command;
 
 /// All runnable commands, in the order of `kubectl --help`.
 pub(crate) fn all_commands() -> impl Iterator<Item = &'static CommandSpec> {
-    create_table::COMMANDS.iter().chain(table::COMMANDS)
+    create_table::COMMANDS.iter().chain(table::COMMANDS).chain(config_table::COMMANDS)
 }
 
 /// Commands of kubectl that podlab does not have.

@@ -1,10 +1,10 @@
-//! The command table, except for `kubectl create`.
+//! The command table, except for `kubectl create` and `kubectl config`.
 
 use super::{CommandSpec, command};
 use crate::cmd::{
-    api_resources, apply, attach, auth, autoscale, cluster, config, cordon, cp, debug, delete,
-    describe, diff, drain, edit, events, exec, explain, expose, get, label, last_applied, logs,
-    patch, port_forward, replace, rolling_update, rollout, run, scale, set, taint, top, wait,
+    api_resources, apply, attach, auth, autoscale, cluster, cordon, cp, debug, delete, describe,
+    diff, drain, edit, events, exec, explain, expose, get, label, last_applied, logs, patch,
+    port_forward, replace, rolling_update, rollout, run, scale, set, taint, top, wait,
 };
 use crate::flags::{Args, FlagSet};
 
@@ -392,86 +392,6 @@ pub(super) static COMMANDS: &[CommandSpec] = &[
         "",
         Args,
         api_resources::versions
-    ),
-    command!(
-        "config current-context",
-        [],
-        "Display the current-context",
-        "",
-        Args,
-        config::current_context
-    ),
-    command!(
-        "config get-clusters",
-        [],
-        "Display clusters defined in the kubeconfig",
-        "",
-        Args,
-        config::get_clusters
-    ),
-    command!(
-        "config get-contexts",
-        [],
-        "Describe one or many contexts",
-        "[NAME]",
-        config::GetContextsFlags,
-        config::get_contexts
-    ),
-    command!(
-        "config get-users",
-        [],
-        "Display users defined in the kubeconfig",
-        "",
-        Args,
-        config::get_users
-    ),
-    command!(
-        "config set",
-        [],
-        "Set an individual value in a kubeconfig file",
-        "PROPERTY_NAME PROPERTY_VALUE",
-        Args,
-        config::set
-    ),
-    command!(
-        "config set-context",
-        [],
-        "Set a context entry in kubeconfig",
-        "[NAME | --current] [--user=user_nickname] [--namespace=namespace]",
-        config::SetContextFlags,
-        config::set_context
-    ),
-    command!(
-        "config set-credentials",
-        [],
-        "Set a user entry in kubeconfig",
-        "NAME [--token=bearer_token] [--username=basic_user] [--password=basic_password]",
-        config::SetCredentialsFlags,
-        config::set_credentials
-    ),
-    command!(
-        "config unset",
-        [],
-        "Unset an individual value in a kubeconfig file",
-        "PROPERTY_NAME",
-        Args,
-        config::unset
-    ),
-    command!(
-        "config use-context",
-        ["use"],
-        "Set the current-context in a kubeconfig file",
-        "CONTEXT_NAME",
-        Args,
-        config::use_context
-    ),
-    command!(
-        "config view",
-        [],
-        "Display merged kubeconfig settings or a specified kubeconfig file",
-        "",
-        config::ViewFlags,
-        config::view
     ),
     command!(
         "version",

@@ -72,7 +72,7 @@ impl ValueKind {
     }
 }
 
-pub(super) fn parse_bool(text: &str) -> Option<bool> {
+pub(crate) fn parse_bool(text: &str) -> Option<bool> {
     match text {
         "true" | "True" | "t" | "T" | "1" => Some(true),
         "false" | "False" | "f" | "F" | "0" => Some(false),

@@ -5,5 +5,6 @@ mod changes;
 mod console;
 mod flags;
 mod kinds;
+mod kubeconfig;
 mod random;
 mod transcripts;

@@ -5,7 +5,7 @@ use podlab_model::age::short_human_duration;
 
 use super::{Options, table};
 use crate::nodes::node::ClusterNode;
-use crate::pki::files::{self, AUTHORITIES, Authority, CA, LEAVES};
+use crate::pki::files::{AUTHORITIES, Authority, CA, LEAVES};
 use crate::pki::{unix_seconds, x509};
 
 pub(super) fn check_expiration(node: &ClusterNode, now: SimTime) -> String {
@@ -81,5 +81,5 @@ pub(super) fn user_kubeconfig(
         .map(|group| format!("O={group}"))
         .chain([format!("CN={name}")])
         .collect();
-    Ok(files::embed(&CA.issue(&subject.join(", "), unix_seconds(now))))
+    Ok(node.kubeconfig_with(&CA.issue(&subject.join(", "), unix_seconds(now))))
 }

@@ -26,7 +26,7 @@ pub(crate) fn default_config(namespace: &str, domain: &str) -> DnsConfig {
 
 /// Returns the address of `host`, and how long it took to find it. `ask` sends one query to one
 /// server, and returns its result and the time that it took.
-pub(super) fn resolve(
+pub(crate) fn resolve(
     config: &DnsConfig,
     host: &str,
     mut ask: impl FnMut(IpAddr, &str) -> (QueryResult, SimDuration),

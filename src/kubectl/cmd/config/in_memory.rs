@@ -1,6 +1,7 @@
-//! `kubectl config`, for a kubeconfig with a single cluster.
+//! `kubectl config` for a kubeconfig that is only a value, with a single cluster.
 //!
-//! Source: `kubectl/pkg/cmd/config/`.
+//! Commands that do not run on a machine have such a one. Saved attempts consist of them, so what
+//! succeeds and fails here must stay as it is.
 
 use serde_json::{Value, json};
 
@@ -8,12 +9,12 @@ use podlab_model::{json_text, yaml};
 use podlab_printers::tabwriter::TableWriter;
 
 use crate::failure::Failure;
-use crate::flags::{Args, Text, flags};
+use crate::flags::{Args, FlagSet, Flags, Text, flags};
 use crate::kubeconfig::{AuthInfo, CLUSTER, Context, Kubeconfig};
 use crate::session::Session;
 
 flags! {
-    pub(crate) struct ViewFlags {
+    struct ViewFlags {
         minify: bool,
         flatten: bool,
         raw: bool,
@@ -22,7 +23,7 @@ flags! {
 }
 
 flags! {
-    pub(crate) struct GetContextsFlags {
+    struct GetContextsFlags {
         args: Args,
         output: Text as 'o',
         no_headers: bool,
@@ -30,15 +31,17 @@ flags! {
 }
 
 flags! {
-    pub(crate) struct SetContextFlags {
+    struct SetContextFlags {
         args: Args,
         current: bool,
+        cluster: Text,
         user: Text,
+        namespace: Text,
     }
 }
 
 flags! {
-    pub(crate) struct SetCredentialsFlags {
+    struct SetCredentialsFlags {
         args: Args,
         token: Text,
         username: Text,
@@ -46,11 +49,36 @@ flags! {
     }
 }
 
-/// `kubectl config view`.
-///
-/// # Errors
-/// For unsupported output formats.
-pub(crate) fn view(session: &mut Session<'_>, flags: &ViewFlags) -> Result<(), Failure> {
+/// The flags that need a file, or that only a file has a place for.
+const REFUSED_FLAGS: &str = "merge set-raw-bytes client-certificate client-key embed-certs \
+    auth-provider auth-provider-arg exec-command exec-api-version exec-arg exec-env \
+    exec-interactive-mode exec-provide-cluster-info template allow-missing-template-keys";
+
+/// Runs the command with this path.
+pub(crate) fn run(path: &str, session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
+    let is_given = |name: &&str| flags.given.iter().any(|given| given.name.is(name));
+    if let Some(name) = REFUSED_FLAGS.split(' ').find(is_given) {
+        return Err(Failure::not_modelled(&format!("--{name}")));
+    }
+
+    let args = Args::from_parsed(flags);
+    match path.trim_start_matches("config ") {
+        "view" => view(session, &ViewFlags::from_parsed(flags))?,
+        "current-context" => session.line(&session.defaults().kubeconfig.current),
+        "get-clusters" => session.out(&format!("NAME\n{CLUSTER}\n")),
+        "get-contexts" => get_contexts(session, &GetContextsFlags::from_parsed(flags))?,
+        "get-users" => get_users(session),
+        "set-context" => set_context(session, &SetContextFlags::from_parsed(flags))?,
+        "set-credentials" => set_credentials(session, &SetCredentialsFlags::from_parsed(flags))?,
+        "use-context" => use_context(session, &args)?,
+        "set" => set(session, &args)?,
+        "unset" => unset(session, &args)?,
+        _ => return Err(Failure::not_modelled(&format!("kubectl {path} without a file"))),
+    }
+    Ok(())
+}
+
+fn view(session: &mut Session<'_>, flags: &ViewFlags) -> Result<(), Failure> {
     let config = &session.defaults().kubeconfig;
     let server = &*session.defaults().server;
     let shows_all = !flags.minify;
@@ -109,15 +137,7 @@ fn user_value(user: &AuthInfo, is_raw: bool) -> Value {
     fields.into_iter().filter_map(|(name, value)| Some((name, value?))).collect()
 }
 
-pub(crate) fn current_context(session: &mut Session<'_>, _: &Args) -> Result<(), Failure> {
-    session.line(&session.defaults().kubeconfig.current);
-    Ok(())
-}
-
-pub(crate) fn get_contexts(
-    session: &mut Session<'_>,
-    flags: &GetContextsFlags,
-) -> Result<(), Failure> {
+fn get_contexts(session: &mut Session<'_>, flags: &GetContextsFlags) -> Result<(), Failure> {
     let config = &session.defaults().kubeconfig;
     if let Some(other) = flags.args.iter().find(|name| !config.contexts.contains_key(*name)) {
         return Err(Failure::client(format!("context {other} not found")));
@@ -146,25 +166,18 @@ pub(crate) fn get_contexts(
     Ok(())
 }
 
-pub(crate) fn get_clusters(session: &mut Session<'_>, _: &Args) -> Result<(), Failure> {
-    session.out(&format!("NAME\n{CLUSTER}\n"));
-    Ok(())
-}
-
-pub(crate) fn get_users(session: &mut Session<'_>, _: &Args) -> Result<(), Failure> {
+fn get_users(session: &mut Session<'_>) {
     session.line("NAME");
     for name in session.defaults().kubeconfig.users.keys() {
         session.line(name);
     }
-    Ok(())
 }
 
-pub(crate) fn set_context(
-    session: &mut Session<'_>,
-    flags: &SetContextFlags,
-) -> Result<(), Failure> {
-    // `--namespace` is a global flag, so the session has it and not `flags`.
-    let namespace = session.is_namespace_explicit().then(|| session.namespace());
+fn set_context(session: &mut Session<'_>, flags: &SetContextFlags) -> Result<(), Failure> {
+    if let Some(other) = flags.cluster.get().filter(|cluster| *cluster != CLUSTER) {
+        return Err(Failure::client(format!("cluster {other:?} does not exist")));
+    }
+
     update(session, |config| {
         let name = match (&flags.args[..], flags.current) {
             ([], true) => config.current.clone(),
@@ -186,8 +199,8 @@ pub(crate) fn set_context(
             .contexts
             .entry(name)
             .or_insert_with(|| Context { user: String::new(), namespace: "default".into() });
-        if let Some(namespace) = namespace {
-            context.namespace = namespace;
+        if let Some(namespace) = flags.namespace.get() {
+            context.namespace = namespace.into();
         }
         if let Some(user) = flags.user.get() {
             context.user = user.into();
@@ -196,7 +209,7 @@ pub(crate) fn set_context(
     })
 }
 
-pub(crate) fn use_context(session: &mut Session<'_>, args: &Args) -> Result<(), Failure> {
+fn use_context(session: &mut Session<'_>, args: &Args) -> Result<(), Failure> {
     let [name] = &args[..] else { return Err(unexpected_args("use-context", args)) };
     update(session, |config| {
         if !config.contexts.contains_key(name) {
@@ -208,10 +221,7 @@ pub(crate) fn use_context(session: &mut Session<'_>, args: &Args) -> Result<(), 
 }
 
 /// A token replaces a password, and the other way round.
-pub(crate) fn set_credentials(
-    session: &mut Session<'_>,
-    flags: &SetCredentialsFlags,
-) -> Result<(), Failure> {
+fn set_credentials(session: &mut Session<'_>, flags: &SetCredentialsFlags) -> Result<(), Failure> {
     let [name] = &flags.args[..] else {
         return Err(unexpected_args("set-credentials", &flags.args));
     };
@@ -243,7 +253,7 @@ pub(crate) fn set_credentials(
     })
 }
 
-pub(crate) fn set(session: &mut Session<'_>, args: &Args) -> Result<(), Failure> {
+fn set(session: &mut Session<'_>, args: &Args) -> Result<(), Failure> {
     let [path, value] = &args[..] else { return Err(unexpected_args("set", args)) };
     update(session, |config| {
         // An empty value unsets the property.
@@ -252,7 +262,7 @@ pub(crate) fn set(session: &mut Session<'_>, args: &Args) -> Result<(), Failure>
     })
 }
 
-pub(crate) fn unset(session: &mut Session<'_>, args: &Args) -> Result<(), Failure> {
+fn unset(session: &mut Session<'_>, args: &Args) -> Result<(), Failure> {
     let [path] = &args[..] else { return Err(unexpected_args("unset", args)) };
     update(session, |config| {
         *property(config, path)? = None;
