@@ -9,7 +9,7 @@
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
-use podlab_apiserver::{Credentials, Reason, Status, User};
+use podlab_apiserver::{Credentials, Reason, Status};
 use podlab_engine::SimDuration;
 use podlab_kubectl::connection::Destination;
 use podlab_kubectl::kubeconfig::{Server, Trust};
@@ -22,6 +22,7 @@ use crate::control_plane::balancer;
 use crate::index::ControlPlaneIndex;
 use crate::networking::connection_path::{API_PORT, PathEnd, Sender};
 use crate::networking::dns::{Resolver, stub};
+use crate::nodes::hardware::control_plane_address;
 use crate::pki::files::serving_names;
 use crate::pki::{self, kubeconfig};
 use crate::state::Cluster;
@@ -30,6 +31,7 @@ use crate::state::Cluster;
 const DIAL_TIMEOUT: SimDuration = SimDuration::from_secs(30);
 /// Source: the kubelet's default `--port`.
 const KUBELET_PORT: u16 = 10_250;
+const VERIFICATION: &str = "tls: failed to verify certificate: x509";
 /// What Go's client says when `--request-timeout` is over.
 pub(super) const DEADLINE: &str =
     "context deadline exceeded (Client.Timeout exceeded while awaiting headers)";
@@ -99,7 +101,7 @@ impl Dialer {
             Identity::NoCertificate => {}
             Identity::Unloadable(message) => return Err(DialError::Tls((*message).to_owned())),
             Identity::Signed(one) if (one.valid.0..=one.valid.1).contains(&now) => {
-                let user: User = pki::user_of(&one.subject);
+                let user = pki::user_of(&one.subject);
                 // A certificate without a common name says nothing.
                 if !user.name.is_empty() {
                     credentials.user = Arc::new(user);
@@ -186,18 +188,15 @@ impl Cluster {
         let to = SocketAddr::new(address, url.port);
 
         let end = self.end_of_path(peer, to)?;
-        let server = match end {
-            PathEnd::Denied(_) => None,
-            _ if to == SocketAddr::new(balancer::ADDRESS, API_PORT) => {
-                let picked = self.transport().server_for(actor);
-                let running = picked.filter(|one| self.control_plane[*one].is_server_running());
-                return running.ok_or(DialError::Refused(to));
-            }
-            PathEnd::ApiServer(server) => Some(server),
-            _ => None,
-        };
+        let is_balancer = to == SocketAddr::new(balancer::ADDRESS, API_PORT);
+        if is_balancer && !matches!(end, PathEnd::Denied(_)) {
+            let picked = self.transport().server_for(actor);
+            let running = picked.filter(|one| self.control_plane[*one].is_server_running());
+            return running.ok_or(DialError::Refused(to));
+        }
 
-        let server = server.ok_or_else(|| self.dial_error(&end, to))?;
+        let PathEnd::ApiServer(server) = end else { return Err(self.dial_error(&end, to)) };
+        // The transport keeps to the server that an actor is connected to.
         self.actors[actor].server = Some(server);
         Ok(server)
     }
@@ -262,7 +261,7 @@ impl Cluster {
             if let Some(error) = self.pki.serving_error(index, self.now) {
                 return Err(DialError::Tls(error));
             }
-            let address = crate::nodes::hardware::control_plane_address(index);
+            let address = control_plane_address(index);
             check_name(&server.name, &serving_names(&self.control_plane[index].name, address))?;
         }
         if !dialer.trusts_cluster {
@@ -328,8 +327,6 @@ impl Cluster {
         }
     }
 }
-
-const VERIFICATION: &str = "tls: failed to verify certificate: x509";
 
 /// Go lists the addresses of the certificate for an address, and its names for a name.
 fn check_name(wanted: &str, names: &[String]) -> Result<(), DialError> {

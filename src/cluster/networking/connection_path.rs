@@ -140,11 +140,12 @@ impl Router<'_> {
         to: SocketAddr,
         random: &mut Stream,
     ) -> ConnectionPath {
-        let to = match to.port() {
-            API_PORT => SocketAddr::new(self.behind_api_balancer(to.ip()), API_PORT),
-            _ => to,
-        };
         let external: Arc<str> = "".into();
+        if to.ip() == balancer::ADDRESS && to.port() != API_PORT {
+            return ConnectionPath { route: None, routing_node: external, end: PathEnd::Refused };
+        }
+        let to = SocketAddr::new(self.behind_api_balancer(to.ip()), to.port());
+
         let source = sender.node.as_ref().unwrap_or(&external);
         let network = &self.networking.services;
         let Some(entry) = self.routing_node(sender, to) else {

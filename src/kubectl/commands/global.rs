@@ -85,7 +85,7 @@ impl GlobalFlags {
             as_uid: self.as_uid.or_empty().to_owned(),
             as_groups: self.as_group.all().to_vec(),
             request_timeout: self.request_timeout.or_empty().to_owned(),
-            prompts: true,
+            is_kubectl: true,
         }
     }
 }

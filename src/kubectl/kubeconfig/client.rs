@@ -43,8 +43,9 @@ pub struct Overrides {
     pub as_uid: String,
     pub as_groups: Vec<String>,
     pub request_timeout: String,
-    /// Whether the client would ask for a password if it has no credentials, as kubectl does.
-    pub prompts: bool,
+    /// Unlike helm, kubectl asks for a password if it has no credentials, and looks for the
+    /// namespace before the server.
+    pub is_kubectl: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -90,7 +91,7 @@ impl Client {
             _ => choice,
         };
 
-        let (mut server, credentials) = choice.connect(overrides.prompts, host)?;
+        let (mut server, credentials) = choice.connect(overrides.is_kubectl, host)?;
         server.timeout = timeout;
         Ok(Self { server, credentials, namespace })
     }
@@ -141,8 +142,9 @@ impl Choice {
         choice.check_cluster(host, &mut errors);
 
         // kubectl validates when it looks for the namespace, which `-n` spares it.
+        let validates_first = overrides.is_kubectl && overrides.namespace.is_empty();
         match missing {
-            Some((what, name)) if errors.is_empty() || !overrides.namespace.is_empty() => {
+            Some((what, name)) if errors.is_empty() || !validates_first => {
                 Err(ConfigError::Other(format!("{what} {name:?} does not exist")))
             }
             _ if errors.is_empty() => Ok(choice),
