@@ -2,6 +2,7 @@
 
 mod basics;
 mod helm;
+mod kubeconfig;
 mod ssh;
 
 use podlab::cluster::workstation::ScriptInput;
