@@ -26,6 +26,7 @@
 //! |---|---|
 //! | [`engine`] | a discrete-event engine that has never heard of Kubernetes |
 //! | [`model`] | the API objects and what they mean; the only crate that names the wire types |
+//! | `x509` | keys, certificates and their requests, for `openssl`, kubeadm, the signer and helm |
 //! | [`etcd`] | keys, revisions, transactions, leases, and the Raft group that replicates them |
 //! | [`printers`] | objects to table rows and `describe` text |
 //! | `gotemplate` | Go's `text/template`, for kubectl and helm |

@@ -8,15 +8,18 @@ use std::sync::Arc;
 use podlab_apiserver::{ApiServer, User};
 use podlab_client::{EffectBuffer, Identity};
 use podlab_controllers::ControllerManager;
+use podlab_controllers::certificate_signing::CertificateSigner;
 use podlab_engine::trace::Recording;
 use podlab_engine::{Agenda, CauseId, Seed, SimDuration, SimTime, Trace};
 use podlab_etcd::{Member, MemberId, Settings, Store};
 use podlab_kubelet::{Kubelet, KubeletConfig, NodeNetwork};
 use podlab_machine::{Catalogue, Machine, fs};
 use podlab_model::jwt::Key;
+use podlab_model::time::EPOCH_UNIX_SECONDS;
 use podlab_model::{Meta, Pod};
 use podlab_scheduler::Scheduler;
 use podlab_storage::attach_detach::AttachDetach;
+use podlab_x509::kubeadm::Authority;
 
 use crate::actor::{Actor, ActorId, Role};
 use crate::control_plane::node::ControlPlaneNode;
@@ -47,9 +50,6 @@ use crate::workstation::Workstation;
 /// When the hooks of kube-apiserver run after its start, and when the other components come up.
 const HOOKS_DELAY: SimDuration = SimDuration::from_millis(5);
 const START_DELAY: SimDuration = SimDuration::from_millis(20);
-
-/// What Pods trust. Simulated TLS compares only names, so its key was not kept.
-const ROOT_CA: &str = include_str!("../../assets/kubernetes/ca.crt");
 
 impl Cluster {
     /// Builds a cluster and schedules the start of every component, without running anything.
@@ -451,11 +451,12 @@ pub(crate) fn manager_options(spec: &ClusterSpec) -> podlab_controllers::Options
 
 fn new_manager(spec: &ClusterSpec, seed: Seed) -> ControllerManager {
     let mut options = manager_options(spec);
-    options.root_ca = ROOT_CA.into();
+    options.root_ca = Authority::CLUSTER.certificate(EPOCH_UNIX_SECONDS).to_pem().into();
     options.signing_key = signing_key(spec, seed);
     let mut controllers = podlab_controllers::all(&options);
     // Defined in the storage crate, but runs in kube-controller-manager as upstream does, sharing
     // its Pod cache.
     controllers.push(Box::new(AttachDetach::default()));
+    controllers.push(Box::new(CertificateSigner::new(Authority::CLUSTER)));
     ControllerManager::with(controllers)
 }

@@ -9,6 +9,7 @@
 //! [`deployment`], then any other.
 
 mod calls;
+pub mod certificate_signing;
 pub mod cluster_role_aggregation;
 pub mod controller_history;
 pub mod controller_ref;

@@ -26,6 +26,9 @@ fn arguments(command: &CommandSpec) -> Arguments {
     Arguments::Objects(match command.path {
         "logs" | "exec" | "attach" | "debug" | "top pod" => return Arguments::Name(Kind::Pod),
         "cordon" | "uncordon" | "drain" | "top node" => return Arguments::Name(Kind::Node),
+        "certificate approve" | "certificate deny" => {
+            return Arguments::Name(Kind::CertificateSigningRequest);
+        }
         "create token" => return Arguments::Name(Kind::ServiceAccount),
         "rolling-update" => return Arguments::Name(Kind::ReplicationController),
         "get" | "describe" | "delete" | "edit" | "label" | "annotate" | "patch" | "explain"

@@ -1,9 +1,11 @@
 //! The signer `kubernetes.io/kube-apiserver-client`: issues the certificate of an approved
 //! CertificateSigningRequest.
 //!
-//! It runs here and not among the controllers, because the key of the authority is no part of the
-//! simulation. Source: `pkg/controller/certificates/signer`. **Not modelled.** The request's own
-//! signature, and its alternative names.
+//! The controller manager has this signer too, but its authority means nothing to real TLS. So for
+//! a request that a real client approves, the verdict from here replaces the controller's.
+//!
+//! Source: `pkg/controller/certificates/signer`. **Not modelled.** The request's own signature, and
+//! its alternative names.
 
 use std::sync::Arc;
 
@@ -47,7 +49,9 @@ pub async fn sign_if_approved(
                 "reason": "SignerValidationFailure",
                 "message": error.to_string(),
             });
-            ("/status/conditions/-", failed)
+            let earlier = request.status.iter().flat_map(|it| it.conditions.iter().flatten());
+            let conditions = earlier.map(|condition| json!(condition)).chain([failed]).collect();
+            ("/status/conditions", serde_json::Value::Array(conditions))
         }
     };
 

@@ -152,6 +152,10 @@ impl ClusterNode {
             self.write_certificate(authority.file, &certificate, now);
         }
 
+        for (file, key) in x509::KEY_FILES {
+            self.write_file(file, key.pem(), now);
+        }
+
         for leaf in &LEAVES {
             self.issue_certificate(leaf, now);
         }

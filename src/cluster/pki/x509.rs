@@ -1,96 +1,74 @@
-//! Writes a certificate as X.509 (RFC 5280). Key and signature are zeros: podlab compares only
-//! names and dates.
-
-use std::net::Ipv4Addr;
-
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD;
+//! Gives the names and dates that the cluster works with the keys and extensions of kubeadm, and
+//! writes them as X.509.
 
 use podlab_machine::cri::Certificate;
 use podlab_model::time::Timestamp;
+use podlab_x509::kubeadm::{Authority, Holder, Key};
+use podlab_x509::{GeneralName, Name, oid};
 
-// The tags of ASN.1.
-const INTEGER: u8 = 0x02;
-const BIT_STRING: u8 = 0x03;
-const OCTET_STRING: u8 = 0x04;
-const OID: u8 = 0x06;
-const UTF8_STRING: u8 = 0x0c;
-const GENERALIZED_TIME: u8 = 0x18;
-const SEQUENCE: u8 = 0x30;
-const SET: u8 = 0x31;
-const DNS_NAME: u8 = 0x82;
-const IP_ADDRESS: u8 = 0x87;
-const VERSION: u8 = 0xa0;
-const EXTENSIONS: u8 = 0xa3;
+const AUTHORITIES: [Authority; 3] = [Authority::CLUSTER, Authority::ETCD, Authority::FRONT_PROXY];
 
-const ED25519: [u8; 3] = [0x2b, 0x65, 0x70];
-const COMMON_NAME: [u8; 3] = [0x55, 0x04, 0x03];
-const ORGANIZATION: [u8; 3] = [0x55, 0x04, 0x0a];
-const SUBJECT_ALT_NAME: [u8; 3] = [0x55, 0x1d, 0x11];
-/// The bytes that make a line of 64 characters in PEM.
-const LINE_BYTES: usize = 48;
+/// The keys on a control plane node.
+pub(super) const KEY_FILES: [(&str, Key); 10] = [
+    ("/etc/kubernetes/pki/ca.key", Key::Ca),
+    ("/etc/kubernetes/pki/apiserver.key", Key::ApiServer),
+    ("/etc/kubernetes/pki/apiserver-etcd-client.key", Key::ApiServerEtcdClient),
+    ("/etc/kubernetes/pki/apiserver-kubelet-client.key", Key::ApiServerKubeletClient),
+    ("/etc/kubernetes/pki/front-proxy-ca.key", Key::FrontProxyCa),
+    ("/etc/kubernetes/pki/front-proxy-client.key", Key::FrontProxyClient),
+    ("/etc/kubernetes/pki/etcd/ca.key", Key::EtcdCa),
+    ("/etc/kubernetes/pki/etcd/healthcheck-client.key", Key::EtcdHealthCheckClient),
+    ("/etc/kubernetes/pki/etcd/peer.key", Key::EtcdMember),
+    ("/etc/kubernetes/pki/etcd/server.key", Key::EtcdMember),
+];
 
 pub(super) fn to_pem(certificate: &Certificate) -> String {
-    let algorithm = || sequence(&[element(OID, &ED25519)]);
-    let signed = sequence(&[
-        element(VERSION, &element(INTEGER, &[2])),
-        element(INTEGER, &[1]),
-        algorithm(),
-        name(&certificate.issuer),
-        sequence(&[time(certificate.valid.0), time(certificate.valid.1)]),
-        name(&certificate.subject),
-        sequence(&[algorithm(), element(BIT_STRING, &[0; 33])]),
-        alternative_names(&certificate.names),
-    ]);
-    let der = sequence(&[signed, algorithm(), element(BIT_STRING, &[0; 65])]);
-    let lines: String = der.chunks(LINE_BYTES).map(|line| STANDARD.encode(line) + "\n").collect();
-    format!("-----BEGIN CERTIFICATE-----\n{lines}-----END CERTIFICATE-----\n")
+    let authority = authority_of(certificate);
+    let (not_before, not_after) = certificate.valid;
+    if certificate.subject == certificate.issuer {
+        return authority.certificate(not_before).to_pem();
+    }
+
+    let key = key_of(certificate);
+    let purposes: &[&[u8]] = match key {
+        Key::ApiServer => &[oid::SERVER_AUTH],
+        Key::EtcdMember => &[oid::SERVER_AUTH, oid::CLIENT_AUTH],
+        _ => &[oid::CLIENT_AUTH],
+    };
+    let groups = certificate.subject.split(", ").filter_map(|part| part.strip_prefix("O="));
+    let holder = Holder {
+        subject: Name::of_user(common_name(&certificate.subject), &groups.collect::<Vec<_>>()),
+        key,
+        purposes,
+        names: certificate.names.iter().map(|name| GeneralName::of_host(name)).collect(),
+    };
+    authority.issue(holder, [not_before, not_after]).to_pem()
 }
 
-fn element(tag: u8, content: &[u8]) -> Vec<u8> {
-    // DER writes a length below 128 as one byte, and a larger one as the number of its bytes,
-    // with the top bit set, followed by those bytes.
-    let length = (content.len() as u64).to_be_bytes();
-    let length = &length[length.iter().position(|byte| *byte != 0).unwrap_or(7)..];
-    let head: &[u8] = if content.len() < 0x80 { &[tag] } else { &[tag, 0x80 | length.len() as u8] };
-    [head, length, content].concat()
+/// The key that [`to_pem`] certifies.
+pub(super) fn key_of(certificate: &Certificate) -> Key {
+    match common_name(&certificate.subject) {
+        "kube-apiserver" => Key::ApiServer,
+        "kube-apiserver-etcd-client" => Key::ApiServerEtcdClient,
+        "kube-apiserver-kubelet-client" => Key::ApiServerKubeletClient,
+        "kube-etcd-healthcheck-client" => Key::EtcdHealthCheckClient,
+        "front-proxy-client" => Key::FrontProxyClient,
+        name if name.starts_with("system:node:") => Key::Kubelet,
+        _ if authority_of(certificate) == Authority::ETCD => Key::EtcdMember,
+        _ => Key::Kubeconfig,
+    }
 }
 
-fn sequence(elements: &[Vec<u8>]) -> Vec<u8> {
-    element(SEQUENCE, &elements.concat())
+fn authority_of(certificate: &Certificate) -> Authority {
+    let name = common_name(&certificate.issuer);
+    let found = AUTHORITIES.into_iter().find(|authority| authority.common_name == name);
+    found.unwrap_or(Authority::CLUSTER)
 }
 
-fn name(text: &str) -> Vec<u8> {
-    let pairs = text.split(", ").filter_map(|part| part.split_once('='));
-    let attributes: Vec<_> = pairs.map(|(key, value)| name_attribute(key, value)).collect();
-    sequence(&attributes)
-}
-
-fn name_attribute(key: &str, value: &str) -> Vec<u8> {
-    let oid = if key == "CN" { COMMON_NAME } else { ORGANIZATION };
-    element(SET, &sequence(&[element(OID, &oid), element(UTF8_STRING, value.as_bytes())]))
+fn common_name(name: &str) -> &str {
+    name.split(", ").find_map(|part| part.strip_prefix("CN=")).unwrap_or_default()
 }
 
 pub(crate) fn timestamp(seconds: i64) -> Timestamp {
     Timestamp::from_second(seconds.max(0)).unwrap_or(Timestamp::MAX)
-}
-
-fn time(seconds: i64) -> Vec<u8> {
-    element(GENERALIZED_TIME, timestamp(seconds).strftime("%Y%m%d%H%M%SZ").to_string().as_bytes())
-}
-
-fn alternative_names(names: &[String]) -> Vec<u8> {
-    if names.is_empty() {
-        return Vec::new();
-    }
-    let entries: Vec<_> = names.iter().map(|name| general_name(name)).collect();
-    let names = element(OCTET_STRING, &sequence(&entries));
-    element(EXTENSIONS, &sequence(&[sequence(&[element(OID, &SUBJECT_ALT_NAME), names])]))
-}
-
-fn general_name(name: &str) -> Vec<u8> {
-    match name.parse::<Ipv4Addr>() {
-        Ok(address) => element(IP_ADDRESS, &address.octets()),
-        Err(_) => element(DNS_NAME, name.as_bytes()),
-    }
 }

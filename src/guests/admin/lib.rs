@@ -8,6 +8,7 @@ mod openssl;
 
 use self::etcdctl::Etcdctl;
 use self::host_tool::HostTool;
+use self::openssl::Openssl;
 use podlab_machine::guest::Installed::Nodes;
 use podlab_machine::guest::{Command, CommandError, Context, Guest, boxed, boxed_or_message};
 
@@ -26,7 +27,7 @@ pub const COMMANDS: &[Command] = &[
     Command::guest("journalctl", Nodes, host_tool),
     Command::guest("kubeadm", Nodes, host_tool),
     Command::guest("kubelet", Nodes, host_tool),
-    Command::immediate("openssl", Nodes, openssl::openssl),
+    Command::guest("openssl", Nodes, |_| Ok(Box::new(Openssl::default()))),
     Command::guest("systemctl", Nodes, host_tool),
 ];
 

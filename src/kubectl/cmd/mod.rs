@@ -6,6 +6,7 @@ pub(crate) mod apply;
 pub(crate) mod attach;
 pub(crate) mod auth;
 pub(crate) mod autoscale;
+pub(crate) mod certificate;
 pub(crate) mod change;
 pub(crate) mod cluster;
 pub(crate) mod config;

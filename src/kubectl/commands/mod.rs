@@ -77,8 +77,7 @@ pub(crate) fn all_commands() -> impl Iterator<Item = &'static CommandSpec> {
 }
 
 /// Commands of kubectl that podlab does not have.
-const NOT_MODELLED: &[&str] =
-    &["alpha", "certificate", "completion", "kuberc", "options", "plugin", "proxy"];
+const NOT_MODELLED: &[&str] = &["alpha", "completion", "kuberc", "options", "plugin", "proxy"];
 
 /// Flags with which no command changes anything.
 const HARMLESS_FLAGS: &[&str] = &["-h", "--help", "--dry-run=client", "--dry-run=server"];

@@ -2,9 +2,9 @@
 
 use super::{CommandSpec, command};
 use crate::cmd::{
-    api_resources, apply, attach, auth, autoscale, cluster, config, cordon, cp, debug, delete,
-    describe, diff, drain, edit, events, exec, explain, expose, get, label, last_applied, logs,
-    patch, port_forward, replace, rolling_update, rollout, run, scale, set, taint, top, wait,
+    api_resources, apply, attach, auth, autoscale, certificate, cluster, config, cordon, cp, debug,
+    delete, describe, diff, drain, edit, events, exec, explain, expose, get, label, last_applied,
+    logs, patch, port_forward, replace, rolling_update, rollout, run, scale, set, taint, top, wait,
 };
 use crate::flags::{Args, FlagSet};
 
@@ -239,6 +239,22 @@ pub(super) static COMMANDS: &[CommandSpec] = &[
         "[NAME | -l label]",
         top::PodFlags,
         top::pods
+    ),
+    command!(
+        "certificate approve",
+        [],
+        "Approve a certificate signing request",
+        "(-f FILENAME | NAME)",
+        certificate::CertificateFlags,
+        certificate::approve
+    ),
+    command!(
+        "certificate deny",
+        [],
+        "Deny a certificate signing request",
+        "(-f FILENAME | NAME)",
+        certificate::CertificateFlags,
+        certificate::deny
     ),
     command!(
         "cordon",

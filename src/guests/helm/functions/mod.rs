@@ -7,7 +7,6 @@ mod collections;
 mod formats;
 mod helm;
 mod numbers;
-mod p256;
 mod patterns;
 mod strings;
 mod times;

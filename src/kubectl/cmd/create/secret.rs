@@ -6,6 +6,7 @@ use serde_json::{Map, json};
 
 use podlab_engine::SortedMap;
 use podlab_model::Kind;
+use podlab_x509::{check_key_pair, pem};
 
 use super::data::{self, DataFlags};
 use super::{CreateFlags, WithoutTemplate, name_arg, submit};
@@ -68,6 +69,11 @@ pub(crate) fn tls(session: &mut Session<'_>, flags: &TlsFlags) -> Result<(), Fai
             ))
         })?;
         entries.insert(key.to_owned(), file_content::bytes(&held).into_owned());
+    }
+
+    // Two placeholders pass, because scenarios have always been able to use them.
+    if entries.values().any(|file| !pem::decode(file).is_empty()) {
+        check_key_pair(&entries["tls.crt"], &entries["tls.key"]).map_err(Failure::from_error)?;
     }
 
     submit_secret(session, &flags.create, name, Some("kubernetes.io/tls"), &entries)

@@ -1,0 +1,76 @@
+//! The hash functions of signatures and fingerprints.
+
+use md5::Md5;
+use sha1::{Digest as _, Sha1};
+use sha2::{Digest as _, Sha256, Sha384, Sha512};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Digest {
+    Md5,
+    Sha1,
+    Sha256,
+    Sha384,
+    Sha512,
+}
+
+impl Digest {
+    pub const ALL: [Self; 5] = [Self::Md5, Self::Sha1, Self::Sha256, Self::Sha384, Self::Sha512];
+
+    /// In lower case: `sha256`.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Md5 => "md5",
+            Self::Sha1 => "sha1",
+            Self::Sha256 => "sha256",
+            Self::Sha384 => "sha384",
+            Self::Sha512 => "sha512",
+        }
+    }
+
+    #[must_use]
+    pub fn of(self, bytes: &[u8]) -> Vec<u8> {
+        match self {
+            Self::Md5 => Md5::digest(bytes).to_vec(),
+            Self::Sha1 => Sha1::digest(bytes).to_vec(),
+            Self::Sha256 => Sha256::digest(bytes).to_vec(),
+            Self::Sha384 => Sha384::digest(bytes).to_vec(),
+            Self::Sha512 => Sha512::digest(bytes).to_vec(),
+        }
+    }
+
+    /// Source: RFC 8017, appendix B.1.
+    pub(crate) fn oid(self) -> &'static [u8] {
+        match self {
+            Self::Md5 => b"\x2a\x86\x48\x86\xf7\x0d\x02\x05",
+            Self::Sha1 => b"\x2b\x0e\x03\x02\x1a",
+            Self::Sha256 => b"\x60\x86\x48\x01\x65\x03\x04\x02\x01",
+            Self::Sha384 => b"\x60\x86\x48\x01\x65\x03\x04\x02\x02",
+            Self::Sha512 => b"\x60\x86\x48\x01\x65\x03\x04\x02\x03",
+        }
+    }
+
+    /// The identifier of an RSA signature with this digest. Source: RFC 8017, appendix A.2.4.
+    #[must_use]
+    pub fn with_rsa(self) -> &'static [u8] {
+        match self {
+            Self::Md5 => b"\x2a\x86\x48\x86\xf7\x0d\x01\x01\x04",
+            Self::Sha1 => b"\x2a\x86\x48\x86\xf7\x0d\x01\x01\x05",
+            Self::Sha256 => b"\x2a\x86\x48\x86\xf7\x0d\x01\x01\x0b",
+            Self::Sha384 => b"\x2a\x86\x48\x86\xf7\x0d\x01\x01\x0c",
+            Self::Sha512 => b"\x2a\x86\x48\x86\xf7\x0d\x01\x01\x0d",
+        }
+    }
+
+    /// The same for ECDSA, which has none for MD5. Source: RFC 3279, 2.2.3; RFC 5758, 3.2.
+    #[must_use]
+    pub fn with_ecdsa(self) -> Option<&'static [u8]> {
+        match self {
+            Self::Md5 => None,
+            Self::Sha1 => Some(b"\x2a\x86\x48\xce\x3d\x04\x01"),
+            Self::Sha256 => Some(b"\x2a\x86\x48\xce\x3d\x04\x03\x02"),
+            Self::Sha384 => Some(b"\x2a\x86\x48\xce\x3d\x04\x03\x03"),
+            Self::Sha512 => Some(b"\x2a\x86\x48\xce\x3d\x04\x03\x04"),
+        }
+    }
+}
