@@ -6,6 +6,7 @@ mod images;
 mod jobs;
 mod jq;
 mod judged;
+mod openssl;
 mod postgres;
 mod redis;
 mod registry;

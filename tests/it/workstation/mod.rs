@@ -1,6 +1,7 @@
 //! Scripts on the workstation, and what they print.
 
 mod basics;
+mod certificates;
 
 use podlab::cluster::workstation::ScriptInput;
 use podlab::cluster::{Cluster, Input};

@@ -56,14 +56,14 @@ pub(super) struct Config(SortedMap<String, Vec<Setting>>);
 
 impl Config {
     pub(super) fn system() -> Self {
-        Self::parse(SYSTEM, "").expect("the built-in settings are valid")
+        Self::parse(SYSTEM, "", "").expect("the built-in settings are valid")
     }
 
-    pub(super) fn load(io: &mut Io<'_, '_, '_>, file: &str) -> Result<Self, Stop> {
-        Self::parse(&String::from_utf8_lossy(&io.read(file)?), file)
+    pub(super) fn load(io: &mut Io<'_, '_, '_>, file: &str, program: &str) -> Result<Self, Stop> {
+        Self::parse(&String::from_utf8_lossy(&io.read(file)?), file, program)
     }
 
-    fn parse(text: &str, file: &str) -> Result<Self, Stop> {
+    fn parse(text: &str, file: &str, program: &str) -> Result<Self, Stop> {
         let mut config = Self::default();
         let mut section = DEFAULT_SECTION;
         config.0.insert(section.to_owned(), Vec::new());
@@ -71,7 +71,7 @@ impl Config {
         for (index, line) in text.trim_start_matches('\u{feff}').lines().enumerate() {
             let line = line.split('#').next().unwrap_or(line).trim();
             if index == LINES_MAX {
-                return Err(Stop::not_modelled(&format!("a file of over {LINES_MAX} settings")));
+                return Err(Stop::not_modelled(&format!("a file of over {LINES_MAX} lines")));
             }
             if line.contains('$') || line.starts_with('.') {
                 let what = format!("the variable or directive on line {} of {file}", index + 1);
@@ -86,7 +86,7 @@ impl Config {
             } else if !line.is_empty() {
                 let number = index + 1;
                 return Err(Stop::Failed(format!(
-                    "Error on line {number} of config file \"{file}\""
+                    "{program}: Error on line {number} of config file \"{file}\""
                 )));
             }
         }

@@ -15,8 +15,6 @@ pub(super) const STANDARD_STREAM: &str = "-";
 const ANSWERS_MAX: usize = 200;
 /// The processor time of making, reading or using a key, in microseconds.
 const KEY_COST: u64 = 5_000;
-/// The first byte of DER files.
-const SEQUENCE: u8 = 0x30;
 
 /// Why a subcommand does not go on.
 #[derive(Debug)]
@@ -150,7 +148,12 @@ impl<'a, 'k, 'm> Io<'a, 'k, 'm> {
                 self.chunks.push(Chunk { stream: LogStream::Stderr, bytes: bytes.to_vec() });
             }
             _ => self.write_file(file, bytes, readers).map_err(|error| {
-                Stop::Failed(format!("Can't open \"{file}\" for writing, {error}"))
+                // Keys are opened by other code, which names the subcommand.
+                let prefix = match (readers, self.ctx.argv().get(1)) {
+                    (Readers::Owner, Some(subcommand)) => format!("{subcommand}: "),
+                    _ => String::new(),
+                };
+                Stop::Failed(format!("{prefix}Can't open \"{file}\" for writing, {error}"))
             })?,
         }
         Ok(())
@@ -190,8 +193,7 @@ impl<'a, 'k, 'm> Io<'a, 'k, 'm> {
         };
         PrivateKey::from_der(&der).ok_or_else(|| {
             let note = "podlab: openssl reads keys of RSA and P-256, without a pass phrase";
-            let is_der = der.first() == Some(&SEQUENCE);
-            if is_der { unreadable(file, what).followed_by(note) } else { unreadable(file, what) }
+            unreadable(file, what).followed_by(note)
         })
     }
 

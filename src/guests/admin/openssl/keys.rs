@@ -123,7 +123,7 @@ pub(super) fn convert(io: &mut Io<'_, '_, '_>, options: &Options<'_>) -> Result<
         _ if options.has("text") || options.has("text_pub") => text::public_key(&public, 0),
         _ => String::new(),
     };
-    let modulus = if options.has("modulus") { text::modulus(&public) } else { String::new() };
+    let modulus = if options.has("modulus") { text::modulus(&public, "") } else { String::new() };
     let verdict = if options.has("check") { check(private.as_ref(), subcommand)? } else { "" };
 
     // Only `pkey` writes DER in the format of the algorithm, and only `ec` does so with PEM.
@@ -164,7 +164,7 @@ fn load(
     }
 
     let (private, public) = if options.has("pubin") {
-        let what = if subcommand == "pkey" { "Public Key" } else { "public key" };
+        let what = if subcommand == "pkey" { "key of Public Key" } else { "public key" };
         (None, io.public_key(options.input(), what)?)
     } else {
         let what = if subcommand == "pkey" { "key" } else { "private key" };

@@ -76,7 +76,9 @@ impl<'a> Options<'a> {
         }
 
         if options.operands.len() > syntax.operands_max {
-            return Err(options.usage(""));
+            let hint = format!("{subcommand}: Use -help for summary.");
+            let reason = if subcommand == "genrsa" { "Extra arguments given.\n" } else { "" };
+            return Err(Stop::Failed(format!("{reason}{hint}")));
         }
 
         // Input is recognised by its content, so `-inform` only has to be valid.

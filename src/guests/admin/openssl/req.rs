@@ -37,8 +37,7 @@ pub(super) fn run(io: &mut Io<'_, '_, '_>, options: &Options<'_>) -> Result<i32,
         let made = job.new_key(io, key.take())?;
         job.new_request(io, key.insert(made))?
     } else {
-        let old = io.request(options.input(), "X509 request")?;
-        job.renamed(io, old, key.as_ref())?
+        job.old_request(io)?
     };
 
     if options.has("verify") {
@@ -49,8 +48,12 @@ pub(super) fn run(io: &mut Io<'_, '_, '_>, options: &Options<'_>) -> Result<i32,
 
     let summary = summary(&request.subject, &request.key, style, options);
     let (description, encoded) = if job.makes_certificate {
+        let issuer = job.issuer(io, key)?;
+        if !is_new && !options.has("copy_extensions") {
+            io.error("Warning: No -copy_extensions given; ignoring any extensions in the request");
+        }
         let order = job.order(io, request)?;
-        let certificate = job.issuer(io, key)?.issue(io, order, options)?;
+        let certificate = issuer.issue(io, order, options)?;
         let encoded = options.encoded(certificate.to_pem(), certificate.signed.to_der())?;
         (text::certificate(&certificate, style), encoded)
     } else {
@@ -83,7 +86,7 @@ fn summary(subject: &Name, key: &PublicKey, style: NameStyle, options: &Options<
         summary.after_text = format!("subject={}\n", style.write(subject));
     }
     if options.has("modulus") {
-        summary.after_text += &text::modulus(key);
+        summary.after_text += &text::modulus(key, "Wrong Algorithm type");
     }
     summary
 }
@@ -104,7 +107,7 @@ impl<'a> Job<'a> {
         }
 
         let config = match options.get("config") {
-            Some(file) => Config::load(io, file)?,
+            Some(file) => Config::load(io, file, options.subcommand)?,
             None => Config::system(),
         };
         let digest = match config.get("req", "default_md").filter(|name| *name != "default") {
@@ -168,22 +171,17 @@ impl<'a> Job<'a> {
             .ok_or_else(|| signing::unfit_digest(self.digest))
     }
 
-    /// An old request, with the subject of `-subj` if there is one.
-    fn renamed(
-        &self,
-        io: &mut Io<'_, '_, '_>,
-        old: Request,
-        key: Option<&PrivateKey>,
-    ) -> Result<Request, Stop> {
-        if self.options.has("addext") && !self.makes_certificate {
-            return Err(Stop::not_modelled("-addext for a request that exists"));
+    fn old_request(&self, io: &mut Io<'_, '_, '_>) -> Result<Request, Stop> {
+        let options = self.options;
+        if !self.makes_certificate && (options.has("subj") || options.has("addext")) {
+            return Err(Stop::not_modelled("changing a request that exists"));
         }
-        let Some(text) = self.options.get("subj") else { return Ok(old) };
-        let key = key.ok_or_else(|| Stop::not_modelled("-subj with -in and without -key"))?;
 
-        let name = subject::parse(io, text, self.options)?;
-        Request::new(name, old.attributes, old.extensions, key, self.digest)
-            .ok_or_else(|| signing::unfit_digest(self.digest))
+        let mut request = io.request(options.input(), "X509 request")?;
+        if let Some(text) = options.get("subj") {
+            request.subject = subject::parse(io, text, options)?;
+        }
+        Ok(request)
     }
 
     fn issuer(&self, io: &mut Io<'_, '_, '_>, key: Option<PrivateKey>) -> Result<Issuer, Stop> {

@@ -110,11 +110,6 @@ pub(super) fn from_config(
     options: &Options<'_>,
     wants_attributes: bool,
 ) -> Result<(Name, Vec<Attribute>), Stop> {
-    let Some(section) = config.get("req", "distinguished_name") else {
-        return Err(
-            Stop::failed("unable to find 'distinguished_name' in config").followed_by(FAILURE)
-        );
-    };
     let is_listed = config.get("req", "prompt") == Some("no");
     let is_asked = !is_listed && !options.has("batch");
     let form = Form { config, options, is_listed };
@@ -122,7 +117,8 @@ pub(super) fn from_config(
     if is_asked {
         io.error(INTRODUCTION);
     }
-    let subject = form.fill(io, section)?;
+    let section = config.get("req", "distinguished_name");
+    let subject = section.map_or(Ok(Vec::new()), |section| form.fill(io, section))?;
     if subject.is_empty() {
         return Err(Stop::failed("Error: No objects specified in config file").followed_by(FAILURE));
     }

@@ -180,10 +180,10 @@ pub(super) fn private_key(key: &PrivateKey) -> String {
     }
 }
 
-/// `-modulus`
-pub(super) fn modulus(key: &PublicKey) -> String {
+/// `-modulus`. `excuse` stands in for that of a key that has none.
+pub(super) fn modulus(key: &PublicKey, excuse: &str) -> String {
     let PublicKey::Rsa(key) = key else {
-        return "Modulus=No modulus for this public key type\n".to_owned();
+        return format!("Modulus={excuse}\n");
     };
     let digits = hex::encode(&key.modulus()).to_ascii_uppercase();
     format!("Modulus={}\n", digits.trim_start_matches('0'))

@@ -35,6 +35,8 @@ enum Flaw {
     NoIssuer = 20,
     #[error("path length constraint exceeded")]
     PathLength = 25,
+    #[error("key usage does not include certificate signing")]
+    MayNotSign = 32,
     #[error("invalid CA certificate")]
     NoAuthority = 79,
 }
@@ -154,6 +156,9 @@ impl Store {
 
         // The signature of the root proves nothing, and is not checked.
         for (depth, Certificate { fields, signed, .. }) in chain.iter().enumerate().rev() {
+            if depth < top && !may_sign(&chain[depth + 1].fields) {
+                flaws.push((depth + 1, Flaw::MayNotSign));
+            }
             if depth < top && !signed.is_signed_by(&chain[depth + 1].fields.key) {
                 flaws.push((depth, Flaw::Signature));
             }
@@ -181,9 +186,7 @@ fn names(fields: &Fields, issuer: &Fields) -> bool {
 /// Why a certificate may not issue others at this depth.
 fn authority_flaw(issuer: &Certificate, depth: usize) -> Option<Flaw> {
     let fields = &issuer.fields;
-    if let Some(ExtensionValue::KeyUsage(usage)) = fields.extension(oid::KEY_USAGE)
-        && !usage.contains(KeyUsage::CERTIFICATE_SIGN)
-    {
+    if !may_sign(fields) {
         return Some(Flaw::NoAuthority);
     }
 
@@ -195,5 +198,12 @@ fn authority_flaw(issuer: &Certificate, depth: usize) -> Option<Flaw> {
         // A root of version 1 has no way to say that it is an authority.
         None if issuer.version == 1 && names(fields, fields) => None,
         _ => Some(Flaw::NoAuthority),
+    }
+}
+
+fn may_sign(issuer: &Fields) -> bool {
+    match issuer.extension(oid::KEY_USAGE) {
+        Some(ExtensionValue::KeyUsage(usage)) => usage.contains(KeyUsage::CERTIFICATE_SIGN),
+        _ => true,
     }
 }

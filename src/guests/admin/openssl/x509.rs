@@ -78,7 +78,7 @@ fn field(
             ["startdate", "enddate"].map(|it| field(it, certificate, style, options)).concat()
         }
         "serial" => format!("serial={}\n", hex::encode(&fields.serial).to_ascii_uppercase()),
-        "modulus" => text::modulus(&fields.key),
+        "modulus" => text::modulus(&fields.key, "No modulus for this public key type"),
         "pubkey" => fields.key.to_pem(),
         "fingerprint" => {
             let name = options.digest().map_or("SHA1", Digest::name);
@@ -117,7 +117,7 @@ fn issue(
     let mut config = Config::default();
     let mut sources = Vec::new();
     if let Some(file) = options.get("extfile") {
-        config = Config::load(io, file)?;
+        config = Config::load(io, file, options.subcommand)?;
         let named = options.get("extensions").or(config.get(DEFAULT_SECTION, "extensions"));
         let section = named.unwrap_or(DEFAULT_SECTION);
         let heading = format!("Error checking extension section {section}");
