@@ -157,6 +157,10 @@ impl ClusterNode {
             self.write_certificate(authority.file, &authority.certificate(from), now);
         }
 
+        for (file, key) in x509::KEY_FILES {
+            self.write_file(file, key.pem(), now);
+        }
+
         for leaf in &LEAVES {
             self.issue_certificate(leaf, now);
         }

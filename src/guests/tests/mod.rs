@@ -8,6 +8,7 @@ mod job_control;
 mod jobs;
 mod jq;
 mod judged;
+mod openssl;
 mod postgres;
 mod readline;
 mod recorded_tools;

@@ -1,6 +1,7 @@
 //! Scripts on the workstation, and what they print.
 
 mod basics;
+mod certificates;
 mod helm;
 mod kubeconfig;
 mod ssh;
