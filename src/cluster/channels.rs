@@ -39,6 +39,7 @@ impl Cluster {
     pub(crate) fn on_channel_closed(&mut self, peer: Peer) {
         self.close_api_connection(peer);
         self.hang_up_ssh_session(peer);
+        self.close_tunnels(peer);
     }
 
     /// A machine that loses power closes nothing itself.
