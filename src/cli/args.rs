@@ -79,8 +79,12 @@ pub enum Command {
     Proxies(Proxies),
     /// Answer the Kubernetes API, so that the real kubectl can be used
     Serve(Serve),
-    /// Run a script in one simulated container: what it prints, which signals reach whom, how it
-    /// ends, and when
+    /// Run a script on the workstation of a lesson (--in), or in one simulated container: what it
+    /// prints, which signals reach whom, how it ends, and when
+    #[command(name = "sh")]
+    Shell(Shell),
+    /// `sh` without a lesson. The parser gives [`Self::Shell`] instead.
+    #[command(skip)]
     Sh(Sh),
     /// Save a screen of the app as a picture or text
     Shot(Shot),
@@ -154,7 +158,7 @@ pub struct Run {
     /// Do what this solution (or wrong answer) of the scenario says; without a name, the first one.
     #[arg(long, value_name = "NAME", num_args = 0..=1, default_missing_value = "", conflicts_with = "script")]
     pub solution: Option<String>,
-    /// Do what this file says, a command per line: kubectl …, wait 30s, fault …
+    /// Run this bash script on the workstation, command by command: kubectl …, wait 30s, fault …
     #[arg(long = "do", value_name = "FILE")]
     pub script: Option<PathBuf>,
     /// How to print.
@@ -163,6 +167,23 @@ pub struct Run {
 }
 
 /// Arguments of `sh`.
+#[derive(Debug, Args)]
+pub struct Shell {
+    /// Run it with bash on the workstation of this scenario, such as `sandbox`. Its input, output
+    /// and exit code are podlab's.
+    #[arg(long = "in", value_name = "NAME|FILE", conflicts_with_all = ["dialect", "signal", "output"])]
+    pub scenario: Option<String>,
+    /// With --in: simulated time that passes before the script.
+    #[arg(long, default_value = "0s", value_parser = duration, requires = "scenario")]
+    pub at: SimDuration,
+    /// With --in: the seed of everything random.
+    #[arg(long, default_value_t = 1, requires = "scenario")]
+    pub seed: u64,
+    #[command(flatten)]
+    pub script: Sh,
+}
+
+/// The arguments of `sh` that need no lesson.
 #[derive(Debug, Args)]
 pub struct Sh {
     /// The shell: that of Debian, of busybox and Alpine, or bash [default: what the script's first
@@ -182,7 +203,7 @@ pub struct Sh {
     /// The script itself, instead of a file.
     #[arg(short, value_name = "TEXT")]
     pub command: Option<String>,
-    /// The script's file, and its arguments.
+    /// The script's file, and its arguments. With --in, `-` is standard input.
     #[arg(value_name = "FILE", trailing_var_arg = true, allow_hyphen_values = true)]
     pub words: Vec<String>,
 }

@@ -50,6 +50,7 @@ pub mod report;
 pub mod run;
 pub mod serve;
 pub mod sh;
+mod sh_in_lesson;
 pub mod shot;
 mod signals;
 pub mod sources;
@@ -84,7 +85,6 @@ pub fn main(
     out: &mut dyn Write,
     err: &mut dyn Write,
 ) -> u8 {
-    let err = &mut EscapingWriter(err);
     let words: Vec<OsString> = arguments.into_iter().collect();
     if words.get(1).is_some_and(|word| word == class::trial_process::COMMAND) {
         return class::trial_process::trial_replay(out)
@@ -93,7 +93,7 @@ pub fn main(
 
     let parsed = match parse(&words) {
         Ok(parsed) => parsed,
-        Err(error) => return show_usage(&error, out, err),
+        Err(error) => return show_usage(&error, out, &mut EscapingWriter(err)),
     };
     match dispatch(parsed, out, err) {
         Ok(code) => code,
@@ -101,7 +101,7 @@ pub fn main(
         Err(Failure::Io(error)) if error.kind() == std::io::ErrorKind::BrokenPipe => 0,
         Err(failure) => {
             // If standard error is gone too, there is nobody left to tell.
-            drop(writeln!(err, "error: {failure}"));
+            drop(writeln!(EscapingWriter(err), "error: {failure}"));
             failure.exit_code()
         }
     }
@@ -138,9 +138,10 @@ fn show_usage(error: &clap::Error, out: &mut dyn Write, err: &mut dyn Write) -> 
 fn dispatch(
     arguments: Arguments,
     raw_out: &mut dyn Write,
-    err: &mut dyn Write,
+    raw_err: &mut dyn Write,
 ) -> Result<u8, Failure> {
     let out = &mut EscapingWriter(raw_out);
+    let err = &mut EscapingWriter(raw_err);
     let language = arguments.lang;
     match arguments.command {
         None => play::home(arguments.folder.as_slice(), language),
@@ -174,6 +175,10 @@ fn dispatch(
         Some(Command::Proxies(args)) => proxies::proxies(&args, out),
         Some(Command::Serve(args)) => serve::serve(&args, out),
         Some(Command::Web(args)) => web::web(&args, out),
+        Some(Command::Shell(args)) => match &args.scenario {
+            Some(lesson) => sh_in_lesson::run(lesson, &args, raw_out, raw_err),
+            None => sh::sh(&args.script, out),
+        },
         Some(Command::Sh(args)) => sh::sh(&args, out),
         Some(Command::Fidelity(args)) => fidelity::fidelity(&args, out),
         Some(Command::Bench(args)) => bench::bench(&args, out),

@@ -7,7 +7,7 @@ use serde_json::json;
 use podlab_engine::SimDuration;
 use podlab_scenario::command::Command;
 use podlab_scenario::run::Run;
-use podlab_scenario::{GoalState, Language};
+use podlab_scenario::{GoalState, Language, ScriptReader};
 
 use super::args::{self, Format};
 use super::failure::Failure;
@@ -51,9 +51,10 @@ fn commands(
     args: &args::Run,
     scenario: &podlab_scenario::Scenario,
 ) -> Result<Vec<Command>, Failure> {
+    let mut reader = ScriptReader::of(scenario);
     if let Some(path) = &args.script {
         let text = read_text(path)?;
-        return Command::parse_script(&text).map_err(|error| {
+        return reader.read_file(&text).map_err(|error| {
             Failure::input(format!("{}:{}: {error}", path.display(), error.line))
         });
     }
@@ -71,7 +72,7 @@ fn commands(
             format!("{} has no solution \"{name}\"; it has {}", scenario.name(), known.join(", "));
         return Err(Failure::input(message));
     };
-    lines.iter().map(|line| Command::parse(line).map_err(Failure::input)).collect()
+    lines.iter().map(|line| reader.read_entry(line).map_err(Failure::input)).collect()
 }
 
 fn is_reached(state: &GoalState) -> bool {

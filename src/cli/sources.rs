@@ -28,9 +28,6 @@ pub fn scenario(name: &str) -> Result<Arc<Scenario>, Failure> {
     if let Some(own) = own_lessons().into_iter().flatten().find(|lesson| lesson.name() == name) {
         return Ok(own);
     }
-    if name == "sandbox" {
-        return catalog::sandbox().map_err(Failure::input);
-    }
 
     if name.contains('/') || name.ends_with(".yaml") || name.ends_with(".yml") {
         return Err(Failure::input(format!("{name}: no such file")));

@@ -29,12 +29,15 @@ impl Cluster {
     pub(crate) fn on_channel_message(&mut self, peer: Peer, message: &Message, cause: CauseId) {
         if let Some(message) = message.get::<ToServer>() {
             self.on_api_message(peer, message.clone(), cause);
+        } else if let Some(request) = message.get::<podlab_guest_words::Request>() {
+            self.on_word(peer, request);
         }
     }
 
     /// The process has closed its channel, or has exited.
     pub(crate) fn on_channel_closed(&mut self, peer: Peer) {
         self.close_api_connection(peer);
+        self.close_word_call(peer);
     }
 
     /// A machine that loses power closes nothing itself.

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use podlab_apiserver::Request;
 
 use super::fault::Fault;
-use super::workstation::ScriptInput;
+use super::workstation::{ScriptInput, WordReply};
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
@@ -28,6 +28,8 @@ pub enum Input {
     },
     /// Runs a script on the workstation.
     Script(ScriptInput),
+    /// The reply of the lesson or the app to one of podlab's own words, such as `why`.
+    WordReply(WordReply),
     /// Runs kubectl without a terminal.
     Kubectl {
         /// Identifies the invocation and its output.

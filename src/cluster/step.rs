@@ -155,6 +155,7 @@ impl Cluster {
                 self.on_terminal_size(terminal, (columns, rows))
             }
             Input::Script(script) => self.on_script(script),
+            Input::WordReply(reply) => self.on_word_reply(reply),
             Input::Kubectl { invocation, line, files, stdin } => {
                 self.run_kubectl(
                     invocation,

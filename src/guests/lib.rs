@@ -16,6 +16,7 @@
 //! | `admin` | `crictl`, `etcdctl`, `kubeadm` and the other tools of nodes |
 //! | `jq` | `jq` and `yq` |
 //! | `helm`, `kubectl` | helm; the processes of kubectl and helm |
+//! | `words` | podlab's own words on the workstation: `hint`, `fault`, `why` |
 //!
 //! A new tool is a file in one of them, and a line in that crate's `COMMANDS`, which also says
 //! which images have it. A crate that stands higher adds its own with [`Registry::with_commands`],
@@ -55,6 +56,7 @@ pub fn registry() -> Registry {
         .with_commands(podlab_guest_shell::COMMANDS)
         .with_commands(podlab_guest_sql::COMMANDS)
         .with_commands(podlab_guest_tools::COMMANDS)
+        .with_commands(&podlab_guest_words::commands())
 }
 
 fn load(launch: &Launch<'_>) -> Box<dyn Guest> {

@@ -100,13 +100,15 @@ pub fn all() -> Result<Vec<Arc<Scenario>>, LoadError> {
     Ok(scenarios)
 }
 
-/// The lesson, exam or on-call night of that name.
+/// The lesson, exam, on-call night or sandbox of that name.
 ///
 /// # Errors
 /// When one does not load, which a test rules out.
 pub fn find(name: &str) -> Result<Option<Arc<Scenario>>, LoadError> {
-    if name == "hall" {
-        return hall().map(Some);
+    match name {
+        "sandbox" => return sandbox().map(Some),
+        "hall" => return hall().map(Some),
+        _ => {}
     }
     if let Some(drawn) = super::draw::find(name) {
         return Ok(Some(drawn));

@@ -1,35 +1,35 @@
 //! Commands of a script, as in solutions, wrong answers and `podlab run --do FILE`.
 //!
-//! `kubectl …`, `wait 30s`, `wait-goal 1m`, `answer 1` (options count from 1, as on the screen),
-//! `hint`, `next`, `fault NodeDown node-2`, and `write NAME` followed by the text of a file.
+//! A script is bash on the workstation; [`script`](super::script) reads it. The simple commands,
+//! of which most scripts consist, have variants of their own.
 
 use std::fmt;
 
 use podlab_cluster::Fault;
 use podlab_engine::SimDuration;
-use podlab_model::suggest;
 
-use super::fault_syntax;
+use super::script::{Call, ScriptReader, calls_in};
 
 /// An example of each command, and what it does.
 pub(super) const COMMANDS: &[(&str, &str)] = &[
+    ("kubectl get pods", "runs until it finishes, for at most two minutes"),
     (
-        "kubectl get pods",
-        "runs until it finishes, for at most two minutes; `$(pod app=web)` in it stands for the name of a Pod",
+        "k get pods -o json > pods.json",
+        "any bash, with the workstation's programs: `jq`, `helm`, `curl`, `sed` and the others",
     ),
     ("ssh node-1 crictl ps", "runs a command on a machine, even while the API is down"),
     ("scp master-1:backup.db master-2:", "copies a file between machines"),
     ("dcim power off rack-117", "manages the hardware of a hall"),
+    ("pod app=web", "prints the name of the oldest such Pod, for `kubectl logs $(pod app=web)`"),
     ("wait 30s", "lets time pass"),
     ("wait-goal 1m", "waits until the current step is complete, for at most that long"),
     ("answer 1", "answers the question; options count from 1 here, as on the screen"),
     ("hint", "takes a hint"),
     ("next", "leaves a step that has no goal"),
+    ("finish", "hands in an exam, or ends a night on call"),
     ("fault NodeDown node-2", "injects a fault"),
-    ("write web.yaml", "writes the following lines into one of the learner's files"),
+    ("write web.yaml", "writes the following lines, or its standard input, into a file"),
 ];
-/// How long `wait-goal` waits when it does not say.
-const WAIT_GOAL_TIMEOUT: SimDuration = SimDuration::from_secs(120);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
@@ -50,6 +50,8 @@ pub enum Command {
         name: String,
         text: String,
     },
+    /// Any other text of bash.
+    Shell(String),
 }
 
 /// A line of a script that cannot be parsed.
@@ -62,56 +64,12 @@ pub struct CommandError {
 }
 
 impl Command {
-    /// Parses one command; only `write` and `kubectl` may have more than one line.
+    /// Parses a command that stands alone. Those of one script need one [`ScriptReader`].
     ///
     /// # Errors
     /// What is wrong, with what to write instead.
     pub fn parse(text: &str) -> Result<Self, String> {
-        let text = text.trim();
-        let (first, body) = text.split_once('\n').unwrap_or((text, ""));
-        let (word, rest) = first.split_once(char::is_whitespace).unwrap_or((first, ""));
-        let rest = rest.trim();
-        if !body.is_empty() && !matches!(word, "write" | "kubectl" | "ssh") {
-            return Err(format!(
-                "`{word}` takes one line; put each command into an entry of its own"
-            ));
-        }
-
-        match word {
-            "kubectl" => Ok(Self::Kubectl(text["kubectl".len()..].trim().to_owned())),
-            // These are programs of their own, so the line keeps its first word.
-            "ssh" | "scp" | "dcim" => Ok(Self::Kubectl(text.to_owned())),
-            "wait" => duration(rest).map(Self::Wait),
-            "wait-goal" if rest.is_empty() => Ok(Self::WaitGoal(WAIT_GOAL_TIMEOUT)),
-            "wait-goal" => duration(rest).map(Self::WaitGoal),
-            "answer" => match rest.parse::<usize>() {
-                Ok(number) if number > 0 => Ok(Self::Answer(number - 1)),
-                _ => Err(format!("answer `{rest}`: options are numbered from 1")),
-            },
-            "hint" => Ok(Self::Hint),
-            "next" => Ok(Self::Next),
-            "fault" => fault_syntax::parse(rest).map(Self::Fault),
-            "write" if rest.is_empty() => Err("write: name the file".into()),
-            "write" => {
-                Ok(Self::Write { name: rest.to_owned(), text: format!("{}\n", body.trim_end()) })
-            }
-            "sleep" => Err("there is no command `sleep`; write it like `wait 30s`".into()),
-            // At the prompt the word `kubectl` is implied, in a script it is not.
-            verb if podlab_kubectl::commands::names().any(|name| name == verb) => {
-                Err(format!("write `kubectl {first}`"))
-            }
-            other => {
-                let close = suggest::closest(
-                    other,
-                    COMMANDS.iter().filter_map(|(usage, _)| usage.split(' ').next()),
-                );
-                let hint = close
-                    .map_or("`podlab explain commands` lists them".to_owned(), |close| {
-                        format!("did you mean {close}?")
-                    });
-                Err(format!("there is no command `{other}`; {hint}"))
-            }
-        }
+        ScriptReader::default().read_entry(text).map_err(|error| error.message)
     }
 
     /// Whether it may change the cluster or a file, and does not only look, wait or answer.
@@ -120,56 +78,26 @@ impl Command {
         match self {
             Self::Kubectl(line) => !podlab_kubectl::commands::is_read_only(line),
             Self::Fault(_) | Self::Write { .. } => true,
+            Self::Shell(text) => calls_in(text).iter().any(changes_something),
             _ => false,
         }
     }
 
-    /// Reads a script: a command a line, `#` begins a comment, a backslash at the end goes on in
-    /// the next line, and `write NAME <<EOF` takes every line up to `EOF`.
+    /// Reads a script, as [`ScriptReader::read_file`] does.
     ///
     /// # Errors
     /// The first line that is no command.
     pub fn parse_script(text: &str) -> Result<Vec<Self>, CommandError> {
-        // Editors on Windows write a byte order mark and CRLF.
-        let text = podlab_model::text::with_line_feeds(text.trim_start_matches('\u{feff}'));
-        let mut commands = Vec::new();
-        let mut lines = text.lines().enumerate();
+        ScriptReader::default().read_file(text)
+    }
+}
 
-        while let Some((number, line)) = lines.next() {
-            let mut whole = line.trim().to_owned();
-            if whole.is_empty() || whole.starts_with('#') {
-                continue;
-            }
-
-            let failed = |message| CommandError { line: number + 1, message };
-
-            // A here-document belongs to its `write`.
-            if let Some((head, end)) =
-                whole.clone().split_once("<<").filter(|_| whole.starts_with("write"))
-            {
-                let end = end.trim().trim_matches('\'').to_owned();
-                whole = head.trim().to_owned();
-                loop {
-                    let (_, next) = lines.next().ok_or_else(|| {
-                        failed(format!("the line {end} that ends the file is missing"))
-                    })?;
-                    if next.trim() == end {
-                        break;
-                    }
-                    whole = format!("{whole}\n{next}");
-                }
-            }
-
-            while let Some(head) = whole.strip_suffix('\\') {
-                let head = head.trim_end().to_owned();
-                let next = lines.next().map_or("", |(_, next)| next.trim());
-                whole = format!("{head} {next}");
-            }
-
-            commands.push(Self::parse(&whole).map_err(failed)?);
-        }
-
-        Ok(commands)
+/// What other programs do to files cannot be told from their names.
+fn changes_something(call: &Call) -> bool {
+    match call.name() {
+        Some("kubectl" | "k") => !podlab_kubectl::commands::is_read_only(&call.line_with("x")),
+        Some("fault" | "write" | "ssh" | "scp" | "helm" | "dcim") => true,
+        _ => false,
     }
 }
 
@@ -185,13 +113,9 @@ impl fmt::Display for Command {
             Self::Next => f.write_str("next"),
             Self::Fault(fault) => write!(f, "fault {} {}", fault.name(), fault.target()),
             Self::Write { name, .. } => write!(f, "write {name}"),
+            Self::Shell(text) => f.write_str(text),
         }
     }
-}
-
-fn duration(text: &str) -> Result<SimDuration, String> {
-    SimDuration::parse(text)
-        .ok_or_else(|| format!("\"{text}\" is no duration; write it like 500ms, 30s or 1m30s"))
 }
 
 /// Replaces each `$(pod REFERENCE)` of a kubectl line with the name that `find` gives.

@@ -1,5 +1,5 @@
 //! The progress of a learner in a scenario. A lesson observes the cluster and never changes it; the
-//! inputs of its timeline are returned to the caller.
+//! inputs of its timeline and its replies to words are returned to the caller.
 
 use std::sync::Arc;
 
@@ -13,6 +13,7 @@ use super::scenario::Scenario;
 use super::spec::{Goal, Predict, Step, WrongAnswer};
 use super::step_progress::{Answer, GoalState, Miss, Mistake, StepProgress};
 use super::timeline::Timeline;
+use super::words::Words;
 
 /// The progress of a learner in a scenario.
 #[derive(Clone)]
@@ -30,6 +31,7 @@ pub struct Lesson {
     pub(super) steps: Vec<StepProgress>,
     wrong: Vec<WrongAnswerState>,
     timeline: Timeline,
+    pub(super) words: Words,
 }
 
 /// The watch for one wrong answer of the scenario.
@@ -64,6 +66,7 @@ impl Lesson {
             steps,
             wrong,
             timeline: Timeline::of(&scenario),
+            words: Words::default(),
             scenario,
         };
 
@@ -247,22 +250,26 @@ impl Lesson {
         self.scenario = Arc::clone(scenario);
     }
 
-    /// Evaluates the goals; returns the inputs of the timeline that are due. Called every 100 ms of
-    /// simulated time.
+    /// Evaluates the goals; returns the inputs of the timeline that are due, and those that answer
+    /// words such as `hint`. Called every 100 ms of simulated time. The caller gives each input to
+    /// [`Self::apply_input`] and to the cluster.
     pub fn observe(&mut self, cluster: &Cluster) -> Vec<Input> {
+        let step = self.current;
         self.observed.sync(cluster);
+        self.run_goal_scripts(cluster);
         if let Some(assessment) = self.assessment() {
             self.check_tasks(assessment, cluster);
-            return self.timeline.due(cluster.now().since(self.arrived_at), &self.scenario);
+        } else {
+            self.check_always(cluster);
+            // One observation may complete several steps whose goals hold already.
+            while self.check_goal(cluster) {}
+            self.evaluate_hint_conditions(cluster);
+            self.check_mistakes(cluster);
         }
 
-        self.check_always(cluster);
-        // One observation may complete several steps whose goals hold already.
-        while self.check_goal(cluster) {}
-        self.evaluate_hint_conditions(cluster);
-        self.check_mistakes(cluster);
-
-        self.timeline.due(cluster.now().since(self.arrived_at), &self.scenario)
+        let mut inputs = self.timeline.due(cluster.now().since(self.arrived_at), &self.scenario);
+        inputs.extend(self.answer_words(step, cluster));
+        inputs
     }
 
     /// Applies an action; returns whether that changed anything. The caller has to journal
@@ -287,7 +294,9 @@ impl Lesson {
     pub fn apply_input(&mut self, input: &Input, now: SimTime) {
         if let Some(act) = LessonAction::of_input(input) {
             self.act(act, now);
-        } else if matches!(input, Input::AtTerminal { .. } | Input::Fault(_)) {
+        } else if matches!(input, Input::AtTerminal { .. } | Input::Fault(_))
+            || matches!(input, Input::Keys { bytes, .. } if bytes.contains(&b'\r'))
+        {
             self.has_just_answered = false;
         }
     }

@@ -8,9 +8,9 @@
 //! Evaluating a goal changes nothing.
 //!
 //! Reading order: [`spec`], [`text`], [`load`](mod@load), [`scenario`], [`goal`], [`goals`],
-//! [`lesson`] with [`step_progress`], [`lesson_action`] and [`timeline`], [`lint`](mod@lint),
-//! [`command`], [`run`], [`test`](mod@test), [`mutation`], [`reference`](mod@reference),
-//! [`schema`](mod@schema), [`catalog`].
+//! [`lesson`] with [`step_progress`], [`lesson_action`], [`words`] and [`timeline`],
+//! [`lint`](mod@lint), [`command`], [`script`], [`run`], [`test`](mod@test), [`mutation`],
+//! [`reference`](mod@reference), [`schema`](mod@schema), [`catalog`].
 
 pub mod assessment;
 pub mod catalog;
@@ -34,6 +34,7 @@ pub mod reference;
 pub mod run;
 pub mod scenario;
 pub mod schema;
+pub mod script;
 mod shared_runs;
 mod solution_text;
 pub mod spec;
@@ -41,6 +42,7 @@ pub mod step_progress;
 pub mod test;
 pub mod text;
 pub mod timeline;
+pub mod words;
 
 pub use command::{Command, CommandError};
 pub use lesson::Lesson;
@@ -50,6 +52,7 @@ pub use load::{LoadError, decode, load, load_stored};
 pub use run::{Run, RunError, TranscriptEntry};
 pub use scenario::Scenario;
 pub use schema::schema;
+pub use script::ScriptReader;
 pub use spec::ScenarioFile;
 pub use step_progress::{Answer, GoalState, Miss, Mistake, StepProgress};
 pub use test::{Check, Report, test};

@@ -24,9 +24,9 @@ pub fn weaknesses(scenario: &Arc<Scenario>, seed: u64) -> Result<Vec<String>, Ru
     for (index, Solution { name, run: lines }) in scenario.spec().solutions.iter().enumerate() {
         let mut run = start.clone();
         for (number, line) in lines.iter().enumerate() {
-            if let Some(command) = Command::parse(line).ok().filter(Command::changes_something) {
-                // The mutant skips this command and runs the rest.
-                let mut mutant = run.clone();
+            // The mutant skips this command and runs the rest.
+            let mut mutant = run.clone();
+            if let Some(command) = mutant.skip(line).filter(Command::changes_something) {
                 mutant.run_all(&lines[number + 1..])?;
                 if mutant.run_until_solved(SOLVED_WITHIN) {
                     let place = scenario.place(&format!("/spec/solutions/{index}/run/{number}"));

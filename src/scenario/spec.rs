@@ -77,8 +77,8 @@ pub struct ScenarioSpec {
     /// What the programs of this lesson do, over the image catalogue.
     #[serde(default)]
     pub images: Vec<ImageSpec>,
-    /// Files in the learner's directory, by name: `kubectl apply -f NAME` and `kubectl edit` find
-    /// them.
+    /// Files on the learner's workstation, by path: absolute, or from the home folder. A path that
+    /// ends with `/` is an empty folder.
     #[serde(default)]
     pub files: BTreeMap<String, String>,
     /// Clients that send requests.
@@ -169,7 +169,7 @@ pub struct TimelineEntry {
     /// Manifests that someone else applies.
     #[serde(default)]
     pub apply: Vec<Value>,
-    /// Commands that someone else runs.
+    /// Commands that someone else runs, as the administrator.
     #[serde(default)]
     pub run: Vec<String>,
 }
@@ -211,21 +211,56 @@ pub struct Predict {
 
 /// What must be true.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[serde(try_from = "WrittenGoal")]
 pub struct Goal {
-    /// What it is called in the list of goals.
     pub title: Text,
-    /// A CEL expression over objects, events, requests and time. It must hold once (or for `hold`).
+    /// A CEL expression. What is written as `script:` is a call of `script()` here.
     pub expr: String,
+    pub hold: Option<Duration>,
+    pub within: Option<Duration>,
+    pub always: Option<String>,
+}
+
+/// What must be true: an `expr` or a `script`.
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+struct WrittenGoal {
+    /// What it is called in the list of goals.
+    title: Text,
+    /// A CEL expression over objects, events, requests and time. It must hold once (or for `hold`).
+    #[serde(default)]
+    expr: Option<String>,
+    /// Instead of `expr`: a bash script that must exit with 0. It runs on the workstation of a copy
+    /// of the cluster, so it changes nothing.
+    #[serde(default)]
+    script: Option<String>,
     /// It must hold without a break for this long.
     #[serde(default)]
-    pub hold: Option<Duration>,
+    hold: Option<Duration>,
     /// It must be reached this long after the step began; later does not count.
     #[serde(default)]
-    pub within: Option<Duration>,
+    within: Option<Duration>,
     /// It must never have been false since the learner arrived, up to the end of the step.
     #[serde(default)]
-    pub always: Option<String>,
+    always: Option<String>,
+}
+
+impl TryFrom<WrittenGoal> for Goal {
+    type Error = &'static str;
+
+    fn try_from(written: WrittenGoal) -> Result<Self, Self::Error> {
+        let WrittenGoal { title, expr, script, hold, within, always } = written;
+        let expr = match (expr, script) {
+            (Some(expr), None) => expr,
+            // A string of JSON is one of CEL too.
+            (None, Some(script)) => format!("script({})", Value::String(script)),
+            (None, None) => return Err("missing field `expr`"),
+            (Some(_), Some(_)) => {
+                return Err("a goal has `expr` or `script`; an `expr` can call script('…')");
+            }
+        };
+        Ok(Self { title, expr, hold, within, always })
+    }
 }
 
 /// A piece of help.
@@ -261,7 +296,7 @@ impl Hint {
 pub struct Solution {
     /// What it is called: `podlab run NAME --solution lower-request`.
     pub name: String,
-    /// Commands, one after another; each may be a kubectl line, `wait 30s`, `fault …`, `answer 1`.
+    /// Commands of one bash on the workstation, such as `kubectl …`, `wait 30s`, `answer 1`.
     pub run: Vec<String>,
 }
 

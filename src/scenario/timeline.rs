@@ -3,10 +3,14 @@
 use std::sync::Arc;
 
 use podlab_cluster::Input;
+use podlab_cluster::workstation::ScriptInput;
 use podlab_engine::{SimDuration, Sort};
+use podlab_kubectl::{commands, ssh, words};
 use podlab_model::yaml;
 
+use super::command::{Command, CommandError};
 use super::scenario::Scenario;
+use super::script::{AS_ADMINISTRATOR, ScriptReader, to_bash};
 use super::spec::TimelineEntry;
 
 /// The first number of kubectl invocations that belong to the timeline.
@@ -47,12 +51,55 @@ fn inputs_of(entry: &TimelineEntry, number: u64, scenario: &Scenario) -> Vec<Inp
     let first = TIMELINE_INVOCATIONS + number * 1_000;
     let applied =
         entry.apply.iter().map(|object| ("apply -f -".to_owned(), Some(yaml::write(object))));
-    let commands = applied.chain(entry.run.iter().map(|line| (line.clone(), None)));
+    let lines = if is_script(entry) { &[] } else { &entry.run[..] };
+    let commands = applied.chain(lines.iter().map(|line| (line.clone(), None)));
 
     let mut inputs: Vec<Input> = entry.fault.iter().cloned().map(Input::Fault).collect();
     for (invocation, (line, stdin)) in (first..).zip(commands) {
         let files = Arc::new(scenario.files().clone());
         inputs.push(Input::Kubectl { invocation, line, files, stdin });
     }
+
+    if is_script(entry) {
+        let text = script_text(entry, scenario);
+        inputs.push(Input::Script(ScriptInput { number: first, text, ..ScriptInput::default() }));
+    }
     inputs
+}
+
+/// Whether the lines of an entry are one script on the workstation. Otherwise they start at the
+/// same instant, and need no machine.
+pub(super) fn is_script(entry: &TimelineEntry) -> bool {
+    !entry.run.iter().all(|line| is_kubectl(line))
+}
+
+/// Whether a line is one call of kubectl, whose name a timeline may leave out.
+fn is_kubectl(line: &str) -> bool {
+    let first = line.split_whitespace().next().unwrap_or("kubectl");
+    let is_named = matches!(first, "kubectl" | "k" | "help") || ssh::is_ssh(line);
+    let is_implied = first.starts_with('-') || commands::names().any(|verb| verb == first);
+    let is_pause = matches!(Command::parse(line), Ok(Command::Wait(_)));
+    (is_named || is_implied) && !is_pause && words::split(line).is_ok()
+}
+
+/// Reads a line of an entry that [is a script](is_script).
+pub(super) fn read_line(reader: &mut ScriptReader, line: &str) -> Result<Command, CommandError> {
+    // `cp` and `set` are the shell's here; `scale` can only be kubectl's.
+    reader.read_entry(line).or_else(|error| {
+        if is_kubectl(line) { reader.read_entry(&format!("kubectl {line}")) } else { Err(error) }
+    })
+}
+
+fn script_text(entry: &TimelineEntry, scenario: &Scenario) -> String {
+    let mut reader = ScriptReader::of(scenario);
+    let mut text = AS_ADMINISTRATOR.to_owned();
+
+    for line in &entry.run {
+        // Here `$(pod …)` is left to the shell. So is a mistake, which `lint` reports.
+        let command = read_line(&mut reader, line).ok();
+        let bash = command.and_then(|command| to_bash(&command, &|_| Err(String::new())).ok());
+        text.push('\n');
+        text.push_str(bash.as_ref().unwrap_or(line));
+    }
+    text
 }

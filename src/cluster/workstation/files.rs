@@ -33,7 +33,14 @@ impl Workstation {
         }
     }
 
-    /// Writes a file, and makes the folders above it. A script may be executed.
+    /// Whether there is a file, a folder or a link of that name.
+    #[must_use]
+    pub fn has_file(&self, name: &str) -> bool {
+        self.machine.host_files().get(&parts(name)).is_some()
+    }
+
+    /// Writes a file, and makes the folders above it. A script may be executed. A name that ends
+    /// with `/` is that of a folder.
     pub(crate) fn write_file(
         &mut self,
         name: &str,
@@ -41,15 +48,26 @@ impl Workstation {
         now: SimTime,
     ) -> Result<(), Errno> {
         let parts = parts(name);
-        if let Some(Node::Directory(_)) = self.machine.host_files().get(&parts) {
-            return Err(Errno::IsDirectory);
-        }
-
-        let mode = if bytes.starts_with(b"#!") { 0o755 } else { 0o644 };
-        let mut file = File::new(bytes, mode);
-        file.meta.modified = now;
-        self.machine_mut().host_files_mut().put(&parts, Node::File(file)).map(drop)
+        let node = match (self.machine.host_files().get(&parts), name.ends_with('/')) {
+            (Some(Node::Directory(_)), true) => return Ok(()),
+            (Some(Node::Directory(_)), false) => return Err(Errno::IsDirectory),
+            (Some(_), true) => return Err(Errno::NotDirectory),
+            (None, true) => Node::Directory(Directory::default()),
+            (_, false) => {
+                let mode = if bytes.starts_with(b"#!") { 0o755 } else { 0o644 };
+                let mut file = File::new(bytes, mode);
+                file.meta.modified = now;
+                Node::File(file)
+            }
+        };
+        self.machine_mut().host_files_mut().put(&parts, node).map(drop)
     }
+}
+
+/// Where a file of a scenario is put.
+#[must_use]
+pub fn absolute_path(name: &str) -> String {
+    format!("/{}", parts(name).join("/"))
 }
 
 fn parts(name: &str) -> Vec<String> {

@@ -3,14 +3,16 @@
 //! It stands outside the cluster: it has no kubelet, no fault reaches it, and it has no route to
 //! Pods or Services. It does nothing until it is first used.
 //!
-//! Reading order: this file, `files`, `terminal`, `script`, `network`; `link` connects it to the
-//! cluster.
+//! Reading order: this file, `files`, `terminal`, `script`, `script_control`, `words`, `network`;
+//! `link` connects it to the cluster.
 
 mod files;
 mod link;
 mod network;
 mod script;
+mod script_control;
 mod terminal;
+mod words;
 
 use std::sync::Arc;
 
@@ -21,9 +23,11 @@ use podlab_machine::{
     MachineEventKind,
 };
 
-pub use files::HOME;
+pub use files::{HOME, absolute_path};
+pub use podlab_machine::LogStream;
 pub use script::{ScriptInput, ScriptRun};
 pub use terminal::{TERMINALS_MAX, Terminal};
+pub use words::{WordCall, WordReply};
 
 use crate::networking::connection_path::EXTERNAL_IP;
 
@@ -50,6 +54,7 @@ pub struct Workstation {
     scripts: SortedMap<u64, Arc<ScriptRun>>,
     /// Whose each running exec is.
     sessions: SortedMap<ExecId, Session>,
+    calls: words::Calls,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -62,6 +67,7 @@ impl Workstation {
     pub(crate) fn new(catalogue: &Arc<Catalogue>) -> Self {
         let mut machine = Machine::new(MachineConfig::worker(NAME), Arc::clone(catalogue));
         files::install_profile(machine.host_files_mut());
+        words::install(machine.host_files_mut());
 
         Self {
             machine: Arc::new(machine),
@@ -70,6 +76,7 @@ impl Workstation {
             terminals: SortedMap::new(),
             scripts: SortedMap::new(),
             sessions: SortedMap::new(),
+            calls: words::Calls::default(),
         }
     }
 

@@ -26,16 +26,20 @@ pub struct ScriptInput {
     pub arguments: Vec<String>,
     #[serde(with = "crate::input::base64_text", skip_serializing_if = "Vec::is_empty")]
     pub stdin: Vec<u8>,
+    /// Whether more input follows, by [`Cluster::feed_script`](crate::Cluster::feed_script).
+    #[serde(skip)]
+    pub keeps_stdin_open: bool,
 }
 
 /// A script, while it runs and after it has exited.
 #[derive(Clone, Debug)]
 pub struct ScriptRun {
-    exec: ExecId,
+    pub(super) exec: ExecId,
     output: Vec<u8>,
     /// Where in `output` each run of one stream begins.
     stream_starts: Vec<(LogStream, usize)>,
     exit_code: Option<i32>,
+    is_over_limit: bool,
 }
 
 impl ScriptRun {
@@ -47,10 +51,29 @@ impl ScriptRun {
 
     /// The output so far, in pieces that each went to one stream.
     pub fn output_by_stream(&self) -> impl Iterator<Item = (LogStream, &[u8])> {
-        let later_starts = self.stream_starts.iter().skip(1).map(|(_, start)| *start);
-        let ends = later_starts.chain([self.output.len()]);
-        let runs = self.stream_starts.iter().zip(ends);
-        runs.map(|((stream, start), end)| (*stream, &self.output[*start..end]))
+        self.output_from(0)
+    }
+
+    /// Like [`Self::output_by_stream`], without the first `offset` bytes.
+    pub fn output_from(&self, offset: usize) -> impl Iterator<Item = (LogStream, &[u8])> {
+        let offset = offset.min(self.output.len());
+        let begun = self.stream_starts.partition_point(|(_, start)| *start <= offset);
+        let starts = &self.stream_starts[begun.saturating_sub(1)..];
+
+        let ends = starts.iter().skip(1).map(|(_, start)| *start).chain([self.output.len()]);
+        let runs = starts.iter().zip(ends);
+        runs.map(move |((stream, start), end)| (*stream, &self.output[offset.max(*start)..end]))
+    }
+
+    /// Whether it was killed for the size of its output.
+    #[must_use]
+    pub fn is_over_limit(&self) -> bool {
+        self.is_over_limit
+    }
+
+    pub(super) fn take_output(&mut self) -> Vec<u8> {
+        self.stream_starts.clear();
+        std::mem::take(&mut self.output)
     }
 
     /// `None` while it runs.
@@ -74,7 +97,7 @@ impl Workstation {
     }
 
     pub(super) fn run_script(&mut self, input: ScriptInput, now: SimTime) {
-        let ScriptInput { number, text, arguments, stdin } = input;
+        let ScriptInput { number, text, arguments, stdin, keeps_stdin_open } = input;
 
         // On the script's first line, so that errors have the right line numbers.
         let mut argv = vec!["bash".to_owned(), "-c".to_owned(), format!(". {PROFILE}; {text}")];
@@ -84,20 +107,28 @@ impl Workstation {
         let command = ExecConfig { argv, stdin: Vec::new(), live, timeout: None };
         let exec = self.start(Session::Script(number), command, now);
         self.machine_mut().write_stdin(now, exec, &stdin, CauseId::NONE);
-        self.machine_mut().close_stdin(now, exec);
+        if !keeps_stdin_open {
+            self.machine_mut().close_stdin(now, exec);
+        }
 
-        let run =
-            ScriptRun { exec, output: Vec::new(), stream_starts: Vec::new(), exit_code: None };
+        let run = ScriptRun {
+            exec,
+            output: Vec::new(),
+            stream_starts: Vec::new(),
+            exit_code: None,
+            is_over_limit: false,
+        };
         self.scripts.insert(number, Arc::new(run));
     }
 
     pub(super) fn on_script_event(&mut self, number: u64, event: MachineEventKind, now: SimTime) {
         let run = Arc::make_mut(self.scripts.get_mut(&number).expect("a session has its script"));
         match event {
-            MachineEventKind::ExecOutput { .. } if run.output.len() > OUTPUT_BYTES => {}
+            MachineEventKind::ExecOutput { .. } if run.is_over_limit => {}
             MachineEventKind::ExecOutput { stream, bytes, .. } => {
                 run.print(stream, &bytes);
                 if run.output.len() > OUTPUT_BYTES {
+                    run.is_over_limit = true;
                     let size = OUTPUT_BYTES >> 20;
                     let text = format!(
                         "\npodlab: the script is killed after {size} MiB of output, its own limit\n"

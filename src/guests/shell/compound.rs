@@ -327,12 +327,9 @@ impl Shell {
         kernel: &mut Kernel<'_>,
     ) {
         self.state.status = 0;
-        // Loops outside the function or the trap cannot be left from inside it.
-        let reachable = self
-            .frames
-            .iter()
-            .rev()
-            .take_while(|frame| !matches!(frame, Frame::Function { .. } | Frame::Trap { .. }));
+        // Loops outside the function cannot be left from inside it. From a trap they can.
+        let reachable =
+            self.frames.iter().rev().take_while(|frame| !matches!(frame, Frame::Function { .. }));
         let depth = reachable.filter(|frame| frame.is_loop()).count();
 
         // `break 5` in two loops leaves both, and is no error.

@@ -9,6 +9,7 @@ use podlab_cluster::Cluster;
 
 use super::expression::Expression;
 use super::resolver::Resolver;
+use super::scripts::SCRIPT_TIME_MAX;
 use crate::lesson::Lesson;
 use crate::spec::Goal;
 
@@ -82,7 +83,9 @@ impl Breakdown {
     pub fn evaluate(&self, cluster: &Cluster, lesson: &Lesson) -> Vec<Part<'_>> {
         let resolver =
             Resolver { cluster, observed: lesson.observed(), arrived_at: lesson.arrived_at() };
-        let parts = self.probes.iter().map(|probe| probe.evaluate(&resolver));
+        let parts = self.probes.iter().flat_map(|probe| {
+            std::iter::once(probe.evaluate(&resolver)).chain(probe.script_parts(&resolver))
+        });
 
         // Below the top level, a list or an object has no value that is worth a line.
         parts.filter(|part| part.depth == 0 || part.value != PartValue::Other).collect()
@@ -142,6 +145,28 @@ impl Breakdown {
 }
 
 impl Probe {
+    /// If it is a call of `script()`: how the last run ended.
+    fn script_parts(&self, resolver: &Resolver<'_>) -> Vec<Part<'_>> {
+        let is_call = matches!(last_call(&self.source), Some(("", "script", _)));
+        let script = self.value.scripts().next().filter(|_| is_call);
+        let Some(outcome) = script.and_then(|script| resolver.observed.scripts.outcome(script))
+        else {
+            return Vec::new();
+        };
+
+        let code = outcome.code.map_or_else(
+            || PartValue::Broken(format!("none after {SCRIPT_TIME_MAX}")),
+            |code| PartValue::Number(code.into()),
+        );
+        let depth = self.depth + 1;
+        let mut parts = vec![Part { depth, source: "its exit code", value: code }];
+        if !outcome.last_line.is_empty() {
+            let value = PartValue::Text(outcome.last_line.clone());
+            parts.push(Part { depth, source: "its last line", value });
+        }
+        parts
+    }
+
     fn evaluate(&self, resolver: &Resolver<'_>) -> Part<'_> {
         let value = self.value.value(resolver);
         let total = self.total.as_ref().map(|total| total.value(resolver));

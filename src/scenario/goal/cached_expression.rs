@@ -27,6 +27,8 @@ pub struct CachedExpression {
 struct CacheKey {
     changed: Revision,
     second: Option<u64>,
+    files: Option<u64>,
+    scripts: Option<u64>,
 }
 
 impl CachedExpression {
@@ -45,7 +47,12 @@ impl CachedExpression {
         let dependencies = &self.expression.dependencies;
         let changed = observed.changed(&dependencies.kinds, dependencies.exits);
         // What is not in etcd has no revision, and is read again every second.
-        let key = CacheKey { changed, second: dependencies.clock.then(|| cluster.now().as_secs()) };
+        let key = CacheKey {
+            changed,
+            second: dependencies.clock.then(|| cluster.now().as_secs()),
+            files: dependencies.files.then_some(observed.files_version),
+            scripts: (!dependencies.scripts.is_empty()).then_some(observed.scripts.version),
+        };
 
         let is_recent = self.evaluated_at.as_secs() == cluster.now().as_secs();
         self.last.take_if(|(last, _)| {

@@ -1,199 +1,14 @@
-//! The functions that goals may call, and how their arguments are parsed. The type check, the
-//! evaluation and the documentation use the same table.
+//! Calls of the functions of goals, and how their arguments are parsed.
 
 use std::collections::BTreeMap;
 
 use podlab_model::{Kind, Selector, suggest};
 
+pub(super) use super::functions::STANDARD;
+pub use super::functions::{FUNCTIONS, Function};
+
 /// Separates a function from its arguments in the variable name of [`encode`].
 const SEPARATOR: char = '\u{1f}';
-
-/// A function that goals may call.
-#[derive(Clone, Copy, Debug)]
-pub struct Function {
-    pub name: &'static str,
-    pub usage: &'static str,
-    pub about: &'static str,
-    /// Whether it is called on a value: `load('shop').lostSince(30)`.
-    pub is_method: bool,
-    /// The smallest and largest number of arguments.
-    pub arity: (usize, usize),
-}
-
-const fn function(
-    name: &'static str,
-    arity: (usize, usize),
-    usage: &'static str,
-    about: &'static str,
-) -> Function {
-    Function { name, usage, about, is_method: false, arity }
-}
-
-const fn method(
-    name: &'static str,
-    arity: (usize, usize),
-    usage: &'static str,
-    about: &'static str,
-) -> Function {
-    Function { name, usage, about, is_method: true, arity }
-}
-
-/// The functions of goals. Not listed: those of CEL itself, and the plurals of the kinds, such as
-/// `pods('default')`, `pods('default','app=web')`, `nodes()`, `nodes('zone=a')`,
-/// `resourcequotas('team')`.
-pub const FUNCTIONS: &[Function] = &[
-    function(
-        "get",
-        (2, 3),
-        "get('Deployment', 'default', 'web')",
-        "one object; the goal is not reached while it does not exist",
-    ),
-    function("list", (1, 3), "list('Pod', 'default', 'app=web')", "objects of a kind"),
-    function("exists", (2, 3), "exists('Service', 'default', 'web')", "whether an object exists"),
-    function(
-        "events",
-        (1, 2),
-        "events('default', 'FailedScheduling')",
-        "the Events of a namespace, optionally only those with one reason",
-    ),
-    function(
-        "quota",
-        (2, 2),
-        "quota('team', 'limits')",
-        "a ResourceQuota with `used` and `hard` in thousandths",
-    ),
-    function(
-        "load",
-        (1, 1),
-        "load('shop')",
-        "the outcomes of a client's requests: total, ok, lost, refused, reset, timedOut, denied, untrusted, wrong, noName",
-    ),
-    method(
-        "lostSince",
-        (1, 1),
-        "load('shop').lostSince(30)",
-        "how many requests were lost in the last N seconds",
-    ),
-    method(
-        "totalSince",
-        (1, 1),
-        "load('shop').totalSince(30)",
-        "how many requests were sent in the last N seconds",
-    ),
-    function(
-        "components",
-        (0, 1),
-        "components('kube-scheduler')",
-        "the components: component, node, up, leads",
-    ),
-    function(
-        "leader",
-        (1, 1),
-        "leader('kube-scheduler')",
-        "the machine whose scheduler, controller manager or etcd leads; empty when none does",
-    ),
-    function(
-        "etcd",
-        (0, 0),
-        "etcd()",
-        "the store: members (name, up, role, term, voter, dbSize, inUse, quota), up, size (voters), leader, quorum, snapshots",
-    ),
-    function(
-        "hall",
-        (0, 0),
-        "hall()",
-        "the hall: failed, off (names of equipment), down (names of servers), broken, repaired, autoRepair, boards, disks",
-    ),
-    function(
-        "racks",
-        (0, 0),
-        "racks()",
-        "the racks of the hall: number, row, pdu, powered, cooled, celsius, load, loss",
-    ),
-    function(
-        "servers",
-        (0, 0),
-        "servers()",
-        "the servers of the hall: name, rack, state, kernel, load",
-    ),
-    function(
-        "problems",
-        (0, 0),
-        "problems()",
-        "what is wrong with the control plane: kind, component, node",
-    ),
-    function(
-        "exits",
-        (1, 2),
-        "exits('default', 'app=web')",
-        "how containers ended: pod, container, code, reason, deleted, seconds",
-    ),
-    function(
-        "alerts",
-        (0, 1),
-        "alerts('ShopDown')",
-        "the alerts that a Prometheus has raised, oldest first: name, summary, firing, fired, ended, since (seconds since the cluster started; -1 if it has not happened)",
-    ),
-    function(
-        "can",
-        (3, 4),
-        "can('dana', 'list', 'pods', 'shop')",
-        "whether a context or user is allowed to do this; for a webhook, its last decision is used",
-    ),
-    function(
-        "whoami",
-        (0, 1),
-        "whoami('dana')",
-        "the user that a context (by default the current one) authenticates as; empty for 401",
-    ),
-    function(
-        "listed",
-        (1, 1),
-        "listed('dana')",
-        "how many objects the last list of a user read, under flow control",
-    ),
-    function("logs", (2, 3), "logs('default', 'web-1')", "what a container has written so far"),
-    function(
-        "file",
-        (4, 4),
-        "file('default', 'web-1', 'web', '/data/a')",
-        "what is in a file of a running container",
-    ),
-    function(
-        "written",
-        (4, 4),
-        "written('default', 'web-1', 'web', '/data/a')",
-        "when a file of a running container was last written, in seconds since the cluster started, like an object's `created`",
-    ),
-    function("now", (0, 0), "now()", "seconds since the cluster started"),
-    function(
-        "step_began",
-        (0, 0),
-        "step_began()",
-        "when the current step began, for comparison with an object's `created`",
-    ),
-    function("since_arrival", (0, 0), "since_arrival()", "seconds since the learner arrived"),
-    function("milli", (1, 1), "milli('500m')", "a quantity in thousandths"),
-    function("amount", (1, 1), "amount('1Gi')", "a quantity as a whole number"),
-];
-
-/// Functions of CEL itself.
-pub(super) const STANDARD: &[&str] = &[
-    "size",
-    "contains",
-    "startsWith",
-    "endsWith",
-    "string",
-    "int",
-    "uint",
-    "double",
-    "bytes",
-    "bool",
-    "type",
-    "dyn",
-    "max",
-    "min",
-];
 
 /// A call with parsed arguments.
 #[derive(Clone, Debug, PartialEq)]
@@ -219,6 +34,10 @@ pub(super) enum Call {
     Logs { namespace: String, pod: String, container: Option<String> },
     File { namespace: String, pod: String, container: String, path: String },
     Written { namespace: String, pod: String, container: String, path: String },
+    WorkstationFile(String),
+    FileExists(String),
+    Script(String),
+    Trim(String),
     Now,
     StepBegan,
     SinceArrival,
@@ -359,6 +178,13 @@ impl Call {
                 pod: reader.text(1)?,
                 container: reader.text(2).ok(),
             },
+            "file" if arguments.len() == 1 => Self::WorkstationFile(reader.text(0)?),
+            "file" if arguments.len() < 4 => {
+                return Err("file() takes a path, or a namespace, Pod, container and path".into());
+            }
+            "file_exists" => Self::FileExists(reader.text(0)?),
+            "script" => Self::Script(reader.text(0)?),
+            "trim" => Self::Trim(reader.text(0)?),
             "file" => Self::File {
                 namespace: reader.text(0)?,
                 pod: reader.text(1)?,

@@ -32,6 +32,9 @@ pub(super) struct Dependencies {
     pub(super) exits: bool,
     /// Whether it reads something that changes with the clock, or is not in etcd.
     pub(super) clock: bool,
+    /// Whether it reads files of the workstation.
+    pub(super) files: bool,
+    pub(super) scripts: SortedSet<String>,
     functions: SortedSet<String>,
     loads: SortedSet<String>,
     /// Namespaces, names and selectors.
@@ -90,6 +93,10 @@ impl Expression {
 
     pub(crate) fn loads(&self) -> impl Iterator<Item = &String> {
         self.dependencies.loads.iter()
+    }
+
+    pub(crate) fn scripts(&self) -> impl Iterator<Item = &String> {
+        self.dependencies.scripts.iter()
     }
 
     pub(crate) fn object_names(&self) -> impl Iterator<Item = &String> {
@@ -259,6 +266,9 @@ fn add_call(call: &CallExpr, dependencies: &mut Dependencies) {
         Ok(Call::Load(name)) => {
             dependencies.loads.insert(name);
         }
+        Ok(Call::Script(script)) => {
+            dependencies.scripts.insert(script);
+        }
         Ok(Call::List { kind: Kind::Pod, namespace, selector }) => {
             dependencies.pods.push((namespace, PodFilter::Labelled(selector)));
         }
@@ -284,7 +294,8 @@ fn add_call(call: &CallExpr, dependencies: &mut Dependencies) {
             dependencies.kinds.insert(Kind::ResourceQuota);
         }
         "exits" => dependencies.exits = true,
-        "events" | "milli" | "amount" => {}
+        "file" | "file_exists" if call.args.len() == 1 => dependencies.files = true,
+        "events" | "milli" | "amount" | "script" | "trim" => {}
         // Every other function of podlab reads something outside of etcd.
         name if call::FUNCTIONS.iter().any(|known| known.name == name) => dependencies.clock = true,
         _ => {}

@@ -7,18 +7,20 @@
 //! **Invariants.** Evaluating a goal changes nothing. An expression is evaluated again only when
 //! something that it names has changed.
 //!
-//! Reading order: [`expression`], [`call`], `type_check`, [`observed_objects`], `object_value`,
-//! [`container_exit`], `resolver`, [`cached_expression`], [`breakdown`].
+//! Reading order: [`expression`], `functions`, [`call`], `type_check`, [`observed_objects`],
+//! `object_value`, [`container_exit`], `scripts`, `resolver`, [`cached_expression`], [`breakdown`].
 
 pub mod breakdown;
 pub mod cached_expression;
 pub mod call;
 pub mod container_exit;
 pub mod expression;
+mod functions;
 mod hall_value;
 mod object_value;
 pub mod observed_objects;
 mod resolver;
+mod scripts;
 mod type_check;
 
 pub use breakdown::{Breakdown, Part, PartValue};

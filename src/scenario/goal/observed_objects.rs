@@ -7,10 +7,12 @@ use podlab_apiserver::{Stored, storage_key};
 use podlab_cluster::Cluster;
 use podlab_engine::{SimTime, SortedMap, SortedSet};
 use podlab_etcd::{Event, KeyRange, Revision, Store};
+use podlab_machine::fs::Directory;
 use podlab_model::{Kind, Object};
 
 use super::container_exit::ContainerExits;
 use super::object_value;
+use super::scripts::Scripts;
 use podlab_model::cel::value::Map;
 
 /// A copy of the objects that goals read, kept up to date from the events of etcd.
@@ -22,6 +24,12 @@ pub struct ObservedObjects {
     changed: SortedMap<Kind, Revision>,
     exits: ContainerExits,
     exits_changed: Revision,
+    /// The last revision that changed anything but a Lease, of which one is always being renewed.
+    pub(super) any_changed: Revision,
+    /// The workstation's files as they were last seen, and how often they have changed.
+    files: Directory,
+    pub(super) files_version: u64,
+    pub(super) scripts: Scripts,
     pub(crate) step_began_at: SimTime,
 }
 
@@ -53,6 +61,13 @@ impl ObservedObjects {
 
     /// Applies the events since the last call.
     pub(crate) fn sync(&mut self, cluster: &Cluster) {
+        // Since a copy is held here, every write gives the root folder a new address.
+        let files = cluster.workstation().machine().host_files();
+        if !self.files.is_same_as(files) {
+            self.files = files.clone();
+            self.files_version += 1;
+        }
+
         let Some(store) = cluster.store() else { return };
         if store.revision() == self.last_revision {
             return;
@@ -75,6 +90,7 @@ impl ObservedObjects {
 
     fn reload(&mut self, store: &Store<Stored>) {
         let revision = store.revision();
+        self.any_changed = revision;
         for kind in self.kinds.clone() {
             let range = storage_key::range(kind, "");
             self.objects.insert(kind, SortedMap::new());
@@ -93,6 +109,10 @@ impl ObservedObjects {
 
     fn apply_event(&mut self, event: &Event<Stored>) {
         let kind = event.current.iter().chain(&event.previous).find_map(|entry| entry.value.kind());
+        if kind != Some(Kind::Lease) {
+            self.any_changed = event.revision;
+        }
+
         let Some(kind) = kind.filter(|kind| *kind == Kind::Pod || self.kinds.contains(kind)) else {
             return;
         };

@@ -89,6 +89,12 @@ impl Resolver<'_> {
             Call::Written { namespace, pod, container, path } => {
                 count(self.written(namespace, pod, container, path)?.as_secs())
             }
+            Call::WorkstationFile(path) => {
+                text(String::from_utf8_lossy(&self.cluster.workstation().read_file(path)?))
+            }
+            Call::FileExists(path) => flag(self.cluster.workstation().has_file(path)),
+            Call::Script(script) => flag(self.observed.scripts.outcome(script)?.code == Some(0)),
+            Call::Trim(untrimmed) => text(untrimmed.trim()),
             Call::StepBegan => seconds(self.observed.step_began_at.max(self.arrived_at)),
             Call::Now => seconds(self.cluster.now()),
             Call::SinceArrival => count(self.cluster.now().since(self.arrived_at).as_secs()),

@@ -203,6 +203,10 @@ impl<'p> TypeCheck<'p> {
         let Some(mut arguments) =
             called.args.iter().map(literal).collect::<Option<Vec<Argument>>>()
         else {
+            // Scripts are run before the expression is evaluated.
+            if called.func_name == "script" {
+                return Err(self.error(at, "script() takes a text in quotes".to_owned(), None));
+            }
             return Ok(());
         };
 

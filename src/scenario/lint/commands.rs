@@ -4,13 +4,27 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::command::{Command, expand_pods};
+use crate::command::{Command, CommandError, expand_pods};
+use crate::fault_syntax;
+use crate::script::{ScriptReader, calls_in};
+use crate::timeline;
 use podlab_cluster::Fault;
 use podlab_engine::SimTime;
 use podlab_kubectl::kubeconfig::Kubeconfig;
 use podlab_kubectl::{Defaults, Invocation, Step, Workspace};
 
 use super::{Lint, finding};
+
+/// Stands for a word that is known only when the script runs.
+const UNKNOWN_WORD: &str = "podlab-unknown-word";
+
+/// What a script has made so far.
+struct ScriptState {
+    files: BTreeMap<String, String>,
+    kubeconfig: Arc<Kubeconfig>,
+    /// Whether these are all: no bash has run yet.
+    is_known: bool,
+}
 
 impl Lint<'_> {
     pub(super) fn commands(&mut self) {
@@ -28,16 +42,12 @@ impl Lint<'_> {
             if let Some(fault) = &entry.fault {
                 self.fault(&format!("{at}/fault"), fault);
             }
+            if timeline::is_script(entry) {
+                self.entries(&at, &entry.run, timeline::read_line);
+                continue;
+            }
+
             for (number, line) in entry.run.iter().enumerate() {
-                if matches!(Command::parse(line), Ok(Command::Wait(_) | Command::Fault(_))) {
-                    let hint = "add another entry with its own `at:` or `fault:`".to_owned();
-                    self.error(
-                        &format!("{at}/run/{number}"),
-                        "a timeline runs only kubectl commands",
-                        hint,
-                    );
-                    continue;
-                }
                 let line = line.trim().strip_prefix("kubectl ").unwrap_or(line);
                 self.kubectl(
                     &format!("{at}/run/{number}"),
@@ -47,6 +57,23 @@ impl Lint<'_> {
                 );
             }
         }
+
+        for (pointer, expression) in &scenario.goals().by_pointer {
+            for script in expression.scripts() {
+                self.goal_script(pointer, script);
+            }
+        }
+    }
+
+    fn goal_script(&mut self, pointer: &str, script: &str) {
+        // `script:` is compiled to an expression.
+        let own = pointer.replace("/goal/expr", "/goal/script");
+        let at = if self.scenario.spans.find(&own).is_some() { &own } else { pointer };
+
+        match ScriptReader::of(self.scenario).read_shell(script) {
+            Ok(_) => self.shell(at, script),
+            Err(error) => self.unreadable(at, script, error),
+        }
     }
 
     fn script(&mut self, at: &str, lines: &[String]) {
@@ -54,29 +81,87 @@ impl Lint<'_> {
             self.error(&format!("{at}/run"), "there is no command", None);
         }
 
-        let mut files = self.scenario.files().clone();
-        let mut kubeconfig = Arc::new(self.scenario.spec().cluster.kubeconfig());
+        self.entries(at, lines, ScriptReader::read_entry);
+    }
+
+    fn entries(
+        &mut self,
+        at: &str,
+        lines: &[String],
+        read: fn(&mut ScriptReader, &str) -> Result<Command, CommandError>,
+    ) {
+        let mut reader = ScriptReader::of(self.scenario);
+        let mut state = ScriptState {
+            files: self.scenario.files().clone(),
+            kubeconfig: Arc::new(self.scenario.spec().cluster.kubeconfig()),
+            is_known: true,
+        };
+
         for (number, line) in lines.iter().enumerate() {
             let pointer = format!("{at}/run/{number}");
-            match Command::parse(line) {
-                Err(message) => self.error(&pointer, message, None),
-                // Pods have no names before there is a cluster, and any name will do for the
-                // syntax.
-                Ok(Command::Kubectl(line)) => match expand_pods(&line, |_| Ok("pod".to_owned())) {
-                    Ok(line) => self.kubectl(&pointer, &line, &files, &mut kubeconfig),
-                    Err(message) => self.error(&pointer, message, None),
-                },
-                Ok(Command::Write { name, text }) => {
-                    files.insert(name, text);
-                }
-                Ok(Command::Fault(fault)) => self.fault(&pointer, &fault),
-                Ok(_) => {}
+            match read(&mut reader, line) {
+                Ok(command) => self.command(&pointer, command, &mut state),
+                Err(error) => self.unreadable(&pointer, line, error),
             }
         }
     }
 
-    /// Parses a kubectl line without a cluster: it is wrong if kubectl exits before its first
-    /// request.
+    fn unreadable(&mut self, at: &str, text: &str, error: CommandError) {
+        let has_lines = text.trim().contains('\n');
+        self.error(at, error.message, has_lines.then(|| format!("in its line {}", error.line)));
+    }
+
+    fn command(&mut self, at: &str, command: Command, state: &mut ScriptState) {
+        match command {
+            Command::Kubectl(line) => {
+                // Pods have no names before there is a cluster, and any name will do for the
+                // syntax.
+                let line = expand_pods(&line, |_| Ok("pod".to_owned())).expect("it has been read");
+                if state.is_known {
+                    self.kubectl(at, &line, &state.files, &mut state.kubeconfig);
+                } else {
+                    self.verb_and_flags(at, &line);
+                }
+            }
+            Command::Write { name, text } => drop(state.files.insert(name, text)),
+            Command::Fault(fault) => self.fault(at, &fault),
+            Command::Shell(text) => {
+                state.is_known = false;
+                self.shell(at, &text);
+            }
+            _ => {}
+        }
+    }
+
+    fn shell(&mut self, at: &str, text: &str) {
+        for call in calls_in(text) {
+            match (call.name(), call.arguments()) {
+                (Some("kubectl" | "k"), _) => {
+                    let line = call.line_with(UNKNOWN_WORD);
+                    self.verb_and_flags(at, line.split_once(' ').map_or("", |(_, rest)| rest));
+                }
+                (Some("fault"), Some(words))
+                    if let Ok(fault) = fault_syntax::parse(&words.join(" ")) =>
+                {
+                    self.fault(at, &fault)
+                }
+                _ => {}
+            }
+        }
+    }
+
+    /// Checks a kubectl line whose files, input and kubeconfig are not known.
+    fn verb_and_flags(&mut self, at: &str, line: &str) {
+        let Some(error) = refusal(line, &BTreeMap::new(), &mut Defaults::admin().kubeconfig) else {
+            return;
+        };
+
+        let typos = ["unknown command", "unknown flag", "unknown shorthand flag"];
+        if typos.iter().any(|typo| error.contains(typo)) && !error.contains(UNKNOWN_WORD) {
+            self.error(at, format!("kubectl {}: {error}", line.replace(UNKNOWN_WORD, "…")), None);
+        }
+    }
+
     fn kubectl(
         &mut self,
         at: &str,
@@ -84,26 +169,9 @@ impl Lint<'_> {
         files: &BTreeMap<String, String>,
         kubeconfig: &mut Arc<Kubeconfig>,
     ) {
-        let files =
-            files.iter().map(|(name, text)| (name.clone(), Arc::from(text.as_str()))).collect();
-        let defaults = Defaults { kubeconfig: Arc::clone(kubeconfig), ..Defaults::admin() };
-        let mut invocation =
-            Invocation::new(line, Workspace { files, ..Workspace::default() }, defaults);
-        let steps = invocation.start(SimTime::ZERO);
-        // `kubectl config` changes what the later lines of the script may name.
-        if let Some(Step::Kubeconfig(changed)) = steps.first() {
-            *kubeconfig = Arc::clone(changed);
+        if let Some(error) = refusal(line, files, kubeconfig) {
+            self.error(at, format!("kubectl {line}: {error}"), None);
         }
-        if !steps.iter().any(|step| matches!(step, Step::Exit { code } if *code != 0)) {
-            return;
-        }
-
-        let printed = steps.iter().filter_map(|step| match step {
-            Step::Output { text, .. } => text.lines().next(),
-            _ => None,
-        });
-        let printed = printed.collect::<Vec<_>>().join(" ");
-        self.error(at, format!("kubectl {line}: {printed}"), None);
     }
 
     fn fault(&mut self, at: &str, fault: &Fault) {
@@ -116,4 +184,35 @@ impl Lint<'_> {
             }
         }
     }
+}
+
+/// Runs a kubectl line without a cluster; returns its error if it fails before its first request.
+fn refusal(
+    line: &str,
+    files: &BTreeMap<String, String>,
+    kubeconfig: &mut Arc<Kubeconfig>,
+) -> Option<String> {
+    // These are programs of the workstation, with options of their own.
+    if podlab_kubectl::ssh::is_ssh(line) && line.contains(" -") {
+        return None;
+    }
+
+    let files = files.iter().map(|(name, text)| (name.clone(), Arc::from(text.as_str()))).collect();
+    let defaults = Defaults { kubeconfig: Arc::clone(kubeconfig), ..Defaults::admin() };
+    let mut invocation =
+        Invocation::new(line, Workspace { files, ..Workspace::default() }, defaults);
+    let steps = invocation.start(SimTime::ZERO);
+    // `kubectl config` changes what the later lines of the script may name.
+    if let Some(Step::Kubeconfig(changed)) = steps.first() {
+        *kubeconfig = Arc::clone(changed);
+    }
+    if !steps.iter().any(|step| matches!(step, Step::Exit { code } if *code != 0)) {
+        return None;
+    }
+
+    let printed = steps.iter().filter_map(|step| match step {
+        Step::Output { text, .. } => text.lines().next(),
+        _ => None,
+    });
+    Some(printed.collect::<Vec<_>>().join(" "))
 }

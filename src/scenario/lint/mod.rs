@@ -8,7 +8,8 @@ mod manifests;
 mod names;
 mod texts;
 
-use podlab_engine::{Sort, SortedMap};
+use podlab_cluster::workstation;
+use podlab_engine::{Sort, SortedMap, SortedSet};
 use podlab_model::suggest;
 use podlab_model::yaml::Place;
 
@@ -68,6 +69,7 @@ pub fn lint(scenario: &Scenario) -> Vec<Finding> {
     lint.texts();
     lint.translations();
     lint.manifests();
+    lint.files();
     lint.commands();
     lint.names();
     lint.cluster();
@@ -267,6 +269,28 @@ impl Lint<'_> {
                         None,
                     );
                 }
+            }
+        }
+    }
+
+    fn files(&mut self) {
+        let names = self.scenario.files().keys();
+        let paths: Vec<_> = names.map(|name| (name, workstation::absolute_path(name))).collect();
+        let files: SortedSet<&str> = paths
+            .iter()
+            .filter(|(name, _)| !name.ends_with('/'))
+            .map(|(_, path)| &**path)
+            .collect();
+
+        for (name, path) in &paths {
+            let pointer = format!("/spec/files/{}", name.replace('~', "~0").replace('/', "~1"));
+            let mut folders = path.match_indices('/').map(|(end, _)| &path[..end]);
+            if let Some(file) = folders.find(|folder| files.contains(folder)) {
+                self.error(&pointer, format!("{file} cannot be a file and a folder"), None);
+            }
+            if name.ends_with('/') && !self.scenario.files()[*name].is_empty() {
+                let hint = format!("write `{name}: \"\"`, and its files as `{name}NAME`");
+                self.error(&pointer, "a folder has no text", hint);
             }
         }
     }

@@ -72,7 +72,13 @@ impl Lint<'_> {
         let scenario = self.scenario;
         let lines = scenario.spec().solutions.iter().flat_map(|solution| &solution.run);
         for line in lines {
-            let Ok(Command::Kubectl(line)) = Command::parse(line) else { continue };
+            let line = match Command::parse(line) {
+                Ok(Command::Kubectl(line)) => line,
+                Ok(command @ Command::Shell(_)) if command.changes_something() => {
+                    command.to_string()
+                }
+                _ => continue,
+            };
             let changes = !["get", "describe", "logs", "events", "top", "explain"]
                 .iter()
                 .any(|verb| line.starts_with(verb));

@@ -1,20 +1,26 @@
 //! Runs a scenario without a user interface: executes commands and records their output.
+//!
+//! Reading order: this file, `shell` (the entries of a solution), `script` (`podlab sh --in`).
 
-use std::collections::BTreeMap;
+mod script;
+mod shell;
+
 use std::sync::Arc;
 
 use podlab_cluster::{Cluster, Input, SpecError};
 use podlab_engine::{SimDuration, SimTime};
-use podlab_model::Meta;
 
-use super::command::{Command, expand_pods};
+use super::command::Command;
 use super::lesson::Lesson;
 use super::lesson_action::LessonAction;
 use super::scenario::Scenario;
+use super::script::ScriptReader;
 use super::step_progress::GoalState;
+use super::text::Language;
+use super::words::{self, Answerer};
+use shell::Shell;
 
 const OBSERVE_INTERVAL: SimDuration = SimDuration::from_millis(100);
-const COMMAND_TIME_MAX: SimDuration = SimDuration::from_secs(120);
 
 /// A scenario that runs without a user interface, driven by commands.
 #[derive(Clone)]
@@ -22,14 +28,18 @@ pub struct Run {
     scenario: Arc<Scenario>,
     cluster: Cluster,
     lesson: Lesson,
-    files: Arc<BTreeMap<String, String>>,
-    next_invocation: u64,
+    reader: ScriptReader,
+    shell: Shell,
+    /// Whether `hint` prints the hint, which elsewhere the story shows.
+    prints_hints: bool,
     transcript: Vec<TranscriptEntry>,
     /// For each step that has begun: whether its goal was true at once.
     held_at_start: Vec<bool>,
     /// Why faults of the timeline found no target.
     missed_faults: Vec<String>,
     timeline_commands: Vec<u64>,
+    /// The number and the text of each script that the timeline has started.
+    timeline_scripts: Vec<(u64, String)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -64,18 +74,20 @@ impl Run {
             return Err(RunError::Manifest(refusal));
         }
 
-        let lesson = Lesson::begin(Arc::clone(&scenario), &cluster);
-        let files = Arc::new(scenario.files().clone());
+        let mut lesson = Lesson::begin(Arc::clone(&scenario), &cluster);
+        lesson.words.is_scripted = true;
         let mut run = Self {
+            reader: ScriptReader::of(&scenario),
             scenario,
             cluster,
             lesson,
-            files,
-            next_invocation: 1,
+            shell: Shell::default(),
+            prints_hints: false,
             transcript: Vec::new(),
             held_at_start: Vec::new(),
             missed_faults: Vec::new(),
             timeline_commands: Vec::new(),
+            timeline_scripts: Vec::new(),
         };
         run.observe();
         Ok(run)
@@ -110,25 +122,41 @@ impl Run {
         lines: impl IntoIterator<Item = &'l String>,
     ) -> Result<(), RunError> {
         for line in lines {
-            let command = Command::parse(line).map_err(|message| RunError::Command {
+            let command = self.reader.read_entry(line).map_err(|error| RunError::Command {
                 command: line.trim().to_owned(),
-                message,
+                message: error.message,
             })?;
             self.run(&command);
         }
         Ok(())
     }
 
-    /// Runs one command to its end.
+    /// Reads a command as if it ran, so that the following ones mean what they would mean after it.
+    pub(super) fn skip(&mut self, line: &str) -> Option<Command> {
+        self.reader.read_entry(line).ok()
+    }
+
+    /// Runs one command to its end. All commands share one shell, and none runs once that has
+    /// exited, by `exit` or `set -e`.
     pub fn run(&mut self, command: &Command) {
+        if self.shell.has_exited {
+            return;
+        }
+
         let at = self.cluster.now();
         let (code, output) = self.execute(command);
+        self.shell.status = code;
         self.transcript.push(TranscriptEntry { at, command: command.to_string(), output, code });
     }
 
     fn execute(&mut self, command: &Command) -> (i32, String) {
+        self.shell.is_customised |= matches!(command, Command::Shell(_));
+
+        // A word needs no process while nothing can have changed the shell's folder or options.
+        // It then takes no time of its own.
         match command {
-            Command::Kubectl(line) => return self.kubectl(line),
+            _ if self.shell.is_customised => return self.run_in_shell(command),
+            Command::Kubectl(_) | Command::Shell(_) => return self.run_in_shell(command),
             Command::Wait(span) => self.run_for(*span),
             Command::WaitGoal(span) => {
                 let step = self.lesson.current();
@@ -136,17 +164,17 @@ impl Run {
                     run.lesson.current() == step && !run.lesson.is_solved()
                 });
                 if self.lesson.current() == step && !self.lesson.is_solved() {
-                    return (1, "the goal was not reached\n".into());
+                    return (1, format!("{}\n", words::NOT_REACHED));
                 }
             }
             Command::Answer(option) => {
                 if !self.perform(LessonAction::Answer(*option)) {
-                    return (1, "there is no question with that option here\n".into());
+                    return (1, format!("{}\n", words::NO_OPTION));
                 }
             }
             Command::Hint => {
                 if !self.perform(LessonAction::Hint) {
-                    return (1, "there is no hint left\n".into());
+                    return (1, format!("{}\n", words::NO_HINT));
                 }
             }
             Command::Next => {
@@ -161,52 +189,12 @@ impl Run {
                 self.run_for(OBSERVE_INTERVAL);
             }
             Command::Write { name, text } => {
-                Arc::make_mut(&mut self.files).insert(name.clone(), text.clone());
+                if let Err(error) = self.cluster.write_workstation_file(name, text.clone().into()) {
+                    return (1, format!("write: {name}: {error}\n"));
+                }
             }
         }
         (0, String::new())
-    }
-
-    fn kubectl(&mut self, line: &str) -> (i32, String) {
-        let expanded = expand_pods(line, |reference| {
-            let pod = self.cluster.find_pod(reference).map_err(|error| error.to_string())?;
-            Ok(pod.metadata.name().to_owned())
-        });
-        let line = match expanded {
-            Ok(line) => line,
-            Err(message) => return (1, message + "\n"),
-        };
-
-        let invocation = self.next_invocation;
-        self.next_invocation += 1;
-        let files = Arc::clone(&self.files);
-        self.cluster.submit(Input::Kubectl { invocation, line, files, stdin: None });
-
-        // The command runs until it exits or opens an editor.
-        let runs = |run: &Self| run.cluster.outcome_of(invocation).is_none();
-
-        self.run_while(COMMAND_TIME_MAX, |run| runs(run) && !run.is_editing(invocation));
-        if self.is_editing(invocation) {
-            // A script has no editor, so the edit is cancelled.
-            self.cluster.submit(Input::Edited { invocation, text: None });
-            self.run_while(COMMAND_TIME_MAX, runs);
-        }
-        // Commands such as `get -w` never end by themselves.
-        if runs(self) {
-            self.cluster.submit(Input::Interrupt { invocation });
-            self.run_while(COMMAND_TIME_MAX, runs);
-        }
-
-        for (name, text) in self.cluster.take_written() {
-            Arc::make_mut(&mut self.files).insert(name, text);
-        }
-        self.cluster
-            .outcome_of(invocation)
-            .map_or((1, String::new()), |(code, output)| (code, output.to_owned()))
-    }
-
-    fn is_editing(&self, invocation: u64) -> bool {
-        self.cluster.invocation(invocation).is_some_and(|running| running.editing().is_some())
     }
 
     pub fn perform(&mut self, action: LessonAction) -> bool {
@@ -241,7 +229,14 @@ impl Run {
         let failed = failed.map(|command| {
             format!("the timeline's `{}` failed: {}", command.line(), command.output().trim())
         });
-        self.missed_faults.iter().cloned().chain(failed).collect()
+
+        let failed_scripts = self.timeline_scripts.iter().filter_map(|(number, text)| {
+            let script = self.cluster.workstation().script(*number)?;
+            script.exit_code().filter(|code| *code != 0)?;
+            let output = String::from_utf8_lossy(script.output());
+            Some(format!("the timeline's `{text}` failed: {}", output.trim()))
+        });
+        self.missed_faults.iter().cloned().chain(failed).chain(failed_scripts).collect()
     }
 
     fn note_new_steps(&mut self) {
@@ -268,17 +263,16 @@ impl Run {
 
     /// Evaluates the lesson. Steps without a goal count as read at once.
     fn observe(&mut self) {
+        self.refuse_words_of_the_app();
+
         // Finishing a step begins the next, whose goal may hold already.
         loop {
-            for input in self.lesson.observe(&self.cluster) {
-                if let Input::Fault(fault) = &input
-                    && let Err(error) = self.cluster.preview(fault)
-                {
-                    self.missed_faults
-                        .push(format!("the timeline's {} did nothing: {error}", fault.name()));
-                }
-                if let Input::Kubectl { invocation, .. } = &input {
-                    self.timeline_commands.push(*invocation);
+            let mut hint = None;
+            for mut input in self.lesson.observe(&self.cluster) {
+                match &mut input {
+                    Input::Note(_) => hint = self.apply_action(&input),
+                    Input::WordReply(reply) => reply.text.extend(hint.take()),
+                    _ => self.note_input(&input),
                 }
                 self.cluster.submit(input);
             }
@@ -288,6 +282,40 @@ impl Run {
             if !self.lesson.act(LessonAction::Advance, now) {
                 return;
             }
+        }
+    }
+
+    /// Applies the action of a word; returns what the word is to print.
+    fn apply_action(&mut self, input: &Input) -> Option<String> {
+        self.lesson.apply_input(input, self.cluster.now());
+
+        let is_hint = LessonAction::of_input(input) == Some(LessonAction::Hint);
+        let hint = self.lesson.steps().get(self.lesson.current())?.hints.last()?;
+        (is_hint && self.prints_hints)
+            .then(|| format!("{}\n", hint.get(Language::English).trim_end()))
+    }
+
+    /// Keeps what [`Self::timeline_failures`] needs.
+    fn note_input(&mut self, input: &Input) {
+        match input {
+            Input::Fault(fault) if let Err(error) = self.cluster.preview(fault) => {
+                let name = fault.name();
+                self.missed_faults.push(format!("the timeline's {name} did nothing: {error}"));
+            }
+            Input::Kubectl { invocation, .. } => self.timeline_commands.push(*invocation),
+            Input::Script(script) => {
+                let text = script.text.lines().skip(1).collect::<Vec<_>>().join("; ");
+                self.timeline_scripts.push((script.number, text));
+            }
+            _ => {}
+        }
+    }
+
+    fn refuse_words_of_the_app(&mut self) {
+        let calls = self.cluster.workstation().calls();
+        let refused = calls.filter(|call| Answerer::of(call) == Answerer::Face);
+        for reply in refused.map(words::not_available).collect::<Vec<_>>() {
+            self.cluster.submit(reply);
         }
     }
 }

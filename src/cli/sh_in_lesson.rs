@@ -1,0 +1,109 @@
+//! `podlab sh --in LESSON`: a script on the workstation of a lesson, with podlab's own streams.
+
+use std::io::{self, BufRead, IsTerminal, Read, Write};
+
+use podlab_cluster::workstation::{LogStream, ScriptRun};
+use podlab_model::text::with_line_feeds;
+use podlab_scenario::Run;
+
+use super::args;
+use super::failure::{Failure, warn};
+use super::files::{read_stdin_text, read_text};
+use super::{NOT_MET, sources};
+
+/// Standard input is handed over in pieces of this size, however it arrives, so that a script takes
+/// the same simulated time in every run.
+const INPUT_BYTES: u64 = 1 << 20;
+
+/// Runs the script; the exit code is its own.
+pub(super) fn run(
+    lesson: &str,
+    args: &args::Shell,
+    out: &mut dyn Write,
+    err: &mut dyn Write,
+) -> Result<u8, Failure> {
+    let scenario = sources::scenario(lesson)?;
+    let (text, arguments) = script(&args.script)?;
+    let mut run = Run::open(scenario, args.seed).map_err(Failure::input)?;
+    run.run_for(args.at);
+
+    let number = run.start_script(text, arguments);
+    let end = run.cluster().now() + args.script.until;
+    let mut printed = 0;
+    let code = loop {
+        run.advance();
+        let workstation = run.cluster().workstation();
+        let script = workstation.script(number).expect("it has been started");
+        print(script, printed, out, err)?;
+        printed = script.output().len();
+
+        if script.exit_code().is_some() || run.cluster().now() >= end {
+            break script.exit_code();
+        }
+        // Only then, since the input may be a terminal or a pipe that never ends.
+        if workstation.awaits_input(number) {
+            run.feed_script(number, &read_input()?);
+        }
+    };
+
+    for exceeded in run.cluster().exceeded_limits() {
+        warn(exceeded);
+    }
+    let code = code.ok_or_else(|| {
+        let until = args.script.until;
+        Failure::NotMet(format!(
+            "the script still runs after {until} of simulated time; --until takes a longer time"
+        ))
+    })?;
+    Ok(u8::try_from(code).unwrap_or(NOT_MET))
+}
+
+/// Its text, and its arguments from `$0` on.
+fn script(args: &args::Sh) -> Result<(String, Vec<String>), Failure> {
+    let mut arguments = args.words.clone();
+    let text = match (&args.command, args.words.first()) {
+        (Some(text), _) => {
+            arguments.insert(0, "bash".to_owned());
+            return Ok((text.clone(), arguments));
+        }
+        (None, Some(file)) if file == "-" => {
+            "bash".clone_into(&mut arguments[0]);
+            read_stdin_text()?
+        }
+        (None, Some(file)) => read_text(file.as_ref())?,
+        (None, None) => {
+            return Err(Failure::input(
+                "no script; give a FILE, - for standard input, or -c 'kubectl get pods'",
+            ));
+        }
+    };
+    Ok((with_line_feeds(&text), arguments))
+}
+
+/// Writes the output that follows the first `printed` bytes.
+fn print(
+    script: &ScriptRun,
+    printed: usize,
+    out: &mut dyn Write,
+    err: &mut dyn Write,
+) -> io::Result<()> {
+    for (stream, bytes) in script.output_from(printed) {
+        let to: &mut dyn Write = if stream == LogStream::Stdout { out } else { err };
+        to.write_all(bytes)?;
+        // Both may go to one terminal, and have to stay in order there.
+        to.flush()?;
+    }
+    Ok(())
+}
+
+/// The next piece of standard input; empty at its end.
+fn read_input() -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    let mut input = io::stdin().lock().take(INPUT_BYTES);
+    if io::stdin().is_terminal() {
+        input.read_until(b'\n', &mut bytes)?;
+    } else {
+        input.read_to_end(&mut bytes)?;
+    }
+    Ok(bytes)
+}

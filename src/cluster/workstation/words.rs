@@ -1,0 +1,124 @@
+//! podlab's own words on the workstation: their programs, and their calls that await a reply.
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+
+use podlab_engine::{SimTime, SortedMap};
+use podlab_guest_words::{Reply, Request, Word};
+use podlab_machine::cri::Message;
+use podlab_machine::fs::{Content, Directory, File, Node};
+use podlab_machine::image::executable::Flavour;
+use podlab_machine::image::{Executable, Tool};
+use podlab_model::Meta;
+
+use super::{Session, Workstation};
+use crate::channels::{MachineId, Peer};
+use crate::input::Input;
+use crate::state::Cluster;
+
+/// A process that has called a word and waits for the reply.
+#[derive(Clone, Debug)]
+pub struct WordCall {
+    /// Counts the calls of a cluster from 1.
+    pub number: u64,
+    pub at: SimTime,
+    pub word: Word,
+    pub arguments: Vec<String>,
+    /// The number of the script from which the process descends, if any.
+    pub script: Option<u64>,
+    peer: Peer,
+}
+
+/// Ends a [`WordCall`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct WordReply {
+    pub call: u64,
+    /// The exit code of the word.
+    pub code: i32,
+    /// For its standard output if the code is 0, else for its standard error.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub text: String,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Calls {
+    open: SortedMap<u64, WordCall>,
+    count: u64,
+}
+
+impl WordCall {
+    #[must_use]
+    pub fn reply(&self, code: i32, text: String) -> Input {
+        Input::WordReply(WordReply { call: self.number, code, text })
+    }
+
+    /// Whether it only lets time pass.
+    #[must_use]
+    pub fn is_waiting(&self) -> bool {
+        matches!(self.word, Word::Wait | Word::WaitGoal)
+    }
+}
+
+pub(super) fn install(root: &mut Directory) {
+    for name in Word::ALL.map(Word::name) {
+        let tool = Executable::Tool(Tool { name: name.into(), flavour: Flavour::Gnu });
+        let file = File { content: Content::Executable(Arc::new(tool)), ..File::new([], 0o755) };
+        root.put(&["usr", "local", "bin", name], Node::File(file)).expect("only folders are above");
+    }
+}
+
+impl Workstation {
+    /// The calls that await a reply, oldest first.
+    pub fn calls(&self) -> impl Iterator<Item = &WordCall> {
+        self.calls.open.values()
+    }
+
+    #[must_use]
+    pub fn call(&self, number: u64) -> Option<&WordCall> {
+        self.calls.open.get(&number)
+    }
+}
+
+impl Cluster {
+    pub(crate) fn on_word(&mut self, peer: Peer, request: &Request) {
+        let Request { word, arguments, session } = request.clone();
+        // The program may have been copied to a node.
+        if peer.machine != MachineId::Workstation {
+            let text = format!("podlab: `{}` works only on the workstation\n", word.name());
+            return self.send_to(peer, Message::new(Reply { code: 1, text }));
+        }
+        if word == Word::Pod {
+            let reply = self.pod_name(&arguments[0]);
+            return self.send_to(peer, Message::new(reply));
+        }
+
+        let script = match session.and_then(|exec| self.workstation.sessions.get(&exec)) {
+            Some(Session::Script(number)) => Some(*number),
+            _ => None,
+        };
+        let calls = &mut self.workstation.calls;
+        calls.count += 1;
+        let call = WordCall { number: calls.count, at: self.now, word, arguments, script, peer };
+        calls.open.insert(call.number, call);
+    }
+
+    fn pod_name(&self, reference: &str) -> Reply {
+        match self.find_pod(reference) {
+            Ok(pod) => Reply { code: 0, text: format!("{}\n", pod.metadata.name()) },
+            Err(error) => Reply { code: 1, text: format!("pod: {error}\n") },
+        }
+    }
+
+    /// A reply to a process that has been killed is dropped.
+    pub(crate) fn on_word_reply(&mut self, reply: WordReply) {
+        let WordReply { call, code, text } = reply;
+        if let Some(call) = self.workstation.calls.open.remove(&call) {
+            self.send_to(call.peer, Message::new(Reply { code: code & 0xff, text }));
+        }
+    }
+
+    pub(crate) fn close_word_call(&mut self, peer: Peer) {
+        self.workstation.calls.open.retain(|_, call| call.peer != peer);
+    }
+}

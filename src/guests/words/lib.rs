@@ -1,0 +1,45 @@
+//! podlab's own words as programs of the workstation: `hint`, `fault`, `why` and the others.
+//!
+//! Most only ask: they send their command line over a channel, and print the [`Reply`] of the
+//! cluster, the lesson or the app.
+//!
+//! Reading order: `word`, `call`, `write`.
+
+mod call;
+mod word;
+mod write;
+
+use podlab_machine::guest::{Command, Context, Guest, Installed, boxed_or_message};
+
+pub use call::{Reply, Request};
+pub use word::{USAGE_ERROR, Word, parse_duration};
+
+use call::Call;
+use write::WriteFile;
+
+/// One for each word. No image has them; the workstation installs them itself.
+pub fn commands() -> Vec<Command> {
+    let words = Word::ALL.iter();
+    words.map(|word| Command::guest(word.name(), Installed::OnRequest, start)).collect()
+}
+
+fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, (i32, String)> {
+    let word = Word::from_name(context.name()).expect("the registry has found it by this name");
+    let arguments = &context.argv[1..];
+
+    match (word, arguments) {
+        (_, [only]) if only == "--help" || only == "-h" => message(0, word.help()),
+        _ if !word.takes(arguments.len()) => message(USAGE_ERROR, word.help()),
+        (Word::Write, [name]) => Ok(Box::new(WriteFile::new(name))),
+        (Word::Wait, [span]) => {
+            let span = parse_duration(span).map_err(|error| (USAGE_ERROR, error))?;
+            let until = context.kernel.now + span;
+            Ok(Box::new(Call::send(word, Some(until), context)))
+        }
+        _ => Ok(Box::new(Call::send(word, None, context))),
+    }
+}
+
+fn message(code: i32, text: String) -> Result<Box<dyn Guest>, (i32, String)> {
+    boxed_or_message(Err::<Call, _>((code, text)))
+}

@@ -1,0 +1,32 @@
+//! A whole script on the workstation, whose streams are those of the caller: `podlab sh --in`.
+
+use podlab_cluster::Input;
+use podlab_cluster::workstation::ScriptInput;
+
+use super::{OBSERVE_INTERVAL, Run};
+
+impl Run {
+    /// Starts a script with an open standard input; returns its number on the
+    /// [workstation](podlab_cluster::Cluster::workstation). `arguments` begin with `$0`.
+    pub fn start_script(&mut self, text: String, arguments: Vec<String>) -> u64 {
+        // There is no story to show a hint.
+        self.prints_hints = true;
+
+        let number = self.free_script_number();
+        let script =
+            ScriptInput { number, text, arguments, keeps_stdin_open: true, ..Default::default() };
+        self.cluster.submit(Input::Script(script));
+        self.cluster.run_until(self.cluster.now());
+        number
+    }
+
+    /// Gives a script more of its standard input. No bytes are the end.
+    pub fn feed_script(&mut self, number: u64, bytes: &[u8]) {
+        self.cluster.feed_script(number, bytes);
+    }
+
+    /// Runs up to the next evaluation of the lesson.
+    pub fn advance(&mut self) {
+        self.run_for(OBSERVE_INTERVAL);
+    }
+}

@@ -1,0 +1,23 @@
+//! Scripts are bash on the workstation. This module reads and checks them.
+//!
+//! A *simple* command is one call of kubectl, `ssh`, `scp`, `dcim` or a word of podlab's, without
+//! an operator of the shell and without a variable that the script has set. Its words are taken
+//! literally: `$HOME`, `*` and `{a,b}` stay as they are. Everything else is [`Command::Shell`].
+//!
+//! Reading order: `reader`, `simple`, `outline`.
+//!
+//! [`Command::Shell`]: crate::Command::Shell
+
+mod outline;
+mod reader;
+mod simple;
+#[cfg(test)]
+mod tests;
+
+pub(crate) use outline::Call;
+pub use reader::ScriptReader;
+pub(crate) use reader::calls_in;
+pub(crate) use simple::{WAIT_GOAL_TIMEOUT, parse_option, to_bash};
+
+/// Begins the scripts of the scenario itself, which must not depend on the learner's kubeconfig.
+pub(crate) const AS_ADMINISTRATOR: &str = "export KUBECONFIG=/etc/podlab/admin.conf EDITOR=true";

@@ -1,0 +1,224 @@
+//! The lesson's answers to podlab's own words, such as `hint` and `fault`.
+//!
+//! An answer is a function of the lesson's state, so a replay makes it again. It never depends on a
+//! text or on the right option, which a seat of a class gets only later.
+
+use podlab_cluster::kubectl::SCRIPTED_INVOCATIONS;
+use podlab_cluster::workstation::WordCall;
+use podlab_cluster::{Cluster, Input};
+use podlab_engine::SimTime;
+
+pub use podlab_guest_words::{USAGE_ERROR, Word, parse_duration};
+
+use super::assessment::AssessmentKind;
+use super::fault_syntax::{self, FAULTS};
+use super::lesson::Lesson;
+use super::lesson_action::LessonAction;
+use super::script::{WAIT_GOAL_TIMEOUT, parse_option};
+
+pub(super) const NOT_REACHED: &str = "the goal was not reached";
+pub(super) const NO_OPTION: &str = "there is no question with that option here";
+pub(super) const NO_HINT: &str = "there is no hint left";
+
+/// Who replies to a call.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Answerer {
+    Lesson,
+    /// The app or the plain mode, with an input of the learner's.
+    Face,
+    /// It ends by itself, or belongs to the shell of a [`Run`](crate::Run).
+    Nobody,
+}
+
+impl Answerer {
+    #[must_use]
+    pub fn of(call: &WordCall) -> Self {
+        match call.word {
+            Word::Wait => Self::Nobody,
+            _ if is_of_scenario(call) => Self::Lesson,
+            Word::Entry if call.script.is_some() => Self::Nobody,
+            Word::Answer
+            | Word::Entry
+            | Word::Fault
+            | Word::Finish
+            | Word::Hint
+            | Word::Next
+            | Word::WaitGoal => Self::Lesson,
+            _ => Self::Face,
+        }
+    }
+}
+
+/// The reply to a word that needs the app, where there is none.
+#[must_use]
+pub fn not_available(call: &WordCall) -> Input {
+    let name = call.word.name();
+    call.reply(1, format!("podlab: `{name}` is not available here; it needs `podlab play`\n"))
+}
+
+fn is_of_scenario(call: &WordCall) -> bool {
+    call.script.is_some_and(|number| number >= SCRIPTED_INVOCATIONS)
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Words {
+    /// Whether an author's script plays, and no learner. It has no screen that could lag behind,
+    /// and is not graded.
+    pub(super) is_scripted: bool,
+    /// The number of the last call that was taken up.
+    last_call: u64,
+    waits: Vec<GoalWait>,
+}
+
+/// A `wait-goal` under way.
+#[derive(Clone, Copy, Debug)]
+struct GoalWait {
+    call: u64,
+    step: usize,
+    until: SimTime,
+}
+
+enum Outcome {
+    /// It succeeds, after this input.
+    Done(Option<Input>),
+    Printed(String),
+    Waiting(SimTime),
+}
+
+struct Refusal {
+    code: i32,
+    message: String,
+}
+
+impl Refusal {
+    fn new(message: &(impl ToString + ?Sized)) -> Self {
+        Self { code: 1, message: message.to_string() }
+    }
+
+    fn usage(message: String) -> Self {
+        Self { code: USAGE_ERROR, message }
+    }
+}
+
+impl Lesson {
+    /// The inputs that carry out the calls that are new, and their replies. They were made in
+    /// `step`, which this observation may have completed.
+    pub(super) fn answer_words(&mut self, step: usize, cluster: &Cluster) -> Vec<Input> {
+        let mut inputs = Vec::new();
+        let last_call = self.words.last_call;
+
+        for call in cluster.workstation().calls().filter(|call| call.number > last_call) {
+            self.words.last_call = call.number;
+            if Answerer::of(call) != Answerer::Lesson {
+                continue;
+            }
+
+            match self.outcome_of(call, cluster) {
+                Ok(Outcome::Done(None)) => inputs.push(call.reply(0, String::new())),
+                Ok(Outcome::Done(Some(input))) => {
+                    inputs.extend([input, call.reply(0, String::new())]);
+                    // The next call has to see what this one does.
+                    break;
+                }
+                Ok(Outcome::Printed(text)) => inputs.push(call.reply(0, text)),
+                Ok(Outcome::Waiting(until)) => {
+                    self.words.waits.push(GoalWait { call: call.number, step, until });
+                }
+                Err(Refusal { code, message }) => inputs.push(call.reply(code, message + "\n")),
+            }
+        }
+
+        inputs.extend(self.end_waits(cluster));
+        inputs
+    }
+
+    fn outcome_of(&self, call: &WordCall, cluster: &Cluster) -> Result<Outcome, Refusal> {
+        let argument = call.arguments.join(" ");
+        let action = match call.word {
+            Word::Fault => return self.fault(call, &argument, cluster),
+            Word::WaitGoal if argument.is_empty() => {
+                return Ok(Outcome::Waiting(call.at + WAIT_GOAL_TIMEOUT));
+            }
+            Word::WaitGoal => {
+                let span = parse_duration(&argument).map_err(Refusal::usage)?;
+                return Ok(Outcome::Waiting(call.at + span));
+            }
+            _ if is_of_scenario(call) => {
+                return Err(Refusal::new("podlab: this word is for the learner"));
+            }
+            Word::Answer => Some(self.answer_word(&argument)?),
+            Word::Hint => Some(self.hint_word()?),
+            Word::Next => self.next_word()?,
+            Word::Finish if self.assessment().is_some() && !self.is_finished() => {
+                Some(LessonAction::HandIn)
+            }
+            Word::Finish => return Err(Refusal::new("there is nothing to hand in")),
+            _ => return Err(Refusal::new("podlab: only the shell of a solution can use this")),
+        };
+        Ok(Outcome::Done(action.map(LessonAction::to_input)))
+    }
+
+    fn answer_word(&self, argument: &str) -> Result<LessonAction, Refusal> {
+        let option = parse_option(argument).map_err(Refusal::usage)?;
+        let (question, action) = if self.words.is_scripted {
+            (self.question(), LessonAction::Answer(option))
+        } else {
+            (self.shown_question(), self.answer_action(option))
+        };
+
+        let exists = question.is_some_and(|question| option < question.options.len());
+        exists.then_some(action).ok_or_else(|| Refusal::new(NO_OPTION))
+    }
+
+    fn hint_word(&self) -> Result<LessonAction, Refusal> {
+        // The hints are those of a step that the learner has not seen yet.
+        let is_ahead = self.is_behind() && !self.words.is_scripted;
+        let is_left = self.hints_left() > 0 && !is_ahead;
+        is_left.then_some(LessonAction::Hint).ok_or_else(|| Refusal::new(NO_HINT))
+    }
+
+    fn next_word(&self) -> Result<Option<LessonAction>, Refusal> {
+        // For a script, the steps without a goal are read as soon as they begin.
+        if self.words.is_scripted || self.is_sandbox() || self.is_finished() {
+            return Ok(None);
+        }
+        if self.shown_question().is_some() {
+            return Err(Refusal::new("answer the question first, as with `answer 1`"));
+        }
+
+        let action = self.next_action();
+        action.map(Some).ok_or_else(|| Refusal::new("this step ends when its goal is reached"))
+    }
+
+    fn fault(&self, call: &WordCall, text: &str, cluster: &Cluster) -> Result<Outcome, Refusal> {
+        let is_exam = self.assessment().is_some_and(|rules| rules.kind == AssessmentKind::Exam);
+        if is_exam && !self.is_finished() && !self.words.is_scripted && !is_of_scenario(call) {
+            return Err(Refusal::new("fault: not during an exam"));
+        }
+        if text.is_empty() {
+            let lines = FAULTS.iter().map(|syntax| format!("fault {}\n", syntax.usage()));
+            return Ok(Outcome::Printed(lines.collect()));
+        }
+
+        let fault = fault_syntax::parse(text).map_err(Refusal::usage)?;
+        cluster.preview(&fault).map_err(|error| Refusal::new(&error))?;
+        Ok(Outcome::Done(Some(Input::Fault(fault))))
+    }
+
+    fn end_waits(&mut self, cluster: &Cluster) -> Vec<Input> {
+        let mut replies = Vec::new();
+        for wait in std::mem::take(&mut self.words.waits) {
+            // Its process may have been killed.
+            let Some(call) = cluster.workstation().call(wait.call) else { continue };
+
+            if self.current != wait.step || self.is_solved() {
+                replies.push(call.reply(0, String::new()));
+            } else if cluster.now() >= wait.until {
+                replies.push(call.reply(1, format!("{NOT_REACHED}\n")));
+            } else {
+                self.words.waits.push(wait);
+            }
+        }
+        replies
+    }
+}
