@@ -6,6 +6,7 @@ use podlab_engine::CauseId;
 use podlab_kubectl::connection::ToServer;
 use podlab_machine::Machine;
 use podlab_machine::cri::{ChannelId, Message, SandboxId};
+use podlab_machine::data::ssh::ToSshServer;
 
 use crate::index::NodeIndex;
 use crate::state::Cluster;
@@ -31,6 +32,8 @@ impl Cluster {
             self.on_api_message(peer, message.clone(), cause);
         } else if let Some(request) = message.get::<podlab_guest_words::Request>() {
             self.on_word(peer, request);
+        } else if let Some(message) = message.get::<ToSshServer>() {
+            self.on_ssh_message(peer, message.clone(), cause);
         }
     }
 
@@ -38,6 +41,7 @@ impl Cluster {
     pub(crate) fn on_channel_closed(&mut self, peer: Peer) {
         self.close_api_connection(peer);
         self.close_word_call(peer);
+        self.hang_up_ssh_session(peer);
     }
 
     /// A machine that loses power closes nothing itself.

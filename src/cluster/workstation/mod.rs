@@ -23,6 +23,7 @@ use podlab_machine::{
     MachineEventKind,
 };
 
+pub(crate) use files::install_profile;
 pub use files::{HOME, absolute_path};
 pub use podlab_machine::LogStream;
 pub use script::{ScriptInput, ScriptRun};
@@ -66,8 +67,8 @@ enum Session {
 impl Workstation {
     pub(crate) fn new(catalogue: &Arc<Catalogue>) -> Self {
         let mut machine = Machine::new(MachineConfig::worker(NAME), Arc::clone(catalogue));
-        files::install_profile(machine.host_files_mut());
         words::install(machine.host_files_mut());
+        install_profile(machine.host_files_mut());
 
         Self {
             machine: Arc::new(machine),
