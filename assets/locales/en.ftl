@@ -291,13 +291,6 @@ prompt-queued = (next command queued)
 prompt-more = pgup, pgdn: more output
 prompt-hidden = (empty columns hidden: { $columns })
 prompt-undone = (undone by a rewind)
-prompt-docker =
-    There is no docker here. The closest kubectl commands are:
-      docker ps      kubectl get pods
-      docker run     kubectl run NAME --image=IMAGE
-      docker logs    kubectl logs NAME
-      docker exec    kubectl exec -it NAME -- sh
-      docker rm -f   kubectl delete pod NAME
 compare-title = Two branches
 compare-count = { $count ->
     [one] { $count } difference
@@ -800,7 +793,7 @@ fate-no-effect = no effect
 fate-not-told = ; not forwarded to its children: { $children }
 
 plain-home = Type the name of a lesson to start it. `help` lists the commands.
-plain-lesson = Type kubectl commands, or `help`. When the lesson mentions a key such as w, type `keys w`.
+plain-lesson = Type shell and kubectl commands, or `help`. When the lesson mentions a key such as w, type `keys w`.
 plain-listed = { $title } ({ $minutes } min)
 plain-listed-solved = { $title } (solved)
 plain-right = Right: { $answer }
@@ -812,13 +805,13 @@ plain-missed = This goal can no longer be reached: { $title }. `rewind 1m` goes 
 plain-answer-first = Answer the question first: type the number of an option.
 plain-goal-first = This step ends when its goal is reached. `hint` gives a hint.
 plain-no-option = There is no such option right now.
-plain-queued = The previous command is still running, and kubectl commands wait for it. `stop` interrupts it.
+plain-queued = The previous command is still running, and this one waits for it. `stop` interrupts it.
 plain-time = The time is { $time }.
 plain-time-paused = Time is paused at { $time }. Type `resume` to continue.
 plain-why-which = Name an object that exists, as KIND/NAME.
 plain-no-fault = No fault matches. `fault` lists them all.
 plain-help =
-    - `get pods`: any kubectl command; `stop` interrupts it
+    - `get pods | grep web`: any shell or kubectl command; `stop` interrupts it, `eof` ends its input
     - `ls`, `cat FILE`, `vi FILE`: your files
     - `1`, `2`, `3`: answer a question
     - `next`, `hint`, `story`: the next step, a hint, the whole story again

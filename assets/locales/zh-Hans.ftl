@@ -273,13 +273,6 @@ prompt-queued = （下一个命令排队中）
 prompt-more = pgup、pgdn：更多输出
 prompt-hidden = （已隐藏空白列：{ $columns }）
 prompt-undone = （已倒转：这从未发生）
-prompt-docker =
-    这里没有 docker。最接近的 kubectl 命令是：
-      docker ps      kubectl get pods
-      docker run     kubectl run NAME --image=IMAGE
-      docker logs    kubectl logs NAME
-      docker exec    kubectl exec -it NAME -- sh
-      docker rm -f   kubectl delete pod NAME
 compare-title = 两个分支
 compare-count = { $count } 处不同
 compare-absent = 不存在
@@ -773,7 +766,7 @@ fate-no-effect = 没有作用
 fate-not-told = ；没有转告子进程：{ $children }
 
 plain-home = 用名称选一堂课。`help` 会列出所有命令。
-plain-lesson = 请输入 kubectl 命令，或 `help`。故事提到按键（例如 w）时，请输入 `keys w`。
+plain-lesson = 请输入 shell 或 kubectl 命令，或 `help`。故事提到按键（例如 w）时，请输入 `keys w`。
 plain-listed = { $title }（{ $minutes } 分钟）
 plain-listed-solved = { $title }（已完成）
 plain-right = 答对了：{ $answer }
@@ -785,13 +778,13 @@ plain-missed = 这个目标已无法达成：{ $title }。`rewind 1m` 可以倒�
 plain-answer-first = 请先用选项的编号回答问题。
 plain-goal-first = 达成目标后这一步才会结束。`hint` 会给提示。
 plain-no-option = 目前没有问题有这个选项。
-plain-queued = 上一个命令还没结束，之后的 kubectl 命令会排队等待。`stop` 可以中断它。
+plain-queued = 上一个命令还没结束，之后的命令会排队等待。`stop` 可以中断它。
 plain-time = 现在时间是 { $time }。
 plain-time-paused = 时间停在 { $time }。`resume` 让它继续走。
 plain-why-which = 请用 KIND/NAME 指定一个存在的对象。
 plain-no-fault = 没有符合的故障。`fault` 会列出全部。
 plain-help =
-    - `get pods`：任何 kubectl 命令；`stop` 可以中断它
+    - `get pods | grep web`：任何 shell 或 kubectl 命令；`stop` 可以中断它，`eof` 结束它的输入
     - `ls`, `cat FILE`, `vi FILE`：你的文件
     - `1`, `2`, `3`：回答问题
     - `next`, `hint`, `story`：下一步、提示、重看整个故事

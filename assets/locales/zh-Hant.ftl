@@ -273,13 +273,6 @@ prompt-queued = （下一個指令排隊中）
 prompt-more = pgup、pgdn：更多輸出
 prompt-hidden = （已隱藏空白欄：{ $columns }）
 prompt-undone = （已倒轉：這從未發生）
-prompt-docker =
-    這裡沒有 docker。最接近的 kubectl 指令是：
-      docker ps      kubectl get pods
-      docker run     kubectl run NAME --image=IMAGE
-      docker logs    kubectl logs NAME
-      docker exec    kubectl exec -it NAME -- sh
-      docker rm -f   kubectl delete pod NAME
 compare-title = 兩個分支
 compare-count = { $count } 處不同
 compare-absent = 不存在
@@ -773,7 +766,7 @@ fate-no-effect = 沒有作用
 fate-not-told = ；沒有轉告子行程：{ $children }
 
 plain-home = 用名稱選一堂課。`help` 會列出所有指令。
-plain-lesson = 請輸入 kubectl 指令，或 `help`。故事提到按鍵（例如 w）時，請輸入 `keys w`。
+plain-lesson = 請輸入 shell 或 kubectl 指令，或 `help`。故事提到按鍵（例如 w）時，請輸入 `keys w`。
 plain-listed = { $title }（{ $minutes } 分鐘）
 plain-listed-solved = { $title }（已完成）
 plain-right = 答對了：{ $answer }
@@ -785,13 +778,13 @@ plain-missed = 這個目標已無法達成：{ $title }。`rewind 1m` 可以倒�
 plain-answer-first = 請先用選項的編號回答問題。
 plain-goal-first = 達成目標後這一步才會結束。`hint` 會給提示。
 plain-no-option = 目前沒有問題有這個選項。
-plain-queued = 上一個指令還沒結束，之後的 kubectl 指令會排隊等待。`stop` 可以中斷它。
+plain-queued = 上一個指令還沒結束，之後的指令會排隊等待。`stop` 可以中斷它。
 plain-time = 現在時間是 { $time }。
 plain-time-paused = 時間停在 { $time }。`resume` 讓它繼續走。
 plain-why-which = 請用 KIND/NAME 指定一個存在的物件。
 plain-no-fault = 沒有符合的故障。`fault` 會列出全部。
 plain-help =
-    - `get pods`：任何 kubectl 指令；`stop` 可以中斷它
+    - `get pods | grep web`：任何 shell 或 kubectl 指令；`stop` 可以中斷它，`eof` 結束它的輸入
     - `ls`, `cat FILE`, `vi FILE`：你的檔案
     - `1`, `2`, `3`：回答問題
     - `next`, `hint`, `story`：下一步、提示、重看整個故事

@@ -6,6 +6,7 @@ use podlab_engine::SimDuration;
 use podlab_model::Meta;
 use podlab_scenario::command::expand_pods;
 use podlab_scenario::{Command, Language, LessonAction};
+use podlab_session::workstation::ScriptInput;
 use podlab_session::{Cluster, Session};
 use podlab_tui::App;
 use podlab_tui::app::Start;
@@ -110,8 +111,20 @@ impl Player {
                 }
             }
             Command::Write { name, text } => session.write_file(name, text),
+            Command::Shell(text) => script(session, text, must_stop),
         }
     }
+}
+
+fn script(session: &mut Session, text: &str, must_stop: &dyn Fn(&Cluster) -> bool) {
+    let number = session.journal().len() as u64 + 1;
+    let script = ScriptInput { number, text: text.to_owned(), ..ScriptInput::default() };
+    session.submit(podlab_session::Input::Script(script));
+
+    run_until(session, COMMAND_TIME_MAX, &|session| {
+        let script = session.cluster().workstation().script(number);
+        script.is_some_and(|script| script.exit_code().is_some()) || must_stop(session.cluster())
+    });
 }
 
 fn kubectl(session: &mut Session, line: &str, must_stop: &dyn Fn(&Cluster) -> bool) {

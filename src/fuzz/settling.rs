@@ -98,7 +98,10 @@ fn is_recoverable(input: &Input) -> bool {
                 | Fault::AgeCertificates { .. }
                 | Fault::BreakServer { .. }
         ),
-        Input::TerminalSize { .. } | Input::Note(_) | Input::Interrupt { .. } | Input::StartLoad { .. } => true,
+        Input::TerminalSize { .. }
+        | Input::Note(_)
+        | Input::Interrupt { .. }
+        | Input::StartLoad { .. } => true,
         _ => false,
     }
 }

@@ -211,7 +211,7 @@ impl Session {
             }
             // Keys in a container's shell count once per line.
             Input::Typed { bytes, .. } => bytes.contains(&b'\r').then_some(entry.at),
-            Input::Note(_) | Input::TerminalSize { .. } => None,
+            Input::Note(_) | Input::TerminalSize { .. } | Input::WordReply(_) => None,
             _ => {
                 line_began_at = None;
                 Some(entry.at)

@@ -1,8 +1,9 @@
 //! Typing at the terminals of the workstation.
 
 use podlab_cluster::Input;
-use podlab_cluster::workstation::TERMINALS_MAX;
+use podlab_cluster::workstation::{ScriptInput, TERMINALS_MAX, WordCall};
 use podlab_engine::{SimDuration, Sort};
+use podlab_scenario::words::Answerer;
 use podlab_terminal::{Command, ShellState, Terminal};
 
 use super::session::{PAUSED_COMMAND_TIME_MAX, PAUSED_KEY_TIME, Session};
@@ -50,6 +51,40 @@ impl Session {
         }
     }
 
+    /// The oldest call of a word that only the app can answer, such as `why`.
+    #[must_use]
+    pub fn word_for_face(&self) -> Option<&WordCall> {
+        self.cluster.workstation().calls().find(|call| Answerer::of(call) == Answerer::Face)
+    }
+
+    /// Ends a call with what [`WordCall::reply`] has made.
+    pub fn reply_to_word(&mut self, reply: Input) {
+        self.submit(reply);
+        self.advance(self.present());
+    }
+
+    /// Replaces a file of the workstation, with an input that a replay repeats.
+    pub fn save_on_workstation(&mut self, path: &str, text: &str) {
+        let mut numbers = 1..;
+        let number = numbers.find(|number| self.cluster.workstation().script(*number).is_none());
+        let number = number.expect("numbers do not end");
+
+        self.submit(Input::Script(ScriptInput {
+            number,
+            text: "write \"$1\"".to_owned(),
+            arguments: vec!["bash".to_owned(), path.to_owned()],
+            stdin: text.into(),
+            ..ScriptInput::default()
+        }));
+
+        let end = self.present() + PAUSED_COMMAND_TIME_MAX;
+        while self.cluster.workstation().script(number).is_none_or(|it| it.exit_code().is_none())
+            && let Some(at) = self.cluster.next_at().filter(|at| *at <= end)
+        {
+            self.advance(at);
+        }
+    }
+
     /// Runs until a terminal waits for keys, for two seconds at most.
     pub fn run_until_answered(&mut self, terminal: u8) {
         self.run_screen(terminal, PAUSED_COMMAND_TIME_MAX, &|screen| match screen.shell_state() {
@@ -85,6 +120,7 @@ impl Session {
     ) {
         let end = self.present() + time_limit;
         while self.screen(terminal).is_some_and(|screen| !is_done(screen))
+            && self.word_for_face().is_none()
             && let Some(at) = self.cluster.next_at().filter(|at| *at <= end)
         {
             self.advance(at);

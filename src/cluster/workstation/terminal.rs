@@ -3,6 +3,10 @@
 use std::sync::Arc;
 
 use podlab_engine::{CauseId, SimTime};
+use podlab_machine::kernel::Sandbox;
+use podlab_machine::kernel::descriptor::{OpenKind, PipeId};
+use podlab_machine::kernel::exec::{SessionIo, StdinSink};
+use podlab_machine::kernel::process::{Process, WaitReason};
 use podlab_machine::{ExecConfig, ExecId, MachineEventKind, StreamOptions};
 
 use super::{Session, Workstation};
@@ -46,6 +50,32 @@ impl Workstation {
     pub fn has_unread_line(&self, number: u8) -> bool {
         let shell = self.terminal(number).and_then(|terminal| terminal.shell);
         shell.is_some_and(|shell| self.machine.sandboxes().any(|it| it.has_unread_line(shell)))
+    }
+
+    /// The processes that have the terminal as their standard input, its shell included.
+    pub fn processes_at(&self, number: u8) -> impl Iterator<Item = &Process> {
+        self.device_of(number).into_iter().flat_map(|(sandbox, device)| {
+            sandbox.processes.values().filter(move |process| {
+                let input = process.descriptors.get(&0).and_then(|open| sandbox.open.get(open));
+                input
+                    .is_some_and(|file| matches!(file.kind, OpenKind::Terminal(id) if id == device))
+            })
+        })
+    }
+
+    /// Whether a process is blocked in reading from the terminal.
+    #[must_use]
+    pub fn awaits_keys(&self, number: u8) -> bool {
+        let Some((_, device)) = self.device_of(number) else { return false };
+        self.processes_at(number).any(|process| process.waiting == WaitReason::Pipe(device))
+    }
+
+    fn device_of(&self, number: u8) -> Option<(&Sandbox, PipeId)> {
+        let shell = self.terminal(number)?.shell?;
+        self.machine.sandboxes().find_map(|sandbox| match sandbox.execs.get(&shell)?.io {
+            SessionIo::Streaming(Some(StdinSink::Terminal(device))) => Some((sandbox, device)),
+            _ => None,
+        })
     }
 
     fn terminal_mut(&mut self, number: u8) -> &mut Terminal {

@@ -25,7 +25,11 @@ pub fn commands() -> Vec<Command> {
 
 fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, (i32, String)> {
     let word = Word::from_name(context.name()).expect("the registry has found it by this name");
-    let arguments = &context.argv[1..];
+    let arguments = match &context.argv[1..] {
+        // The shell puts the name of an implied program before the whole command.
+        [typed, rest @ ..] if word == Word::Wait && typed == "wait" => rest,
+        all => all,
+    };
 
     match (word, arguments) {
         (_, [only]) if only == "--help" || only == "-h" => message(0, word.help()),

@@ -43,7 +43,7 @@ impl Lint<'_> {
                 self.fault(&format!("{at}/fault"), fault);
             }
             if timeline::is_script(entry) {
-                self.entries(&at, &entry.run, timeline::read_line);
+                self.timeline_script(&at, &entry.run);
                 continue;
             }
 
@@ -62,6 +62,16 @@ impl Lint<'_> {
             for script in expression.scripts() {
                 self.goal_script(pointer, script);
             }
+        }
+    }
+
+    fn timeline_script(&mut self, at: &str, lines: &[String]) {
+        self.entries(at, lines, timeline::read_line);
+
+        if let Some(Ok(Command::Wait(_))) = lines.last().map(|line| Command::parse(line)) {
+            let pointer = format!("{at}/run/{}", lines.len() - 1);
+            let hint = "give what comes later its own `at:`".to_owned();
+            self.error(&pointer, "this `wait` delays nothing", hint);
         }
     }
 

@@ -4,6 +4,8 @@
 
 mod script;
 mod shell;
+#[cfg(test)]
+mod tests;
 
 use std::sync::Arc;
 

@@ -44,7 +44,7 @@ pub(super) fn finish(ui: &mut Ui, edited: EditResult) {
             session.run_for(SimDuration::from_micros(1));
         }
         (EditTarget::File(name), Some(text)) => {
-            session.write_file(&name, &text);
+            session.save_on_workstation(&name, &text);
             let text = format!("{} {name}", ui.locale.text("said-written"));
             ui.notifier.show(text, Meaning::Good);
         }

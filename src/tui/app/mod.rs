@@ -206,6 +206,7 @@ impl App {
     /// Has to be called after every change: updates caches, progress and notifications, opens an
     /// editor that kubectl waits for, and starts the next queued command.
     pub fn settle(&mut self) {
+        crate::plain::answer_words(self);
         self.ui.settle();
     }
 
@@ -351,10 +352,10 @@ impl App {
         editing::close(&mut self.ui, text);
     }
 
-    /// Whether a kubectl command runs and does not wait for the user.
+    /// Whether a command runs and does not wait for the user.
     #[must_use]
     pub fn is_command_running(&self) -> bool {
-        self.ui.is_command_running()
+        self.ui.is_command_running() || self.ui.active.as_ref().is_some_and(crate::plain::is_busy)
     }
 
     // Lessons and language.

@@ -1,18 +1,20 @@
-//! The commands of the plain mode. Every other line goes to the kubectl prompt.
+//! The commands of the plain mode. Every other line goes to the shell of the workstation.
 
 use podlab_engine::SimDuration;
 use podlab_model::{Kind, ObjectKey};
-use podlab_scenario::LessonAction;
+use podlab_scenario::words::Word;
+use podlab_scenario::{Command, LessonAction};
 use podlab_session::Session;
 
 use super::PlainMode;
 use super::block::{Block, from_markdown};
-use crate::action::{Action, View};
+use super::shell::{self, Shell};
+use super::words::is_forbidden;
+use crate::action::View;
 use crate::app::App;
 use crate::capture::picture;
 use crate::capture::screenshot::{Keys, run_keys};
 use crate::class::{ClassCommand, ClassLink};
-use crate::guidance::assessment;
 use crate::screen::ui_command::{TimeCommand, UiCommand};
 use crate::screen::why::WhyScreen;
 use crate::screen::{ScreenName, fault};
@@ -28,10 +30,16 @@ const UNWRAPPED: usize = 10_000;
 impl PlainMode {
     /// Executes a line; returns its answer and whatever else is new.
     pub fn enter(&mut self, app: &mut App, line: &str) -> Vec<Block> {
+        // In a here-document, blanks count.
+        let typed = line;
         let line = line.trim();
         let (word, rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
         let terminal =
             app.ui.active.as_ref().and_then(|active| active.console.at_terminal(&active.session));
+
+        let is_continued = app.ui.active.as_ref().is_some_and(shell::takes_line);
+        // With an operator, podlab's words are programs like any other.
+        let is_compound = word != "keys" && line.contains(['|', ';', '&', '<', '>', '$', '`']);
 
         let was_on_screen = std::mem::replace(&mut self.is_on_screen, word == "keys");
         let stays_on_screen = was_on_screen && self.is_on_screen;
@@ -46,6 +54,18 @@ impl PlainMode {
             _ if let Some(invocation) = terminal => {
                 let keys = if line == "stop" { "\x03".to_owned() } else { format!("{line}\r") };
                 app.ui.execute(UiCommand::TypeAtTerminal(invocation, keys.into_bytes()));
+            }
+            ("stop", "") if let Some(active) = &mut app.ui.active => {
+                self.shell.interrupt(active);
+                if active.console.running(&active.session).is_some() {
+                    app.ui.execute(UiCommand::Interrupt);
+                }
+            }
+            ("eof", "") if is_continued && let Some(active) = &mut app.ui.active => {
+                Shell::end_input(active)
+            }
+            _ if is_continued || is_compound && app.ui.active.is_some() => {
+                blocks.extend(self.run_in_shell(app, typed).map(Block::Text))
             }
             ("", _) => {}
             ("help" | "?", "") => blocks = from_markdown(&app.ui.locale.text("plain-help")),
@@ -83,85 +103,78 @@ impl PlainMode {
             },
             ("restart", "") => app.ui.execute(UiCommand::Restart),
             ("finish", "") => app.ui.execute(UiCommand::Lesson(LessonAction::HandIn)),
-            _ if is_forbidden(session(app), word) => {
+            _ if Word::from_name(word).is_some_and(|word| is_forbidden(app, word)) => {
                 blocks.push(Block::Text(app.ui.locale.text("exam-not-now")))
             }
             ("story", "") => self.printed_parts.clear(),
             ("keys", keys) => blocks.push(press_keys(app, keys)),
-            ("why", object) => blocks = why(app, object),
-            ("fault", words) => blocks = inject_fault(app, words),
-            (word, rest) => blocks.extend(session_command(app, word, rest).map(Block::Text)),
+            ("why", object) => blocks = why(app, object).unwrap_or_else(|offers| offers),
+            ("fault", words) if let Some(answer) = inject_fault(app, words) => blocks = answer,
+            (word, rest) => match session_command(app, word, rest) {
+                Handled::Silently => {}
+                Handled::With(message) => blocks.push(Block::Text(message)),
+                Handled::No => blocks.extend(self.run_in_shell(app, typed).map(Block::Text)),
+            },
         }
 
         app.settle();
         blocks.extend(self.poll(app));
         blocks
     }
+
+    /// Returns a message if the line cannot have its effect now.
+    fn run_in_shell(&mut self, app: &mut App, line: &str) -> Option<String> {
+        let active = app.ui.active.as_mut().expect("at home, a line is the name of a lesson");
+        let is_continued = shell::takes_line(active);
+        if self.shell.enter(active, line) {
+            return Some(app.ui.locale.text("plain-queued"));
+        }
+        (!app.is_running() && !is_continued).then(|| clock(app))
+    }
 }
 
-fn is_forbidden(session: &Session, word: &str) -> bool {
-    let actions = [
-        ("why", Action::Why),
-        ("fault", Action::Fault),
-        ("pause", Action::TogglePause),
-        ("rewind", Action::Rewind),
-    ];
-    actions.iter().any(|(name, action)| *name == word && assessment::forbids(session, action))
+/// What became of a line that may be a word of the plain mode.
+enum Handled {
+    Silently,
+    With(String),
+    No,
 }
 
 fn session(app: &mut App) -> &mut Session {
     app.session_mut().expect("at home, a line is the name of a lesson")
 }
 
-/// Returns a message, unless the story or kubectl answers.
-fn session_command(app: &mut App, word: &str, rest: &str) -> Option<String> {
+fn session_command(app: &mut App, word: &str, rest: &str) -> Handled {
     let lesson = session(app).lesson();
     let options = lesson.shown_question().map_or(0, |question| question.options.len());
 
     match (word, rest) {
-        ("next", "") if options > 0 => return Some(app.ui.locale.text("plain-answer-first")),
+        ("next", "") if options > 0 => {
+            return Handled::With(app.ui.locale.text("plain-answer-first"));
+        }
         ("next", "") if let Some(next) = lesson.next_action() => {
             app.ui.execute(UiCommand::Lesson(next))
         }
         ("next", "") if lesson.is_sandbox() || lesson.is_finished() => {}
-        ("next", "") => return Some(app.ui.locale.text("plain-goal-first")),
+        ("next", "") => return Handled::With(app.ui.locale.text("plain-goal-first")),
         ("hint", "") if lesson.hints_left() == 0 || lesson.is_behind() => {
-            return Some(app.ui.locale.text("lesson-no-hints"));
+            return Handled::With(app.ui.locale.text("lesson-no-hints"));
         }
         ("hint", "") => app.ui.execute(UiCommand::Lesson(LessonAction::Hint)),
         (number, "") | ("answer", number) if let Ok(number) = number.parse::<usize>() => {
             if !(1..=options).contains(&number) {
-                return Some(app.ui.locale.text("plain-no-option"));
+                return Handled::With(app.ui.locale.text("plain-no-option"));
             }
             let answer = lesson.answer_action(number - 1);
             app.ui.execute(UiCommand::Lesson(answer));
         }
-        ("stop", "") if app.is_command_running() => app.ui.execute(UiCommand::Interrupt),
-        ("stop", "") => {}
-        _ if change_time(app, word, rest) => return Some(clock(app)),
-        _ => return run_at_prompt(app, &format!("{word} {rest}")),
+        _ if change_time(app, word, rest) => return Handled::With(clock(app)),
+        _ => return Handled::No,
     }
-    None
+    Handled::Silently
 }
 
-/// Returns a message if the command cannot have its effect now.
-fn run_at_prompt(app: &mut App, line: &str) -> Option<String> {
-    // A command that never ends, such as `get pods -w`, gives way to the next one.
-    let is_queued =
-        app.ui.active.as_ref().is_some_and(|active| active.console.is_busy(&active.session));
-    if app.is_command_running() && !is_queued {
-        app.ui.execute(UiCommand::Interrupt);
-    }
-
-    super::prompt::enter(&mut app.ui, line.trim());
-
-    if is_queued {
-        return Some(app.ui.locale.text("plain-queued"));
-    }
-    (!app.is_running()).then(|| clock(app))
-}
-
-/// Returns whether the line is a command about time. `wait` without a duration is kubectl's.
+/// Returns whether the line is a command about time. `wait` without a duration is not.
 fn change_time(app: &mut App, word: &str, rest: &str) -> bool {
     let session = session(app);
     match (word, SimDuration::parse(rest)) {
@@ -202,8 +215,8 @@ fn press_keys(app: &mut App, keys: &str) -> Block {
     }
 }
 
-/// Explains `KIND/NAME [-n NAMESPACE]`. If there is no such object, the Pods are offered.
-fn why(app: &App, object: &str) -> Vec<Block> {
+/// Explains `KIND/NAME [-n NAMESPACE]`. If there is no such object, the error offers the Pods.
+pub(super) fn why(app: &App, object: &str) -> Result<Vec<Block>, Vec<Block>> {
     let context = app.ui.context(ScreenName::Lesson);
     let cluster = context.cluster().expect("a session is open");
 
@@ -214,18 +227,18 @@ fn why(app: &App, object: &str) -> Vec<Block> {
     if let Some(key) = key.filter(|key| cluster.object(key).is_some()) {
         let lines =
             WhyScreen::new(key).lines(&context, UNWRAPPED).into_iter().map(|line| line.to_string());
-        return lines.filter(|line| !line.trim().is_empty()).map(Block::Text).collect();
+        return Ok(lines.filter(|line| !line.trim().is_empty()).map(Block::Text).collect());
     }
 
     let pods =
         context.objects(Kind::Pod).iter().filter(|pod| pod.namespace() == cluster.namespace());
     let offers = pods.map(|pod| Block::command(format!("why pod/{}", pod.name())));
-    std::iter::once(Block::Text(context.text("plain-why-which"))).chain(offers).collect()
+    Err(std::iter::once(Block::Text(context.text("plain-why-which"))).chain(offers).collect())
 }
 
 /// Injects the fault of the palette that has exactly this name, or else lists those that contain
-/// the words.
-fn inject_fault(app: &mut App, words: &str) -> Vec<Block> {
+/// the words. `None` for a fault as scripts write it, which is left to the program `fault`.
+fn inject_fault(app: &mut App, words: &str) -> Option<Vec<Block>> {
     let context = app.ui.context(ScreenName::Lesson);
     let mut names = Vec::new();
     for option in fault::FaultPalette::filtered(words).options(&context) {
@@ -233,7 +246,7 @@ fn inject_fault(app: &mut App, words: &str) -> Vec<Block> {
         let name = format!("{caption} {}", option.target).trim().to_owned();
         if name.eq_ignore_ascii_case(words) {
             app.ui.execute(UiCommand::InjectFault(option.fault));
-            return Vec::new();
+            return Some(Vec::new());
         }
 
         // Without a search, each kind of fault is offered once, without its targets.
@@ -244,5 +257,9 @@ fn inject_fault(app: &mut App, words: &str) -> Vec<Block> {
         }
     }
 
-    if names.is_empty() { vec![Block::Text(context.text("plain-no-fault"))] } else { names }
+    if !names.is_empty() {
+        return Some(names);
+    }
+    let is_scripted = Command::parse(&format!("fault {words}")).is_ok();
+    (!is_scripted).then(|| vec![Block::Text(context.text("plain-no-fault"))])
 }

@@ -6,10 +6,12 @@
 
 mod block;
 mod commands;
-mod prompt;
+mod editor;
+mod shell;
 mod story;
 #[cfg(test)]
 mod tests;
+mod words;
 
 use crate::app::App;
 use crate::wording::exceeded_limit;
@@ -20,7 +22,9 @@ use crate::state::console::ConsoleOutput;
 use crate::widget::terminal_buffer::TerminalBuffer;
 pub use block::Block;
 use podlab_engine::SortedSet;
+pub(crate) use shell::is_busy;
 use story::Part;
+pub(crate) use words::answer_words;
 
 /// Remembers what has been printed.
 #[derive(Default)]
@@ -29,6 +33,7 @@ pub struct PlainMode {
     place: Option<Place>,
     printed_parts: SortedSet<Part>,
     printed_output: Option<PrintedOutput>,
+    shell: shell::Shell,
     /// Whether the last command was `keys`: then the screen that it opened gets the next keys.
     is_on_screen: bool,
     printed_class_status: Vec<String>,
@@ -36,7 +41,7 @@ pub struct PlainMode {
     printed_limits: usize,
 }
 
-/// How far the console has been printed.
+/// How far the commands of an attempt from before the workstation have been printed.
 #[derive(Clone, Copy)]
 struct PrintedOutput {
     /// The number of the last entry that has begun.
@@ -74,6 +79,7 @@ impl PlainMode {
             message.map(|message| Block::Text(message.text)).into_iter().collect();
         blocks.extend(self.new_class_status(app));
 
+        let from_shell = self.shell.poll(app);
         let context = app.ui.context(ScreenName::Lesson);
         let Some(active) = &app.ui.active else {
             if is_new && app.ui.class.is_none() {
@@ -91,6 +97,7 @@ impl PlainMode {
         self.printed_parts = parts.into_iter().collect();
 
         blocks.extend(self.new_output(active));
+        blocks.extend(from_shell);
         blocks.extend(story);
 
         let limits = active.session.cluster().exceeded_limits();

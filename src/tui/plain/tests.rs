@@ -81,6 +81,46 @@ fn shells_editors_faults_and_screens_are_within_reach() {
 }
 
 #[test]
+fn shell_lines_are_printed_without_prompts_or_echo() {
+    let mut learner = Learner::new();
+    learner.types(&["sandbox"]);
+    insta::assert_snapshot!(learner.types(&[
+        "cat > a.txt <<EOF",
+        "  one",
+        "quit",
+        "EOF",
+        "for n in 1 2; do",
+        "cat a.txt; done | wc -l",
+        "sort",
+        "b",
+        "a",
+        "eof",
+        "why node/none 2>&1 | head -1",
+        "pause; echo still",
+        "resume; echo running",
+        "fault SlowDisk master-1 5",
+    ]));
+}
+
+#[test]
+fn words_follow_the_rules_of_an_exam_and_are_replayed() {
+    let mut learner = Learner::new();
+    learner.types(&["exam-ckad-1"]);
+    let transcript = learner.types(&["true; fault Heal", "true; why pod/a", "true; rewind 1s"]);
+    assert!(transcript.contains("fault: not during an exam"), "{transcript}");
+    assert_eq!(transcript.matches("Not while the clock runs").count(), 2, "{transcript}");
+
+    learner.types(&["true; finish"]);
+    let session = learner.app.session().unwrap();
+    let attempt = podlab_session::attempt::Attempt::parse("a", &session.attempt_text()).unwrap();
+    let mut replay = attempt.replay().unwrap();
+    while replay.advance() {}
+    assert_eq!(replay.diverged_after(), None);
+    assert!(session.lesson().ended_at().is_some());
+    assert_eq!(replay.session().lesson().ended_at(), session.lesson().ended_at());
+}
+
+#[test]
 fn markup_and_control_characters_of_a_scenario_stay_text() {
     let blocks = block::from_markdown(
         "<b>bold</b> \u{1b}]0;title\u{7} [link](javascript:x)\n\n1. one\n2. two",

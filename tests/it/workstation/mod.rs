@@ -1,6 +1,7 @@
 //! Scripts on the workstation, and what they print.
 
 mod basics;
+mod sh_in_lesson;
 mod ssh;
 
 use podlab::cluster::workstation::ScriptInput;

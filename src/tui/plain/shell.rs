@@ -1,0 +1,237 @@
+//! Lines for the workstation's shell, and its output as blocks.
+//!
+//! A screen reader gets neither prompts nor the echo of what was typed, and every line once.
+
+use std::collections::VecDeque;
+
+use podlab_engine::SortedSet;
+use podlab_terminal::{Command, ShellState, Terminal};
+
+use super::block::Block;
+use super::editor::GuestEditor;
+use crate::app::App;
+use crate::state::active_session::ActiveSession;
+use crate::state::command_line;
+
+const SIZE: (u16, u16) = (80, 24);
+const CTRL_C: &[u8] = b"\x03";
+const CTRL_D: &[u8] = b"\x04";
+
+#[derive(Default)]
+pub(super) struct Shell {
+    /// Lines that wait for the running command to end.
+    queue: VecDeque<String>,
+    /// The number of the terminal that was printed last.
+    tab: u8,
+    /// The first line that is not printed completely, and how many of its bytes are.
+    line: u64,
+    bytes: usize,
+    /// The number of the first command that has not been announced.
+    next_command: u64,
+    /// The lines at which something was typed.
+    echoes: SortedSet<u64>,
+    /// What the prompt of the shell looked like last.
+    prompt: String,
+    /// The last screen of a full-screen program.
+    screen: String,
+    /// How many bytes the terminal had got at the last poll.
+    written: u64,
+    editor: Option<GuestEditor>,
+}
+
+/// Whether the next line belongs to something that has begun: a command of several lines, or a
+/// program that reads.
+pub(super) fn takes_line(active: &ActiveSession) -> bool {
+    let Some(terminal) = active.terminal() else { return false };
+    let Some(command) = terminal.running() else {
+        return terminal.shell_state() == ShellState::Continuation;
+    };
+
+    // A program on a node or in a container cannot be seen to read.
+    let is_remote = command.has_got_keys && !command_line::is_endless(&command.line);
+    is_reading(active) || is_remote
+}
+
+/// Whether a command runs and does not wait for the user.
+pub(crate) fn is_busy(active: &ActiveSession) -> bool {
+    active.terminal().is_some_and(|terminal| !terminal.is_at_prompt()) && !is_reading(active)
+}
+
+/// Whether the running command waits for the user.
+fn is_reading(active: &ActiveSession) -> bool {
+    let Some(terminal) = active.terminal().filter(|it| it.running().is_some()) else {
+        return false;
+    };
+    let workstation = active.session.cluster().workstation();
+    terminal.is_full_screen()
+        || terminal.is_at_prompt_of_program()
+        || workstation.awaits_keys(active.tab())
+}
+
+impl Shell {
+    /// Types a line, or queues it; returns whether it has to wait for a command that may take long.
+    pub(super) fn enter(&mut self, active: &mut ActiveSession, line: &str) -> bool {
+        active.session.look_at_present();
+        if self.queue.is_empty() && takes_line(active) {
+            self.type_line(active, line);
+            return false;
+        }
+
+        // A command that never ends, such as `get pods -w`, gives way to the next one.
+        let running = active.terminal().and_then(Terminal::running);
+        let is_endless = running.is_some_and(|command| command_line::is_endless(&command.line));
+        let has_to_wait = running.is_some() && !is_endless;
+        if is_endless {
+            active.session.type_keys(active.tab(), CTRL_C.to_vec());
+        }
+
+        self.queue.push_back(line.to_owned());
+        self.type_queued(active);
+        has_to_wait
+    }
+
+    /// `stop`: ends the running command, or drops the lines of one that is not complete.
+    pub(super) fn interrupt(&mut self, active: &mut ActiveSession) {
+        self.queue.clear();
+        let Some(terminal) = active.terminal().filter(|it| !it.is_free()) else { return };
+
+        if terminal.is_at_prompt() {
+            self.echoes.insert(terminal.cursor().line);
+        }
+        active.session.type_keys(active.tab(), CTRL_C.to_vec());
+    }
+
+    /// `eof`
+    pub(super) fn end_input(active: &mut ActiveSession) {
+        active.session.type_keys(active.tab(), CTRL_D.to_vec());
+    }
+
+    /// One line at a time: the shell has to read it before its state tells anything.
+    fn type_queued(&mut self, active: &mut ActiveSession) {
+        if active.terminal().is_none() {
+            active.session.resize_terminal(active.tab(), SIZE.0, SIZE.1);
+        }
+
+        let is_ready = active.terminal().is_some_and(Terminal::is_at_prompt) || is_reading(active);
+        if let Some(line) = self.queue.pop_front_if(|_| is_ready) {
+            self.type_line(active, &line);
+        }
+    }
+
+    fn type_line(&mut self, active: &mut ActiveSession, line: &str) {
+        let terminal = active.terminal().expect("it takes a line");
+        if !terminal.is_full_screen() {
+            let first = terminal.cursor().line;
+            self.echoes.extend((first..).take(line.split('\n').count()));
+        }
+
+        // A tab is text here, and no key for completion.
+        let text = line.replace(|key: char| key.is_control() && !matches!(key, '\t' | '\n'), "");
+        let is_pasted = text.contains(['\t', '\n']) && terminal.modes().brackets_pastes;
+        let keys = if is_pasted { format!("\x1b[200~{text}\x1b[201~\r") } else { text + "\r" };
+        active.session.type_keys(active.tab(), keys.into_bytes());
+    }
+
+    /// What the terminal has printed since the last call.
+    pub(super) fn poll(&mut self, app: &mut App) -> Vec<Block> {
+        GuestEditor::follow(&mut self.editor, app);
+        let Some(active) = &mut app.ui.active else { return Vec::new() };
+
+        let mut blocks = self.new_output(active);
+        if !self.queue.is_empty() && !active.session.is_in_the_past() {
+            self.type_queued(active);
+            blocks.extend(self.new_output(active));
+        }
+        blocks
+    }
+
+    fn new_output(&mut self, active: &ActiveSession) -> Vec<Block> {
+        // A shell that has exited has said its last words too.
+        let workstation = active.session.cluster().workstation();
+        let Some(terminal) = workstation.terminal(active.tab()).map(|it| it.screen()) else {
+            *self = Self { queue: std::mem::take(&mut self.queue), ..Self::default() };
+            return Vec::new();
+        };
+
+        if active.tab() != self.tab || terminal.written() < self.written {
+            self.skip_to_end(active.tab(), terminal);
+        }
+        self.written = terminal.written();
+
+        let mut blocks = self.complete_lines(terminal);
+        if terminal.is_full_screen() {
+            blocks.extend(self.new_screen(terminal));
+        } else if is_reading(active) {
+            // The question of a program, or the prompt of a node.
+            let (text, _) = terminal.cursor_line();
+            push_output(&mut blocks, text.get(self.bytes..).unwrap_or_default());
+            self.bytes = text.len();
+        } else if terminal.is_free() && self.prompt.is_empty() {
+            self.prompt = terminal.cursor_line().0;
+        }
+        blocks
+    }
+
+    /// After a rewind, or in another terminal, only what comes from now on is new.
+    fn skip_to_end(&mut self, tab: u8, terminal: &Terminal) {
+        self.tab = tab;
+        self.line = terminal.cursor().line;
+        self.bytes = 0;
+        self.next_command = terminal.commands().back().map_or(0, |last| last.number + 1);
+        self.echoes.clear();
+    }
+
+    fn complete_lines(&mut self, terminal: &Terminal) -> Vec<Block> {
+        let end = terminal.cursor().line;
+        let start = self.line.clamp(terminal.line_numbers().start.min(end), end);
+        let new = terminal.commands().iter().filter(|it| it.number >= self.next_command);
+        let mut commands: VecDeque<&Command> = new.collect();
+
+        let mut blocks = Vec::new();
+        for (number, line) in (start..).zip(terminal.lines(start..end)) {
+            while let Some(command) = commands.pop_front_if(|it| it.output_start <= number) {
+                blocks.push(self.announce(command));
+            }
+
+            let printed = std::mem::take(&mut self.bytes);
+            let is_command = commands
+                .front()
+                .is_some_and(|next| number + next.line.lines().count() as u64 >= next.output_start);
+            if !self.echoes.remove(&number) && !is_command {
+                // A job in the background writes behind the prompt.
+                let text = line.text().get(printed..).unwrap_or_default();
+                let text = text.strip_prefix(&self.prompt).unwrap_or(text);
+                push_output(&mut blocks, &format!("{text}\n"));
+            }
+        }
+
+        blocks.extend(commands.into_iter().map(|command| self.announce(command)));
+        self.line = end;
+        blocks
+    }
+
+    fn announce(&mut self, command: &Command) -> Block {
+        self.next_command = command.number + 1;
+        self.prompt.clear();
+        self.screen.clear();
+        Block::Echo(command.line.to_string())
+    }
+
+    fn new_screen(&mut self, terminal: &Terminal) -> Option<Block> {
+        let rows = terminal.screen();
+        let rows = rows.iter().map(|row| row.text().trim_end());
+        let screen = rows.filter(|row| !matches!(*row, "" | "~")).collect::<Vec<_>>().join("\n");
+
+        let is_new = screen != self.screen && self.editor.is_none();
+        self.screen.clone_from(&screen);
+        is_new.then_some(Block::Code(screen))
+    }
+}
+
+fn push_output(blocks: &mut Vec<Block>, text: &str) {
+    match blocks.last_mut() {
+        _ if text.is_empty() => {}
+        Some(Block::Output(before)) => before.push_str(text),
+        _ => blocks.push(Block::Output(text.to_owned())),
+    }
+}

@@ -1,0 +1,122 @@
+//! The app's replies to those of podlab's words that the lesson cannot answer: they need texts in
+//! the learner's language, or they control time or the app.
+//!
+//! A reply is an input like a key, so a replay needs no app.
+
+use podlab_engine::SimDuration;
+use podlab_scenario::words::{USAGE_ERROR, Word, parse_duration};
+use podlab_session::workstation::WordCall;
+
+use super::block::Block;
+use super::{commands, story};
+use crate::action::Action;
+use crate::app::App;
+use crate::class::{ClassCommand, ClassLink};
+use crate::guidance::assessment;
+use crate::screen::ScreenName;
+use crate::screen::ui_command::{TimeCommand, UiCommand};
+use crate::widget::shared_screen;
+
+/// How many calls are answered at once. While time is paused, each reply may lead to the next call.
+const CALLS_MAX: usize = 100;
+
+/// Answers the calls that wait for the app. To be called after every change.
+pub(crate) fn answer_words(app: &mut App) {
+    for _ in 0..CALLS_MAX {
+        let Some(call) = next_call(app) else { return };
+        let (code, text) = match output(app, &call) {
+            Ok(blocks) => (0, blocks.iter().map(Block::to_string).collect()),
+            Err((code, message)) => (code, format!("{}\n", message.trim_end())),
+        };
+
+        app.session_mut().expect("it has the call").reply_to_word(call.reply(code, text));
+        if code == 0 {
+            carry_out(app, &call);
+        }
+
+        // The prompt has to come back although time stands still.
+        if let Some(active) = app.ui.active.as_mut().filter(|it| it.session.pace().is_paused()) {
+            active.session.run_until_answered(active.tab());
+        }
+    }
+}
+
+fn next_call(app: &App) -> Option<WordCall> {
+    // Whoever only looks, at the past or at somebody else's session, must not change it.
+    let is_watching = app.is_viewing() && !app.is_running();
+    let session = app.session().filter(|session| !is_watching && !session.is_in_the_past())?;
+    session.word_for_face().cloned()
+}
+
+/// Whether an exam or a night on call does not allow a word now.
+pub(super) fn is_forbidden(app: &App, word: Word) -> bool {
+    let action = match word {
+        Word::Why => Action::Why,
+        Word::Fault => Action::Fault,
+        Word::Pause => Action::TogglePause,
+        Word::Rewind => Action::Rewind,
+        _ => return false,
+    };
+    app.session().is_some_and(|session| assessment::forbids(session, &action))
+}
+
+/// What a word prints, or its exit code and why it is refused.
+fn output(app: &App, call: &WordCall) -> Result<Vec<Block>, (i32, String)> {
+    if is_forbidden(app, call.word) {
+        return Err((1, app.ui.locale.text("exam-not-now")));
+    }
+
+    let name = call.word.name();
+    let seat = app.ui.class.as_ref().and_then(ClassLink::seat);
+    match call.word {
+        Word::Why => commands::why(app, &call.arguments.join(" "))
+            .map_err(|offers| (1, offers.iter().map(Block::to_string).collect())),
+        Word::Story => {
+            let context = app.ui.context(ScreenName::Lesson);
+            let lesson = app.session().expect("it has the call").lesson();
+            let parts = story::parts(lesson).into_iter();
+            Ok(parts.flat_map(|part| story::blocks(part, lesson, &context)).collect())
+        }
+        Word::Rewind => match parse_duration(&call.arguments[0]) {
+            Ok(_) => Ok(Vec::new()),
+            Err(error) => Err((USAGE_ERROR, format!("rewind: {error}"))),
+        },
+        Word::Look if let Some(seat) = seat => Ok(seat
+            .shared_screen()
+            .map(shared_screen::plain_text)
+            .map(Block::Code)
+            .into_iter()
+            .collect()),
+        Word::Hand | Word::Claim | Word::Look if seat.is_none() => {
+            Err((1, format!("podlab: `{name}` is for a seat in a class")))
+        }
+        Word::Keys => {
+            Err((1, "podlab: `keys` has to be a line of its own in the plain mode".into()))
+        }
+        _ => Ok(Vec::new()),
+    }
+}
+
+fn carry_out(app: &mut App, call: &WordCall) {
+    let session = app.session_mut().expect("it has the call");
+    let command = match call.word {
+        Word::Pause => return session.pace_mut().pause(),
+        Word::Resume => return session.pace_mut().resume(),
+        Word::Rewind => {
+            let span = SimDuration::parse(&call.arguments[0]).expect("it was checked");
+            // Back to before the command was entered at least, or it would run again.
+            let entered = session.learner_actions().filter(|at| *at < call.at).last();
+            let at = session.present().saturating_sub(span);
+            session.look_at(entered.map_or(at, |entered| entered.min(at)));
+            UiCommand::Time(TimeCommand::Rewind)
+        }
+        Word::Restart => UiCommand::Restart,
+        Word::Home => UiCommand::Leave,
+        Word::Quit => UiCommand::Quit,
+        Word::Language => UiCommand::NextLanguage,
+        Word::Hand => UiCommand::Class(ClassCommand::ToggleHand),
+        Word::Claim => UiCommand::Class(ClassCommand::Claim),
+        _ => return,
+    };
+    app.ui.execute(command);
+}
