@@ -12,6 +12,7 @@ use super::flags::{FlagSet, FlagSpec, Flags};
 use super::session::Session;
 use super::words;
 
+pub(crate) mod config_table;
 mod create_table;
 pub(crate) mod global;
 mod help;
@@ -73,12 +74,11 @@ use command;
 
 /// All runnable commands, in the order of `kubectl --help`.
 pub(crate) fn all_commands() -> impl Iterator<Item = &'static CommandSpec> {
-    create_table::COMMANDS.iter().chain(table::COMMANDS)
+    create_table::COMMANDS.iter().chain(table::COMMANDS).chain(config_table::COMMANDS)
 }
 
 /// Commands of kubectl that podlab does not have.
-const NOT_MODELLED: &[&str] =
-    &["alpha", "certificate", "completion", "kuberc", "options", "plugin", "proxy"];
+const NOT_MODELLED: &[&str] = &["alpha", "completion", "kuberc", "options", "plugin", "proxy"];
 
 /// Flags with which no command changes anything.
 const HARMLESS_FLAGS: &[&str] = &["-h", "--help", "--dry-run=client", "--dry-run=server"];

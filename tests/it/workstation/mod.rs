@@ -1,6 +1,9 @@
 //! Scripts on the workstation, and what they print.
 
 mod basics;
+mod certificates;
+mod helm;
+mod kubeconfig;
 mod sh_in_lesson;
 mod ssh;
 
