@@ -104,6 +104,7 @@ shell-greeting = podlab: kubectl now talks to the simulated cluster. Type `exit`
 said-written = Saved:
 said-leave = Press q to go back to the list of lessons
 said-pods-only = Select a Pod first
+said-no-tab = All nine terminals are open, and none is free. Close one with exit
 said-no-view = There is no view called "{ $word }". Did you mean { $close }?
 confirm-title = Are you sure?
 confirm-quit = Quit podlab? Your solved lessons are saved.
@@ -150,6 +151,7 @@ lesson-do-goal = Type a command, or press h for a hint
 lesson-do-play = Type a kubectl command
 lesson-do-type = Need a hint? Press esc, then h
 lesson-do-save = Edit the text, then save with ctrl-s
+lesson-do-scroll = shift-up and shift-down scroll this
 lesson-do-hold = Checking: { $seconds } of { $hold } s
 lesson-do-hold-long = Checking: { $seconds } of { $hold } s (+ speeds up)
 lesson-do-lease = Waiting for the old lease: up to { $seconds } s
@@ -159,7 +161,7 @@ lesson-do-esc-answer = Press esc to answer the question
 lesson-do-esc-read = Press esc to read the rest
 lesson-do-rewind = Look back with [, then rewind with r
 lesson-do-home = Press enter for the list of lessons
-lesson-goal-first = Reach the goal to continue. Press ; for kubectl or h for a hint
+lesson-goal-first = Reach the goal to continue. Press ; for the shell or h for a hint
 lesson-no-hints = No more hints for this step
 lesson-solved = Solved in { $time } with { $hints ->
     [one] { $hints } hint
@@ -281,20 +283,14 @@ help-concepts =
     - **Time.** The cluster is simulated, so you control its clock. `space` pauses, `.` steps to the next event, `[` looks back without changing anything, `r` rewinds to the moment you are looking at, and `f` forks the cluster so that you can compare two outcomes.
     - **It behaves like Kubernetes.** Objects, messages and timings follow the real thing, and the prompt takes the kubectl commands you would use at work.
     - **Why.** Every change records its cause. Press `w` on an object to follow that chain. For a pending Pod, it also says what would get it scheduled.
-prompt-empty = Type a kubectl command, such as get pods. Press tab to complete, up for earlier commands and down for those of the lesson. Use ls, cat FILE and vi FILE for your files.
+prompt-empty = This is bash, with kubectl (or k), helm, jq, nano and vim. Try kubectl get pods. Press tab to complete, up for earlier commands and down for those of the lesson. ls shows your files.
 prompt-running = running; ctrl-c interrupts
+prompt-endless = running until ctrl-c; your next command gets another tab
 prompt-grace = waiting up to { $seconds } s for the Pod to stop; ctrl-c stops waiting
-prompt-queued = (queued)
+prompt-queued = (next command queued)
 prompt-more = pgup, pgdn: more output
 prompt-hidden = (empty columns hidden: { $columns })
 prompt-undone = (undone by a rewind)
-prompt-docker =
-    There is no docker here. The closest kubectl commands are:
-      docker ps      kubectl get pods
-      docker run     kubectl run NAME --image=IMAGE
-      docker logs    kubectl logs NAME
-      docker exec    kubectl exec -it NAME -- sh
-      docker rm -f   kubectl delete pod NAME
 compare-title = Two branches
 compare-count = { $count ->
     [one] { $count } difference
@@ -427,7 +423,7 @@ key-page-up = page up
 key-page-down = page down
 key-top = first
 key-bottom = last
-key-prompt = kubectl
+key-prompt = shell
 key-own-shell = your shell
 key-serve = the real kubectl
 key-command = go to
@@ -454,6 +450,12 @@ key-history = history
 key-clear = clear
 key-close = close
 key-exit = leave this shell
+key-leave-shell = leave
+key-new-tab = new tab
+key-next-tab = next tab
+key-whole-screen = whole screen
+key-part-of-screen = show lesson
+key-scroll-task = scroll task
 key-save = save
 key-give-up = cancel
 key-story = lesson
@@ -791,7 +793,7 @@ fate-no-effect = no effect
 fate-not-told = ; not forwarded to its children: { $children }
 
 plain-home = Type the name of a lesson to start it. `help` lists the commands.
-plain-lesson = Type kubectl commands, or `help`. When the lesson mentions a key such as w, type `keys w`.
+plain-lesson = Type shell and kubectl commands, or `help`. When the lesson mentions a key such as w, type `keys w`.
 plain-listed = { $title } ({ $minutes } min)
 plain-listed-solved = { $title } (solved)
 plain-right = Right: { $answer }
@@ -803,13 +805,13 @@ plain-missed = This goal can no longer be reached: { $title }. `rewind 1m` goes 
 plain-answer-first = Answer the question first: type the number of an option.
 plain-goal-first = This step ends when its goal is reached. `hint` gives a hint.
 plain-no-option = There is no such option right now.
-plain-queued = The previous command is still running, and kubectl commands wait for it. `stop` interrupts it.
+plain-queued = The previous command is still running, and this one waits for it. `stop` interrupts it.
 plain-time = The time is { $time }.
 plain-time-paused = Time is paused at { $time }. Type `resume` to continue.
 plain-why-which = Name an object that exists, as KIND/NAME.
 plain-no-fault = No fault matches. `fault` lists them all.
 plain-help =
-    - `get pods`: any kubectl command; `stop` interrupts it
+    - `get pods | grep web`: any shell or kubectl command; `stop` interrupts it, `eof` ends its input
     - `ls`, `cat FILE`, `vi FILE`: your files
     - `1`, `2`, `3`: answer a question
     - `next`, `hint`, `story`: the next step, a hint, the whole story again
@@ -847,7 +849,7 @@ exam-review = Lessons to repeat
 exam-reached = Solved
 night-pager = Pager
 night-quiet = The pager is quiet. Look around, or press `+` to wait faster.
-night-tools = `;` opens kubectl. `x` repairs what kubectl cannot reach, such as a part of a node.
+night-tools = `;` opens the shell. `x` repairs what kubectl cannot reach, such as a part of a node.
 night-page = Pager! { $title }
 night-page-resolved = An incident is resolved.
 night-never-paged = This page never came.

@@ -30,6 +30,8 @@ impl Cluster {
     pub(crate) fn on_channel_message(&mut self, peer: Peer, message: &Message, cause: CauseId) {
         if let Some(message) = message.get::<ToServer>() {
             self.on_api_message(peer, message.clone(), cause);
+        } else if let Some(request) = message.get::<podlab_guest_words::Request>() {
+            self.on_word(peer, request);
         } else if let Some(message) = message.get::<ToSshServer>() {
             self.on_ssh_message(peer, message.clone(), cause);
         }
@@ -38,6 +40,7 @@ impl Cluster {
     /// The process has closed its channel, or has exited.
     pub(crate) fn on_channel_closed(&mut self, peer: Peer) {
         self.close_api_connection(peer);
+        self.close_word_call(peer);
         self.hang_up_ssh_session(peer);
         self.close_tunnels(peer);
     }

@@ -160,6 +160,7 @@ impl Cluster {
                 }
             }
             Input::Script(script) => self.on_script(script),
+            Input::WordReply(reply) => self.on_word_reply(reply),
             Input::Kubectl { invocation, line, files, stdin } => {
                 self.run_kubectl(
                     invocation,
