@@ -123,12 +123,12 @@ impl Cluster {
             install_profile(files);
         }
 
+        let mut env = ssh::variables(self.control_plane_of(node).is_some());
+        env.push(("TERM".to_owned(), "xterm-256color".to_owned()));
+
         let config = &self.nodes[node].config;
-        let environment = HostEnvironment {
-            address: config.address,
-            dns: config.host_dns.clone(),
-            env: ssh::variables(self.control_plane_of(node).is_some()),
-        };
+        let environment =
+            HostEnvironment { address: config.address, dns: config.host_dns.clone(), env };
         let container = self.nodes[node].machine.start_user_space(self.now, environment);
         self.sshd.user_spaces.insert(node, container);
         container
