@@ -6,8 +6,9 @@
 //!
 //! # How one change travels
 //! ```text
-//! kubectl line │ scenario step │ fault │ key          each an Input, journalled with its instant
+//! key │ script │ scenario step │ fault                each an Input, journalled with its instant
 //!        └────────► session ────► cluster.step()      one signal at a time, each with its cause
+//!   workstation: terminal ─► bash ─► kubectl, a process like any other
 //!   kubectl ─► apiserver: authenticate · authorise · admit · default · validate
 //!                └─► etcd: propose ─► Raft ─► revision n ─► watch cache ─► fan-out
 //!                      ├─► controllers: informer ─► work queue ─► reconcile ─┐
@@ -38,7 +39,8 @@
 //! | [`scheduler`] [`controllers`] [`kubelet`] [`network`] [`storage`] [`monitoring`] | one file per plugin, controller, duty; they never import each other |
 //! | [`kubectl`] | the kubectl verbs, as resumable programs |
 //! | `guests/helm` | helm, which waits as a kubectl verb does |
-//! | [`cluster`] | the composition root: boots the parts, carries signals, breaks things on purpose |
+//! | `guests/kubectl` | the processes of kubectl and helm: their files, streams and channel to the API |
+//! | [`cluster`] | the composition root: boots the parts, carries signals, breaks things on purpose; it has the learner's [workstation](cluster::workstation) too |
 //! | `explain` | why an object is as it is; it only reads a cluster, and is reached through [`session`] |
 //! | [`scenario`] | lessons in YAML: load, lint, grade, test |
 //! | [`session`] | the façade: one learner, one cluster, one journal |
@@ -57,7 +59,7 @@
 //! | a lesson | `scenarios/NAME.yaml`, by the schema of `podlab schema`; `podlab lint` and `podlab test` prove it | [`scenario::catalog::FILES`], the table in `docs/lessons.md` |
 //! | a task of exams, an incident of nights | an entry in `assets/pools/` | |
 //! | an image | an entry in `assets/images/`, as `docs/images.md` says | |
-//! | a tool of containers, like `ls` | a file in `guests/tools/` with a function, or with a [`Guest`](machine::guest::Guest) if it takes time; a filter like `rev` goes into `guests/tools/filters/` | the table in `guests/tools/table.rs`, which also says which images have it |
+//! | a tool of containers, like `ls` | a file in `guests/tools/` with a function, or with a [`Guest`](machine::guest::Guest) if it takes time; a filter like `rev` goes into `guests/tools/filters/` | the table in `guests/tools/table.rs`, which also says which images have it; its options in `assets/tools.txt` |
 //! | a server with code of its own, like nginx | a file in `guests/web/` or `guests/apps/` with a [`Guest`](machine::guest::Guest) | [`BuiltinKind`](machine::image::spec::BuiltinKind), `start_builtin` in `guests/lib.rs` |
 //! | a kubectl verb | a file in `kubectl/cmd/` with its flags as a struct | the table in `kubectl/commands/table.rs`; an example and its flags in `assets/kubectl-help.txt` |
 //! | a controller | a file in [`controllers`] with a [`Controller`](client::Controller) | [`controllers::all`] |
