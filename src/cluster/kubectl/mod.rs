@@ -4,11 +4,15 @@
 //! Reading order: this file, `invocation`, `raw`; `link` carries out the steps that a command asks
 //! for.
 
+mod config_file;
 mod connections;
+mod dial;
 mod invocation;
 mod link;
 mod raw;
 mod request_ids;
+mod requests;
+pub(crate) mod tunnels;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -17,8 +21,11 @@ use podlab_engine::SortedMap;
 use podlab_kubectl::kubeconfig::Kubeconfig;
 use podlab_kubectl::{Defaults, Invocation, Workspace};
 
+pub use config_file::ADMIN_KUBECONFIG;
+use config_file::ConfigFile;
 use connections::Connections;
 pub use invocation::RunningInvocation;
+use tunnels::Tunnels;
 
 /// Invocations from this number on belong to a scenario or a fault. They run as the administrator,
 /// whoever the learner is.
@@ -30,8 +37,10 @@ const FAULT_INVOCATIONS: u64 = u64::MAX / 2;
 #[derive(Clone)]
 pub(crate) struct Kubectl {
     config: Arc<Kubeconfig>,
+    file: ConfigFile,
     invocations: SortedMap<u64, RunningInvocation>,
     connections: Connections,
+    tunnels: Tunnels,
     /// Files that commands have written for the learner.
     written_files: Vec<(String, String)>,
 }
@@ -40,8 +49,10 @@ impl Kubectl {
     pub(crate) fn new(config: Kubeconfig) -> Self {
         Self {
             config: Arc::new(config),
+            file: ConfigFile::default(),
             invocations: SortedMap::new(),
             connections: Connections::default(),
+            tunnels: Tunnels::default(),
             written_files: Vec::new(),
         }
     }

@@ -9,6 +9,7 @@ mod ssh;
 
 use self::etcdctl::Etcdctl;
 use self::host_tool::HostTool;
+use self::openssl::Openssl;
 use self::ssh::{Scp, Ssh};
 use podlab_machine::guest::Installed::Nodes;
 use podlab_machine::guest::{Command, CommandError, Context, Guest, boxed, boxed_or_message};
@@ -29,7 +30,7 @@ pub const COMMANDS: &[Command] = &[
     Command::guest("journalctl", Nodes, host_tool),
     Command::guest("kubeadm", Nodes, host_tool),
     Command::guest("kubelet", Nodes, host_tool),
-    Command::immediate("openssl", Nodes, openssl::openssl),
+    Command::guest("openssl", Nodes, |_| Ok(Box::new(Openssl::default()))),
     Command::guest("systemctl", Nodes, host_tool),
     Command::guest("scp", Nodes, |context| boxed_or_message(Scp::new(context))),
     Command::guest("ssh", Nodes, |context| boxed_or_message(Ssh::new(context))),
