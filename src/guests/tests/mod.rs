@@ -8,6 +8,7 @@ mod jq;
 mod judged;
 mod postgres;
 mod readline;
+mod recorded_tools;
 mod redis;
 mod registry;
 mod runtime;
