@@ -194,11 +194,35 @@ fn completion_looks_through_wrappers_and_continuation_lines() {
         ("k $HISTSI\t", "k $HISTSIZE"),
         ("cat $HOME/do\t", "cat $HOME/docs/"),
         ("cd n\t", "cd n"),
+        ("export A=~/not\t", "export A=~/notes"),
     ] {
         let screen = terminal.screen_after(&format!("\x15\x0c{keys}"));
         assert_eq!(screen.lines().next().unwrap(), format!("|$ {line}"));
     }
     assert_eq!(terminal.screen_after("\x15\x0ck \\\rp\t"), "|$ k \\\n|> pods\n@ 1 7\n");
+}
+
+#[test]
+fn the_completion_of_kubectl_gets_its_words() {
+    let script = include_str!("../../../assets/workstation/kubectl-completion.bash");
+    let mut terminal = Terminal::open();
+    terminal.press(&format!("\x1b[200~{script}\x1b[201~\r"));
+    terminal.press(
+        "kubectl() { case $* in *' get po') echo pods;; *' --namespace=ku') echo kube-system;; \
+         *' system:d') echo system:discovery;; *) echo :0; return;; esac; echo :4; }\r",
+    );
+
+    for (keys, line) in [
+        ("ls | k get po\t", "ls | k get pods"),
+        ("get po\t", "get pods"),
+        ("k --namespace=ku\t", "k --namespace=kube-system"),
+        ("k get system:d\t", "k get system:discovery"),
+        ("k apply -f do\ta\t", "k apply -f docs/a.yaml"),
+        ("cat not\t", "cat notes"),
+    ] {
+        let screen = terminal.screen_after(&format!("\x15\x0c{keys}"));
+        assert_eq!(screen.lines().next().unwrap(), format!("|$ {line}"));
+    }
 }
 
 #[test]
@@ -265,9 +289,9 @@ fn what_is_too_large_is_refused() {
 /// Whatever the keys have drawn and erased, the screen is what Ctrl-L would draw.
 #[test]
 fn random_keys_leave_the_screen_right() {
-    let keys: Vec<&str> = "a|bc |日本|é|e\u{301}|0123456789012345|\x16\t|\x16\x01|\x1b[200~x\ry\x1b[201~|\
-        \x01|\x05|\x02|\x02|\x06|\x7f|\x1b[3~|\x0b|\x15|\x17|\x19|\x1by|\x14|\x1f|\x1bb|\x1bf|\x1bd|\
-        \x1bu|\x1b.|\x10|\x0e|\x12c\x07|\x12a\x12\x05"
+    let keys: Vec<&str> = "a|bc |日本|é|e\u{301}|0123456789012345|\x16\t|\x16\x01|\
+        \x1b[200~x\ry\x1b[201~|\x01|\x05|\x02|\x02|\x06|\x7f|\x1b[3~|\x0b|\x15|\x17|\x19|\x1by|\
+        \x14|\x1f|\x1bb|\x1bf|\x1bd|\x1bu|\x1b.|\x10|\x0e|\x12c\x07|\x12a\x12\x05"
         .split('|')
         .collect();
     let mut start = Terminal::open();

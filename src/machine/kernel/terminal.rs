@@ -117,7 +117,7 @@ impl Kernel<'_> {
     }
 
     /// Like setting [`TerminalMode::Lines`], but what was typed ahead stays as it is, without echo,
-    /// until somebody reads it or more is typed. So a shell finds the rest of it at its next prompt.
+    /// until somebody reads it or more is typed. So a shell finds the rest at its next prompt.
     pub fn release_terminal(&mut self, id: PipeId, host: HostPid) {
         if let Some(terminal) = self.sandbox.terminals.get_mut(&id) {
             terminal.holders.retain(|(other, _)| *other != host);

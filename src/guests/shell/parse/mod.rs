@@ -116,7 +116,7 @@ impl<'t> Parser<'t> {
         parser
     }
 
-    /// Takes over the names that an inner parser has found, if its text stands unchanged at `start`.
+    /// Takes over the names that an inner parser has found, if its text stands at `start`.
     fn adopt_names(&mut self, inner: Parser<'_>, start: usize) {
         if let (Some(own), Some(found)) = (&mut self.command_names, inner.command_names)
             && self.text[start..].starts_with(inner.text)

@@ -189,7 +189,7 @@ impl Shell {
         Ok(())
     }
 
-    /// At the end of a session: appends its commands to `HISTFILE`, and cuts that to `HISTFILESIZE`.
+    /// At the end of a session: appends its commands to `HISTFILE`, cut to `HISTFILESIZE`.
     pub(super) fn save_history(
         &mut self,
         host: HostPid,

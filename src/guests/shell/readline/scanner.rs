@@ -1,5 +1,5 @@
 //! Follows the quotes, brackets and here-documents of a command that is not complete yet, which the
-//! parser cannot do. It serves the history and completion; what a command means is up to the parser.
+//! parser cannot do. It serves history and completion; the parser says what a command means.
 
 use std::collections::VecDeque;
 

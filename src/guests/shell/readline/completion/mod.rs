@@ -89,7 +89,8 @@ impl Shell {
             Role::Argument => {
                 let command = &request.call.command;
                 let own = self.state.spec_of_command(command).cloned();
-                own.or_else(|| standard_spec(command)).or(specs.get(&Subject::Default).cloned())
+                own.or_else(|| standard_spec(command).filter(|_| !request.call.is_in_value()))
+                    .or(specs.get(&Subject::Default).cloned())
             }
         }
     }

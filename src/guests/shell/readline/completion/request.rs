@@ -119,6 +119,12 @@ impl Request {
 }
 
 impl Call {
+    /// Whether the cursor is after the equals sign of `name=value`.
+    pub(super) fn is_in_value(&self) -> bool {
+        let typed: String = self.line.chars().take(self.point).collect();
+        typed.rsplit(' ').next().is_some_and(|word| word.contains('='))
+    }
+
     /// Splits a command at blanks, and makes each run of the other `breaks` a word of its own.
     fn new(line: &str, point: usize, breaks: &str) -> Self {
         let mut scanner = Scanner::default();
@@ -138,7 +144,7 @@ impl Call {
             at += length;
         }
 
-        // Between words the cursor is in an empty one, unless it is on the last blank before a word.
+        // Between words the cursor is in an empty one, unless it is on the blank before a word.
         let index = words.iter().position(|word| word.end >= point).unwrap_or(words.len());
         if words.get(index).is_none_or(|word| word.start > point + 1) {
             words.insert(index, point..point);
