@@ -4,6 +4,7 @@ mod basics;
 mod certificates;
 mod helm;
 mod kubeconfig;
+mod kubectl;
 mod sh_in_lesson;
 mod ssh;
 
