@@ -50,10 +50,10 @@ pub fn unescape_with(text: &str, octal_needs_zero: bool, is_extended: bool) -> (
     (out, false)
 }
 
-/// Like [`unescape_with`], as a shell does it: escaped bytes that form a character of UTF-8 are that
-/// character, and with `is_extended` so is `\u2713`.
+/// Like [`unescape_with`], as a shell does it: an escaped number is one byte, and with `is_extended`
+/// `\u2713` is a character.
 #[must_use]
-pub fn unescape_text(text: &str, octal_needs_zero: bool, is_extended: bool) -> (String, bool) {
+pub fn unescape_bytes(text: &str, octal_needs_zero: bool, is_extended: bool) -> (Vec<u8>, bool) {
     let mut bytes = Vec::new();
     let mut rest = text;
     let mut is_cut = false;
@@ -76,6 +76,13 @@ pub fn unescape_text(text: &str, octal_needs_zero: bool, is_extended: bool) -> (
         (decoded, is_cut) = unescape_with(escape, octal_needs_zero, is_extended);
         bytes.extend(decoded.chars().map(|c| c as u8));
     }
+    (bytes, is_cut)
+}
+
+/// Like [`unescape_bytes`], for a word or a variable.
+#[must_use]
+pub fn unescape_text(text: &str, octal_needs_zero: bool, is_extended: bool) -> (String, bool) {
+    let (bytes, is_cut) = unescape_bytes(text, octal_needs_zero, is_extended);
 
     // Text cannot hold a byte on its own, so that becomes the character with its number.
     let mut out = String::new();

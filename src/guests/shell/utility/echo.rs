@@ -1,6 +1,6 @@
 //! `echo`.
 
-use podlab_guest_common::escape::unescape_text;
+use podlab_guest_common::escape::unescape_bytes;
 use podlab_machine::guest::Context;
 use podlab_machine::image::Dialect;
 
@@ -33,8 +33,9 @@ pub fn echo(context: &mut Context<'_, '_>) -> i32 {
     }
 
     let text = args.join(" ");
-    let (text, is_cut) = if escapes { unescape_text(&text, true, !is_dash) } else { (text, false) };
-    context.print(&text);
+    let (bytes, is_cut) =
+        if escapes { unescape_bytes(&text, true, !is_dash) } else { (text.into(), false) };
+    context.out.extend(bytes);
     if newline && !is_cut {
         context.print("\n");
     }

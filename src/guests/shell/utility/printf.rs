@@ -1,6 +1,6 @@
 //! `printf`.
 
-use podlab_guest_common::escape::{quote, unescape_text};
+use podlab_guest_common::escape::{quote, unescape_bytes, unescape_text};
 use podlab_guest_common::format::{
     Spec, format_float, pad_to_width, sign_prefix, too_wide, zero_pad,
 };
@@ -21,7 +21,7 @@ enum Implementation {
 struct Printf<'a> {
     kind: Implementation,
     rest: &'a [String],
-    out: String,
+    out: Vec<u8>,
     err: Vec<String>,
     status: i32,
     /// Set by `\c` or by an invalid directive.
@@ -67,7 +67,7 @@ pub fn printf(context: &mut Context<'_, '_>) -> i32 {
 
     let now = EPOCH_UNIX_SECONDS + i64::try_from(context.kernel.now.as_secs()).unwrap_or(0);
     let mut formatter =
-        Printf { kind, rest, out: String::new(), err: Vec::new(), status: 0, is_done: false, now };
+        Printf { kind, rest, out: Vec::new(), err: Vec::new(), status: 0, is_done: false, now };
     loop {
         let before = formatter.rest.len();
         formatter.format_once(format);
@@ -81,7 +81,7 @@ pub fn printf(context: &mut Context<'_, '_>) -> i32 {
     for text in &err {
         context.print_error(text);
     }
-    context.print(&out);
+    context.out.extend(out);
     status
 }
 
@@ -95,7 +95,7 @@ impl Printf<'_> {
             }
             rest = &rest[at + 1..];
             if let Some(after) = rest.strip_prefix('%') {
-                self.out.push('%');
+                self.out.push(b'%');
                 rest = after;
                 continue;
             }
@@ -130,7 +130,7 @@ impl Printf<'_> {
                 };
                 rest = after;
                 let text = self.format_time(format);
-                self.out += &pad_to_width(&text, &spec);
+                self.out.extend(pad_to_width(&text, &spec).bytes());
                 continue;
             }
 
@@ -146,8 +146,8 @@ impl Printf<'_> {
     }
 
     fn push_literal(&mut self, text: &str) {
-        let (text, is_cut) = unescape_text(text, false, self.kind != Implementation::Dash);
-        self.out += &text;
+        let (bytes, is_cut) = unescape_bytes(text, false, self.kind != Implementation::Dash);
+        self.out.extend(bytes);
         self.is_done |= is_cut;
     }
 
@@ -263,7 +263,7 @@ impl Printf<'_> {
             _ => return false,
         };
 
-        self.out += &pad_to_width(&text, spec);
+        self.out.extend(pad_to_width(&text, spec).bytes());
         true
     }
 
