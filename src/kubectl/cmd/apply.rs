@@ -275,15 +275,17 @@ pub fn server_dry_run(
         field_manager: manager.unwrap_or(FIELD_MANAGER).to_owned(),
         warn_if_never_applied: false,
     };
-    // The last-applied annotation is not updated.
-    let modified = &manifest.value;
     let key = manifest.key();
     match session.get(&key) {
         Ok(object) => {
-            patch(session, &options, manifest, &key, object, modified).map(|(value, _)| value)
+            // The last-applied annotation is not updated. The map stays, even if it is empty, or
+            // the patch would delete every annotation.
+            let mut modified = manifest.value.clone();
+            annotations_of(&mut modified).remove(LAST_APPLIED);
+            patch(session, &options, manifest, &key, object, &modified).map(|(value, _)| value)
         }
         Err(failure) if failure.is(Reason::NotFound) => {
-            create(session, &options, manifest, modified.clone())
+            create(session, &options, manifest, manifest.value.clone())
         }
         Err(failure) => Err(failure),
     }
