@@ -90,9 +90,10 @@ impl Workstation {
         Arc::make_mut(&mut self.machine)
     }
 
-    /// Starts a command. A machine whose programs were deleted reports that like a failed exec.
+    /// Starts a command, even if the learner has deleted bash.
     fn start(&mut self, session: Session, command: ExecConfig, now: SimTime) -> ExecId {
         let container = self.running_container(now);
+        self.machine_mut().repair_programs();
         let exec = self.machine_mut().exec(now, container, command, CauseId::NONE);
         self.sessions.insert(exec, session);
         exec

@@ -83,7 +83,6 @@ impl Machine {
     /// # Panics
     /// If the machine is off, or its catalogue lacks the operating system.
     pub fn start_user_space(&mut self, now: SimTime, environment: HostEnvironment) -> ContainerId {
-        // The user may have deleted or replaced anything, and must still get a shell.
         self.repair_programs();
         let started = self.start_host_container(now, environment, CauseId::NONE);
         let (sandbox, container) = started.expect("the machine is on and has its programs");
@@ -99,8 +98,9 @@ impl Machine {
         container
     }
 
-    /// Puts back the programs and folders without which no session starts.
-    fn repair_programs(&mut self) {
+    /// Puts back the programs and folders without which no session starts. The user may have
+    /// deleted or replaced anything, and must still get a shell.
+    pub fn repair_programs(&mut self) {
         let files = &mut self.shared.host;
         for folder in [&["root"][..], &["usr"], &["usr", "bin"]] {
             if !matches!(files.get(folder), Some(Node::Directory(_))) {
