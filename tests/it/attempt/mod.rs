@@ -87,6 +87,32 @@ fn version_1_opens_however_it_was_saved() {
 }
 
 #[test]
+fn version_2_opens_with_its_files_and_its_terminal() {
+    let session = replay(include_str!("version-2.jsonl"));
+    assert!(session.lesson().is_solved());
+
+    let workstation = session.cluster().workstation();
+    assert_eq!(**workstation.read_file("note.txt").unwrap(), *b"applied\n");
+    assert_eq!(**workstation.read_file("why.txt").unwrap(), *b"It is starting.\n");
+    assert_eq!(workstation.terminal(0).unwrap().screen().commands().len(), 2);
+    assert_replays(&session);
+}
+
+#[test]
+fn files_that_were_edited_in_version_1_are_on_the_workstation() {
+    let mut session = replay(SAMPLE);
+    session.write_file("notes.txt", "kept\n");
+    session.resize_terminal(0, 80, 24);
+    session.type_keys(0, b"echo more >> notes.txt\r".to_vec());
+
+    // Once copied, the file is the workstation's, also after a replay.
+    let mut resumed = replay(&session.attempt_text());
+    resumed.type_keys(0, b"true\r".to_vec());
+    let notes = resumed.cluster().workstation().read_file("notes.txt").unwrap();
+    assert_eq!(**notes, *b"kept\nmore\n");
+}
+
+#[test]
 fn a_damaged_attempt_is_refused_with_its_line() {
     let error = |text: &str| Attempt::parse("a.jsonl", text).err().unwrap();
     assert_eq!(error(""), "a.jsonl:1: this is no attempt of podlab");
