@@ -199,6 +199,24 @@ impl GeneralName {
         host.parse().map_or_else(|_| Self::Dns(host.to_owned()), Self::Ip)
     }
 
+    /// The names that a program in Go writes of these: four kinds, one after the other. Source:
+    /// `marshalSANs` in `crypto/x509`.
+    #[must_use]
+    pub fn as_go_writes(names: &[Self]) -> Vec<Self> {
+        let mut kinds = [const { Vec::new() }; 4];
+        for name in names {
+            let place = match name {
+                Self::Dns(_) => 0,
+                Self::Email(_) => 1,
+                Self::Ip(_) => 2,
+                Self::Uri(_) => 3,
+                Self::Directory(_) | Self::Other(_) => continue,
+            };
+            kinds[place].push(name.clone());
+        }
+        kinds.concat()
+    }
+
     fn read(element: Element<'_>) -> Option<Self> {
         let text = String::from_utf8_lossy(element.content).into_owned();
         Some(match element.tag {

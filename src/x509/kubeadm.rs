@@ -142,7 +142,8 @@ impl Authority {
             self.key_id().optional(),
         ];
         if !holder.names.is_empty() {
-            extensions.push(ExtensionValue::AlternativeNames(holder.names).optional());
+            let names = GeneralName::as_go_writes(&holder.names);
+            extensions.push(ExtensionValue::AlternativeNames(names).optional());
         }
 
         self.stamp(Fields {

@@ -11,7 +11,7 @@ use podlab_engine::SimTime;
 use podlab_model::certificates::{CertificateSigningRequest, CertificateSigningRequestCondition};
 use podlab_model::{ByteString, Kind, Meta, ObjectKey, time};
 use podlab_x509::kubeadm::Authority;
-use podlab_x509::{Digest, Extension, ExtensionValue, Fields, KeyUsage, Request, oid};
+use podlab_x509::{Digest, Extension, ExtensionValue, Fields, GeneralName, KeyUsage, Request, oid};
 
 use self::policy::{Refusal, Signer};
 
@@ -90,9 +90,9 @@ impl CertificateSigner {
             self.authority.key_id().optional(),
         ]);
 
-        let names = request.alternative_names();
+        let names = GeneralName::as_go_writes(request.alternative_names());
         if !names.is_empty() {
-            extensions.push(ExtensionValue::AlternativeNames(names.to_vec()).optional());
+            extensions.push(ExtensionValue::AlternativeNames(names).optional());
         }
         extensions
     }

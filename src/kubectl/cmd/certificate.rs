@@ -3,6 +3,7 @@
 //! Source: `kubectl/pkg/cmd/certificates/certificates.go`.
 
 use podlab_apiserver::{Body, Reason, Subresource, Verb};
+use podlab_engine::SimDuration;
 use podlab_model::certificates::{CertificateSigningRequest, CertificateSigningRequestCondition};
 use podlab_model::{Kind, Object, ObjectKey, time};
 
@@ -16,6 +17,9 @@ use crate::session::Session;
 const KIND: Kind = Kind::CertificateSigningRequest;
 /// How often an update is sent again after a conflict.
 const RETRIES: u32 = 10;
+/// A real kubectl takes longer to start than the signer takes to answer, so scripts fetch the
+/// certificate on their next line. podlab's starts at once, and spends that time here.
+const LINGERING: SimDuration = SimDuration::from_millis(50);
 
 flags! {
     pub(crate) struct CertificateFlags {
@@ -89,6 +93,8 @@ fn run(
         let value = session.printable(&item.object);
         output::print_changed(session, &format, KIND, &value, &operation, DryRun::None)
     })?;
+
+    session.sleep(LINGERING)?;
     Failure::aggregate(failures)
 }
 
