@@ -29,9 +29,9 @@ pub(super) const ROWS: &[Row] = &[
         "CertificateSigningRequest",
         "asking, approval, denial",
         Simplified,
-        "Approved and denied as in Kubernetes. Only the signer \
-         kubernetes.io/kube-apiserver-client issues certificates, and only if a client of podlab \
-         serve approves the request.",
+        "Approved, denied and signed as in Kubernetes. A malformed request, or one for \
+         system:masters, fails when it is approved, not when it is created. None is approved or \
+         deleted automatically.",
     ),
     row(
         "Role",

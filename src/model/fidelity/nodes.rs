@@ -50,7 +50,7 @@ pub(super) const ROWS: &[Row] = &[
         "Node",
         "ssh, kubeadm, systemctl, apt",
         Simplified,
-        "Certificates expire and are renewed, without keys or signatures. An upgrade changes \
+        "Certificates expire and are renewed; their signatures are checksums. An upgrade changes \
          version numbers; every version behaves as v1.36. No init, join or reset.",
     ),
     row(
