@@ -153,7 +153,8 @@ fn help_is_shown_from_its_examples_and_wide_tables_keep_their_rows() {
 #[test]
 fn tab_knows_containers_labels_and_images() {
     expect(&mut hello(), "'logs -f ' tab '-c ' tab", &["logs -f greeter -c greeter"]);
-    expect(&mut hello(), "'get po' tab '-l ' tab", &["get pods -l app=greeter"]);
+    expect(&mut hello(), "'get deploym' tab", &["get deployments"]);
+    expect(&mut hello(), "'get pods -l ' tab", &["get pods -l app=greeter"]);
     expect(&mut hello(), "'run a --image=b' tab", &["run a --image=busybox:1.36"]);
 }
 
