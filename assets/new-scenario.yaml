@@ -58,7 +58,7 @@ spec:
     - "`kubectl scale` changes that number."
     - Run `kubectl scale deployment web --replicas=2`.
 
-  # Each has to reach every goal. `podlab record` adds one; see also `podlab explain commands`.
+  # Bash that has to reach every goal. `podlab record` adds one; see also `podlab explain commands`.
   solutions:
   - name: scale
     run:

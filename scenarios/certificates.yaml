@@ -146,7 +146,10 @@ spec:
 
         **Your task:** restart the controller manager and the scheduler. They are static Pods: on master-1, `crictl stop ID` makes the kubelet restart a container. The first few characters of its ID are enough.
 
-            ssh master-1 crictl ps -q --name kube-scheduler
+            ssh master-1
+            crictl ps
+            crictl stop …
+            exit
       zh-Hant: |
         變更被接受了，卻沒有出現第三個 Pod。找出原因：
 
@@ -154,7 +157,10 @@ spec:
 
         **任務：**重新啟動 controller manager 和 scheduler。它們是 static Pod：在 master-1 上，`crictl stop ID` 會讓 kubelet 重新啟動容器，ID 只要輸入前幾個字元。
 
-            ssh master-1 crictl ps -q --name kube-scheduler
+            ssh master-1
+            crictl ps
+            crictl stop …
+            exit
       zh-Hans: |
         变更被接受了，却没有出现第三个 Pod。找出原因：
 
@@ -162,7 +168,10 @@ spec:
 
         **任务：**重启 controller manager 和 scheduler。它们是 static Pod：在 master-1 上，`crictl stop ID` 会让 kubelet 重启容器，ID 只要输入前几个字符。
 
-            ssh master-1 crictl ps -q --name kube-scheduler
+            ssh master-1
+            crictl ps
+            crictl stop …
+            exit
     goal:
       title:
         en: The third Pod is created and scheduled
@@ -176,32 +185,32 @@ spec:
     - en: Moving the files out of `/etc/kubernetes/manifests` and back also restarts them.
       zh-Hant: 把檔案移出 `/etc/kubernetes/manifests` 再移回去，也能重新啟動它們。
       zh-Hans: 把文件移出 `/etc/kubernetes/manifests` 再移回去，也能重启它们。
-    - en: Run `ssh master-1 'crictl stop $(crictl ps -q --name ^kube-)'`.
-      zh-Hant: 執行 `ssh master-1 'crictl stop $(crictl ps -q --name ^kube-)'`。
-      zh-Hans: 运行 `ssh master-1 'crictl stop $(crictl ps -q --name ^kube-)'`。
+    - en: Run `ssh master-1`, then `crictl stop $(crictl ps -q --name ^kube-)`, then `exit`.
+      zh-Hant: 執行 `ssh master-1`，然後 `crictl stop $(crictl ps -q --name ^kube-)`，然後 `exit`。
+      zh-Hans: 运行 `ssh master-1`，然后 `crictl stop $(crictl ps -q --name ^kube-)`，然后 `exit`。
   - say:
       en: |
         Kubelets normally renew their own certificates, but old-1 has `rotateCertificates: false`. It needs a new one from the control-plane node:
 
             ssh old-1 journalctl -u kubelet
-            ssh master-1 'kubeadm kubeconfig user --org system:nodes --client-name system:node:old-1 > kubelet.conf'
-            scp master-1:kubelet.conf old-1:/etc/kubernetes/
+            ssh master-1 kubeadm kubeconfig user --org system:nodes --client-name system:node:old-1 > kubelet.conf
+            scp kubelet.conf old-1:/etc/kubernetes/
 
         **Your task:** get its kubelet to use the new file. The kubelet is a systemd service.
       zh-Hant: |
         kubelet 通常會自己更新憑證，但 old-1 設了 `rotateCertificates: false`，需要由控制平面節點簽發新的：
 
             ssh old-1 journalctl -u kubelet
-            ssh master-1 'kubeadm kubeconfig user --org system:nodes --client-name system:node:old-1 > kubelet.conf'
-            scp master-1:kubelet.conf old-1:/etc/kubernetes/
+            ssh master-1 kubeadm kubeconfig user --org system:nodes --client-name system:node:old-1 > kubelet.conf
+            scp kubelet.conf old-1:/etc/kubernetes/
 
         **任務：**讓它的 kubelet 改用新檔案。kubelet 是一個 systemd 服務。
       zh-Hans: |
         kubelet 通常会自己更新证书，但 old-1 设了 `rotateCertificates: false`，需要由控制平面节点签发新的：
 
             ssh old-1 journalctl -u kubelet
-            ssh master-1 'kubeadm kubeconfig user --org system:nodes --client-name system:node:old-1 > kubelet.conf'
-            scp master-1:kubelet.conf old-1:/etc/kubernetes/
+            ssh master-1 kubeadm kubeconfig user --org system:nodes --client-name system:node:old-1 > kubelet.conf
+            scp kubelet.conf old-1:/etc/kubernetes/
 
         **任务：**让它的 kubelet 改用新文件。kubelet 是一个 systemd 服务。
     goal:
@@ -217,9 +226,9 @@ spec:
     - en: Use `systemctl` on old-1. To prevent a repeat, turn rotation on in `/var/lib/kubelet/config.yaml`.
       zh-Hant: 在 old-1 上使用 `systemctl`。若要避免再次發生，請在 `/var/lib/kubelet/config.yaml` 開啟輪替。
       zh-Hans: 在 old-1 上使用 `systemctl`。若要避免再次发生，请在 `/var/lib/kubelet/config.yaml` 开启轮换。
-    - en: Run `ssh old-1 sed -i s/false/true/ /var/lib/kubelet/config.yaml`, then `ssh old-1 systemctl restart kubelet`.
-      zh-Hant: 執行 `ssh old-1 sed -i s/false/true/ /var/lib/kubelet/config.yaml`，然後 `ssh old-1 systemctl restart kubelet`。
-      zh-Hans: 运行 `ssh old-1 sed -i s/false/true/ /var/lib/kubelet/config.yaml`，然后 `ssh old-1 systemctl restart kubelet`。
+    - en: Run `ssh old-1`, then `sed -i s/false/true/ /var/lib/kubelet/config.yaml`, then `systemctl restart kubelet`, then `exit`.
+      zh-Hant: 執行 `ssh old-1`，然後 `sed -i s/false/true/ /var/lib/kubelet/config.yaml`，然後 `systemctl restart kubelet`，然後 `exit`。
+      zh-Hans: 运行 `ssh old-1`，然后 `sed -i s/false/true/ /var/lib/kubelet/config.yaml`，然后 `systemctl restart kubelet`，然后 `exit`。
   solutions:
   - name: stop-the-containers
     run:
@@ -245,8 +254,8 @@ spec:
     - wait 1s
     - ssh master-1 'cd /etc/kubernetes/manifests; mv *.yaml /tmp; sleep 5; mv /tmp/*.yaml .'
     - wait-goal 2m
-    - ssh master-1 'kubeadm kubeconfig user --org system:nodes --client-name system:node:old-1 > kubelet.conf'
-    - scp master-1:kubelet.conf old-1:/etc/kubernetes/
+    - ssh master-1 kubeadm kubeconfig user --org system:nodes --client-name system:node:old-1 > kubelet.conf
+    - scp kubelet.conf old-1:/etc/kubernetes/
     - ssh old-1 systemctl restart kubelet
   wrong:
   - name: delete-the-mirror-pod

@@ -197,17 +197,20 @@ spec:
       en: |
         One more look at the Secret. How secret is it?
 
-            kubectl get secret bank -o jsonpath={.data.password}
+            kubectl get secret bank -o yaml
+            kubectl get secret bank -o jsonpath='{.data.password}' | base64 -d
             kubectl exec deploy/shop -- env
       zh-Hant: |
         再看一眼 Secret。它有多祕密？
 
-            kubectl get secret bank -o jsonpath={.data.password}
+            kubectl get secret bank -o yaml
+            kubectl get secret bank -o jsonpath='{.data.password}' | base64 -d
             kubectl exec deploy/shop -- env
       zh-Hans: |
         再看一眼 Secret。它有多秘密？
 
-            kubectl get secret bank -o jsonpath={.data.password}
+            kubectl get secret bank -o yaml
+            kubectl get secret bank -o jsonpath='{.data.password}' | base64 -d
             kubectl exec deploy/shop -- env
     predict:
       ask:

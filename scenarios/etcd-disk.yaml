@@ -90,19 +90,25 @@ spec:
       en: |
         The two fast members are a quorum, but requests that go through master-1 still wait for its disk. Its log names the cause:
 
-            ssh master-1 'crictl logs $(crictl ps -q --name etcd) | tail -1'
+            ssh master-1
+            crictl logs $(crictl ps -q --name etcd) 2>&1 | tail -1
+            exit
 
         **Your task:** repair the disk (`x`, **restore disk speed**), then scale `web` to 3.
       zh-Hant: |
         兩個正常的成員已達法定人數，但經過 master-1 的請求仍要等它的磁碟。它的日誌寫出了原因：
 
-            ssh master-1 'crictl logs $(crictl ps -q --name etcd) | tail -1'
+            ssh master-1
+            crictl logs $(crictl ps -q --name etcd) 2>&1 | tail -1
+            exit
 
         **任務：**修復磁碟（`x`，**磁碟恢復正常**），然後把 `web` 擴到 3。
       zh-Hans: |
         两个正常的成员已达法定人数，但经过 master-1 的请求仍要等它的磁盘。它的日志写出了原因：
 
-            ssh master-1 'crictl logs $(crictl ps -q --name etcd) | tail -1'
+            ssh master-1
+            crictl logs $(crictl ps -q --name etcd) 2>&1 | tail -1
+            exit
 
         **任务：**修复磁盘（`x`，**磁盘恢复正常**），然后把 `web` 扩到 3。
     goal:
@@ -166,8 +172,10 @@ spec:
 
         **Your task:** make room on every member. `compact` takes the current REVISION from the etcd view (`7`) and frees the older ones. `defrag` then shrinks the files.
 
-            ssh master-1 etcdctl compact …
-            ssh master-1 etcdctl defrag --cluster
+            ssh master-1
+            etcdctl compact …
+            etcdctl defrag --cluster
+            exit
       zh-Hant: |
         讀取仍然正常，但寫入會失敗：
 
@@ -175,8 +183,10 @@ spec:
 
         **任務：**讓每個成員都騰出空間。把 etcd 畫面（`7`）上「修訂」的數字（目前的 revision）交給 `compact`，釋放更舊的版本；再用 `defrag` 縮小檔案。
 
-            ssh master-1 etcdctl compact …
-            ssh master-1 etcdctl defrag --cluster
+            ssh master-1
+            etcdctl compact …
+            etcdctl defrag --cluster
+            exit
       zh-Hans: |
         读取仍然正常，但写入会失败：
 
@@ -184,8 +194,10 @@ spec:
 
         **任务：**让每个成员都腾出空间。把 etcd 视图（`7`）上“修订”的数字（目前的 revision）交给 `compact`，释放更旧的版本；再用 `defrag` 缩小文件。
 
-            ssh master-1 etcdctl compact …
-            ssh master-1 etcdctl defrag --cluster
+            ssh master-1
+            etcdctl compact …
+            etcdctl defrag --cluster
+            exit
     goal:
       title:
         en: Every database is well below its quota
@@ -199,9 +211,9 @@ spec:
     - en: Compact first, then defragment. Raising `--quota-backend-bytes` in each etcd manifest also makes room.
       zh-Hant: 先壓縮，再做碎片重組。調高每份 etcd manifest 裡的 `--quota-backend-bytes` 也能騰出空間。
       zh-Hans: 先压缩，再做碎片整理。调高每份 etcd manifest 里的 `--quota-backend-bytes` 也能腾出空间。
-    - en: "Run `ssh master-1 'etcdctl compact $(etcdctl get x -w fields | head -1 | cut -d: -f2)'`, then `ssh master-1 etcdctl defrag --cluster`."
-      zh-Hant: "執行 `ssh master-1 'etcdctl compact $(etcdctl get x -w fields | head -1 | cut -d: -f2)'`，然後 `ssh master-1 etcdctl defrag --cluster`。"
-      zh-Hans: "运行 `ssh master-1 'etcdctl compact $(etcdctl get x -w fields | head -1 | cut -d: -f2)'`，然后 `ssh master-1 etcdctl defrag --cluster`。"
+    - en: "Run `ssh master-1`, then `etcdctl compact $(etcdctl get x -w json | jq .header.revision)`, then `etcdctl defrag --cluster`, then `exit`."
+      zh-Hant: "執行 `ssh master-1`，然後 `etcdctl compact $(etcdctl get x -w json | jq .header.revision)`，然後 `etcdctl defrag --cluster`，然後 `exit`。"
+      zh-Hans: "运行 `ssh master-1`，然后 `etcdctl compact $(etcdctl get x -w json | jq .header.revision)`，然后 `etcdctl defrag --cluster`，然后 `exit`。"
   - say:
       en: |
         There is room now, but the alarm does not clear itself:
@@ -250,7 +262,7 @@ spec:
     - wait-goal 2m
     - fault FillEtcd
     - wait 2s
-    - "ssh master-1 'etcdctl compact $(etcdctl get x -w fields | head -1 | cut -d: -f2)'"
+    - "ssh master-1 'etcdctl compact $(etcdctl get x -w json | jq .header.revision)'"
     - wait 1s
     - ssh master-1 etcdctl defrag --cluster
     - wait 1s
@@ -281,7 +293,7 @@ spec:
     run:
     - fault FillEtcd
     - wait 1s
-    - "ssh master-1 'etcdctl compact $(etcdctl get x -w fields | head -1 | cut -d: -f2)'"
+    - "ssh master-1 'etcdctl compact $(etcdctl get x -w json | jq .header.revision)'"
     - ssh master-1 etcdctl defrag
     - ssh master-1 etcdctl alarm disarm
     detect: etcd().members.exists(m, m.dbSize * 10 > m.quota * 9) && etcd().members.exists(m, m.up && m.dbSize < 20000000) && !problems().exists(p, p.kind == 'SlowDisk') && problems().exists(p, p.kind == 'NoSpace')

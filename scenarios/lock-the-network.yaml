@@ -152,15 +152,15 @@ spec:
       en: |
         Blocked packets are dropped, not refused, so clients **wait until they time out**. That is the typical sign of a policy.
 
-        **Your task:** let `api` reach the database, but keep the spy out. `vi db.yaml`, then apply it again.
+        **Your task:** let `api` reach the database, but keep the spy out. `nano db.yaml`, then apply it again.
       zh-Hant: |
         被擋的封包是被丟棄，不是被拒絕，所以用戶端會**一直等到逾時**；從外面看，政策就是這個樣子。
 
-        **任務**：讓 `api` 連得到資料庫，spy 連不到。`vi db.yaml`，再套用一次。
+        **任務**：讓 `api` 連得到資料庫，spy 連不到。`nano db.yaml`，再套用一次。
       zh-Hans: |
         被挡的数据包是被丢弃，不是被拒绝，所以客户端会**一直等到超时**；从外面看，策略就是这个样子。
 
-        **任务**：让 `api` 连得到数据库，spy 连不到。`vi db.yaml`，再应用一次。
+        **任务**：让 `api` 连得到数据库，spy 连不到。`nano db.yaml`，再应用一次。
     goal:
       title: {en: "orders arrive, the spy is kept out", zh-Hant: "訂單進得來，spy 進不來", zh-Hans: "订单进得来，spy 进不来"}
       expr: >-
@@ -226,7 +226,7 @@ spec:
         This is the most common way to lock yourself out. Names fail, but addresses work:
 
             kubectl exec api -- nslookup db.default.svc.cluster.local
-            kubectl exec api -- wget -qO- -T 2 http://ADDRESS:5432
+            kubectl exec api -- wget -qO- -T 2 http://$(kubectl get service db -o jsonpath='{.spec.clusterIP}'):5432
 
         **Your task:** let orders through, with leak and spy still blocked. Policies add up: traffic is allowed if any of them
         allows it.
@@ -234,14 +234,14 @@ spec:
         把自己鎖在外面，最常見的就是這樣。名稱查不到，位址卻通：
 
             kubectl exec api -- nslookup db.default.svc.cluster.local
-            kubectl exec api -- wget -qO- -T 2 http://位址:5432
+            kubectl exec api -- wget -qO- -T 2 http://$(kubectl get service db -o jsonpath='{.spec.clusterIP}'):5432
 
         **任務**：訂單進得來，leak 堵住，spy 仍在外面。政策是相加的：任何一條允許，就是允許。
       zh-Hans: |
         把自己锁在外面，最常见的就是这样。名称查不到，地址却通：
 
             kubectl exec api -- nslookup db.default.svc.cluster.local
-            kubectl exec api -- wget -qO- -T 2 http://地址:5432
+            kubectl exec api -- wget -qO- -T 2 http://$(kubectl get service db -o jsonpath='{.spec.clusterIP}'):5432
 
         **任务**：订单进得来，leak 堵住，spy 仍在外面。策略是相加的：任何一条允许，就是允许。
     goal:

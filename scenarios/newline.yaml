@@ -60,37 +60,30 @@ spec:
       en: |
         The database password is `tulip`. Everyone agrees that the Secret contains it:
 
-            kubectl get secret db -o jsonpath={.data.password}
+            kubectl get secret db -o jsonpath='{.data.password}' | base64 -d
             kubectl logs -l app=app --previous
 
-        kubectl shows base64. Check what the program really reads, byte by byte. It's hard to look inside a crashing Pod, so start
-        your own:
+        A Secret holds base64, and `base64 -d` gives the bytes that the program reads from its file. They look right. Count them:
 
-            kubectl run look --image=busybox:1.36 --overrides='{"spec":{"containers":[{"name":"look","image":"busybox:1.36","command":["sleep","infinity"],"volumeMounts":[{"name":"db","mountPath":"/etc/db"}]}],"volumes":[{"name":"db","secret":{"secretName":"db"}}]}}'
-            kubectl exec look -- cat /etc/db/password
-            kubectl exec look -- wc -c /etc/db/password
+            kubectl get secret db -o jsonpath='{.data.password}' | base64 -d | wc -c
       zh-Hant: |
         資料庫的密碼是 `tulip`。Secret 就是用這個密碼做的，大家都看過了：
 
-            kubectl get secret db -o jsonpath={.data.password}
+            kubectl get secret db -o jsonpath='{.data.password}' | base64 -d
             kubectl logs -l app=app --previous
 
-        kubectl 顯示的是 base64。要看的是程式在檔案裡讀到什麼，一個位元組一個位元組地看。會當掉的 Pod 不適合進去看，自己做一個：
+        Secret 裡存的是 base64，`base64 -d` 解出來的就是程式從檔案讀到的位元組。看起來沒錯，數數看：
 
-            kubectl run look --image=busybox:1.36 --overrides='{"spec":{"containers":[{"name":"look","image":"busybox:1.36","command":["sleep","infinity"],"volumeMounts":[{"name":"db","mountPath":"/etc/db"}]}],"volumes":[{"name":"db","secret":{"secretName":"db"}}]}}'
-            kubectl exec look -- cat /etc/db/password
-            kubectl exec look -- wc -c /etc/db/password
+            kubectl get secret db -o jsonpath='{.data.password}' | base64 -d | wc -c
       zh-Hans: |
         数据库的密码是 `tulip`。Secret 就是用这个密码做的，大家都看过了：
 
-            kubectl get secret db -o jsonpath={.data.password}
+            kubectl get secret db -o jsonpath='{.data.password}' | base64 -d
             kubectl logs -l app=app --previous
 
-        kubectl 显示的是 base64。要看的是程序在文件里读到什么，一个字节一个字节地看。会崩溃的 Pod 不适合进去看，自己做一个：
+        Secret 里存的是 base64，`base64 -d` 解出来的就是程序从文件读到的字节。看起来没错，数数看：
 
-            kubectl run look --image=busybox:1.36 --overrides='{"spec":{"containers":[{"name":"look","image":"busybox:1.36","command":["sleep","infinity"],"volumeMounts":[{"name":"db","mountPath":"/etc/db"}]}],"volumes":[{"name":"db","secret":{"secretName":"db"}}]}}'
-            kubectl exec look -- cat /etc/db/password
-            kubectl exec look -- wc -c /etc/db/password
+            kubectl get secret db -o jsonpath='{.data.password}' | base64 -d | wc -c
     predict:
       ask:
         en: "`tulip` has five letters. What will `wc -c` count?"
@@ -182,7 +175,7 @@ spec:
       it with RBAC on `secrets` and encryption at rest. Also limit who can create Pods, since a Pod can mount any Secret in its
       namespace.
 
-      Look again: `kubectl exec look -- od -c /etc/db/password`, before and after.
+      Look again: `kubectl get secret db -o jsonpath='{.data.password}' | base64 -d | od -c`, before and after.
     zh-Hant: |
       **看位元組，不要看文字**。`wc -c`、`od -c`、`xxd` 會露出螢幕藏起來的東西：結尾的換行、別的系統帶來的 carriage return、
       看似空白的字元。`echo -n` 或 `printf` 不寫換行；`--from-literal` 和 `stringData` 沒有這個問題；`--from-file` 則是照檔案原樣，
@@ -191,7 +184,7 @@ spec:
       **base64 不是加密**。它只是讓任何位元組都塞得進 JSON。能讀 Secret 的人就有密碼。真正的保護是：
       對 `secrets` 的 RBAC、etcd 的靜態加密，還有不要讓每個人都能建 Pod，因為 Pod 可以掛載同一個 namespace 裡的任何 Secret。
 
-      再看一次：改之前和改之後各做一次 `kubectl exec look -- od -c /etc/db/password`。
+      再看一次：改之前和改之後各做一次 `kubectl get secret db -o jsonpath='{.data.password}' | base64 -d | od -c`。
     zh-Hans: |
       **看字节，不要看文字**。`wc -c`、`od -c`、`xxd` 会露出屏幕藏起来的东西：结尾的换行、别的系统带来的 carriage return、
       看似空白的字符。`echo -n` 或 `printf` 不写换行；`--from-literal` 和 `stringData` 没有这个问题；`--from-file` 则是照文件原样，
@@ -200,4 +193,4 @@ spec:
       **base64 不是加密**。它只是让任何字节都塞得进 JSON。能读 Secret 的人就有密码。真正的保护是：
       对 `secrets` 的 RBAC、etcd 的静态加密，还有不要让每个人都能建 Pod，因为 Pod 可以挂载同一个命名空间里的任何 Secret。
 
-      再看一次：改之前和改之后各做一次 `kubectl exec look -- od -c /etc/db/password`。
+      再看一次：改之前和改之后各做一次 `kubectl get secret db -o jsonpath='{.data.password}' | base64 -d | od -c`。

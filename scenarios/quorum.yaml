@@ -31,20 +31,26 @@ spec:
   steps:
   - say:
       en: |
-        Every object of this cluster is stored in etcd, which has one member on each of the three control-plane nodes. Before you break anything, take a backup. `ssh` works at the prompt (`;`), even when kubectl does not:
+        Every object of this cluster is stored in etcd, which has one member on each of the three control-plane nodes. Before you break anything, take a backup. At the prompt (`;`), `ssh` logs you in to a node, even when kubectl does not work. `exit` brings you back:
 
-            ssh master-1 etcdctl member list
-            ssh master-1 etcdctl snapshot save backup.db
+            ssh master-1
+            etcdctl member list
+            etcdctl snapshot save backup.db
+            exit
       zh-Hant: |
-        這個叢集的所有物件都存在 etcd 裡，三台控制平面節點上各有一個成員。動手破壞之前，先做備份。命令列（`;`）也能執行 `ssh`，即使 kubectl 不能用也一樣：
+        這個叢集的所有物件都存在 etcd 裡，三台控制平面節點上各有一個成員。動手破壞之前，先做備份。在命令列（`;`）用 `ssh` 登入節點，即使 kubectl 不能用也一樣；`exit` 會回到工作站：
 
-            ssh master-1 etcdctl member list
-            ssh master-1 etcdctl snapshot save backup.db
+            ssh master-1
+            etcdctl member list
+            etcdctl snapshot save backup.db
+            exit
       zh-Hans: |
-        这个集群的所有对象都存在 etcd 里，三台控制平面节点上各有一个成员。动手破坏之前，先做备份。命令行（`;`）也能运行 `ssh`，即使 kubectl 不能用也一样：
+        这个集群的所有对象都存在 etcd 里，三台控制平面节点上各有一个成员。动手破坏之前，先做备份。在命令行（`;`）用 `ssh` 登录节点，即使 kubectl 不能用也一样；`exit` 会回到工作站：
 
-            ssh master-1 etcdctl member list
-            ssh master-1 etcdctl snapshot save backup.db
+            ssh master-1
+            etcdctl member list
+            etcdctl snapshot save backup.db
+            exit
     predict:
       ask:
         en: Three members survive one failure. How many do four survive?
@@ -201,22 +207,28 @@ spec:
       en: |
         The quorum will not come back, so start a new etcd cluster on master-1. Restore the snapshot into a new directory, then point etcd's manifest at it:
 
-            ssh master-1 etcdutl snapshot restore backup.db --data-dir=/var/lib/restored --bump-revision=1000000 --mark-compacted
-            ssh master-1 sed -i s,lib/etcd,lib/restored, /etc/kubernetes/manifests/etcd.yaml
+            ssh master-1
+            etcdutl snapshot restore backup.db --data-dir=/var/lib/restored --bump-revision=1000000 --mark-compacted
+            sed -i s,lib/etcd,lib/restored, /etc/kubernetes/manifests/etcd.yaml
+            exit
 
         Bumping the revision makes every client discard its cache.
       zh-Hant: |
         法定人數不會自己回來，所以要在 master-1 上建立新的 etcd 叢集。把快照還原到新目錄，再讓 etcd 的 manifest 指向它：
 
-            ssh master-1 etcdutl snapshot restore backup.db --data-dir=/var/lib/restored --bump-revision=1000000 --mark-compacted
-            ssh master-1 sed -i s,lib/etcd,lib/restored, /etc/kubernetes/manifests/etcd.yaml
+            ssh master-1
+            etcdutl snapshot restore backup.db --data-dir=/var/lib/restored --bump-revision=1000000 --mark-compacted
+            sed -i s,lib/etcd,lib/restored, /etc/kubernetes/manifests/etcd.yaml
+            exit
 
         調高 revision 會讓所有用戶端丟棄快取。
       zh-Hans: |
         法定人数不会自己回来，所以要在 master-1 上创建新的 etcd 集群。把快照恢复到新目录，再让 etcd 的 manifest 指向它：
 
-            ssh master-1 etcdutl snapshot restore backup.db --data-dir=/var/lib/restored --bump-revision=1000000 --mark-compacted
-            ssh master-1 sed -i s,lib/etcd,lib/restored, /etc/kubernetes/manifests/etcd.yaml
+            ssh master-1
+            etcdutl snapshot restore backup.db --data-dir=/var/lib/restored --bump-revision=1000000 --mark-compacted
+            sed -i s,lib/etcd,lib/restored, /etc/kubernetes/manifests/etcd.yaml
+            exit
 
         调高 revision 会让所有客户端丢弃缓存。
     goal:
@@ -232,9 +244,9 @@ spec:
     - en: "There is a second way that keeps the latest data: start the survivor once with `--force-new-cluster`."
       zh-Hant: 還有一個能保留最新資料的方法：用 `--force-new-cluster` 啟動倖存的成員一次。
       zh-Hans: 还有一个能保留最新数据的方法：用 `--force-new-cluster` 启动幸存的成员一次。
-    - en: Run `ssh master-1 etcdutl snapshot restore backup.db --data-dir=/var/lib/restored --bump-revision=1000000 --mark-compacted`, then `ssh master-1 sed -i s,lib/etcd,lib/restored, /etc/kubernetes/manifests/etcd.yaml`.
-      zh-Hant: 執行 `ssh master-1 etcdutl snapshot restore backup.db --data-dir=/var/lib/restored --bump-revision=1000000 --mark-compacted`，然後 `ssh master-1 sed -i s,lib/etcd,lib/restored, /etc/kubernetes/manifests/etcd.yaml`。
-      zh-Hans: 运行 `ssh master-1 etcdutl snapshot restore backup.db --data-dir=/var/lib/restored --bump-revision=1000000 --mark-compacted`，然后 `ssh master-1 sed -i s,lib/etcd,lib/restored, /etc/kubernetes/manifests/etcd.yaml`。
+    - en: Run `ssh master-1`, then `etcdutl snapshot restore backup.db --data-dir=/var/lib/restored --bump-revision=1000000 --mark-compacted`, then `sed -i s,lib/etcd,lib/restored, /etc/kubernetes/manifests/etcd.yaml`, then `exit`.
+      zh-Hant: 執行 `ssh master-1`，然後 `etcdutl snapshot restore backup.db --data-dir=/var/lib/restored --bump-revision=1000000 --mark-compacted`，然後 `sed -i s,lib/etcd,lib/restored, /etc/kubernetes/manifests/etcd.yaml`，然後 `exit`。
+      zh-Hans: 运行 `ssh master-1`，然后 `etcdutl snapshot restore backup.db --data-dir=/var/lib/restored --bump-revision=1000000 --mark-compacted`，然后 `sed -i s,lib/etcd,lib/restored, /etc/kubernetes/manifests/etcd.yaml`，然后 `exit`。
   - say:
       en: |
         A restore undoes everything since the snapshot. Check how many replicas `web` has now:
@@ -267,9 +279,9 @@ spec:
     - en: "`unhealthy cluster` means that the previous member has not started yet. Wait a few seconds."
       zh-Hant: "`unhealthy cluster` 表示前一個成員還沒啟動，請等幾秒。"
       zh-Hans: "`unhealthy cluster` 表示前一个成员还没启动，请等几秒。"
-    - en: Run `ssh master-1 etcdctl member add master-2 --peer-urls=https://10.0.0.12:2380`, then `ssh master-1 etcdctl member add master-3 --peer-urls=https://10.0.0.13:2380`, then `kubectl scale deployment web --replicas=4`.
-      zh-Hant: 執行 `ssh master-1 etcdctl member add master-2 --peer-urls=https://10.0.0.12:2380`，然後 `ssh master-1 etcdctl member add master-3 --peer-urls=https://10.0.0.13:2380`，然後 `kubectl scale deployment web --replicas=4`。
-      zh-Hans: 运行 `ssh master-1 etcdctl member add master-2 --peer-urls=https://10.0.0.12:2380`，然后 `ssh master-1 etcdctl member add master-3 --peer-urls=https://10.0.0.13:2380`，然后 `kubectl scale deployment web --replicas=4`。
+    - en: Run `ssh master-1`, then `etcdctl member add master-2 --peer-urls=https://10.0.0.12:2380`, then `etcdctl member add master-3 --peer-urls=https://10.0.0.13:2380`, then `exit`, then `kubectl scale deployment web --replicas=4`.
+      zh-Hant: 執行 `ssh master-1`，然後 `etcdctl member add master-2 --peer-urls=https://10.0.0.12:2380`，然後 `etcdctl member add master-3 --peer-urls=https://10.0.0.13:2380`，然後 `exit`，然後 `kubectl scale deployment web --replicas=4`。
+      zh-Hans: 运行 `ssh master-1`，然后 `etcdctl member add master-2 --peer-urls=https://10.0.0.12:2380`，然后 `etcdctl member add master-3 --peer-urls=https://10.0.0.13:2380`，然后 `exit`，然后 `kubectl scale deployment web --replicas=4`。
   solutions:
   - name: restore
     run:

@@ -109,24 +109,27 @@ spec:
       en: |
         kubeadm upgrades one minor version at a time. Install the new kubeadm on the control-plane node and ask it for a plan:
 
-            ssh master-1 apt-get install -y kubeadm=1.32.9-1.1
-            ssh master-1 kubeadm upgrade plan
+            ssh master-1
+            apt-get install -y kubeadm=1.32.9-1.1
+            kubeadm upgrade plan
 
-        **Your task:** run the command that the plan recommends on master-1, with `--yes`.
+        **Your task:** run the command that the plan recommends, with `--yes`. Then leave master-1 with `exit`.
       zh-Hant: |
         kubeadm 一次只能升級一個次要版本。在控制平面節點上安裝新版 kubeadm，並查看升級計畫：
 
-            ssh master-1 apt-get install -y kubeadm=1.32.9-1.1
-            ssh master-1 kubeadm upgrade plan
+            ssh master-1
+            apt-get install -y kubeadm=1.32.9-1.1
+            kubeadm upgrade plan
 
-        **任務：**在 master-1 上執行計畫建議的指令，並加上 `--yes`。
+        **任務：**執行計畫建議的指令，並加上 `--yes`，然後用 `exit` 離開 master-1。
       zh-Hans: |
         kubeadm 一次只能升级一个次要版本。在控制平面节点上安装新版 kubeadm，并查看升级计划：
 
-            ssh master-1 apt-get install -y kubeadm=1.32.9-1.1
-            ssh master-1 kubeadm upgrade plan
+            ssh master-1
+            apt-get install -y kubeadm=1.32.9-1.1
+            kubeadm upgrade plan
 
-        **任务：**在 master-1 上运行计划建议的命令，并加上 `--yes`。
+        **任务：**运行计划建议的命令，并加上 `--yes`，然后用 `exit` 离开 master-1。
     goal:
       title:
         en: The control plane runs v1.32
@@ -137,40 +140,40 @@ spec:
     - en: The command is at the end of the plan.
       zh-Hant: 指令在計畫的最後面。
       zh-Hans: 命令在计划的最后面。
-    - en: Put `ssh master-1` in front of it. If you installed a kubeadm that is too new, apt-get needs `--allow-downgrades`.
-      zh-Hant: 在它前面加上 `ssh master-1`。如果裝了太新的 kubeadm，apt-get 需要 `--allow-downgrades`。
-      zh-Hans: 在它前面加上 `ssh master-1`。如果装了太新的 kubeadm，apt-get 需要 `--allow-downgrades`。
-    - en: Run `ssh master-1 apt-get install -y kubeadm=1.32.9-1.1`, then `ssh master-1 kubeadm upgrade apply v1.32.9 --yes`.
-      zh-Hant: 執行 `ssh master-1 apt-get install -y kubeadm=1.32.9-1.1`，然後 `ssh master-1 kubeadm upgrade apply v1.32.9 --yes`。
-      zh-Hans: 运行 `ssh master-1 apt-get install -y kubeadm=1.32.9-1.1`，然后 `ssh master-1 kubeadm upgrade apply v1.32.9 --yes`。
+    - en: Run it on master-1. If you installed a kubeadm that is too new, apt-get needs `--allow-downgrades`.
+      zh-Hant: 要在 master-1 上執行。如果裝了太新的 kubeadm，apt-get 需要 `--allow-downgrades`。
+      zh-Hans: 要在 master-1 上运行。如果装了太新的 kubeadm，apt-get 需要 `--allow-downgrades`。
+    - en: Run `ssh master-1`, then `apt-get install -y kubeadm=1.32.9-1.1`, then `kubeadm upgrade apply v1.32.9 --yes`, then `exit`.
+      zh-Hant: 執行 `ssh master-1`，然後 `apt-get install -y kubeadm=1.32.9-1.1`，然後 `kubeadm upgrade apply v1.32.9 --yes`，然後 `exit`。
+      zh-Hans: 运行 `ssh master-1`，然后 `apt-get install -y kubeadm=1.32.9-1.1`，然后 `kubeadm upgrade apply v1.32.9 --yes`，然后 `exit`。
   - say:
       en: |
-        The stored FlowSchema survived the upgrade. Check whether you could create it again from your file:
+        The stored FlowSchema survived the upgrade. Back on the workstation, check whether you could create it again from your file:
 
             kubectl delete flowschema reports
             kubectl apply -f flow.yaml
 
         **Your task:** fix the file and apply it.
 
-            vi flow.yaml
+            nano flow.yaml
       zh-Hant: |
-        已儲存的 FlowSchema 在升級後仍然存在。試試看能不能用你的檔案重新建立它：
+        已儲存的 FlowSchema 在升級後仍然存在。回到工作站，試試看能不能用你的檔案重新建立它：
 
             kubectl delete flowschema reports
             kubectl apply -f flow.yaml
 
         **任務：**修正檔案並套用。
 
-            vi flow.yaml
+            nano flow.yaml
       zh-Hans: |
-        已保存的 FlowSchema 在升级后仍然存在。试试看能不能用你的文件重新创建它：
+        已保存的 FlowSchema 在升级后仍然存在。回到工作站，试试看能不能用你的文件重新创建它：
 
             kubectl delete flowschema reports
             kubectl apply -f flow.yaml
 
         **任务：**修正文件并应用。
 
-            vi flow.yaml
+            nano flow.yaml
     goal:
       title:
         en: The FlowSchema is created again on v1.32
@@ -192,22 +195,31 @@ spec:
         `kubectl get nodes` still says v1.31, because it shows the versions of the kubelets. Move the Pods off node-1, upgrade it, and let it take Pods again:
 
             kubectl drain node-1 --ignore-daemonsets
-            ssh node-1 apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1
-            ssh node-1 'kubeadm upgrade node && systemctl restart kubelet'
+            ssh node-1
+            apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1
+            kubeadm upgrade node
+            systemctl restart kubelet
+            exit
             kubectl uncordon node-1
       zh-Hant: |
         `kubectl get nodes` 仍顯示 v1.31，因為那是 kubelet 的版本。先把 Pod 移出 node-1，升級之後再讓它接收 Pod：
 
             kubectl drain node-1 --ignore-daemonsets
-            ssh node-1 apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1
-            ssh node-1 'kubeadm upgrade node && systemctl restart kubelet'
+            ssh node-1
+            apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1
+            kubeadm upgrade node
+            systemctl restart kubelet
+            exit
             kubectl uncordon node-1
       zh-Hans: |
         `kubectl get nodes` 仍显示 v1.31，因为那是 kubelet 的版本。先把 Pod 移出 node-1，升级之后再让它接收 Pod：
 
             kubectl drain node-1 --ignore-daemonsets
-            ssh node-1 apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1
-            ssh node-1 'kubeadm upgrade node && systemctl restart kubelet'
+            ssh node-1
+            apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1
+            kubeadm upgrade node
+            systemctl restart kubelet
+            exit
             kubectl uncordon node-1
     goal:
       title:
@@ -222,13 +234,13 @@ spec:
     - en: A drained node stays `SchedulingDisabled` until you uncordon it.
       zh-Hant: 排空的節點在 uncordon 之前會一直是 `SchedulingDisabled`。
       zh-Hans: 排空的节点在 uncordon 之前会一直是 `SchedulingDisabled`。
-    - en: Run `kubectl drain node-1 --ignore-daemonsets`, then `ssh node-1 apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`, then `ssh node-1 'kubeadm upgrade node && systemctl restart kubelet'`, then `kubectl uncordon node-1`.
-      zh-Hant: 執行 `kubectl drain node-1 --ignore-daemonsets`，然後 `ssh node-1 apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`，然後 `ssh node-1 'kubeadm upgrade node && systemctl restart kubelet'`，然後 `kubectl uncordon node-1`。
-      zh-Hans: 运行 `kubectl drain node-1 --ignore-daemonsets`，然后 `ssh node-1 apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`，然后 `ssh node-1 'kubeadm upgrade node && systemctl restart kubelet'`，然后 `kubectl uncordon node-1`。
+    - en: Run `kubectl drain node-1 --ignore-daemonsets`, then `ssh node-1`, then `apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`, then `kubeadm upgrade node && systemctl restart kubelet`, then `exit`, then `kubectl uncordon node-1`.
+      zh-Hant: 執行 `kubectl drain node-1 --ignore-daemonsets`，然後 `ssh node-1`，然後 `apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`，然後 `kubeadm upgrade node && systemctl restart kubelet`，然後 `exit`，然後 `kubectl uncordon node-1`。
+      zh-Hans: 运行 `kubectl drain node-1 --ignore-daemonsets`，然后 `ssh node-1`，然后 `apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`，然后 `kubeadm upgrade node && systemctl restart kubelet`，然后 `exit`，然后 `kubectl uncordon node-1`。
   - say:
-      en: "**Your task:** upgrade the kubelets of node-2 and master-1 in the same way. The up arrow at the prompt recalls earlier commands."
-      zh-Hant: "**任務：**用同樣的方法升級 node-2 和 master-1 的 kubelet。在命令列按向上鍵可以找回先前的指令。"
-      zh-Hans: "**任务：**用同样的方法升级 node-2 和 master-1 的 kubelet。在命令行按向上键可以找回先前的命令。"
+      en: "**Your task:** upgrade the kubelets of node-2 and master-1 in the same way."
+      zh-Hant: "**任務：**用同樣的方法升級 node-2 和 master-1 的 kubelet。"
+      zh-Hans: "**任务：**用同样的方法升级 node-2 和 master-1 的 kubelet。"
     goal:
       title:
         en: Every node runs v1.32 and the shop answers
@@ -242,9 +254,9 @@ spec:
     - en: The drain waits while the disruption budget protects the last ready Pod.
       zh-Hant: 中斷預算保護最後一個就緒的 Pod 時，排空會暫停等待。
       zh-Hans: 中断预算保护最后一个就绪的 Pod 时，排空会暂停等待。
-    - en: Run `kubectl drain node-2 --ignore-daemonsets`, then `ssh node-2 apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`, then `ssh node-2 'kubeadm upgrade node && systemctl restart kubelet'`, then `kubectl uncordon node-2`, then `kubectl drain master-1 --ignore-daemonsets`, then `ssh master-1 apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`, then `ssh master-1 'kubeadm upgrade node && systemctl restart kubelet'`, then `kubectl uncordon master-1`.
-      zh-Hant: 執行 `kubectl drain node-2 --ignore-daemonsets`，然後 `ssh node-2 apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`，然後 `ssh node-2 'kubeadm upgrade node && systemctl restart kubelet'`，然後 `kubectl uncordon node-2`，然後 `kubectl drain master-1 --ignore-daemonsets`，然後 `ssh master-1 apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`，然後 `ssh master-1 'kubeadm upgrade node && systemctl restart kubelet'`，然後 `kubectl uncordon master-1`。
-      zh-Hans: 运行 `kubectl drain node-2 --ignore-daemonsets`，然后 `ssh node-2 apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`，然后 `ssh node-2 'kubeadm upgrade node && systemctl restart kubelet'`，然后 `kubectl uncordon node-2`，然后 `kubectl drain master-1 --ignore-daemonsets`，然后 `ssh master-1 apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`，然后 `ssh master-1 'kubeadm upgrade node && systemctl restart kubelet'`，然后 `kubectl uncordon master-1`。
+    - en: Run `kubectl drain node-2 --ignore-daemonsets`, then `ssh node-2`, then `apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`, then `kubeadm upgrade node && systemctl restart kubelet`, then `exit`, then `kubectl uncordon node-2`, then `kubectl drain master-1 --ignore-daemonsets`, then `ssh master-1`, then `apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`, then `kubeadm upgrade node && systemctl restart kubelet`, then `exit`, then `kubectl uncordon master-1`.
+      zh-Hant: 執行 `kubectl drain node-2 --ignore-daemonsets`，然後 `ssh node-2`，然後 `apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`，然後 `kubeadm upgrade node && systemctl restart kubelet`，然後 `exit`，然後 `kubectl uncordon node-2`，然後 `kubectl drain master-1 --ignore-daemonsets`，然後 `ssh master-1`，然後 `apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`，然後 `kubeadm upgrade node && systemctl restart kubelet`，然後 `exit`，然後 `kubectl uncordon master-1`。
+      zh-Hans: 运行 `kubectl drain node-2 --ignore-daemonsets`，然后 `ssh node-2`，然后 `apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`，然后 `kubeadm upgrade node && systemctl restart kubelet`，然后 `exit`，然后 `kubectl uncordon node-2`，然后 `kubectl drain master-1 --ignore-daemonsets`，然后 `ssh master-1`，然后 `apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`，然后 `kubeadm upgrade node && systemctl restart kubelet`，然后 `exit`，然后 `kubectl uncordon master-1`。
   solutions:
   - name: node-by-node
     run:

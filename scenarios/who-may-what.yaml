@@ -200,9 +200,12 @@ spec:
 
             ssh master-1 cat /etc/kubernetes/abac.jsonl
 
-        **Your task:** lock the intern out. `ci` must keep its access. To restart the server:
+        **Your task:** lock the intern out. `ci` must keep its access. Edit the file on master-1, then restart the server:
 
-            ssh master-1 'crictl stop $(crictl ps -q --name kube-apiserver)'
+            ssh master-1
+            nano /etc/kubernetes/abac.jsonl
+            crictl stop $(crictl ps -q --name kube-apiserver)
+            exit
       zh-Hant: |
         現在畫面只顯示 Dana 能列出的東西，按 `3` 看看。再用 `U` 切換成 **Ada**。
 
@@ -210,9 +213,12 @@ spec:
 
             ssh master-1 cat /etc/kubernetes/abac.jsonl
 
-        **任務：**收回實習生的權限，`ci` 的要保留。重新啟動伺服器的方法：
+        **任務：**收回實習生的權限，`ci` 的要保留。在 master-1 上修改檔案，再重新啟動伺服器：
 
-            ssh master-1 'crictl stop $(crictl ps -q --name kube-apiserver)'
+            ssh master-1
+            nano /etc/kubernetes/abac.jsonl
+            crictl stop $(crictl ps -q --name kube-apiserver)
+            exit
       zh-Hans: |
         现在界面只显示 Dana 能列出的东西，按 `3` 看看。再用 `U` 切换成 **Ada**。
 
@@ -220,9 +226,12 @@ spec:
 
             ssh master-1 cat /etc/kubernetes/abac.jsonl
 
-        **任务：**收回实习生的权限，`ci` 的要保留。重启服务器的方法：
+        **任务：**收回实习生的权限，`ci` 的要保留。在 master-1 上修改文件，再重启服务器：
 
-            ssh master-1 'crictl stop $(crictl ps -q --name kube-apiserver)'
+            ssh master-1
+            nano /etc/kubernetes/abac.jsonl
+            crictl stop $(crictl ps -q --name kube-apiserver)
+            exit
     predict:
       ask:
         en: "Would AlwaysDeny at the front of the chain stop the intern?"
@@ -251,24 +260,30 @@ spec:
     - en: "A certificate cannot be revoked, so remove the permission. In this old format, a line with only a user allows everything."
       zh-Hant: "憑證無法撤銷，只能拿掉權限。在這種舊格式裡，只寫使用者的一行代表全部允許。"
       zh-Hans: "证书无法撤销，只能拿掉权限。在这种旧格式里，只写用户的一行代表全部允许。"
-    - en: "Delete the line with `sed -i /WORD/d FILE` on master-1, then restart the server."
-      zh-Hant: "在 master-1 用 `sed -i /WORD/d FILE` 刪掉那一行，再重新啟動伺服器。"
-      zh-Hans: "在 master-1 用 `sed -i /WORD/d FILE` 删掉那一行，再重启服务器。"
+    - en: "In nano, **ctrl-k** cuts the line, **ctrl-s** saves and **ctrl-x** leaves. Then restart the server."
+      zh-Hant: "在 nano 裡，**ctrl-k** 剪下一行，**ctrl-s** 存檔，**ctrl-x** 離開。然後重新啟動伺服器。"
+      zh-Hans: "在 nano 里，**ctrl-k** 剪切一行，**ctrl-s** 保存，**ctrl-x** 退出。然后重启服务器。"
     - en: |
         Run:
 
-            ssh master-1 sed -i /intern/d /etc/kubernetes/abac.jsonl
-            ssh master-1 'crictl stop $(crictl ps -q --name kube-apiserver)'
+            ssh master-1
+            sed -i /intern/d /etc/kubernetes/abac.jsonl
+            crictl stop $(crictl ps -q --name kube-apiserver)
+            exit
       zh-Hant: |
         請輸入：
 
-            ssh master-1 sed -i /intern/d /etc/kubernetes/abac.jsonl
-            ssh master-1 'crictl stop $(crictl ps -q --name kube-apiserver)'
+            ssh master-1
+            sed -i /intern/d /etc/kubernetes/abac.jsonl
+            crictl stop $(crictl ps -q --name kube-apiserver)
+            exit
       zh-Hans: |
         请输入：
 
-            ssh master-1 sed -i /intern/d /etc/kubernetes/abac.jsonl
-            ssh master-1 'crictl stop $(crictl ps -q --name kube-apiserver)'
+            ssh master-1
+            sed -i /intern/d /etc/kubernetes/abac.jsonl
+            crictl stop $(crictl ps -q --name kube-apiserver)
+            exit
   - say:
       en: |
         The company's **webhook** denies developers access to Secrets, but Dana can read them anyway. Authorizers are asked in order, and the first to allow or deny decides:
@@ -277,6 +292,7 @@ spec:
 
         **Your task:** change the order in that file; the server then restarts by itself. Prove that Dana is refused:
 
+            ssh -t master-1 nano /etc/kubernetes/manifests/kube-apiserver.yaml
             kubectl --context=dana get secrets
       zh-Hant: |
         公司的 **webhook** 禁止開發者存取 Secret，Dana 卻還是讀得到。授權器依序被詢問，第一個允許或拒絕的說了算：
@@ -285,6 +301,7 @@ spec:
 
         **任務：**修改該檔案裡的順序，伺服器會自動重新啟動。然後證明 Dana 被拒絕：
 
+            ssh -t master-1 nano /etc/kubernetes/manifests/kube-apiserver.yaml
             kubectl --context=dana get secrets
       zh-Hans: |
         公司的 **webhook** 禁止开发者访问 Secret，Dana 却还是读得到。鉴权器依次被询问，第一个允许或拒绝的说了算：
@@ -293,6 +310,7 @@ spec:
 
         **任务：**修改该文件里的顺序，服务器会自动重启。然后证明 Dana 被拒绝：
 
+            ssh -t master-1 nano /etc/kubernetes/manifests/kube-apiserver.yaml
             kubectl --context=dana get secrets
     goal:
       title:
@@ -305,9 +323,9 @@ spec:
     - en: "RBAC allows the request before the webhook is asked."
       zh-Hant: "還沒問到 webhook，RBAC 就先允許了。"
       zh-Hans: "还没问到 webhook，RBAC 就先允许了。"
-    - en: "Put Webhook before RBAC with `sed -i s/OLD/NEW/ FILE`. If the server does not come back, check the spelling."
-      zh-Hant: "用 `sed -i s/OLD/NEW/ FILE` 把 Webhook 移到 RBAC 前面。伺服器起不來的話，檢查是否拼錯。"
-      zh-Hans: "用 `sed -i s/OLD/NEW/ FILE` 把 Webhook 移到 RBAC 前面。服务器起不来的话，检查是否拼错。"
+    - en: "Put Webhook before RBAC in `--authorization-mode`. If the server does not come back, check the spelling."
+      zh-Hant: "在 `--authorization-mode` 裡把 Webhook 移到 RBAC 前面。伺服器起不來的話，檢查是否拼錯。"
+      zh-Hans: "在 `--authorization-mode` 里把 Webhook 移到 RBAC 前面。服务器起不来的话，检查是否拼错。"
     - en: |
         Run:
 
