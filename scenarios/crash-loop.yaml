@@ -163,7 +163,8 @@ spec:
         "killed by signal *n*".
 
         **Your task:** give `report` a command that works. It should run `date` and stay up, for example in a loop. Use
-        `kubectl edit deployment report`, or the patch in the last hint.
+        `KUBE_EDITOR=nano kubectl edit deployment report`, or the patch in the last hint. (Without that variable, kubectl opens
+        `vi`.)
       zh-Hant: |
         再看 `report`。它的 exit code 不一樣：
 
@@ -172,8 +173,8 @@ spec:
 
         125 以上的號碼是 shell 或 runtime 給的：**126** 不能執行，**127** 沒有這個程式，**128 + n** 被訊號 *n* 結束。
 
-        **任務**：給 `report` 一個能用的指令：執行 `date` 並且不結束，例如用迴圈。用 `kubectl edit deployment report`，
-        或提示裡的 patch。
+        **任務**：給 `report` 一個能用的指令：執行 `date` 並且不結束，例如用迴圈。用 `KUBE_EDITOR=nano kubectl edit deployment report`，
+        或提示裡的 patch。（沒有這個變數，kubectl 會打開 `vi`。）
       zh-Hans: |
         再看 `report`。它的退出码不一样：
 
@@ -182,8 +183,8 @@ spec:
 
         125 以上的号码是 shell 或 runtime 给的：**126** 不能执行，**127** 没有这个程序，**128 + n** 被信号 *n* 结束。
 
-        **任务**：给 `report` 一个能用的命令：执行 `date` 并且不结束，例如用循环。用 `kubectl edit deployment report`，
-        或提示里的 patch。
+        **任务**：给 `report` 一个能用的命令：执行 `date` 并且不结束，例如用循环。用 `KUBE_EDITOR=nano kubectl edit deployment report`，
+        或提示里的 patch。（没有这个变量，kubectl 会打开 `vi`。）
     predict:
       ask:
         en: The report container started, then exited with 127. What was not found?

@@ -158,9 +158,9 @@ spec:
     - en: Either the budget requires one Pod fewer, or the shop runs one more.
       zh-Hant: 要嘛預算准許少一個，要嘛比預算要求的多一個。
       zh-Hans: 要么预算准许少一个，要么比预算要求的多一个。
-    - en: "Add a fourth replica, or set `minAvailable: 2` (`kubectl edit pdb shop`). Then drain again."
-      zh-Hant: "多開第四個副本，或把預算改成 `minAvailable: 2`（`kubectl edit pdb shop`）。再 drain 一次。"
-      zh-Hans: "多开第四个副本，或把预算改成 `minAvailable: 2`（`kubectl edit pdb shop`）。再 drain 一次。"
+    - en: "Add a fourth replica, or set `minAvailable: 2` (`KUBE_EDITOR=nano kubectl edit pdb shop`). Then drain again."
+      zh-Hant: "多開第四個副本，或把預算改成 `minAvailable: 2`（`KUBE_EDITOR=nano kubectl edit pdb shop`）。再 drain 一次。"
+      zh-Hans: "多开第四个副本，或把预算改成 `minAvailable: 2`（`KUBE_EDITOR=nano kubectl edit pdb shop`）。再 drain 一次。"
     - en: >-
         Type: `kubectl patch pdb shop --type=merge -p '{"spec":{"minAvailable":2}}'`, then
         `kubectl drain node-1 --ignore-daemonsets`

@@ -99,7 +99,7 @@ spec:
               labelSelector: {matchLabels: {app: shop}}
               matchLabelKeys: [pod-template-hash]
 
-        With `kubectl edit deployment shop`, add it to the Pod spec and remove the affinity. The last line spreads each version
+        With `KUBE_EDITOR=nano kubectl edit deployment shop`, add it to the Pod spec and remove the affinity. The last line spreads each version
         separately. Without it, the old Pods would count during a rollout.
       zh-Hant: |
         **任務**：把三個 Pod 分散到三個節點，商店要持續服務。
@@ -114,7 +114,7 @@ spec:
               matchLabelKeys: [pod-template-hash]
 
         放進 Pod 的 spec，affinity 則要拿掉。最後一行讓每個版本各自分散：少了它，更版途中舊的 Pod 也會算進去。
-        用 `kubectl edit deployment shop` 打開。
+        用 `KUBE_EDITOR=nano kubectl edit deployment shop` 打開。
       zh-Hans: |
         **任务**：把三个 Pod 分散到三个节点，商店要持续服务。
 
@@ -128,7 +128,7 @@ spec:
               matchLabelKeys: [pod-template-hash]
 
         放进 Pod 的 spec，affinity 则要拿掉。最后一行让每个版本各自分散：少了它，发布途中旧的 Pod 也会算进去。
-        用 `kubectl edit deployment shop` 打开。
+        用 `KUBE_EDITOR=nano kubectl edit deployment shop` 打开。
     goal:
       title:
         en: a rule puts one Pod on each node

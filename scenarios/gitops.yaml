@@ -343,7 +343,7 @@ spec:
             kubectl get clusterrole gitops-agent -o yaml
             kubectl auth can-i delete namespaces --as=system:serviceaccount:gitops:agent
 
-        Change its permissions with `kubectl edit clusterrole gitops-agent` (or `patch`). `verbs: ["*"]` allows everything.
+        Change its permissions with `KUBE_EDITOR=nano kubectl edit clusterrole gitops-agent` (or `patch`). `verbs: ["*"]` allows everything.
         Deploying only needs `get`, `list`, `watch`, `create`, `update` and `patch`. Once the old namespaces are completely gone:
 
             kubectl apply -f 10-namespaces.yaml
@@ -353,7 +353,7 @@ spec:
             kubectl get clusterrole gitops-agent -o yaml
             kubectl auth can-i delete namespaces --as=system:serviceaccount:gitops:agent
 
-        用 `kubectl edit clusterrole gitops-agent`（或 `patch`）改它的權限：`verbs: ["*"]` 就是什麼都行。
+        用 `KUBE_EDITOR=nano kubectl edit clusterrole gitops-agent`（或 `patch`）改它的權限：`verbs: ["*"]` 就是什麼都行。
         部署只需要 `get`、`list`、`watch`、`create`、`update`、`patch`。等舊的 namespace 真的消失了，再：
 
             kubectl apply -f 10-namespaces.yaml
@@ -363,7 +363,7 @@ spec:
             kubectl get clusterrole gitops-agent -o yaml
             kubectl auth can-i delete namespaces --as=system:serviceaccount:gitops:agent
 
-        用 `kubectl edit clusterrole gitops-agent`（或 `patch`）改它的权限：`verbs: ["*"]` 就是什么都行。
+        用 `KUBE_EDITOR=nano kubectl edit clusterrole gitops-agent`（或 `patch`）改它的权限：`verbs: ["*"]` 就是什么都行。
         部署只需要 `get`、`list`、`watch`、`create`、`update`、`patch`。等旧的命名空间真的消失了，再：
 
             kubectl apply -f 10-namespaces.yaml

@@ -189,9 +189,9 @@ spec:
     - en: Does restarting the shop fix the database? Liveness should only check what a restart can fix.
       zh-Hant: 資料庫不在時，重啟商店能幫到誰？liveness 只該問重啟能解決的事。
       zh-Hans: 数据库不在时，重启商店能帮到谁？liveness 只该问重启能解决的事。
-    - en: In `kubectl edit deployment shop`, replace the liveness probe's `exec` with an `httpGet` for `/healthz` on port 8080.
-      zh-Hant: "`kubectl edit deployment shop`：liveness probe 改成 `httpGet`，path `/healthz`、port 8080，把 `exec` 拿掉。"
-      zh-Hans: "`kubectl edit deployment shop`：存活探针改成 `httpGet`，path `/healthz`、port 8080，把 `exec` 拿掉。"
+    - en: In `KUBE_EDITOR=nano kubectl edit deployment shop`, replace the liveness probe's `exec` with an `httpGet` for `/healthz` on port 8080.
+      zh-Hant: "`KUBE_EDITOR=nano kubectl edit deployment shop`：liveness probe 改成 `httpGet`，path `/healthz`、port 8080，把 `exec` 拿掉。"
+      zh-Hans: "`KUBE_EDITOR=nano kubectl edit deployment shop`：存活探针改成 `httpGet`，path `/healthz`、port 8080，把 `exec` 拿掉。"
     - en: |
         Type: `kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","livenessProbe":{"exec":null,"httpGet":{"path":"/healthz","port":8080}}}]}}}}'`
         When the new Pods are ready: `kubectl scale deployment db --replicas=0`, and wait a minute or two.

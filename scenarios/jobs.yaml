@@ -177,9 +177,9 @@ spec:
     - en: The policies are Allow, Forbid and Replace. Which one lets the current report finish?
       zh-Hant: 三種 policy：Allow、Forbid、Replace。哪一種不會打擾正在寫的報表？
       zh-Hans: 三种策略：Allow、Forbid、Replace。哪一种不会打扰正在写的报表？
-    - en: Use `kubectl edit cronjob report` or a patch. Reports that have already started will finish.
-      zh-Hant: "`kubectl edit cronjob report`，或者 patch。已經在跑的會跑完。"
-      zh-Hans: "`kubectl edit cronjob report`，或者 patch。已经在跑的会跑完。"
+    - en: Use `KUBE_EDITOR=nano kubectl edit cronjob report` or a patch. Reports that have already started will finish.
+      zh-Hant: "`KUBE_EDITOR=nano kubectl edit cronjob report`，或者 patch。已經在跑的會跑完。"
+      zh-Hans: "`KUBE_EDITOR=nano kubectl edit cronjob report`，或者 patch。已经在跑的会跑完。"
     - en: >-
         Type: `kubectl patch cronjob report -p '{"spec":{"concurrencyPolicy":"Forbid"}}'`, then `+` to speed up time.
       zh-Hant: 輸入：`kubectl patch cronjob report -p '{"spec":{"concurrencyPolicy":"Forbid"}}'`，再按 `+` 可以加快時間。

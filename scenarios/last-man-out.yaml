@@ -118,7 +118,7 @@ spec:
         **Your task:** make the Job `report` complete by itself, with shipper as a sidecar that logs its "bye" last. You can't
         change a Job's Pod template, so delete the Job and apply it again:
 
-            vi report.yaml
+            nano report.yaml
             kubectl delete job report
             kubectl apply -f report.yaml
       zh-Hant: |
@@ -128,7 +128,7 @@ spec:
         **任務**：Job `report` 自己完成，shipper 作為 sidecar 最後結束，並印出 bye。Job 的 Pod 範本不能改，
         所以刪掉 Job 再套用一次：
 
-            vi report.yaml
+            nano report.yaml
             kubectl delete job report
             kubectl apply -f report.yaml
       zh-Hans: |
@@ -138,7 +138,7 @@ spec:
         **任务**：Job `report` 自己完成，shipper 作为 sidecar 最后结束，并打印出 bye。Job 的 Pod 模板不能改，
         所以删掉 Job 再应用一次：
 
-            vi report.yaml
+            nano report.yaml
             kubectl delete job report
             kubectl apply -f report.yaml
     goal:
@@ -160,13 +160,13 @@ spec:
       zh-Hant: "把 `shipper` 放到 `initContainers:` 底下，多一行 `restartPolicy: Always`。少了那行就是普通的 init container，報表會一直等它結束。"
       zh-Hans: "把 `shipper` 放到 `initContainers:` 底下，多一行 `restartPolicy: Always`。少了那行就是普通的 Init 容器，报表会一直等它结束。"
     - en: |
-        In `vi report.yaml`, add the line `initContainers:` above `- name: shipper`, lined up with `containers:`. Add
+        In `nano report.yaml`, add the line `initContainers:` above `- name: shipper`, lined up with `containers:`. Add
         `restartPolicy: Always` below the name. Then `kubectl delete job report` and `kubectl apply -f report.yaml`.
       zh-Hant: |
-        在 `vi report.yaml` 裡：`- name: shipper` 上面加一行 `initContainers:`，跟 `containers:` 對齊；
+        在 `nano report.yaml` 裡：`- name: shipper` 上面加一行 `initContainers:`，跟 `containers:` 對齊；
         名字下面加 `restartPolicy: Always`。然後 `kubectl delete job report`、`kubectl apply -f report.yaml`。
       zh-Hans: |
-        在 `vi report.yaml` 里：`- name: shipper` 上面加一行 `initContainers:`，跟 `containers:` 对齐；
+        在 `nano report.yaml` 里：`- name: shipper` 上面加一行 `initContainers:`，跟 `containers:` 对齐；
         名字下面加 `restartPolicy: Always`。然后 `kubectl delete job report`、`kubectl apply -f report.yaml`。
   solutions:
   - name: sidecar

@@ -233,11 +233,11 @@ spec:
       zh-Hant: listener 有 `allowedRoutes`。`kubectl explain gateway.spec.listeners.allowedRoutes`
       zh-Hans: listener 有 `allowedRoutes`。`kubectl explain gateway.spec.listeners.allowedRoutes`
     - en: >-
-        `kubectl edit gateway door`: under the listener, set
+        `KUBE_EDITOR=nano kubectl edit gateway door`: under the listener, set
         `allowedRoutes: {namespaces: {from: Selector, selector: {matchLabels: {door: shop}}}}`. `from: All` allows every
         namespace.
-      zh-Hant: "`kubectl edit gateway door`：listener 底下寫 `allowedRoutes: {namespaces: {from: Selector, selector: {matchLabels: {door: shop}}}}`。`from: All` 則是誰都能進。"
-      zh-Hans: "`kubectl edit gateway door`：listener 底下写 `allowedRoutes: {namespaces: {from: Selector, selector: {matchLabels: {door: shop}}}}`。`from: All` 则是谁都能进。"
+      zh-Hant: "`KUBE_EDITOR=nano kubectl edit gateway door`：listener 底下寫 `allowedRoutes: {namespaces: {from: Selector, selector: {matchLabels: {door: shop}}}}`。`from: All` 則是誰都能進。"
+      zh-Hans: "`KUBE_EDITOR=nano kubectl edit gateway door`：listener 底下写 `allowedRoutes: {namespaces: {from: Selector, selector: {matchLabels: {door: shop}}}}`。`from: All` 则是谁都能进。"
     - en: >-
         Type: `kubectl patch gateway door --type=merge -p '{"spec":{"listeners":[{"name":"web","port":80,"protocol":"HTTP","allowedRoutes":{"namespaces":{"from":"Selector","selector":{"matchLabels":{"door":"shop"}}}}}]}}'`
       zh-Hant: 輸入：`kubectl patch gateway door --type=merge -p '{"spec":{"listeners":[{"name":"web","port":80,"protocol":"HTTP","allowedRoutes":{"namespaces":{"from":"Selector","selector":{"matchLabels":{"door":"shop"}}}}}]}}'`
@@ -265,9 +265,9 @@ spec:
         load('readers').totalSince(5) >= 40 && load('readers').lostSince(5) == 0
       hold: 10s
     hints:
-    - en: "`kubectl edit httproute shop`: a rule can have several `backendRefs`."
-      zh-Hant: "`kubectl edit httproute shop`：`backendRefs` 可以有好幾項。"
-      zh-Hans: "`kubectl edit httproute shop`：`backendRefs` 可以有好几项。"
+    - en: "`KUBE_EDITOR=nano kubectl edit httproute shop`: a rule can have several `backendRefs`."
+      zh-Hant: "`KUBE_EDITOR=nano kubectl edit httproute shop`：`backendRefs` 可以有好幾項。"
+      zh-Hans: "`KUBE_EDITOR=nano kubectl edit httproute shop`：`backendRefs` 可以有好几项。"
     - en: "`{name: shop, port: 80, weight: 9}` and `{name: shop-next, port: 80, weight: 1}`."
       zh-Hant: "`{name: shop, port: 80, weight: 9}` 和 `{name: shop-next, port: 80, weight: 1}`。"
       zh-Hans: "`{name: shop, port: 80, weight: 9}` 和 `{name: shop-next, port: 80, weight: 1}`。"

@@ -115,7 +115,7 @@ spec:
 
         **Your task:** fix all four in the container's `securityContext`, and set `readOnlyRootFilesystem` to `true` as well. Keep the policy.
 
-            kubectl edit deployment web
+            KUBE_EDITOR=nano kubectl edit deployment web
       zh-Hant: |
         第三個 Pod 被拒絕了。事件列出四項違規：
 
@@ -123,7 +123,7 @@ spec:
 
         **任務：**在容器的 `securityContext` 修正這四項，並把 `readOnlyRootFilesystem` 設為 `true`。政策要保留。
 
-            kubectl edit deployment web
+            KUBE_EDITOR=nano kubectl edit deployment web
       zh-Hans: |
         第三个 Pod 被拒绝了。事件列出四项违规：
 
@@ -131,7 +131,7 @@ spec:
 
         **任务：**在容器的 `securityContext` 修正这四项，并把 `readOnlyRootFilesystem` 设为 `true`。策略要保留。
 
-            kubectl edit deployment web
+            KUBE_EDITOR=nano kubectl edit deployment web
     goal:
       title:
         en: "A Pod with a read-only root passes the policy"

@@ -162,9 +162,9 @@ spec:
     - en: A Service has two ports. Clients call `port`, and the Pods listen on `targetPort`.
       zh-Hant: Service 有兩個埠：用戶端連的 `port`，和 Pod 在監聽的 `targetPort`。
       zh-Hans: Service 有两个端口：客户端连的 `port`，和 Pod 在监听的 `targetPort`。
-    - en: "`kubectl edit service shop`: `port` stays 80, `targetPort` becomes 8080."
-      zh-Hant: "`kubectl edit service shop`：`port` 留著 80，`targetPort` 改成 8080。"
-      zh-Hans: "`kubectl edit service shop`：`port` 留着 80，`targetPort` 改成 8080。"
+    - en: "`KUBE_EDITOR=nano kubectl edit service shop`: `port` stays 80, `targetPort` becomes 8080."
+      zh-Hant: "`KUBE_EDITOR=nano kubectl edit service shop`：`port` 留著 80，`targetPort` 改成 8080。"
+      zh-Hans: "`KUBE_EDITOR=nano kubectl edit service shop`：`port` 留着 80，`targetPort` 改成 8080。"
     - en: >-
         Type: `kubectl patch service shop -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'`
       zh-Hant: 輸入：`kubectl patch service shop -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'`

@@ -143,7 +143,7 @@ spec:
 
         **Your task:** stop the false alarm. The rules are in `alerts.yaml`. Leave the invoices running: they are due at six.
 
-            vi alerts.yaml
+            nano alerts.yaml
             kubectl apply -f alerts.yaml
       zh-Hant: |
         半夜兩點，你值班，剛被警報叫醒。這次又是什麼？
@@ -154,7 +154,7 @@ spec:
 
         **任務**：從現在起，沒事就別把人叫醒。規則在 `alerts.yaml` 裡；帳單六點以前要算完。
 
-            vi alerts.yaml
+            nano alerts.yaml
             kubectl apply -f alerts.yaml
       zh-Hans: |
         半夜两点，你值班，刚被告警叫醒。这次又是什么？
@@ -165,7 +165,7 @@ spec:
 
         **任务**：从现在起，没事就别把人叫醒。规则在 `alerts.yaml` 里；账单六点以前要算完。
 
-            vi alerts.yaml
+            nano alerts.yaml
             kubectl apply -f alerts.yaml
     predict:
       ask:
@@ -200,9 +200,9 @@ spec:
         up time).
       zh-Hant: 把 `alerts.yaml` 裡的 `PodUsesCpu` 規則拿掉再套用。ConfigMap 改了之後，最多要一分鐘 Prometheus 才看得到（`+` 可以加速）。
       zh-Hans: 把 `alerts.yaml` 里的 `PodUsesCpu` 规则拿掉再应用。ConfigMap 改了之后，最多要一分钟 Prometheus 才看得到（`+` 可以加速）。
-    - en: "`vi alerts.yaml`, remove the four lines starting at `- alert: PodUsesCpu`, save, then type: `kubectl apply -f alerts.yaml`"
-      zh-Hant: "`vi alerts.yaml`，刪掉從 `- alert: PodUsesCpu` 開始的四行，存檔，再輸入：`kubectl apply -f alerts.yaml`"
-      zh-Hans: "`vi alerts.yaml`，删掉从 `- alert: PodUsesCpu` 开始的四行，保存，再输入：`kubectl apply -f alerts.yaml`"
+    - en: "`nano alerts.yaml`, remove the four lines starting at `- alert: PodUsesCpu`, save, then type: `kubectl apply -f alerts.yaml`"
+      zh-Hant: "`nano alerts.yaml`，刪掉從 `- alert: PodUsesCpu` 開始的四行，存檔，再輸入：`kubectl apply -f alerts.yaml`"
+      zh-Hans: "`nano alerts.yaml`，删掉从 `- alert: PodUsesCpu` 开始的四行，保存，再输入：`kubectl apply -f alerts.yaml`"
   - say:
       en: |
         It's quiet. But would a real outage page you? Only a **drill** can tell. Your boss has agreed to a few minutes of

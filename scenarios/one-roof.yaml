@@ -161,9 +161,9 @@ spec:
         serves the files in `/usr/share/nginx/html`.
 
         **Your task:** make `web` serve the news. Mount the volume in `web` too, then recreate the Pod (you can't change the
-        mounts of a running Pod):
+        mounts of a running Pod). In the editor nano, **ctrl-s** saves and **ctrl-x** leaves:
 
-            vi board.yaml
+            nano board.yaml
             kubectl delete pod board
             kubectl apply -f board.yaml
       zh-Hant: |
@@ -175,9 +175,9 @@ spec:
         容器要看得到彼此的檔案，只能靠**掛同一個 volume**。volume `news` 已經有了，
         但只有一個容器掛它。nginx 提供的是 `/usr/share/nginx/html` 裡的東西。
 
-        **任務**：讓 `web` 提供這則消息。幫 `web` 也加一個掛載，就像 `writer` 那樣，然後重建這個 Pod（執行中的 Pod 不能改掛載）：
+        **任務**：讓 `web` 提供這則消息。幫 `web` 也加一個掛載，就像 `writer` 那樣，然後重建這個 Pod（執行中的 Pod 不能改掛載）。在編輯器 nano 裡，**ctrl-s** 存檔，**ctrl-x** 離開：
 
-            vi board.yaml
+            nano board.yaml
             kubectl delete pod board
             kubectl apply -f board.yaml
       zh-Hans: |
@@ -189,9 +189,9 @@ spec:
         容器要看得到彼此的文件，只能靠**挂同一个卷**。卷 `news` 已经有了，
         但只有一个容器挂它。nginx 提供的是 `/usr/share/nginx/html` 里的东西。
 
-        **任务**：让 `web` 提供这条消息。帮 `web` 也加一个挂载，就像 `writer` 那样，然后重建这个 Pod（运行中的 Pod 不能改挂载）：
+        **任务**：让 `web` 提供这条消息。帮 `web` 也加一个挂载，就像 `writer` 那样，然后重建这个 Pod（运行中的 Pod 不能改挂载）。在编辑器 nano 里，**ctrl-s** 保存，**ctrl-x** 退出：
 
-            vi board.yaml
+            nano board.yaml
             kubectl delete pod board
             kubectl apply -f board.yaml
     goal:
@@ -209,16 +209,16 @@ spec:
       zh-Hant: "在 `web` 底下，跟 `image:` 對齊，加上 `volumeMounts:`，裡面是 `name: news` 和 `mountPath: /usr/share/nginx/html`。"
       zh-Hans: "在 `web` 底下，跟 `image:` 对齐，加上 `volumeMounts:`，里面是 `name: news` 和 `mountPath: /usr/share/nginx/html`。"
     - en: |
-        `vi board.yaml`, go to the end of the line `image: nginx:1.27`, press enter, and add this, lined up with `image`:
-        `volumeMounts: [{name: news, mountPath: /usr/share/nginx/html}]`. **ctrl-s** saves. Then `kubectl delete pod board` and
-        `kubectl apply -f board.yaml`.
+        `nano board.yaml`, go to the end of the line `image: nginx:1.27`, press enter, and add this, lined up with `image`:
+        `volumeMounts: [{name: news, mountPath: /usr/share/nginx/html}]`. **ctrl-s** saves and **ctrl-x** leaves. Then
+        `kubectl delete pod board` and `kubectl apply -f board.yaml`.
       zh-Hant: |
-        `vi board.yaml`，游標移到 `image: nginx:1.27` 行尾，按 enter，
-        在 `image` 下面對齊寫上 `volumeMounts: [{name: news, mountPath: /usr/share/nginx/html}]`，按 **ctrl-s** 存檔。
+        `nano board.yaml`，游標移到 `image: nginx:1.27` 行尾，按 enter，
+        在 `image` 下面對齊寫上 `volumeMounts: [{name: news, mountPath: /usr/share/nginx/html}]`，按 **ctrl-s** 存檔、**ctrl-x** 離開。
         然後 `kubectl delete pod board`，再 `kubectl apply -f board.yaml`。
       zh-Hans: |
-        `vi board.yaml`，光标移到 `image: nginx:1.27` 行尾，按 enter，
-        在 `image` 下面对齐写上 `volumeMounts: [{name: news, mountPath: /usr/share/nginx/html}]`，按 **ctrl-s** 保存。
+        `nano board.yaml`，光标移到 `image: nginx:1.27` 行尾，按 enter，
+        在 `image` 下面对齐写上 `volumeMounts: [{name: news, mountPath: /usr/share/nginx/html}]`，按 **ctrl-s** 保存、**ctrl-x** 退出。
         然后 `kubectl delete pod board`，再 `kubectl apply -f board.yaml`。
   - say:
       en: |
@@ -267,21 +267,21 @@ spec:
         **Your task:** get both programs serving, with no restarts. The usual answer is two separate Pods. If they do belong
         together, move one to another port: `till` reads its port from the variable `PORT`.
 
-            vi market.yaml
+            nano market.yaml
             kubectl delete pod market
             kubectl apply -f market.yaml
       zh-Hant: |
         **任務**：兩個程式都在服務，也都不再重啟。通常的答案是兩個 Pod。真的必須放在一起，
         就讓其中一個監聽別的埠：`till` 會照變數 `PORT` 說的去監聽。
 
-            vi market.yaml
+            nano market.yaml
             kubectl delete pod market
             kubectl apply -f market.yaml
       zh-Hans: |
         **任务**：两个程序都在服务，也都不再重启。通常的答案是两个 Pod。真的必须放在一起，
         就让其中一个监听别的端口：`till` 会照变量 `PORT` 说的去监听。
 
-            vi market.yaml
+            nano market.yaml
             kubectl delete pod market
             kubectl apply -f market.yaml
     goal:
@@ -303,12 +303,12 @@ spec:
       zh-Hant: 算數的是程式監聽哪裡，也就是 `PORT` 的值，不是 `containerPort`。
       zh-Hans: 算数的是程序监听哪里，也就是 `PORT` 的值，不是 `containerPort`。
     - en: >-
-        `vi market.yaml`, change `value: "80"` to `value: "8080"` (and `containerPort` to match), **ctrl-s**, then
+        `nano market.yaml`, change `value: "80"` to `value: "8080"` (and `containerPort` to match), **ctrl-s**, **ctrl-x**, then
         `kubectl delete pod market` and `kubectl apply -f market.yaml`.
       zh-Hant: >-
-        `vi market.yaml`，把 `value: "80"` 改成 `value: "8080"`（下面的 `containerPort` 也順便改），按 **ctrl-s**，再 `kubectl delete pod market`、`kubectl apply -f market.yaml`。
+        `nano market.yaml`，把 `value: "80"` 改成 `value: "8080"`（下面的 `containerPort` 也順便改），按 **ctrl-s**、**ctrl-x**，再 `kubectl delete pod market`、`kubectl apply -f market.yaml`。
       zh-Hans: >-
-        `vi market.yaml`，把 `value: "80"` 改成 `value: "8080"`（下面的 `containerPort` 也顺便改），按 **ctrl-s**，再 `kubectl delete pod market`、`kubectl apply -f market.yaml`。
+        `nano market.yaml`，把 `value: "80"` 改成 `value: "8080"`（下面的 `containerPort` 也顺便改），按 **ctrl-s**、**ctrl-x**，再 `kubectl delete pod market`、`kubectl apply -f market.yaml`。
   solutions:
   - name: another-port
     run:

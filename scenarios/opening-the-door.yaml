@@ -108,9 +108,9 @@ spec:
     - en: A Service has a `type`, and each of its ports may have a `nodePort`.
       zh-Hant: Service 有 `type`，它的每個埠可以有 `nodePort`。
       zh-Hans: Service 有 `type`，它的每个端口可以有 `nodePort`。
-    - en: "`kubectl edit service shop`: `type: NodePort`, and under the port `nodePort: 30080`."
-      zh-Hant: "`kubectl edit service shop`：`type: NodePort`，埠底下加 `nodePort: 30080`。"
-      zh-Hans: "`kubectl edit service shop`：`type: NodePort`，端口底下加 `nodePort: 30080`。"
+    - en: "`KUBE_EDITOR=nano kubectl edit service shop`: `type: NodePort`, and under the port `nodePort: 30080`."
+      zh-Hant: "`KUBE_EDITOR=nano kubectl edit service shop`：`type: NodePort`，埠底下加 `nodePort: 30080`。"
+      zh-Hans: "`KUBE_EDITOR=nano kubectl edit service shop`：`type: NodePort`，端口底下加 `nodePort: 30080`。"
     - en: >-
         Type: `kubectl patch service shop -p '{"spec":{"type":"NodePort","ports":[{"port":80,"nodePort":30080}]}}'`
       zh-Hant: 輸入：`kubectl patch service shop -p '{"spec":{"type":"NodePort","ports":[{"port":80,"nodePort":30080}]}}'`

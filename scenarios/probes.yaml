@@ -116,20 +116,20 @@ spec:
         **Your task:** give `shop` a startup probe that allows at least a minute. Leave the liveness probe as it is. Both Pods
         must come up without a restart.
 
-            kubectl edit deployment shop
+            KUBE_EDITOR=nano kubectl edit deployment shop
       zh-Hant: |
         **startup probe** 給的是時間：它成功一次之前，
         其他探測都不執行。`failureThreshold × periodSeconds` 就是能容忍的最長啟動時間。
 
         **任務**：給 `shop` 加上能容忍一分鐘以上的 startup probe，liveness probe 保持原樣。兩個 Pod 都要起得來，沒有重啟。
 
-            kubectl edit deployment shop
+            KUBE_EDITOR=nano kubectl edit deployment shop
       zh-Hans: |
         **启动探针** 给的是时间：它成功一次之前，其他探针都不执行。`failureThreshold × periodSeconds` 就是能容忍的最长启动时间。
 
         **任务**：给 `shop` 加上能容忍一分钟以上的启动探针，存活探针保持原样。两个 Pod 都要起得来，没有重启。
 
-            kubectl edit deployment shop
+            KUBE_EDITOR=nano kubectl edit deployment shop
     goal:
       title:
         en: both Pods get 60 s to start; liveness is unchanged
@@ -149,34 +149,34 @@ spec:
       zh-Hant: 跟 liveness probe 同樣的請求，門檻要湊到 60 秒以上：5 秒 × 12。
       zh-Hans: 跟存活探针同样的请求，阈值要凑到 60 秒以上：5 秒 × 12。
     - en: |
-        In `kubectl edit deployment shop`, add this above `livenessProbe:`, lined up with it:
+        In `KUBE_EDITOR=nano kubectl edit deployment shop`, add this above `livenessProbe:`, lined up with it:
 
             startupProbe:
               httpGet: {path: /healthz, port: 8080}
               periodSeconds: 5
               failureThreshold: 12
 
-        Press **ctrl-s** and wait a minute (`+`). Or in one line:
+        Save with **ctrl-s**, leave with **ctrl-x**, and wait a minute (`+`). Or in one line:
         `kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","startupProbe":{"httpGet":{"path":"/healthz","port":8080},"periodSeconds":5,"failureThreshold":12}}]}}}}'`
       zh-Hant: |
-        `kubectl edit deployment shop`，在 `livenessProbe:` 上面、跟它對齊的地方寫上：
+        `KUBE_EDITOR=nano kubectl edit deployment shop`，在 `livenessProbe:` 上面、跟它對齊的地方寫上：
 
             startupProbe:
               httpGet: {path: /healthz, port: 8080}
               periodSeconds: 5
               failureThreshold: 12
 
-        按 **ctrl-s**，然後耐心等一分鐘（`+`）。
+        按 **ctrl-s** 存檔、**ctrl-x** 離開，然後耐心等一分鐘（`+`）。
         或是一行解決：`kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","startupProbe":{"httpGet":{"path":"/healthz","port":8080},"periodSeconds":5,"failureThreshold":12}}]}}}}'`
       zh-Hans: |
-        `kubectl edit deployment shop`，在 `livenessProbe:` 上面、跟它对齐的地方写上：
+        `KUBE_EDITOR=nano kubectl edit deployment shop`，在 `livenessProbe:` 上面、跟它对齐的地方写上：
 
             startupProbe:
               httpGet: {path: /healthz, port: 8080}
               periodSeconds: 5
               failureThreshold: 12
 
-        按 **ctrl-s**，然后耐心等一分钟（`+`）。
+        按 **ctrl-s** 保存、**ctrl-x** 退出，然后耐心等一分钟（`+`）。
         或是一行解决：`kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","startupProbe":{"httpGet":{"path":"/healthz","port":8080},"periodSeconds":5,"failureThreshold":12}}]}}}}'`
   - say:
       en: |
@@ -223,7 +223,7 @@ spec:
         **Your task:** give `shop` a readiness probe on `/ready`. This starts another rollout, which must not lose a single
         request.
 
-            kubectl edit deployment shop
+            KUBE_EDITOR=nano kubectl edit deployment shop
 
         (The old Pods lose nothing, thanks to a five-second `preStop` hook. The lesson *Zero lost requests* explains why.)
       zh-Hant: |
@@ -231,7 +231,7 @@ spec:
 
         **任務**：給 `shop` 加上 `/ready` 的 readiness probe。改了就會更版：從頭到尾，一個請求都不掉。
 
-            kubectl edit deployment shop
+            KUBE_EDITOR=nano kubectl edit deployment shop
 
         （要走的 Pod 不會掉請求：它們有一個會等五秒的 `preStop`。為什麼需要它，《一個請求都不掉》會講。）
       zh-Hans: |
@@ -239,7 +239,7 @@ spec:
 
         **任务**：给 `shop` 加上 `/ready` 的就绪探针。改了就会发布：从头到尾，一个请求都不丢。
 
-            kubectl edit deployment shop
+            KUBE_EDITOR=nano kubectl edit deployment shop
 
         （要走的 Pod 不会丢请求：它们有一个会等五秒的 `preStop`。为什么需要它，《一个请求都不丢》会讲。）
     goal:
@@ -262,31 +262,31 @@ spec:
       zh-Hant: 寫法跟 startup probe 一樣，只是名字和路徑不同。如果還是掉了，`kubectl rollout restart deployment shop` 可以再更版一次。
       zh-Hans: 写法跟启动探针一样，只是名字和路径不同。如果还是丢了，`kubectl rollout restart deployment shop` 可以再发布一次。
     - en: |
-        In `kubectl edit deployment shop`, add this above `livenessProbe:`, lined up with it:
+        In `KUBE_EDITOR=nano kubectl edit deployment shop`, add this above `livenessProbe:`, lined up with it:
 
             readinessProbe:
               httpGet: {path: /ready, port: 8080}
               periodSeconds: 2
 
-        Press **ctrl-s** and wait two minutes (`+`). Or in one line:
+        Save with **ctrl-s**, leave with **ctrl-x**, and wait two minutes (`+`). Or in one line:
         `kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","readinessProbe":{"httpGet":{"path":"/ready","port":8080},"periodSeconds":2}}]}}}}'`
       zh-Hant: |
-        `kubectl edit deployment shop`，在 `livenessProbe:` 上面、跟它對齊的地方寫上：
+        `KUBE_EDITOR=nano kubectl edit deployment shop`，在 `livenessProbe:` 上面、跟它對齊的地方寫上：
 
             readinessProbe:
               httpGet: {path: /ready, port: 8080}
               periodSeconds: 2
 
-        按 **ctrl-s**，然後耐心等兩分鐘（`+`）。
+        按 **ctrl-s** 存檔、**ctrl-x** 離開，然後耐心等兩分鐘（`+`）。
         或是一行解決：`kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","readinessProbe":{"httpGet":{"path":"/ready","port":8080},"periodSeconds":2}}]}}}}'`
       zh-Hans: |
-        `kubectl edit deployment shop`，在 `livenessProbe:` 上面、跟它对齐的地方写上：
+        `KUBE_EDITOR=nano kubectl edit deployment shop`，在 `livenessProbe:` 上面、跟它对齐的地方写上：
 
             readinessProbe:
               httpGet: {path: /ready, port: 8080}
               periodSeconds: 2
 
-        按 **ctrl-s**，然后耐心等两分钟（`+`）。
+        按 **ctrl-s** 保存、**ctrl-x** 退出，然后耐心等两分钟（`+`）。
         或是一行解决：`kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","readinessProbe":{"httpGet":{"path":"/ready","port":8080},"periodSeconds":2}}]}}}}'`
   solutions:
   - name: three-questions

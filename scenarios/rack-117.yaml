@@ -170,9 +170,9 @@ spec:
     - en: The scheduler knows about racks only through the node label `hall/rack`.
       zh-Hant: 排程器只能從節點標籤 `hall/rack` 得知機櫃。
       zh-Hans: 调度器只能从节点标签 `hall/rack` 得知机柜。
-    - en: Run `kubectl edit statefulset ledger` and look for `topologyKey`.
-      zh-Hant: 用 `kubectl edit statefulset ledger` 找到 `topologyKey`。
-      zh-Hans: 用 `kubectl edit statefulset ledger` 找到 `topologyKey`。
+    - en: Run `KUBE_EDITOR=nano kubectl edit statefulset ledger` and look for `topologyKey`.
+      zh-Hant: 用 `KUBE_EDITOR=nano kubectl edit statefulset ledger` 找到 `topologyKey`。
+      zh-Hans: 用 `KUBE_EDITOR=nano kubectl edit statefulset ledger` 找到 `topologyKey`。
     - en: >-
         Type: `kubectl patch sts ledger --type=json -p '[{"op": "replace", "path":
         "/spec/template/spec/topologySpreadConstraints/0/topologyKey", "value": "hall/rack"}]'`

@@ -145,7 +145,7 @@ spec:
 
         **Your task:** when the Pod is deleted, app should deliver its last batch and exit with **0**.
 
-            vi agent.yaml
+            nano agent.yaml
             kubectl apply -f agent.yaml
 
         The old Pod still loses its batch. Once the new one is ready, delete it to test your fix.
@@ -157,7 +157,7 @@ spec:
 
         **任務**：agent 的 Pod 被刪除時，最後一批要交得出去：app 以 **0** 結束。
 
-            vi agent.yaml
+            nano agent.yaml
             kubectl apply -f agent.yaml
 
         舊的 Pod 還是會丟資料。等新的 ready 了，再刪掉它來測試。
@@ -169,7 +169,7 @@ spec:
 
         **任务**：agent 的 Pod 被删除时，最后一批要交得出去：app 以 **0** 结束。
 
-            vi agent.yaml
+            nano agent.yaml
             kubectl apply -f agent.yaml
 
         旧的 Pod 还是会丢数据。等新的就绪了，再删掉它来测试。

@@ -132,9 +132,9 @@ spec:
         **Your task:** make the worker exit with code **0** within 5 seconds of SIGTERM. It's good practice to log what happens to
         the current job, too. Edit the script:
 
-            kubectl edit configmap worker-script
+            KUBE_EDITOR=nano kubectl edit configmap worker-script
 
-        Or use `vi worker-script.yaml` and `kubectl apply -f worker-script.yaml`. A running shell doesn't reload its script.
+        Or use `nano worker-script.yaml` and `kubectl apply -f worker-script.yaml`. A running shell doesn't reload its script.
         Replace the Pod (that still takes 30 seconds), then delete the new one to test it.
 
         You need `trap 'commands' TERM`. Note that a shell only runs a trap after the foreground command has finished.
@@ -143,9 +143,9 @@ spec:
 
         **任務**：worker 收到 SIGTERM 後 5 秒內結束，exit code 是 **0**。最好也在日誌裡交代手上的工作怎麼了。修改腳本：
 
-            kubectl edit configmap worker-script
+            KUBE_EDITOR=nano kubectl edit configmap worker-script
 
-        或是在命令列 `vi worker-script.yaml`，再 `kubectl apply -f worker-script.yaml`。正在跑的 shell 不會重讀腳本：
+        或是在命令列 `nano worker-script.yaml`，再 `kubectl apply -f worker-script.yaml`。正在跑的 shell 不會重讀腳本：
         先把 Pod 換掉（舊腳本還是要 30 秒），再刪新的那個來測試。
 
         你會用到 `trap '指令' TERM`。注意一點：前景的指令結束之後，shell 才會執行 trap。
@@ -154,9 +154,9 @@ spec:
 
         **任务**：worker 收到 SIGTERM 后 5 秒内结束，退出码是 **0**。最好也在日志里交代手上的工作怎么了。修改脚本：
 
-            kubectl edit configmap worker-script
+            KUBE_EDITOR=nano kubectl edit configmap worker-script
 
-        或是在命令行 `vi worker-script.yaml`，再 `kubectl apply -f worker-script.yaml`。正在跑的 shell 不会重读脚本：
+        或是在命令行 `nano worker-script.yaml`，再 `kubectl apply -f worker-script.yaml`。正在跑的 shell 不会重读脚本：
         先把 Pod 换掉（旧脚本还是要 30 秒），再删新的那个来测试。
 
         你会用到 `trap '命令' TERM`。注意一点：前台的命令结束之后，shell 才会执行 trap。

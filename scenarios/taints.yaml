@@ -81,7 +81,7 @@ spec:
         **Your task:** run `db` on a node with an SSD. `ssd-1` is reserved for the database team and must keep its taint. There
         are several ways to do it. To open the manifest:
 
-            kubectl edit deployment db
+            KUBE_EDITOR=nano kubectl edit deployment db
       zh-Hant: |
         `spare-1` 幾天前因為維護關起來了（*SchedulingDisabled*）。`ssd-1` 有個 **taint**：`team=db:NoSchedule`，
         不容忍它的都進不去。
@@ -89,14 +89,14 @@ spec:
         **任務**：讓 `db` 跑在有 SSD 的節點上。`ssd-1` 的 taint 要留著：那台是為資料庫團隊買的。做法不只一種。
         整份 manifest 用這個打開：
 
-            kubectl edit deployment db
+            KUBE_EDITOR=nano kubectl edit deployment db
       zh-Hans: |
         `spare-1` 几天前因为维护关起来了（*SchedulingDisabled*）。`ssd-1` 有个 **污点**：`team=db:NoSchedule`，
         不容忍它的都进不去。
 
         **任务**：让 `db` 跑在有 SSD 的节点上。`ssd-1` 的污点要留着：那台是为数据库团队买的。做法不只一种。整份清单用这个打开：
 
-            kubectl edit deployment db
+            KUBE_EDITOR=nano kubectl edit deployment db
     goal:
       title:
         en: db runs on an SSD, and ssd-1 keeps its taint

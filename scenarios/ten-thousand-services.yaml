@@ -151,7 +151,7 @@ spec:
         HAProxy helps only those who call it. To help everybody, change the `mode` of kube-proxy: `nftables` and `ipvs` update
         just the Service that changed.
 
-            kubectl -n kube-system edit cm kube-proxy
+            KUBE_EDITOR=nano kubectl -n kube-system edit cm kube-proxy
 
         kube-proxy runs as a DaemonSet of the same name, and reads this file when it starts.
 
@@ -159,7 +159,7 @@ spec:
       zh-Hant: |
         HAProxy 只幫得到呼叫它的用戶端。要讓所有人受惠，就得改 kube-proxy 的 `mode`：`nftables` 和 `ipvs` 只會更新有變動的 Service。
 
-            kubectl -n kube-system edit cm kube-proxy
+            KUBE_EDITOR=nano kubectl -n kube-system edit cm kube-proxy
 
         kube-proxy 以同名的 DaemonSet 執行，啟動時會讀取這個檔案。
 
@@ -167,7 +167,7 @@ spec:
       zh-Hans: |
         HAProxy 只能帮到调用它的客户端。要让所有人受益，就得改 kube-proxy 的 `mode`：`nftables` 和 `ipvs` 只会更新有变化的 Service。
 
-            kubectl -n kube-system edit cm kube-proxy
+            KUBE_EDITOR=nano kubectl -n kube-system edit cm kube-proxy
 
         kube-proxy 以同名的 DaemonSet 运行，启动时会读取这个文件。
 

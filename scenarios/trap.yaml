@@ -251,7 +251,7 @@ spec:
         neither.
 
         **Your task:** on SIGTERM, `ledger-0` should close the book, release the lock and exit with **0** within 10 seconds.
-        `vi entry.yaml`, `kubectl apply -f entry.yaml`, then delete the Pod **twice** (the first one still runs the old script).
+        `nano entry.yaml`, `kubectl apply -f entry.yaml`, then delete the Pod **twice** (the first one still runs the old script).
 
         Start the ledger in the **background** and **wait**. In the trap, **forward** the signal, **wait again**, and only then
         clean up.
@@ -264,7 +264,7 @@ spec:
         *closed* 表示帳本關好了；*lock free* 表示清理過了。by-exec-0 只做到一半，ledger-0 兩樣都沒有。
 
         **任務**：讓 `ledger-0` 兩樣都有：收到 SIGTERM 後，關好帳本、
-        釋放鎖，10 秒內以 **0** 結束。`vi entry.yaml`、`kubectl apply -f entry.yaml`，然後刪 **兩次** Pod：第一次走的那個，
+        釋放鎖，10 秒內以 **0** 結束。`nano entry.yaml`、`kubectl apply -f entry.yaml`，然後刪 **兩次** Pod：第一次走的那個，
         跑的還是舊腳本。
 
         四個步驟，照順序：丟到**背景**啟動，然後**等**；在 trap 裡把訊號**轉送**，**再等一次**；最後才清理。
@@ -277,7 +277,7 @@ spec:
         *closed* 表示账本关好了；*lock free* 表示清理过了。by-exec-0 只做到一半，ledger-0 两样都没有。
 
         **任务**：让 `ledger-0` 两样都有：收到 SIGTERM 后，关好账本、
-        释放锁，10 秒内以 **0** 结束。`vi entry.yaml`、`kubectl apply -f entry.yaml`，然后删 **两次** Pod：第一次走的那个，
+        释放锁，10 秒内以 **0** 结束。`nano entry.yaml`、`kubectl apply -f entry.yaml`，然后删 **两次** Pod：第一次走的那个，
         跑的还是旧脚本。
 
         四个步骤，照顺序：丢到**后台**启动，然后**等**；在 trap 里把信号**转发**，**再等一次**；最后才清理。

@@ -213,21 +213,21 @@ spec:
             kubectl --context=data-lead get pods -n shop
             kubectl --context=data-lead exec notebook -- wget -qO- -T1 db.shop
 
-        **Your task:** only Pods in `shop` may reach `db`. There is a draft with one mistake: fix it with `vi policy.yaml`, then apply it.
+        **Your task:** only Pods in `shop` may reach `db`. There is a draft with one mistake: fix it with `nano policy.yaml`, then apply it.
       zh-Hant: |
         RBAC 讓 data 的負責人碰不到 shop 的物件，卻擋不住他連到資料庫：
 
             kubectl --context=data-lead get pods -n shop
             kubectl --context=data-lead exec notebook -- wget -qO- -T1 db.shop
 
-        **任務：**只有 `shop` 裡的 Pod 可以連到 `db`。草稿有一個錯誤：用 `vi policy.yaml` 修正後再套用。
+        **任務：**只有 `shop` 裡的 Pod 可以連到 `db`。草稿有一個錯誤：用 `nano policy.yaml` 修正後再套用。
       zh-Hans: |
         RBAC 让 data 的负责人碰不到 shop 的对象，却挡不住他连到数据库：
 
             kubectl --context=data-lead get pods -n shop
             kubectl --context=data-lead exec notebook -- wget -qO- -T1 db.shop
 
-        **任务：**只有 `shop` 里的 Pod 可以连到 `db`。草稿有一个错误：用 `vi policy.yaml` 修正后再应用。
+        **任务：**只有 `shop` 里的 Pod 可以连到 `db`。草稿有一个错误：用 `nano policy.yaml` 修正后再应用。
     goal:
       title:
         en: "orders reaches db, and notebook does not"

@@ -85,12 +85,12 @@ spec:
     - en: Read the image name letter by letter.
       zh-Hant: 一個字母一個字母讀 image 的名字。
       zh-Hans: 一个字母一个字母读镜像的名字。
-    - en: Use `kubectl set image` or `kubectl edit`. The container was named after the image, typo and all. `*` means every container.
-      zh-Hant: "`kubectl set image` 可以改，`kubectl edit` 也行。容器的名字是從 image 來的，連錯字一起；`*` 代表所有容器。"
-      zh-Hans: "`kubectl set image` 可以改，`kubectl edit` 也行。容器的名字是从镜像来的，连错字一起；`*` 代表所有容器。"
-    - en: "Type: `kubectl set image deployment/web *=nginx:1.27`"
-      zh-Hant: 輸入：`kubectl set image deployment/web *=nginx:1.27`
-      zh-Hans: 输入：`kubectl set image deployment/web *=nginx:1.27`
+    - en: Use `kubectl set image` or `KUBE_EDITOR=nano kubectl edit`. The container was named after the image, typo and all. `*` means every container.
+      zh-Hant: "`kubectl set image` 可以改，`KUBE_EDITOR=nano kubectl edit` 也行。容器的名字是從 image 來的，連錯字一起；`*` 代表所有容器。"
+      zh-Hans: "`kubectl set image` 可以改，`KUBE_EDITOR=nano kubectl edit` 也行。容器的名字是从镜像来的，连错字一起；`*` 代表所有容器。"
+    - en: "Type: `kubectl set image deployment/web '*=nginx:1.27'`"
+      zh-Hant: 輸入：`kubectl set image deployment/web '*=nginx:1.27'`
+      zh-Hans: 输入：`kubectl set image deployment/web '*=nginx:1.27'`
   - say:
       en: |
         The second kind of typo never gets that far. Try the file `api.yaml`:
@@ -144,7 +144,7 @@ spec:
       en: |
         **Your task:** run `api` with one Pod and the variable `PORT`. Fix the file and apply it,
 
-            vi api.yaml
+            nano api.yaml
             kubectl apply -f api.yaml
 
         or create the Deployment with commands:
@@ -154,7 +154,7 @@ spec:
       zh-Hant: |
         **任務**：`api` 跑起來，一個 Pod，有環境變數 `PORT`。可以改好檔案再套用，
 
-            vi api.yaml
+            nano api.yaml
             kubectl apply -f api.yaml
 
         或用別的方式建立：
@@ -164,7 +164,7 @@ spec:
       zh-Hans: |
         **任务**：`api` 跑起来，一个 Pod，有环境变量 `PORT`。可以改好文件再应用，
 
-            vi api.yaml
+            nano api.yaml
             kubectl apply -f api.yaml
 
         或用别的方式创建：

@@ -210,11 +210,11 @@ spec:
 
             kubectl apply -f claim.yaml
 
-        Now make the Deployment use it. Run `vi uploads.yaml` and replace `emptyDir: {}` with
+        Now make the Deployment use it. Run `nano uploads.yaml` and replace `emptyDir: {}` with
 
             persistentVolumeClaim: {claimName: uploads}
 
-        then `kubectl apply -f uploads.yaml`. (Or just use `kubectl edit deployment uploads`.)
+        then `kubectl apply -f uploads.yaml`. (Or just use `KUBE_EDITOR=nano kubectl edit deployment uploads`.)
 
         **Your task:** write `/data/photo` again, delete the Pod, and find the photo in the next one.
       zh-Hant: |
@@ -222,11 +222,11 @@ spec:
 
             kubectl apply -f claim.yaml
 
-        然後讓 Deployment 用它：在命令列輸入 `vi uploads.yaml`，把 `emptyDir: {}` 換成
+        然後讓 Deployment 用它：在命令列輸入 `nano uploads.yaml`，把 `emptyDir: {}` 換成
 
             persistentVolumeClaim: {claimName: uploads}
 
-        再 `kubectl apply -f uploads.yaml`（或用 `kubectl edit deployment uploads` 一次做完）。
+        再 `kubectl apply -f uploads.yaml`（或用 `KUBE_EDITOR=nano kubectl edit deployment uploads` 一次做完）。
 
         **任務**：再上傳一次到 `/data/photo`，刪掉 Pod，然後在下一個 Pod 裡找到同一張照片。
       zh-Hans: |
@@ -234,11 +234,11 @@ spec:
 
             kubectl apply -f claim.yaml
 
-        然后让 Deployment 用它：在命令行输入 `vi uploads.yaml`，把 `emptyDir: {}` 换成
+        然后让 Deployment 用它：在命令行输入 `nano uploads.yaml`，把 `emptyDir: {}` 换成
 
             persistentVolumeClaim: {claimName: uploads}
 
-        再 `kubectl apply -f uploads.yaml`（或用 `kubectl edit deployment uploads` 一次做完）。
+        再 `kubectl apply -f uploads.yaml`（或用 `KUBE_EDITOR=nano kubectl edit deployment uploads` 一次做完）。
 
         **任务**：再上传一次到 `/data/photo`，删掉 Pod，然后在下一个 Pod 里找到同一张照片。
     goal:

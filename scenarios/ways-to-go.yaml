@@ -191,10 +191,10 @@ spec:
         zh-Hans: 信号对了。刚才换掉的是还没应用的 Pod；现在再重启一次，等一分钟。
       otherwise:
         en: >-
-          `kubectl edit deployment files`: add `stopSignal: SIGQUIT` under `lifecycle`, and `os: {name: linux}` beside
+          `KUBE_EDITOR=nano kubectl edit deployment files`: add `stopSignal: SIGQUIT` under `lifecycle`, and `os: {name: linux}` beside
           `containers`. Then restart once more: the first Pods still had the old signal.
-        zh-Hant: "`kubectl edit deployment files`：在 `lifecycle` 底下加 `stopSignal: SIGQUIT`，在 `containers` 旁邊加 `os: {name: linux}`。然後再重啟一次：第一輪的 Pod 還是舊訊號。"
-        zh-Hans: "`kubectl edit deployment files`：在 `lifecycle` 底下加 `stopSignal: SIGQUIT`，在 `containers` 旁边加 `os: {name: linux}`。然后再重启一次：第一轮的 Pod 还是旧信号。"
+        zh-Hant: "`KUBE_EDITOR=nano kubectl edit deployment files`：在 `lifecycle` 底下加 `stopSignal: SIGQUIT`，在 `containers` 旁邊加 `os: {name: linux}`。然後再重啟一次：第一輪的 Pod 還是舊訊號。"
+        zh-Hans: "`KUBE_EDITOR=nano kubectl edit deployment files`：在 `lifecycle` 底下加 `stopSignal: SIGQUIT`，在 `containers` 旁边加 `os: {name: linux}`。然后再重启一次：第一轮的 Pod 还是旧信号。"
     - en: |
         Type: `kubectl patch deployment files -p '{"spec":{"template":{"spec":{"os":{"name":"linux"},"containers":[{"name":"nginx","lifecycle":{"stopSignal":"SIGQUIT"}}]}}}}'`
         A minute later: `kubectl rollout restart deployment files`.

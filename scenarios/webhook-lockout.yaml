@@ -204,19 +204,19 @@ spec:
       en: |
         **Your task:** enforce the policy without this risk. Keep `failurePolicy: Fail`, but add `policy` to the namespaces that are skipped. Then stop the webhook once more to test it.
 
-            vi webhook.yaml
+            nano webhook.yaml
             kubectl apply -f webhook.yaml
             kubectl scale deployment webhook -n policy --replicas=0
       zh-Hant: |
         **任務：**繼續強制執行規則，同時排除這個風險。保留 `failurePolicy: Fail`，但把 `policy` 加入要略過的命名空間。然後再停掉 webhook 一次來測試。
 
-            vi webhook.yaml
+            nano webhook.yaml
             kubectl apply -f webhook.yaml
             kubectl scale deployment webhook -n policy --replicas=0
       zh-Hans: |
         **任务：**继续强制执行规则，同时排除这个风险。保留 `failurePolicy: Fail`，但把 `policy` 加入要跳过的命名空间。然后再停掉 webhook 一次来测试。
 
-            vi webhook.yaml
+            nano webhook.yaml
             kubectl apply -f webhook.yaml
             kubectl scale deployment webhook -n policy --replicas=0
     goal:

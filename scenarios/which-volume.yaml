@@ -358,19 +358,19 @@ spec:
         The two Pods of `gallery` run on different nodes and share their photos. These have been copied to the directory
         `/photos` of the file server `files`.
 
-        **Your task:** give `gallery` a volume that works. Edit it with `vi old.yaml`, and apply the file again.
+        **Your task:** give `gallery` a volume that works. Edit it with `nano old.yaml`, and apply the file again.
       zh-Hant: |
         這些 Pod 都啟動不了。在 `:storage` 最下面逐一選取，看看各自的替代方案。
 
         `gallery` 的兩個 Pod 在不同節點上，要共用照片。照片已經複製到檔案伺服器 `files` 的 `/photos` 目錄。
 
-        **任務：**替 `gallery` 換一個能用的 volume。用 `vi old.yaml` 修改後再套用一次。
+        **任務：**替 `gallery` 換一個能用的 volume。用 `nano old.yaml` 修改後再套用一次。
       zh-Hans: |
         这些 Pod 都启动不了。在 `:storage` 末尾逐个选中，看看各自的替代方案。
 
         `gallery` 的两个 Pod 在不同节点上，要共享照片。照片已经复制到文件服务器 `files` 的 `/photos` 目录。
 
-        **任务：**给 `gallery` 换一个能用的卷。用 `vi old.yaml` 修改后再应用一次。
+        **任务：**给 `gallery` 换一个能用的卷。用 `nano old.yaml` 修改后再应用一次。
     goal:
       title:
         en: "both Pods of gallery see the photos"

@@ -177,9 +177,9 @@ spec:
         zh-Hant: "`shop` 安全了。接著是監控團隊的三個指令。`metrics` 一直 Pending 的話，看看它的優先權：patch 之前做的 Pod 沒有。"
         zh-Hans: "`shop` 安全了。接着是监控团队的三个命令。`metrics` 一直 Pending 的话，看看它的优先级：patch 之前做的 Pod 没有。"
       otherwise:
-        en: Create a class for `shop` with a value above 1000, then `kubectl edit deployment shop`.
-        zh-Hant: 先替 `shop` 建一個數字大於 1000 的 class，再 `kubectl edit deployment shop`。
-        zh-Hans: 先替 `shop` 建一个数字大于 1000 的 class，再 `kubectl edit deployment shop`。
+        en: Create a class for `shop` with a value above 1000, then `KUBE_EDITOR=nano kubectl edit deployment shop`.
+        zh-Hant: 先替 `shop` 建一個數字大於 1000 的 class，再 `KUBE_EDITOR=nano kubectl edit deployment shop`。
+        zh-Hans: 先替 `shop` 建一个数字大于 1000 的 class，再 `KUBE_EDITOR=nano kubectl edit deployment shop`。
     - en: >-
         Type: `kubectl create priorityclass shop --value=100000`, then
         `kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"priorityClassName":"shop"}}}}'`, then the three commands

@@ -134,9 +134,9 @@ spec:
     - en: The namespace is waiting for an object inside it.
       zh-Hant: 卡住的不是 namespace，是裡面的東西。
       zh-Hans: 卡住的不是命名空间，是里面的东西。
-    - en: Remove the line under `finalizers` with `kubectl edit configmap cloud-disk -n demo`, or use a merge patch with `null`.
-      zh-Hant: "`kubectl edit configmap cloud-disk -n demo`，把 `finalizers` 底下那行拿掉；或用帶 `null` 的 merge patch。"
-      zh-Hans: "`kubectl edit configmap cloud-disk -n demo`，把 `finalizers` 底下那行拿掉；或用带 `null` 的 merge patch。"
+    - en: Remove the line under `finalizers` with `KUBE_EDITOR=nano kubectl edit configmap cloud-disk -n demo`, or use a merge patch with `null`.
+      zh-Hant: "`KUBE_EDITOR=nano kubectl edit configmap cloud-disk -n demo`，把 `finalizers` 底下那行拿掉；或用帶 `null` 的 merge patch。"
+      zh-Hans: "`KUBE_EDITOR=nano kubectl edit configmap cloud-disk -n demo`，把 `finalizers` 底下那行拿掉；或用带 `null` 的 merge patch。"
     - en: >-
         Type: `kubectl patch configmap cloud-disk -n demo --type=merge -p '{"metadata":{"finalizers":null}}'`
       zh-Hant: 輸入：`kubectl patch configmap cloud-disk -n demo --type=merge -p '{"metadata":{"finalizers":null}}'`

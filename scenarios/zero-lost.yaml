@@ -175,9 +175,9 @@ spec:
       otherwise:
         en: >-
           `readinessProbe`, `lifecycle.preStop.sleep.seconds`, and the variable `DRAIN` all go in the template's container
-          (`kubectl edit deployment checkout`).
-        zh-Hant: "`readinessProbe`、`lifecycle.preStop.sleep.seconds`，以及變數 `DRAIN`：三個都在範本的容器裡（`kubectl edit deployment checkout`）。"
-        zh-Hans: "`readinessProbe`、`lifecycle.preStop.sleep.seconds`，以及变量 `DRAIN`：三个都在模板的容器里（`kubectl edit deployment checkout`）。"
+          (`KUBE_EDITOR=nano kubectl edit deployment checkout`).
+        zh-Hant: "`readinessProbe`、`lifecycle.preStop.sleep.seconds`，以及變數 `DRAIN`：三個都在範本的容器裡（`KUBE_EDITOR=nano kubectl edit deployment checkout`）。"
+        zh-Hans: "`readinessProbe`、`lifecycle.preStop.sleep.seconds`，以及变量 `DRAIN`：三个都在模板的容器里（`KUBE_EDITOR=nano kubectl edit deployment checkout`）。"
     - en: |
         Type: `kubectl patch deployment checkout -p '{"spec":{"template":{"spec":{"containers":[{"name":"checkout","env":[{"name":"DRAIN","value":"25s"}],"readinessProbe":{"httpGet":{"path":"/ready","port":8080},"periodSeconds":2},"lifecycle":{"preStop":{"sleep":{"seconds":5}}}}]}}}}'`
         When that is done: `kubectl rollout restart deployment checkout`, and wait a minute (`+`).
