@@ -235,7 +235,7 @@ spec:
     - fault AgeCertificates 365
     - wait-goal 2m
     - ssh master-1 kubeadm certs renew all
-    - scp master-1:/etc/kubernetes/admin.conf ~/.kube/config
+    - scp master-1:/etc/kubernetes/admin.conf .kube/config
     - kubectl scale deployment web --replicas=3
     - wait 1s
     - ssh master-1 'crictl stop $(crictl ps -q --name ^kube-)'
@@ -249,7 +249,7 @@ spec:
     - fault AgeCertificates 365
     - wait-goal 2m
     - ssh master-1 kubeadm certs renew all
-    - scp master-1:/etc/kubernetes/admin.conf ~/.kube/config
+    - scp master-1:/etc/kubernetes/admin.conf .kube/config
     - kubectl scale deployment web --replicas=3
     - wait 1s
     - ssh master-1 'cd /etc/kubernetes/manifests; mv *.yaml /tmp; sleep 5; mv /tmp/*.yaml .'
@@ -263,7 +263,7 @@ spec:
     - fault AgeCertificates 365
     - wait-goal 2m
     - ssh master-1 kubeadm certs renew all
-    - scp master-1:/etc/kubernetes/admin.conf ~/.kube/config
+    - scp master-1:/etc/kubernetes/admin.conf .kube/config
     - kubectl scale deployment web --replicas=3
     - wait 1s
     - kubectl delete pod -n kube-system kube-scheduler-master-1 --wait=false
@@ -277,7 +277,7 @@ spec:
     - fault AgeCertificates 365
     - wait-goal 2m
     - ssh master-1 kubeadm certs renew all
-    - scp master-1:/etc/kubernetes/admin.conf ~/.kube/config
+    - scp master-1:/etc/kubernetes/admin.conf .kube/config
     - kubectl scale deployment web --replicas=3
     - wait 1s
     - kubectl delete node old-1
