@@ -15,6 +15,7 @@ use podlab_kubectl::connection::Destination;
 use podlab_kubectl::kubeconfig::{Server, Trust};
 use podlab_machine::cri::{Certificate, RecordType};
 use podlab_machine::kernel::Sandbox;
+use podlab_x509::KeyPairError;
 
 use crate::actor::ActorId;
 use crate::channels::{MachineId, Peer};
@@ -51,7 +52,7 @@ enum Identity {
     Signed(Certificate),
     Foreign,
     /// With the client's message.
-    Unloadable(&'static str),
+    Unloadable(KeyPairError),
 }
 
 /// Why a request gets no answer of an API server.
@@ -86,7 +87,7 @@ impl Dialer {
             None => Identity::NoCertificate,
             Some(Ok(Some(certificate))) => Identity::Signed(certificate),
             Some(Ok(None)) => Identity::Foreign,
-            Some(Err(message)) => Identity::Unloadable(message),
+            Some(Err(error)) => Identity::Unloadable(error),
         };
         Self { destination, trusts_cluster, identity }
     }
@@ -99,7 +100,7 @@ impl Dialer {
     fn authenticate(&self, credentials: &mut Credentials, now: i64) -> Result<(), DialError> {
         match &self.identity {
             Identity::NoCertificate => {}
-            Identity::Unloadable(message) => return Err(DialError::Tls((*message).to_owned())),
+            Identity::Unloadable(error) => return Err(DialError::Tls(error.to_string())),
             Identity::Signed(one) if (one.valid.0..=one.valid.1).contains(&now) => {
                 let user = pki::user_of(&one.subject);
                 // A certificate without a common name says nothing.

@@ -10,6 +10,8 @@ use podlab_apiserver::User;
 use podlab_kubectl::kubeconfig::{CLUSTER, KeyPair};
 use podlab_machine::cri::Certificate;
 use podlab_model::yaml;
+use podlab_x509::kubeadm::Authority;
+use podlab_x509::{KeyPairError, check_key_pair, oid};
 
 use super::files::{CA, KUBELET_CURRENT};
 use super::x509;
@@ -18,35 +20,24 @@ use crate::control_plane::balancer;
 /// The key of a certificate inside a kubeconfig.
 pub(super) const EMBEDDED: &str = "client-certificate-data:";
 
-/// An Ed25519 key in PKCS #8, before its 32 bytes. Source: RFC 8410, 10.3.
-const KEY_HEADER: [u8; 16] = [
-    0x30, 0x2e, 0x02, 0x01, 0x00, 0x30, 0x05, 0x06, 0x03, 0x2b, 0x65, 0x70, 0x04, 0x22, 0x04, 0x20,
-];
-
 /// `notBefore` and `notAfter`, in Unix seconds.
 pub(crate) type Validity = (i64, i64);
 
 /// A certificate in PEM, with its private key.
 pub(super) fn key_pair(certificate: &Certificate) -> KeyPair {
-    let der = STANDARD.encode([&KEY_HEADER[..], &[0; 32]].concat());
-    let label = "PRIVATE KEY";
-    let key = format!("-----BEGIN {label}-----\n{der}\n-----END {label}-----\n");
+    let key = x509::key_of(certificate).pem();
     KeyPair { certificate: Arc::new(x509::to_pem(certificate).into()), key: Arc::new(key.into()) }
 }
 
-/// The certificate of a client, if the cluster's authority has signed it. Its dates are not
-/// looked at.
+/// The certificate of a client, if the cluster's authority has signed it for that use. Its dates
+/// are not looked at.
 ///
 /// # Errors
 /// What Go's `tls.X509KeyPair` says of a pair that the client cannot load.
-pub(crate) fn verify(pair: &KeyPair) -> Result<Option<Certificate>, &'static str> {
-    let Some(certificate) = Certificate::parse_chain(&pair.certificate).into_iter().next() else {
-        return Err("tls: failed to find certificate PEM data in certificate input");
-    };
-    if !String::from_utf8_lossy(&pair.key).contains("PRIVATE KEY-----") {
-        return Err("tls: found a certificate rather than a key in the PEM for the private key");
-    }
-    Ok(Some(certificate).filter(|certificate| certificate.issuer == CA.subject))
+pub(crate) fn verify(pair: &KeyPair) -> Result<Option<Certificate>, KeyPairError> {
+    let leaf = check_key_pair(&pair.certificate, &pair.key)?;
+    let is_accepted = Authority::CLUSTER.has_issued(&leaf) && leaf.fields.allows(oid::CLIENT_AUTH);
+    Ok(Certificate::parse_chain(&pair.certificate).into_iter().next().filter(|_| is_accepted))
 }
 
 /// Whether the cluster's authority is among these, which are in PEM.
@@ -108,7 +99,7 @@ pub(crate) fn redate(text: &str, change: &dyn Fn(Validity) -> Validity) -> Strin
 }
 
 fn redate_data(data: &str, change: &dyn Fn(Validity) -> Validity) -> Option<String> {
-    let chain = Certificate::parse_chain(&STANDARD.decode(data).ok()?);
-    let old = chain.into_iter().next().filter(|old| old.issuer == CA.subject)?;
-    Some(STANDARD.encode(x509::to_pem(&Certificate { valid: change(old.valid), ..old })))
+    let old = podlab_x509::Certificate::from_pem(&STANDARD.decode(data).ok()?)?;
+    let valid = change((old.fields.not_before, old.fields.not_after));
+    Some(STANDARD.encode(Authority::CLUSTER.redate(old, valid.into())?.to_pem()))
 }
