@@ -89,6 +89,7 @@ shell-greeting = podlab：在这里 kubectl 连的就是画面上的集群；输
 said-written = 已写入：
 said-leave = 按 q 回到课程列表
 said-pods-only = 请先选择一个 Pod
+said-no-tab = 九个终端都开着，而且都在使用中。用 exit 关掉一个
 said-no-view = 没有叫做「{ $word }」的画面；是不是 { $close }？
 confirm-title = 确定吗？
 confirm-quit = 离开 podlab？已解开的进度会保留。
@@ -135,6 +136,7 @@ lesson-do-goal = 输入命令，或按 h 看提示
 lesson-do-play = 输入 kubectl 命令
 lesson-do-type = 需要提示？按 esc，再按 h
 lesson-do-save = 改好之后按 ctrl-s 保存
+lesson-do-scroll = 按 shift-up、shift-down 滚动这里
 lesson-do-hold = 确认中：{ $seconds } / { $hold } 秒
 lesson-do-hold-long = 确认中：{ $seconds } / { $hold } 秒（按 + 加速）
 lesson-do-lease = 等待旧的 Lease 过期：最多 { $seconds } 秒
@@ -144,7 +146,7 @@ lesson-do-esc-answer = 按 esc 回答问题
 lesson-do-esc-read = 按 esc 阅读其余内容
 lesson-do-rewind = 回到过去：[ 往回看，r 倒转
 lesson-do-home = 按 enter 回首页
-lesson-goal-first = 目标达成后才会进入下一步。; 开启 kubectl，h 给提示
+lesson-goal-first = 目标达成后才会进入下一步。; 开启 shell，h 给提示
 lesson-no-hints = 这一步没有更多提示了
 lesson-solved = { $time } 解开，用了 { $hints } 个提示
 events-time = 时间
@@ -263,20 +265,14 @@ help-concepts =
     - **时间。**集群是模拟的：空格键让时间停止，`.` 前进到下一件发生的事，`[` 往回看而不改变任何事，`r` 把你看的那一刻变成现在，`f` 把未来分成两个。
     - **全都是真正的 Kubernetes。**对象、文字、时间都与 Kubernetes 相同。提示行的 kubectl 接受与你平常相同的命令。
     - **为什么。**每个变化都记得起因。在对象上按 `w` 会沿着这条链往上走；对等待中的 Pod，还会说明怎样才排得进去。
-prompt-empty = 输入 kubectl 命令，例如 get pods。tab 补全，上键找回之前的命令，下键带入课程里的命令。用 ls、cat FILE、vi FILE 处理你的文件。
+prompt-empty = 这是 bash，装有 kubectl（或 k）、helm、jq、nano 和 vim。试试 kubectl get pods。tab 补全，上键找回之前的命令，下键带入课程里的命令。ls 列出你的文件。
 prompt-running = 执行中；ctrl-c 中断
+prompt-endless = 持续执行，直到按下 ctrl-c；下一个命令会在另一个标签页执行
 prompt-grace = 等待 Pod 停止，最多 { $seconds } 秒；按 ctrl-c 不再等待
-prompt-queued = （排队中）
+prompt-queued = （下一个命令排队中）
 prompt-more = pgup、pgdn：更多输出
 prompt-hidden = （已隐藏空白列：{ $columns }）
 prompt-undone = （已倒转：这从未发生）
-prompt-docker =
-    这里没有 docker。最接近的 kubectl 命令是：
-      docker ps      kubectl get pods
-      docker run     kubectl run NAME --image=IMAGE
-      docker logs    kubectl logs NAME
-      docker exec    kubectl exec -it NAME -- sh
-      docker rm -f   kubectl delete pod NAME
 compare-title = 两个分支
 compare-count = { $count } 处不同
 compare-absent = 不存在
@@ -406,7 +402,7 @@ key-page-up = 上一页
 key-page-down = 下一页
 key-top = 最前
 key-bottom = 最后
-key-prompt = kubectl
+key-prompt = shell
 key-own-shell = 你的 shell
 key-serve = 真正的 kubectl
 key-command = 前往
@@ -433,6 +429,12 @@ key-history = 历史
 key-clear = 清除
 key-close = 关闭
 key-exit = 离开这个 shell
+key-leave-shell = 离开
+key-new-tab = 新标签页
+key-next-tab = 下一个标签页
+key-whole-screen = 全屏
+key-part-of-screen = 显示课程
+key-scroll-task = 滚动题目
 key-save = 保存
 key-give-up = 放弃
 key-story = 课程
@@ -764,7 +766,7 @@ fate-no-effect = 没有作用
 fate-not-told = ；没有转告子进程：{ $children }
 
 plain-home = 用名称选一堂课。`help` 会列出所有命令。
-plain-lesson = 请输入 kubectl 命令，或 `help`。故事提到按键（例如 w）时，请输入 `keys w`。
+plain-lesson = 请输入 shell 或 kubectl 命令，或 `help`。故事提到按键（例如 w）时，请输入 `keys w`。
 plain-listed = { $title }（{ $minutes } 分钟）
 plain-listed-solved = { $title }（已完成）
 plain-right = 答对了：{ $answer }
@@ -776,13 +778,13 @@ plain-missed = 这个目标已无法达成：{ $title }。`rewind 1m` 可以倒�
 plain-answer-first = 请先用选项的编号回答问题。
 plain-goal-first = 达成目标后这一步才会结束。`hint` 会给提示。
 plain-no-option = 目前没有问题有这个选项。
-plain-queued = 上一个命令还没结束，之后的 kubectl 命令会排队等待。`stop` 可以中断它。
+plain-queued = 上一个命令还没结束，之后的命令会排队等待。`stop` 可以中断它。
 plain-time = 现在时间是 { $time }。
 plain-time-paused = 时间停在 { $time }。`resume` 让它继续走。
 plain-why-which = 请用 KIND/NAME 指定一个存在的对象。
 plain-no-fault = 没有符合的故障。`fault` 会列出全部。
 plain-help =
-    - `get pods`：任何 kubectl 命令；`stop` 可以中断它
+    - `get pods | grep web`：任何 shell 或 kubectl 命令；`stop` 可以中断它，`eof` 结束它的输入
     - `ls`, `cat FILE`, `vi FILE`：你的文件
     - `1`, `2`, `3`：回答问题
     - `next`, `hint`, `story`：下一步、提示、重看整个故事
@@ -820,7 +822,7 @@ exam-review = 该复习的课程
 exam-reached = 答对的题目
 night-pager = 告警
 night-quiet = 暂时没有告警。可以四处看看，或按 `+` 让时间快一点。
-night-tools = `;` 打开 kubectl。kubectl 碰不到的东西（例如节点上的组件）可以用 `x` 修复。
+night-tools = `;` 打开 shell。kubectl 碰不到的东西（例如节点上的组件）可以用 `x` 修复。
 night-page = 告警响了！{ $title }
 night-page-resolved = 有一个事故解决了。
 night-never-paged = 这个事故没有发生。

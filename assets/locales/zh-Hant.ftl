@@ -89,6 +89,7 @@ shell-greeting = podlab：在這裡 kubectl 連的就是畫面上的叢集；輸
 said-written = 已寫入：
 said-leave = 按 q 回到課程列表
 said-pods-only = 請先選擇一個 Pod
+said-no-tab = 九個終端機都開著，而且都在使用中。用 exit 關掉一個
 said-no-view = 沒有叫做「{ $word }」的畫面；是不是 { $close }？
 confirm-title = 確定嗎？
 confirm-quit = 離開 podlab？已解開的進度會保留。
@@ -135,6 +136,7 @@ lesson-do-goal = 輸入指令，或按 h 看提示
 lesson-do-play = 輸入 kubectl 指令
 lesson-do-type = 需要提示？按 esc，再按 h
 lesson-do-save = 改好之後按 ctrl-s 存檔
+lesson-do-scroll = 按 shift-up、shift-down 捲動這裡
 lesson-do-hold = 確認中：{ $seconds } / { $hold } 秒
 lesson-do-hold-long = 確認中：{ $seconds } / { $hold } 秒（按 + 加速）
 lesson-do-lease = 等待舊的 Lease 過期：最多 { $seconds } 秒
@@ -144,7 +146,7 @@ lesson-do-esc-answer = 按 esc 回答問題
 lesson-do-esc-read = 按 esc 閱讀其餘內容
 lesson-do-rewind = 回到過去：[ 往回看，r 倒轉
 lesson-do-home = 按 enter 回首頁
-lesson-goal-first = 目標達成後才會進入下一步。; 開啟 kubectl，h 給提示
+lesson-goal-first = 目標達成後才會進入下一步。; 開啟 shell，h 給提示
 lesson-no-hints = 這一步沒有更多提示了
 lesson-solved = { $time } 解開，用了 { $hints } 個提示
 events-time = 時間
@@ -263,20 +265,14 @@ help-concepts =
     - **時間。**叢集是模擬的：空白鍵讓時間停止，`.` 前進到下一件發生的事，`[` 往回看而不改變任何事，`r` 把你看的那一刻變成現在，`f` 把未來分成兩個。
     - **全都是真正的 Kubernetes。**物件、文字、時間都與 Kubernetes 相同。提示列的 kubectl 接受與你平常相同的指令。
     - **為什麼。**每個變化都記得起因。在物件上按 `w` 會沿著這條鏈往上走；對等待中的 Pod，還會說明怎樣才排得進去。
-prompt-empty = 輸入 kubectl 指令，例如 get pods。tab 補全，上鍵找回之前的指令，下鍵帶入課程裡的指令。用 ls、cat FILE、vi FILE 處理你的檔案。
+prompt-empty = 這是 bash，裝有 kubectl（或 k）、helm、jq、nano 和 vim。試試 kubectl get pods。tab 補全，上鍵找回之前的指令，下鍵帶入課程裡的指令。ls 列出你的檔案。
 prompt-running = 執行中；ctrl-c 中斷
+prompt-endless = 持續執行，直到按下 ctrl-c；下一個指令會在另一個分頁執行
 prompt-grace = 等待 Pod 停止，最多 { $seconds } 秒；按 ctrl-c 不再等待
-prompt-queued = （排隊中）
+prompt-queued = （下一個指令排隊中）
 prompt-more = pgup、pgdn：更多輸出
 prompt-hidden = （已隱藏空白欄：{ $columns }）
 prompt-undone = （已倒轉：這從未發生）
-prompt-docker =
-    這裡沒有 docker。最接近的 kubectl 指令是：
-      docker ps      kubectl get pods
-      docker run     kubectl run NAME --image=IMAGE
-      docker logs    kubectl logs NAME
-      docker exec    kubectl exec -it NAME -- sh
-      docker rm -f   kubectl delete pod NAME
 compare-title = 兩個分支
 compare-count = { $count } 處不同
 compare-absent = 不存在
@@ -406,7 +402,7 @@ key-page-up = 上一頁
 key-page-down = 下一頁
 key-top = 最前
 key-bottom = 最後
-key-prompt = kubectl
+key-prompt = shell
 key-own-shell = 你的 shell
 key-serve = 真正的 kubectl
 key-command = 前往
@@ -433,6 +429,12 @@ key-history = 歷史
 key-clear = 清除
 key-close = 關閉
 key-exit = 離開這個 shell
+key-leave-shell = 離開
+key-new-tab = 新分頁
+key-next-tab = 下一個分頁
+key-whole-screen = 全螢幕
+key-part-of-screen = 顯示課程
+key-scroll-task = 捲動題目
 key-save = 儲存
 key-give-up = 放棄
 key-story = 課程
@@ -764,7 +766,7 @@ fate-no-effect = 沒有作用
 fate-not-told = ；沒有轉告子行程：{ $children }
 
 plain-home = 用名稱選一堂課。`help` 會列出所有指令。
-plain-lesson = 請輸入 kubectl 指令，或 `help`。故事提到按鍵（例如 w）時，請輸入 `keys w`。
+plain-lesson = 請輸入 shell 或 kubectl 指令，或 `help`。故事提到按鍵（例如 w）時，請輸入 `keys w`。
 plain-listed = { $title }（{ $minutes } 分鐘）
 plain-listed-solved = { $title }（已完成）
 plain-right = 答對了：{ $answer }
@@ -776,13 +778,13 @@ plain-missed = 這個目標已無法達成：{ $title }。`rewind 1m` 可以倒�
 plain-answer-first = 請先用選項的編號回答問題。
 plain-goal-first = 達成目標後這一步才會結束。`hint` 會給提示。
 plain-no-option = 目前沒有問題有這個選項。
-plain-queued = 上一個指令還沒結束，之後的 kubectl 指令會排隊等待。`stop` 可以中斷它。
+plain-queued = 上一個指令還沒結束，之後的指令會排隊等待。`stop` 可以中斷它。
 plain-time = 現在時間是 { $time }。
 plain-time-paused = 時間停在 { $time }。`resume` 讓它繼續走。
 plain-why-which = 請用 KIND/NAME 指定一個存在的物件。
 plain-no-fault = 沒有符合的故障。`fault` 會列出全部。
 plain-help =
-    - `get pods`：任何 kubectl 指令；`stop` 可以中斷它
+    - `get pods | grep web`：任何 shell 或 kubectl 指令；`stop` 可以中斷它，`eof` 結束它的輸入
     - `ls`, `cat FILE`, `vi FILE`：你的檔案
     - `1`, `2`, `3`：回答問題
     - `next`, `hint`, `story`：下一步、提示、重看整個故事
@@ -820,7 +822,7 @@ exam-review = 該複習的課程
 exam-reached = 答對的題目
 night-pager = 呼叫器
 night-quiet = 呼叫器很安靜。可以四處看看，或按 `+` 讓時間快一點。
-night-tools = `;` 開啟 kubectl。kubectl 碰不到的東西（例如節點上的元件）可以用 `x` 修復。
+night-tools = `;` 開啟 shell。kubectl 碰不到的東西（例如節點上的元件）可以用 `x` 修復。
 night-page = 呼叫器響了！{ $title }
 night-page-resolved = 有一個事故解決了。
 night-never-paged = 這個事故沒有發生。

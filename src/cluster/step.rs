@@ -154,7 +154,13 @@ impl Cluster {
             Input::TerminalSize { terminal, columns, rows } => {
                 self.on_terminal_size(terminal, (columns, rows))
             }
+            Input::WriteFile { name, bytes } => {
+                if let Err(error) = self.write_workstation_file(&name, bytes) {
+                    self.record(CauseId::NONE, "podlab", "note", "", &format!("{name}: {error}"));
+                }
+            }
             Input::Script(script) => self.on_script(script),
+            Input::WordReply(reply) => self.on_word_reply(reply),
             Input::Kubectl { invocation, line, files, stdin } => {
                 self.run_kubectl(
                     invocation,

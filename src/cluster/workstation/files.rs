@@ -13,13 +13,21 @@ pub const HOME: &str = "/root";
 /// What every shell of the learner reads first.
 pub(super) const PROFILE: &str = "/etc/profile.d/podlab.sh";
 
-const SYSTEM_FILES: [(&str, &str); 1] =
-    [(PROFILE, include_str!("../../../assets/workstation/profile.sh"))];
+const SYSTEM_FILES: [(&str, &str); 3] = [
+    (PROFILE, include_str!("../../../assets/workstation/profile.sh")),
+    ("/etc/bash.bashrc", include_str!("../../../assets/workstation/bashrc")),
+    (
+        "/etc/bash_completion.d/kubectl",
+        include_str!("../../../assets/workstation/kubectl-completion.bash"),
+    ),
+];
 
-pub(super) fn install_profile(root: &mut Directory) {
+/// Sets up the shell of a machine on which the learner works.
+pub(crate) fn install_profile(root: &mut Directory) {
     for (name, text) in SYSTEM_FILES {
         let file = Node::File(File::new(text, 0o644));
-        root.put(&path::parts("/", name), file).expect("only folders are above it");
+        // Where the learner has put a file in the place of a folder, the shell does without.
+        let _blocked = root.put(&path::parts("/", name), file);
     }
 }
 
@@ -33,7 +41,14 @@ impl Workstation {
         }
     }
 
-    /// Writes a file, and makes the folders above it. A script may be executed.
+    /// Whether there is a file, a folder or a link of that name.
+    #[must_use]
+    pub fn has_file(&self, name: &str) -> bool {
+        self.machine.host_files().get(&parts(name)).is_some()
+    }
+
+    /// Writes a file, and makes the folders above it. A script may be executed. A name that ends
+    /// with `/` is that of a folder.
     pub(crate) fn write_file(
         &mut self,
         name: &str,
@@ -41,15 +56,26 @@ impl Workstation {
         now: SimTime,
     ) -> Result<(), Errno> {
         let parts = parts(name);
-        if let Some(Node::Directory(_)) = self.machine.host_files().get(&parts) {
-            return Err(Errno::IsDirectory);
-        }
-
-        let mode = if bytes.starts_with(b"#!") { 0o755 } else { 0o644 };
-        let mut file = File::new(bytes, mode);
-        file.meta.modified = now;
-        self.machine_mut().host_files_mut().put(&parts, Node::File(file)).map(drop)
+        let node = match (self.machine.host_files().get(&parts), name.ends_with('/')) {
+            (Some(Node::Directory(_)), true) => return Ok(()),
+            (Some(Node::Directory(_)), false) => return Err(Errno::IsDirectory),
+            (Some(_), true) => return Err(Errno::NotDirectory),
+            (None, true) => Node::Directory(Directory::default()),
+            (_, false) => {
+                let mode = if bytes.starts_with(b"#!") { 0o755 } else { 0o644 };
+                let mut file = File::new(bytes, mode);
+                file.meta.modified = now;
+                Node::File(file)
+            }
+        };
+        self.machine_mut().host_files_mut().put(&parts, node).map(drop)
     }
+}
+
+/// Where a file of a scenario is put.
+#[must_use]
+pub fn absolute_path(name: &str) -> String {
+    format!("/{}", parts(name).join("/"))
 }
 
 fn parts(name: &str) -> Vec<String> {

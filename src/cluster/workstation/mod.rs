@@ -3,14 +3,16 @@
 //! It stands outside the cluster: it has no kubelet, no fault reaches it, and it has no route to
 //! Pods or Services. It does nothing until it is first used.
 //!
-//! Reading order: this file, `files`, `terminal`, `script`, `network`; `link` connects it to the
-//! cluster.
+//! Reading order: this file, `files`, `terminal`, `script`, `script_control`, `words`, `network`;
+//! `link` connects it to the cluster.
 
 mod files;
 mod link;
 mod network;
 mod script;
+mod script_control;
 mod terminal;
+mod words;
 
 use std::sync::Arc;
 
@@ -21,9 +23,12 @@ use podlab_machine::{
     MachineEventKind,
 };
 
-pub use files::HOME;
+pub(crate) use files::install_profile;
+pub use files::{HOME, absolute_path};
+pub use podlab_machine::LogStream;
 pub use script::{ScriptInput, ScriptRun};
 pub use terminal::{TERMINALS_MAX, Terminal};
+pub use words::{WordCall, WordReply};
 
 use crate::networking::connection_path::EXTERNAL_IP;
 
@@ -50,6 +55,7 @@ pub struct Workstation {
     scripts: SortedMap<u64, Arc<ScriptRun>>,
     /// Whose each running exec is.
     sessions: SortedMap<ExecId, Session>,
+    calls: words::Calls,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -61,7 +67,8 @@ enum Session {
 impl Workstation {
     pub(crate) fn new(catalogue: &Arc<Catalogue>) -> Self {
         let mut machine = Machine::new(MachineConfig::worker(NAME), Arc::clone(catalogue));
-        files::install_profile(machine.host_files_mut());
+        words::install(machine.host_files_mut());
+        install_profile(machine.host_files_mut());
 
         Self {
             machine: Arc::new(machine),
@@ -70,6 +77,7 @@ impl Workstation {
             terminals: SortedMap::new(),
             scripts: SortedMap::new(),
             sessions: SortedMap::new(),
+            calls: words::Calls::default(),
         }
     }
 
@@ -82,9 +90,10 @@ impl Workstation {
         Arc::make_mut(&mut self.machine)
     }
 
-    /// Starts a command. A machine whose programs were deleted reports that like a failed exec.
+    /// Starts a command, even if the learner has deleted bash.
     fn start(&mut self, session: Session, command: ExecConfig, now: SimTime) -> ExecId {
         let container = self.running_container(now);
+        self.machine_mut().repair_programs();
         let exec = self.machine_mut().exec(now, container, command, CauseId::NONE);
         self.sessions.insert(exec, session);
         exec
@@ -117,7 +126,7 @@ impl Workstation {
         }
 
         match session {
-            Session::Terminal(number) => self.on_terminal_event(number, event),
+            Session::Terminal(number) => self.on_terminal_event(number, event, now),
             Session::Script(number) => self.on_script_event(number, event, now),
         }
     }

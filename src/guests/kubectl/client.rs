@@ -16,11 +16,11 @@ use podlab_machine::kernel::process::WaitReason;
 use podlab_machine::ready;
 use podlab_machine::signal::Signal;
 
-use crate::files;
 use crate::helm::Helm;
 use crate::inputs::Inputs;
 use crate::stream::{Progress, Stream};
 use crate::system::System;
+use crate::{config, files};
 
 #[derive(Clone, Debug)]
 pub(crate) struct Client {
@@ -120,6 +120,12 @@ impl Client {
         let Stage::Connecting = self.stage else { return };
         let mut inputs = std::mem::take(&mut self.inputs);
 
+        let kubeconfig = match &self.program {
+            Program::Kubectl => config::for_kubectl(&self.line, ctx),
+            Program::Helm(helm) => config::for_helm(&helm.overrides(ctx), ctx),
+        };
+        let defaults = config::apply(kubeconfig, defaults, self.channel, ctx);
+
         let mut invocation;
         match &mut self.program {
             Program::Kubectl => {
@@ -180,7 +186,9 @@ impl Client {
                 self.send(ToServer::Document { id, uri, credentials }, ctx)
             }
             Asked::Cancel { id } => self.send(ToServer::Cancel { id }, ctx),
-            Asked::Kubeconfig(config) => self.send(ToServer::Kubeconfig(config), ctx),
+            Asked::Kubeconfig(changed) => {
+                config::save(&changed, ctx).map_err(|error| fail(&error, ctx))?;
+            }
             Asked::Timer { id, after } => self.timers.push((id, ctx.now() + after)),
             Asked::System { call: SystemCall::Join { request, input }, .. } => {
                 self.stream = Some(Stream::new(request, self.channel, input));

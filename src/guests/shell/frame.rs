@@ -7,7 +7,9 @@ use super::builtin::read::ReadRequest;
 use super::expand::Memo;
 use super::interactive::InputBuffer;
 use super::positional::Positional;
+use super::readline::Task;
 use super::state::Variable;
+use podlab_engine::SimTime;
 use podlab_machine::kernel::descriptor::OpenId;
 use podlab_machine::kernel::process::HostPid;
 
@@ -87,6 +89,17 @@ pub enum Frame {
         /// The source text.
         command: Arc<str>,
     },
+    /// A job that has the terminal.
+    Job {
+        number: usize,
+        is_negated: bool,
+        /// The source text.
+        command: Arc<str>,
+    },
+    /// `time`, with the clock and the CPU time in microseconds at its start.
+    Time { started_at: SimTime, cpu_micros: u64, is_portable: bool },
+    /// A script that comes through a pipe, and what has been read of it.
+    Load { open: OpenId, text: Vec<u8>, origin: ScriptOrigin },
     /// `$(…)`: its output so far.
     Substitution { process: HostPid, pipe: OpenId, output: Vec<u8>, is_eof: bool },
     /// A running trap action, with the `$?` to restore.
@@ -109,6 +122,8 @@ pub enum Frame {
     Parse(ScriptCursor),
     /// A script that is read from standard input.
     Stdin(InputBuffer),
+    /// A start-up file, a prompt or a completion of bash.
+    Task(Box<Task>),
 }
 
 /// A script and the parser's position in it.
@@ -163,6 +178,7 @@ impl Frame {
             | Self::Expanding { memo, .. }
             | Self::Simple { memo, .. }
             | Self::Redirecting { memo, .. } => Some(memo),
+            Self::Task(task) => task.memo(),
             _ => None,
         }
     }
@@ -183,9 +199,9 @@ impl Frame {
     #[must_use]
     pub fn foreground(&self) -> Option<Arc<str>> {
         match self {
-            Self::Child { command, .. } | Self::Pipeline { command, .. } => {
-                Some(Arc::clone(command))
-            }
+            Self::Child { command, .. }
+            | Self::Pipeline { command, .. }
+            | Self::Job { command, .. } => Some(Arc::clone(command)),
             Self::Substitution { .. } => Some("$(…)".into()),
             Self::Write { .. } => Some("write".into()),
             _ => None,

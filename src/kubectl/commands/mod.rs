@@ -13,6 +13,7 @@ use super::flags::{FlagSet, FlagSpec, Flags};
 use super::session::Session;
 use super::words;
 
+pub(crate) mod config_table;
 mod create_table;
 pub(crate) mod global;
 pub(crate) mod help;
@@ -75,11 +76,13 @@ use command;
 
 /// All runnable commands, in the order of `kubectl --help`.
 pub(crate) fn all_commands() -> impl Iterator<Item = &'static CommandSpec> {
-    create_table::COMMANDS.iter().chain(table::COMMANDS).chain(process_table::COMMANDS)
+    let tables =
+        [create_table::COMMANDS, table::COMMANDS, config_table::COMMANDS, process_table::COMMANDS];
+    tables.into_iter().flatten()
 }
 
 /// Commands of kubectl that podlab does not have.
-const NOT_MODELLED: &[&str] = &["alpha", "certificate", "kuberc"];
+const NOT_MODELLED: &[&str] = &["alpha", "kuberc"];
 
 /// The verbs whose field manager is `kubectl-VERB`. Source: their calls of `AddFieldManagerFlagVar`.
 const NAMED_MANAGERS: &[&str] = &[
@@ -326,6 +329,13 @@ pub fn names() -> impl Iterator<Item = &'static str> {
     names.stable_sort();
     names.dedup();
     names.into_iter()
+}
+
+/// Whether a word is one of [`names`].
+#[must_use]
+pub fn is_name(word: &str) -> bool {
+    NOT_MODELLED.contains(&word)
+        || all_commands().any(|command| command.path.split(' ').next() == Some(word))
 }
 
 /// Top-level commands that only group subcommands.

@@ -14,7 +14,7 @@ const RUN_HELLO: &str = "'run hello --image=nginx:1.27' enter esc";
 
 /// Presses the keys on a small screen, which then has to show all of `expected`.
 #[track_caller]
-fn expect(app: &mut App, keys: &str, expected: &[&str]) -> String {
+pub(super) fn expect(app: &mut App, keys: &str, expected: &[&str]) -> String {
     let shown = picture::text(&frame(app, keys, SMALL));
     for text in expected {
         assert!(shown.contains(text), "after {keys}: {text} is missing\n{shown}");
@@ -96,7 +96,7 @@ fn any_command_opens_the_prompt_and_its_first_letter_leaves_no_trace() {
             expect(
                 &mut hello(),
                 &format!("{view} '{command}'"),
-                &[&format!("Pod › {title} › kubectl"), &format!(" {command}")],
+                &[&format!("Pod › {title} › shell"), &format!(" {command}")],
             );
         }
     }
@@ -108,12 +108,13 @@ fn any_command_opens_the_prompt_and_its_first_letter_leaves_no_trace() {
 #[test]
 fn a_command_waits_for_the_one_before_it_unless_that_never_ends() {
     let run = "'run box --image=busybox:1.36 -- sleep 999' enter";
-    for ends in ["wait:32s", "ctrl-c wait:1s"] {
+    // As on any terminal, ctrl-c drops the line that waits.
+    for ends in ["wait:32s", &format!("ctrl-c {run} wait:1s")] {
         let mut app = hello();
         let keys = format!(
             "space 'get pods -w' enter {run} wait:8s ctrl-l 'delete pod box' enter {run} wait:1s"
         );
-        expect(&mut app, &keys, &["s for the Pod to stop", "(queued)"]);
+        expect(&mut app, &keys, &["s for the Pod to stop", "(next command queued)"]);
         expect(
             &mut app,
             ends,
@@ -152,7 +153,8 @@ fn help_is_shown_from_its_examples_and_wide_tables_keep_their_rows() {
 #[test]
 fn tab_knows_containers_labels_and_images() {
     expect(&mut hello(), "'logs -f ' tab '-c ' tab", &["logs -f greeter -c greeter"]);
-    expect(&mut hello(), "'get po' tab '-l ' tab", &["get pods -l app=greeter"]);
+    expect(&mut hello(), "'get deploym' tab", &["get deployments"]);
+    expect(&mut hello(), "'get pods -l ' tab", &["get pods -l app=greeter"]);
     expect(&mut hello(), "'run a --image=b' tab", &["run a --image=busybox:1.36"]);
 }
 
@@ -190,7 +192,7 @@ fn nothing_is_suggested_that_is_used_up() {
     expect(
         &mut hello(),
         "space 'run hello --image=nginx' enter wait:10s",
-        &["$ kubectl get pods -o wide  (right"],
+        &[" kubectl get pods -o wide  (right"],
     );
     expect(&mut hello(), "down enter h h h", &["▶ Type a kubectl command"]);
 }

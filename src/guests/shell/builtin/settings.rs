@@ -50,9 +50,24 @@ impl Shell {
                     let Some(name) = rest.next() else {
                         return Outcome::output(self.list_options(on));
                     };
+                    if name == "histexpand" && dialect == Dialect::Bash {
+                        self.state.bash.is_history_literal = !on;
+                        continue;
+                    }
+                    if name == "vi" && on && self.state.bash.uses_readline {
+                        let err = "podlab: its bash does not model the vi mode\n";
+                        return Outcome::error(1, err.to_owned());
+                    }
+                    if name == "errtrace" {
+                        self.state.bash.errtrace = on;
+                    }
                     if name.len() < 2 || !self.state.options.set_option(name, on, dialect) {
                         return self.set_option_error(name, &format!("-o {name}"), "name");
                     }
+                } else if letter == 'H' && dialect == Dialect::Bash {
+                    self.state.bash.is_history_literal = !on;
+                } else if letter == 'E' && dialect == Dialect::Bash {
+                    self.state.bash.errtrace = on;
                 } else if !self.state.options.set_option(&letter.to_string(), on, dialect) {
                     return self.set_option_error(&format!("-{letter}"), &format!("-{letter}"), "");
                 }
@@ -92,7 +107,7 @@ impl Shell {
     }
 
     /// `set -o`, `set +o`
-    fn list_options(&self, is_human_readable: bool) -> String {
+    pub(super) fn list_options(&self, is_human_readable: bool) -> String {
         let mut options = self.state.options;
         let mut names: Vec<&str> = OPTIONS.iter().map(|(_, name)| *name).collect();
         if self.state.dialect != Dialect::Dash {
@@ -120,6 +135,17 @@ impl Shell {
     /// `cd [directory | -]`
     pub(super) fn builtin_cd(
         &mut self,
+        arguments: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
+        self.change_directory("cd", arguments, host, kernel)
+    }
+
+    /// `cd`, whose errors name `builtin`.
+    pub(super) fn change_directory(
+        &mut self,
+        builtin: &str,
         arguments: &[String],
         host: HostPid,
         kernel: &mut Kernel<'_>,
@@ -165,7 +191,7 @@ impl Shell {
         if let Some(error) = failure {
             let message = format!("can't cd to {target}");
             return self.builtin_error(
-                "cd",
+                builtin,
                 &message,
                 &format!("{target}: {error}"),
                 &format!("{message}: {error}"),
@@ -180,19 +206,14 @@ impl Shell {
         if is_back { Outcome::output(format!("{next}\n")) } else { Outcome::status(0) }
     }
 
-    /// `alias [name[=value]…]`, `unalias name…`. Aliases are stored and listed, but never expanded.
+    /// `alias [name[=value]…]`, `unalias name…` of dash and busybox, which never expand them here.
     pub(super) fn builtin_alias(&mut self, argv: &[String]) -> Outcome {
         let mut out = String::new();
         let mut err = String::new();
         let mut status = 0;
-        let prefix = self.state.by_dialect("", "alias ", "");
         if argv.len() == 1 {
             return Outcome::output(
-                self.state
-                    .aliases
-                    .iter()
-                    .map(|(name, value)| format_alias(prefix, name, value))
-                    .collect(),
+                self.state.aliases.iter().map(|(name, value)| format_alias(name, value)).collect(),
             );
         }
 
@@ -206,18 +227,11 @@ impl Shell {
 
             let found = self.state.aliases.get_key_value(arg);
             match found {
-                Some((name, value)) if argv[0] == "alias" => {
-                    out += &format_alias(prefix, name, value)
-                }
+                Some((name, value)) if argv[0] == "alias" => out += &format_alias(name, value),
                 Some(_) => drop(Arc::make_mut(&mut self.state.aliases).remove(arg)),
                 None => {
                     status = 1;
-                    err += &match self.state.dialect {
-                        Dialect::Bash => {
-                            self.state.format_builtin_error(&argv[0], &format!("{arg}: not found"))
-                        }
-                        _ => format!("{}: {arg} not found\n", argv[0]),
-                    };
+                    err += &format!("{}: {arg} not found\n", argv[0]);
                 }
             }
         }
@@ -225,6 +239,6 @@ impl Shell {
     }
 }
 
-fn format_alias(prefix: &str, name: &str, value: &str) -> String {
-    format!("{prefix}{name}='{value}'\n")
+fn format_alias(name: &str, value: &str) -> String {
+    format!("{name}='{value}'\n")
 }

@@ -14,7 +14,7 @@ use podlab_machine::image::Dialect;
 pub(super) enum Until {
     /// At a blank or an operator.
     Blank,
-    /// At a blank, parentheses and bars being ordinary: the right side of `=~`.
+    /// At a blank outside parentheses, bars being ordinary: the right side of `=~`.
     Regex,
     /// At `"`.
     Quote,
@@ -47,9 +47,7 @@ impl Until {
     fn is_end(self, rest: &str, open: usize) -> bool {
         match self {
             Self::Blank => rest.starts_with([' ', '\t', '\n', ';', '&', '|', '<', '>', '(', ')']),
-            Self::Regex => {
-                rest.starts_with([' ', '\t', '\n']) || (open == 0 && rest.starts_with(')'))
-            }
+            Self::Regex => open == 0 && rest.starts_with([' ', '\t', '\n', ')']),
             Self::Quote => rest.starts_with('"'),
             Self::Brace | Self::QuotedBrace => rest.starts_with('}'),
             Self::Slash => rest.starts_with(['/', '}']),
@@ -236,7 +234,7 @@ impl Parser<'_> {
     fn tilde(&mut self, parts: &mut PartsBuilder) {
         let Some(after) = self.rest().strip_prefix('~') else { return };
         let length = after
-            .find(|c: char| !c.is_ascii_alphanumeric() && c != '_' && c != '-')
+            .find(|c: char| !c.is_ascii_alphanumeric() && !matches!(c, '_' | '-' | '+'))
             .unwrap_or(after.len());
         let is_whole = after[length..].is_empty()
             || after[length..].starts_with(['/', ':', ' ', '\t', '\n', ';', '&', '|', ')', '}']);
@@ -355,13 +353,13 @@ impl Parser<'_> {
             quotes == Quotes::Inside && until != Until::End,
         );
 
-        let mut parser = Parser::new(&text, 0, self.line, self.dialect);
-        parser.depth = self.depth;
+        let mut parser = self.inner(&text);
         let list = parser.nested(|parser| parser.list(true))?;
         if !matches!(parser.peek()?, Token::Eof) {
             return parser.unexpected(None);
         }
 
+        self.adopt_names(parser, self.at + 1);
         self.at += end + 2;
         self.line += inside[..end].matches('\n').count();
         Ok(Part::Substitution(list, quotes))

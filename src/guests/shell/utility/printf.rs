@@ -1,6 +1,6 @@
 //! `printf`.
 
-use podlab_guest_common::escape::{quote, unescape_with};
+use podlab_guest_common::escape::{quote, unescape_bytes, unescape_text};
 use podlab_guest_common::format::{
     Spec, format_float, pad_to_width, sign_prefix, too_wide, zero_pad,
 };
@@ -21,7 +21,7 @@ enum Implementation {
 struct Printf<'a> {
     kind: Implementation,
     rest: &'a [String],
-    out: String,
+    out: Vec<u8>,
     err: Vec<String>,
     status: i32,
     /// Set by `\c` or by an invalid directive.
@@ -67,7 +67,7 @@ pub fn printf(context: &mut Context<'_, '_>) -> i32 {
 
     let now = EPOCH_UNIX_SECONDS + i64::try_from(context.kernel.now.as_secs()).unwrap_or(0);
     let mut formatter =
-        Printf { kind, rest, out: String::new(), err: Vec::new(), status: 0, is_done: false, now };
+        Printf { kind, rest, out: Vec::new(), err: Vec::new(), status: 0, is_done: false, now };
     loop {
         let before = formatter.rest.len();
         formatter.format_once(format);
@@ -81,7 +81,7 @@ pub fn printf(context: &mut Context<'_, '_>) -> i32 {
     for text in &err {
         context.print_error(text);
     }
-    context.print(&out);
+    context.out.extend(out);
     status
 }
 
@@ -95,7 +95,7 @@ impl Printf<'_> {
             }
             rest = &rest[at + 1..];
             if let Some(after) = rest.strip_prefix('%') {
-                self.out.push('%');
+                self.out.push(b'%');
                 rest = after;
                 continue;
             }
@@ -130,7 +130,7 @@ impl Printf<'_> {
                 };
                 rest = after;
                 let text = self.format_time(format);
-                self.out += &pad_to_width(&text, &spec);
+                self.out.extend(pad_to_width(&text, &spec).bytes());
                 continue;
             }
 
@@ -146,8 +146,8 @@ impl Printf<'_> {
     }
 
     fn push_literal(&mut self, text: &str) {
-        let (text, is_cut) = unescape_with(text, false, self.kind != Implementation::Dash);
-        self.out += &text;
+        let (bytes, is_cut) = unescape_bytes(text, false, self.kind != Implementation::Dash);
+        self.out.extend(bytes);
         self.is_done |= is_cut;
     }
 
@@ -238,7 +238,7 @@ impl Printf<'_> {
                 .take(spec.precision.unwrap_or(usize::MAX))
                 .collect(),
             'b' => {
-                let (text, is_cut) = unescape_with(
+                let (text, is_cut) = unescape_text(
                     &self.next_arg().unwrap_or_default(),
                     true,
                     self.kind != Implementation::Dash,
@@ -248,11 +248,14 @@ impl Printf<'_> {
             }
             'q' if self.kind == Implementation::Bash => {
                 let word = self.next_arg().unwrap_or_default();
-                let is_plain = quote(&word) == word;
+                let is_plain = quote(&word) == word && !word.contains(',');
                 if is_plain {
                     word
                 } else if word.is_empty() {
                     "''".into()
+                } else if word.contains(char::is_control) {
+                    // The tab makes `quote` choose `$'…'`, which it does not for a newline alone.
+                    quote(&format!("\t{word}")).replacen("\\t", "", 1)
                 } else {
                     shell_escape(&word)
                 }
@@ -260,7 +263,7 @@ impl Printf<'_> {
             _ => return false,
         };
 
-        self.out += &pad_to_width(&text, spec);
+        self.out.extend(pad_to_width(&text, spec).bytes());
         true
     }
 
@@ -349,7 +352,7 @@ impl Printf<'_> {
 fn shell_escape(word: &str) -> String {
     let mut escaped = String::new();
     for c in word.chars() {
-        if !c.is_alphanumeric() && !"_-./:=+@%,".contains(c) {
+        if !c.is_alphanumeric() && !"_-./:=+@%".contains(c) {
             escaped.push('\\');
         }
         escaped.push(c);
