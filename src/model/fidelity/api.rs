@@ -165,8 +165,8 @@ pub(super) const ROWS: &[Row] = &[
         "kubectl",
         "the prompt's own kubectl",
         Simplified,
-        "No plug-ins, proxy and port-forward, no replacements and Helm charts in kustomize, no \
-         streams, metrics and OpenAPI with --raw; the real kubectl over podlab serve has them.",
+        "No replacements and Helm charts in kustomize, no streams, metrics and OpenAPI with --raw \
+         or through proxy; the real kubectl over podlab serve has them.",
     ),
     row(
         "kubectl",
