@@ -35,7 +35,7 @@ impl Cluster {
     }
 
     /// Returns how long the request may take.
-    fn dial_for(
+    pub(super) fn dial_for(
         &mut self,
         peer: Peer,
         credentials: &mut Credentials,

@@ -50,7 +50,15 @@ struct Entrance {
 }
 
 impl Cluster {
-    pub(crate) fn open_tunnel(&mut self, peer: Peer, id: u64, tunnel: Tunnel, cause: CauseId) {
+    pub(crate) fn open_tunnel(&mut self, peer: Peer, id: u64, mut tunnel: Tunnel, cause: CauseId) {
+        // A forwarded port has its connection already. Dialling tells whom a certificate names.
+        if let Destination::Proxy { credentials, .. } = &mut tunnel.destination
+            && let Err(refusal) = self.dial_for(peer, credentials)
+        {
+            let error = TunnelError::Rejected(Box::new(refusal.status));
+            return self.answer_tunnel(peer, id, Answer::TunnelFailed(error));
+        }
+
         let Entrance { node, sandbox, port, from, if_refused } = match self.entrance(&tunnel) {
             Ok(entrance) => entrance,
             Err(error) => return self.answer_tunnel(peer, id, Answer::TunnelFailed(error)),
