@@ -122,7 +122,9 @@ impl Breakdown {
                 self.add_operands(if receiver.is_empty() { arguments } else { receiver }, depth)
             }
             ("contains" | "startsWith" | "endsWith", _) => self.add(receiver, depth),
-            ("all" | "exists" | "exists_one" | "filter", Some((variable, condition))) => {
+            ("all" | "exists" | "exists_one" | "filter", Some((variable, condition)))
+                if !receiver.is_empty() =>
+            {
                 // Each condition on the elements is shown as "so many of all".
                 let Ok(total) = Expression::compile(&format!("{receiver}.size()")) else { return };
                 self.add_operands(receiver, depth);

@@ -1,5 +1,6 @@
 //! Simple commands, whose words are taken literally.
 
+use podlab_cluster::workstation::HOME;
 use podlab_engine::SimDuration;
 use podlab_guest_words::parse_duration;
 use podlab_kubectl::ssh::is_ssh;
@@ -80,17 +81,29 @@ pub(crate) fn to_bash(
             let line = expand_pods(line, find_pod)?;
             let words = words::split(&line).map_err(|failure| failure.stderr_text())?;
 
-            let program = (!is_ssh(&line)).then(|| "kubectl".to_owned());
-            let words = program.into_iter().chain(words.iter().map(|word| quoted(word)));
-            words.collect::<Vec<_>>().join(" ")
+            // What `ssh` gets, or what follows `--`, names no file of the workstation.
+            let is_remote = line.starts_with("ssh");
+            let local = words.iter().take_while(|word| !is_remote && *word != "--").count();
+            let (local, remote) = words.split_at(local);
+
+            let mut bash = Vec::from_iter((!is_ssh(&line)).then(|| "kubectl".to_owned()));
+            bash.extend(local.iter().map(|word| quoted_path(word)));
+            bash.extend(remote.iter().map(|word| quoted(word)));
+            bash.join(" ")
         }
         Command::Wait(span) => format!("podlab-wait {span}"),
         Command::Fault(fault) => format!("fault {}", quoted(&fault_syntax::to_text(fault))),
-        Command::Write { name, text } => write_text(&quoted(name), text),
+        Command::Write { name, text } => write_text(&quoted_path(name), text),
         Command::WaitGoal(_) | Command::Answer(_) | Command::Hint | Command::Next => {
             command.to_string()
         }
     })
+}
+
+/// Like [`quoted`], but a path in the home folder stays one.
+fn quoted_path(word: &str) -> String {
+    let in_home = word.strip_prefix("~/").or_else(|| word.strip_prefix("$HOME/"));
+    in_home.map_or_else(|| quoted(word), |rest| format!("{HOME}/{}", quoted(rest)))
 }
 
 /// `name` is a word of bash.

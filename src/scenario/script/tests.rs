@@ -39,6 +39,16 @@ END"#;
 }
 
 #[test]
+fn a_local_path_may_begin_in_the_home_folder() {
+    let script =
+        "scp a:~/b ~/.kube/config\nscp a:b $HOME/c\nssh a ls ~/b\nkubectl exec a -- ls ~/b";
+    assert_eq!(
+        read(script),
+        "scp 'a:~/b' /root/.kube/config\nscp a:b /root/c\nssh a ls '~/b'\nkubectl exec a -- ls '~/b'\n"
+    );
+}
+
+#[test]
 fn a_variable_of_the_script_makes_a_line_bash() {
     let script = "kubectl get $kind\nkind=pods\nkubectl get $kind\nkubectl get '$kind' $other\n\
                   fault NodeDown ${kind}-1\nwrite a <<END\n$kind\nEND\nwrite b <<'END'\n$kind\nEND\n\

@@ -166,7 +166,7 @@ impl Shell {
             let (text, _) = terminal.cursor_line();
             push_output(&mut blocks, text.get(self.bytes..).unwrap_or_default());
             self.bytes = text.len();
-        } else if terminal.is_free() && self.prompt.is_empty() {
+        } else if terminal.is_free() {
             self.prompt = terminal.cursor_line().0;
         }
         blocks
@@ -198,10 +198,8 @@ impl Shell {
                 .front()
                 .is_some_and(|next| number + next.line.lines().count() as u64 >= next.output_start);
             if !self.echoes.remove(&number) && !is_command {
-                // A job in the background writes behind the prompt.
                 let text = line.text().get(printed..).unwrap_or_default();
-                let text = text.strip_prefix(&self.prompt).unwrap_or(text);
-                push_output(&mut blocks, &format!("{text}\n"));
+                push_output(&mut blocks, &self.without_prompt(text, number, terminal));
             }
         }
 
@@ -210,9 +208,21 @@ impl Shell {
         blocks
     }
 
+    /// A line with its end. Between commands, a job in the background writes behind the prompt.
+    fn without_prompt(&self, text: &str, number: u64, terminal: &Terminal) -> String {
+        let last = terminal.commands().iter().rfind(|command| command.output_start <= number);
+        if last.is_some_and(|command| command.ending.is_none_or(|end| number < end.output_end)) {
+            return format!("{text}\n");
+        }
+
+        match text.strip_prefix(self.prompt.trim_end()).unwrap_or(text).trim_start() {
+            "" => String::new(),
+            rest => format!("{rest}\n"),
+        }
+    }
+
     fn announce(&mut self, command: &Command) -> Block {
         self.next_command = command.number + 1;
-        self.prompt.clear();
         self.screen.clear();
         Block::Echo(command.line.to_string())
     }
