@@ -30,6 +30,9 @@ const UNWRAPPED: usize = 10_000;
 impl PlainMode {
     /// Executes a line; returns its answer and whatever else is new.
     pub fn enter(&mut self, app: &mut App, line: &str) -> Vec<Block> {
+        // If the user's editor has just been closed, the line must not go to the workstation's.
+        self.shell.follow_editor(app);
+
         // In a here-document, blanks count.
         let typed = line;
         let line = line.trim();

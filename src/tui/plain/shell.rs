@@ -132,9 +132,13 @@ impl Shell {
         active.session.type_keys(active.tab(), keys.into_bytes());
     }
 
+    pub(super) fn follow_editor(&mut self, app: &mut App) {
+        GuestEditor::follow(&mut self.editor, app);
+    }
+
     /// What the terminal has printed since the last call.
     pub(super) fn poll(&mut self, app: &mut App) -> Vec<Block> {
-        GuestEditor::follow(&mut self.editor, app);
+        self.follow_editor(app);
         let Some(active) = &mut app.ui.active else { return Vec::new() };
 
         let mut blocks = self.new_output(active);
