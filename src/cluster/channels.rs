@@ -42,6 +42,7 @@ impl Cluster {
         self.close_api_connection(peer);
         self.close_word_call(peer);
         self.hang_up_ssh_session(peer);
+        self.close_tunnels(peer);
     }
 
     /// A machine that loses power closes nothing itself.

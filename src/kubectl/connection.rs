@@ -10,6 +10,7 @@ use podlab_apiserver::{Credentials, Request};
 
 use crate::invocation::{Defaults, Reply};
 use crate::kubeconfig::Server;
+use crate::system::Tunnel;
 
 /// Ids are those of the invocation's steps.
 #[derive(Clone, Debug)]
@@ -40,6 +41,11 @@ pub enum ToServer {
     Input {
         id: u64,
         input: RemoteInput,
+    },
+    /// Answered with [`Reply::System`].
+    Tunnel {
+        id: u64,
+        tunnel: Box<Tunnel>,
     },
 }
 

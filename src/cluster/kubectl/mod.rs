@@ -12,6 +12,7 @@ mod link;
 mod raw;
 mod request_ids;
 mod requests;
+pub(crate) mod tunnels;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -24,6 +25,7 @@ pub use config_file::ADMIN_KUBECONFIG;
 use config_file::ConfigFile;
 use connections::Connections;
 pub use invocation::RunningInvocation;
+use tunnels::Tunnels;
 
 /// Invocations from this number on belong to a scenario or a fault. They run as the administrator,
 /// whoever the learner is.
@@ -38,6 +40,7 @@ pub(crate) struct Kubectl {
     file: ConfigFile,
     invocations: SortedMap<u64, RunningInvocation>,
     connections: Connections,
+    tunnels: Tunnels,
     /// Files that commands have written for the learner.
     written_files: Vec<(String, String)>,
 }
@@ -49,6 +52,7 @@ impl Kubectl {
             file: ConfigFile::default(),
             invocations: SortedMap::new(),
             connections: Connections::default(),
+            tunnels: Tunnels::default(),
             written_files: Vec::new(),
         }
     }
