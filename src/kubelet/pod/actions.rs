@@ -68,7 +68,17 @@ impl PodActions<'_> {
             .then(|| format!("Container {name} resize requires restart").into())
     }
 
-    pub(super) fn start_plan(&self) -> StartPlan {
+    /// Whether an app container that has a [reason to stop](Self::stop_reason) starts again in the
+    /// same sync, whatever its exit code. A changed spec overrules the restart policy; after a
+    /// failed probe only `Never` keeps it down.
+    pub(super) fn restarts_after_stop(&self, slot: &ContainerSlot) -> bool {
+        let has_failed_probe = slot.restart_reason.is_some();
+        let is_never = restart_policy::policy(self.pod, slot.spec(self.pod)) == "Never";
+        slot.role == Role::App && !(has_failed_probe && is_never)
+    }
+
+    /// `stopped` are the containers that this sync has stopped in order to start them again.
+    pub(super) fn start_plan(&self, stopped: &[usize]) -> StartPlan {
         let mut plan = StartPlan::default();
 
         // Ephemeral containers wait for no other one, and are started only once.
@@ -97,7 +107,9 @@ impl PodActions<'_> {
                     state == Some(ContainerState::Exited)
                         && restart_policy::should_restart_init(self.pod, spec, code)
                 }
-                (Role::App, Some(code)) => restart_policy::should_restart(self.pod, spec, code),
+                (Role::App, Some(code)) => {
+                    stopped.contains(&index) || restart_policy::should_restart(self.pod, spec, code)
+                }
                 (Role::Init | Role::App, None) => state.is_none(),
                 (Role::Sidecar, _) => state != Some(ContainerState::Running),
                 (Role::Ephemeral, _) => false,

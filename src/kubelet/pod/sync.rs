@@ -206,12 +206,24 @@ impl PodWorker {
     pub fn start_stopped(&mut self, scope: &mut Scope<'_, '_>) {
         self.restart_all(scope);
 
-        let plan = self.actions(scope.machine).start_plan();
+        let stopped = Vec::from(std::mem::take(&mut self.to_start));
+        let plan = self.actions(scope.machine).start_plan(&stopped);
         for index in plan.completed {
             self.slots[index].is_done = true;
         }
         self.to_start = plan.start.into();
         self.start_next(scope);
+    }
+
+    /// Whether the present sync is yet to start a process for this container.
+    pub(crate) fn is_about_to_start(&self, slot: usize) -> bool {
+        match self.activity {
+            Activity::Container(busy, Step::Hook(_) | Step::StoppingAfterHook) if busy == slot => {
+                false
+            }
+            Activity::Container(busy, _) if busy == slot => true,
+            _ => self.to_start.contains(&slot),
+        }
     }
 
     /// Stops containers that must be restarted. Returns whether any is still stopping.
@@ -220,6 +232,9 @@ impl PodWorker {
             let slot = &self.slots[index];
             if let Some(message) = self.actions(scope.machine).stop_reason(slot) {
                 let grace = slot.restart_grace.unwrap_or_else(|| grace::of_spec(&self.pod));
+                if self.actions(scope.machine).restarts_after_stop(slot) {
+                    self.to_start.push_back(index);
+                }
                 self.killer().begin(index, &message, grace, scope);
             }
         }

@@ -184,9 +184,11 @@ impl<'a> StatusGenerator<'a> {
             }
         }
 
-        for (slot, container) in
-            self.worker.slots.iter().zip(containers).filter(|(slot, _)| slot.role == Role::App)
-        {
+        for (index, (slot, container)) in self.worker.slots.iter().zip(containers).enumerate() {
+            if slot.role != Role::App {
+                continue;
+            }
+
             let ended = match (&container.state, &container.last_state) {
                 (State::Running { .. }, _) => {
                     counts.running = true;
@@ -201,7 +203,7 @@ impl<'a> StatusGenerator<'a> {
 
             counts.stopped += 1;
             counts.succeeded += usize::from(ended.exit_code == 0);
-            counts.restarting |= slot.is_reset;
+            counts.restarting |= slot.is_reset || self.worker.is_about_to_start(index);
             counts.restarting |=
                 restart_policy::should_restart(self.pod, slot.spec(self.pod), ended.exit_code);
         }
