@@ -140,8 +140,10 @@ impl Network {
             |reason, is_refused| Route::Blocked { service: Some(name.clone()), reason, is_refused };
         let mode = self.proxy().mode;
         let Some(port) = port_of(service, to.port(), source.protocol, by_address.is_none()) else {
-            // In iptables mode no rule rejects the packet, so it leaves the node and is lost.
-            return blocked(BlockReason::NoSuchPort, mode != Mode::Iptables);
+            // In iptables mode no rule rejects the packet, so it leaves the node and is lost. But
+            // one for a node port has arrived, and the node refuses it as on any closed port.
+            let is_refused = mode != Mode::Iptables || addressed_node.is_some();
+            return blocked(BlockReason::NoSuchPort, is_refused);
         };
 
         let frontend = Frontend {
