@@ -480,6 +480,25 @@
     memory: {start: 30Mi}
     cpu: {idle: 1m, perRequest: 1ms}
 
+# Source: `Dockerfile` and `server.js` of github.com/dgkanatsios/simpleapp.
+- name: dgkanatsios/simpleapp
+  about: Answers with the name of its Pod, in the CKAD exercises about Services.
+  tags: [latest]
+  size: 25000000
+  workingDir: /usr/src/app
+  cmd: [npm, start]
+  expose: [8080]
+  shell: ash
+  tools: busybox
+  programs:
+  - path: /usr/bin/npm
+    log: [{text: "Running version 2.0 on http://0.0.0.0:${env:PORT:-8080}", after: 500ms}]
+    requestLog: "IP: ${from}"
+    listen: [{port: "${env:PORT:-8080}", after: 500ms, routes: [{path: /, body: "Hello world from ${hostname} and version 2.0\n"}]}]
+    memory: {start: 40Mi}
+    cpu: {idle: 1m, perRequest: 1ms}
+    signals: {TERM: {exit: 0}}
+
 - name: traefik/whoami
   about: Says who it is and what it was asked.
   tags: [v1.10, v1.11, latest]

@@ -70,9 +70,14 @@
   users: {nginx: 101}
   programs:
   - path: /docker-entrypoint.sh
-    log:
-    - {text: "/docker-entrypoint.sh: Configuration complete; ready for start up"}
     thenArguments: true
+    # Any other command is run without a word.
+    subcommands:
+      nginx:
+        path: /docker-entrypoint.sh
+        log:
+        - {text: "/docker-entrypoint.sh: Configuration complete; ready for start up"}
+        thenArguments: true
   - path: /usr/sbin/nginx
     builtin: nginx
     memory: {start: 6Mi, perRequest: 64Ki}
