@@ -2,6 +2,7 @@
 
 mod basics;
 mod certificates;
+mod exercises;
 mod helm;
 mod kubeconfig;
 mod sh_in_lesson;

@@ -54,7 +54,11 @@ const MISSING: &[(&str, &str)] = &[
     ("swapoff swapon", "The machines have no swap."),
     ("modprobe lsmod", "The kernel has what Kubernetes needs."),
     ("snap dpkg yum dnf apk brew", "Nothing can be installed but Kubernetes' packages, with apt."),
-    ("gpg ssh-keygen ssh-copy-id ssh-keyscan patch lsblk lscpu nsenter nft ufw", ""),
+    (
+        "ssh-keygen",
+        "ssh needs no key here. For a Secret, make one with openssl genrsa -out id_rsa.",
+    ),
+    ("gpg ssh-copy-id ssh-keyscan patch lsblk lscpu nsenter nft ufw", ""),
     ("terraform tofu ansible flux argocd istioctl linkerd cilium calicoctl velero", ""),
     ("trivy falco kube-bench kubesec bom cosign aws az gcloud eksctl", ""),
 ];
