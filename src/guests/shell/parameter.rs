@@ -23,6 +23,15 @@ impl Expander<'_, '_> {
         if self.is_multi_valued(name, operation, quotes) {
             return self.expand_multi_valued(name, operation, quotes);
         }
+        // `"${x[*]:1:2}"` selects elements too, and joins them.
+        if matches!(operation, Operation::Substring(..))
+            && matches!(name, Name::Joined | Name::Elements(_, true))
+            && self.state.dialect == Dialect::Bash
+        {
+            let pieces = self.expand_multi_valued(name, operation, Quotes::Inside)?;
+            let values: Vec<String> = pieces.into_iter().map(|piece| piece.text).collect();
+            return Ok(vec![Piece::expanded(values.join(&self.join_separator()), quotes)]);
+        }
         if *operation == Operation::Length {
             return self
                 .length(name)

@@ -45,3 +45,10 @@ fn subscripts_and_references_cannot_recurse_without_end() {
         assert!(run(script).contains("[exit "), "{script}");
     }
 }
+
+#[test]
+fn a_slice_of_a_list_selects_elements() {
+    let script = r#"a=(aa bb cc); set -- dd ee ff; x=${a[*]:1}; y=${a[@]:1}
+        echo "${a[*]:0:2}|${a[@]:1}|$x|$y|${*:2:1}"; IFS=,; echo "${a[*]: -2}""#;
+    assert_eq!(run(script), "aa bb|bb cc|bb cc|bb cc|ee\nbb,cc\n[exit 0]");
+}
