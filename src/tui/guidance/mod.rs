@@ -4,6 +4,7 @@
 pub mod assessment;
 pub mod completion;
 pub mod instruction;
+pub(crate) mod node_shell;
 pub mod story_commands;
 pub mod tabs;
 pub mod waits;

@@ -3,13 +3,14 @@
 use podlab_scenario::spec::Step;
 use podlab_session::Session;
 
+use super::node_shell::{self, EXIT};
 use crate::screen_context::ScreenContext;
 use crate::state::command_line;
 
 /// A line of code in a story is a command for the workstation if it begins with one of these.
-const PROGRAMS: [&str; 14] = [
+const PROGRAMS: [&str; 15] = [
     "kubectl", "k", "helm", "vi", "vim", "nano", "cat", "ssh", "scp", "dcim", "watch", "openssl",
-    "jq", "yq",
+    "jq", "yq", "sed",
 ];
 /// Commands that change nothing.
 const READ_ONLY: [&str; 6] = ["get ", "describe ", "logs ", "events", "top ", "rollout status "];
@@ -17,11 +18,42 @@ const READ_ONLY_DCIM: [&str; 5] =
     ["dcim status", "dcim racks", "dcim servers", "dcim repairs", "dcim help"];
 const READ_ONLY_IN_CONTAINER: [&str; 6] = [" ls", " cat", " env", " wget", " curl", " ps"];
 
+/// A command for the workstation.
+struct StoryCommand {
+    line: String,
+    /// After a bare `ssh HOST`: the commands for that node, with the `exit`.
+    on_node: Vec<String>,
+}
+
+/// The commands of the story for the prompt that the learner is at: a node's or the workstation's.
+#[must_use]
+pub fn all(context: &ScreenContext<'_>) -> Vec<String> {
+    match present_host(context) {
+        Some(host) => for_node(context, &host),
+        None => for_workstation(context).into_iter().map(|command| command.line).collect(),
+    }
+}
+
+fn present_host(context: &ScreenContext<'_>) -> Option<String> {
+    node_shell::prompt(context.active?.terminal()?).map(|line| line.host)
+}
+
+/// Where the story has nothing to do on this node, or nothing more, it leads back.
+fn for_node(context: &ScreenContext<'_>, host: &str) -> Vec<String> {
+    let commands = for_workstation(context);
+    let is_behind = context.session().is_some_and(|session| session.lesson().is_behind());
+    let goes_on = is_behind || !commands.is_empty();
+
+    let logins =
+        commands.into_iter().filter(|command| node_shell::login_host(&command.line) == Some(host));
+    let lines: Vec<String> = logins.flat_map(|login| login.on_node).collect();
+    if lines.is_empty() && goes_on { vec![EXIT.to_owned()] } else { lines }
+}
+
 /// The commands of the present step and of its hints that were taken. Before them come read-only
 /// commands of the previous step that the learner has skipped. Once the goal is reached, only
 /// read-only commands are left.
-#[must_use]
-pub fn all(context: &ScreenContext<'_>) -> Vec<String> {
+fn for_workstation(context: &ScreenContext<'_>) -> Vec<StoryCommand> {
     let Some(lesson) = context.session().map(Session::lesson) else { return Vec::new() };
     let steps = &lesson.scenario().spec().steps;
     let mut commands = Vec::new();
@@ -35,11 +67,13 @@ pub fn all(context: &ScreenContext<'_>) -> Vec<String> {
     let hints = lesson.steps().get(lesson.shown()).into_iter().flat_map(|state| &state.hints);
     commands.extend(hints.flat_map(|hint| {
         // Every second piece stands between back-quotes.
-        parse_commands(hint.get(context.language()).split('`').skip(1).step_by(2))
+        let pieces = hint.get(context.language()).split('`').skip(1).step_by(2);
+        // A single word is the name of something.
+        parse_commands(pieces.filter(|piece| piece.contains(' ') || *piece == EXIT))
     }));
 
     if lesson.is_behind() {
-        commands.retain(|command| is_read_only(command));
+        commands.retain(|command| is_read_only(&command.line));
     }
     commands
 }
@@ -49,22 +83,67 @@ pub fn all(context: &ScreenContext<'_>) -> Vec<String> {
 /// delete comes a second create.
 #[must_use]
 pub fn next(context: &ScreenContext<'_>, typed: &str) -> Option<usize> {
-    let commands = all(context);
+    if let Some(host) = present_host(context) {
+        return next_on_node(context, &host, typed);
+    }
+    let commands = for_workstation(context);
 
     let last = context.active.and_then(|active| {
         let latest = active.commands().max_by_key(|command| command.started_at);
         latest.map(|command| &*command.line).or(active.console.last_run())
     });
     let behind = last
-        .and_then(|last| commands.iter().position(|command| command_line::is_same(command, last)))
+        .and_then(|last| commands.iter().position(|it| command_line::is_same(&it.line, last)))
         .map(|place| place + 1);
     let again = behind.filter(|place| {
-        commands.get(*place).is_some_and(|next| extends(next, typed) && !is_read_only(next))
+        commands.get(*place).is_some_and(|next| {
+            extends(&next.line, typed) && !is_read_only(&next.line) && next.on_node.is_empty()
+        })
     });
 
     again.or_else(|| {
-        commands.iter().position(|command| extends(command, typed) && !has_run(context, command))
+        commands
+            .iter()
+            .position(|command| extends(&command.line, typed) && !is_done(context, command))
     })
+}
+
+/// Goes on behind the command of the story that this login has got to.
+fn next_on_node(context: &ScreenContext<'_>, host: &str, typed: &str) -> Option<usize> {
+    let terminal = context.active?.terminal()?;
+    let entered = node_shell::entered(terminal, terminal.running()?, host);
+    let commands = for_node(context, host);
+
+    let mut start = 0;
+    for line in &entered {
+        let found = commands[start..].iter().position(|command| is_entered_as(command, line));
+        start += found.map_or(0, |offset| offset + 1);
+    }
+
+    (start..commands.len()).find(|place| {
+        let command = &commands[*place];
+        extends(command, typed) && !entered.iter().any(|line| is_entered_as(command, line))
+    })
+}
+
+/// A command that ends with a space had an ellipsis, and the learner has completed it.
+fn is_entered_as(command: &str, line: &str) -> bool {
+    command_line::is_same(command, line) || command.ends_with(' ') && line.starts_with(command)
+}
+
+/// Several steps may log in to one node, so a login is told from others by what is done there.
+fn is_done(context: &ScreenContext<'_>, command: &StoryCommand) -> bool {
+    let host = node_shell::login_host(&command.line).filter(|_| !command.on_node.is_empty());
+    let (Some(active), Some(host)) = (context.active, host) else {
+        return has_run(context, &command.line);
+    };
+    if node_shell::is_logged_in(active, host) {
+        return true;
+    }
+
+    let entered = node_shell::ever_entered(active, host);
+    let mut work = command.on_node.iter().filter(|line| line.as_str() != EXIT);
+    work.any(|wanted| entered.iter().any(|line| is_entered_as(wanted, line)))
 }
 
 fn extends(command: &str, typed: &str) -> bool {
@@ -79,32 +158,55 @@ fn has_run(context: &ScreenContext<'_>, command: &str) -> bool {
         || active.console.has_run(command_line::without_kubectl(command.trim_end()))
 }
 
-fn commands_of(context: &ScreenContext<'_>, step: &Step) -> Vec<String> {
-    parse_commands(
+fn commands_of(context: &ScreenContext<'_>, step: &Step) -> Vec<StoryCommand> {
+    let mut commands = Vec::new();
+    // A login without `exit` ends with its block of code.
+    for block in step.say.get(context.language()).split("\n\n") {
         // In Markdown, a line that is indented by four spaces is code.
-        step.say.get(context.language()).lines().filter_map(|line| line.strip_prefix("    ")),
-    )
+        commands.extend(parse_commands(block.lines().filter_map(|line| line.strip_prefix("    "))));
+    }
+    commands
 }
 
-/// Whether a line of code in a story is meant for the prompt.
+/// Whether a line of code in a story is meant for the workstation's prompt.
 #[must_use]
 pub fn is_command(line: &str) -> bool {
-    line.split_once(' ').is_some_and(|(program, _)| PROGRAMS.contains(&program))
+    let mut words = line.split(' ').skip_while(|word| is_assignment(word));
+    words.next().is_some_and(|program| PROGRAMS.contains(&program)) && words.next().is_some()
 }
 
-fn parse_commands<'l>(lines: impl Iterator<Item = &'l str>) -> Vec<String> {
-    // From an ellipsis on, the learner has to complete the command.
-    let commands = lines.filter(|line| is_command(line)).filter_map(|line| line.split('…').next());
-    commands.map(str::to_owned).collect()
+/// `NAME=value`
+fn is_assignment(word: &str) -> bool {
+    word.split_once('=').is_some_and(|(name, _)| {
+        !name.is_empty()
+            && name.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '_')
+    })
+}
+
+fn parse_commands<'l>(lines: impl Iterator<Item = &'l str>) -> Vec<StoryCommand> {
+    let mut commands: Vec<StoryCommand> = Vec::new();
+    let mut is_on_node = false;
+    for whole in lines {
+        // From an ellipsis on, the learner has to complete the command.
+        let line = whole.split_once('…').map_or(whole, |(start, _)| start);
+        if is_on_node && let Some(login) = commands.last_mut() {
+            login.on_node.push(line.to_owned());
+            is_on_node = line != EXIT;
+        } else if is_command(whole) {
+            commands.push(StoryCommand { line: line.to_owned(), on_node: Vec::new() });
+            is_on_node = node_shell::login_host(whole).is_some();
+        }
+    }
+    commands
 }
 
 /// The read-only commands of a step after the last one that was run.
-fn skipped_commands(context: &ScreenContext<'_>, step: &Step) -> Vec<String> {
+fn skipped_commands(context: &ScreenContext<'_>, step: &Step) -> Vec<StoryCommand> {
     let commands = commands_of(context, step);
-    let Some(last) = commands.iter().rposition(|command| has_run(context, command)) else {
+    let Some(last) = commands.iter().rposition(|command| is_done(context, command)) else {
         return Vec::new();
     };
-    commands.into_iter().skip(last + 1).filter(|command| is_read_only(command)).collect()
+    commands.into_iter().skip(last + 1).filter(|command| is_read_only(&command.line)).collect()
 }
 
 fn is_read_only(command: &str) -> bool {

@@ -6,7 +6,7 @@ use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 use serde::Serialize;
 use unicode_width::UnicodeWidthChar;
 
-use crate::guidance::story_commands;
+use crate::guidance::{node_shell, story_commands};
 use crate::typeset::chinese_emphasis::{with_separators, without_separators};
 
 /// A piece of output. Its texts come from scenarios and containers and are never markup.
@@ -118,9 +118,14 @@ pub(super) fn from_markdown(markdown: &str) -> Vec<Block> {
 /// Each command becomes a choice; the lines between commands stay together.
 fn from_code(code: &str) -> Vec<Block> {
     let mut blocks = Vec::new();
+    let mut is_on_node = false;
     for line in code.lines() {
+        let is_command = story_commands::is_command(line) || is_on_node && !line.is_empty();
+        is_on_node = node_shell::login_host(line).is_some()
+            || is_on_node && is_command && line != node_shell::EXIT;
+
         match blocks.last_mut() {
-            _ if story_commands::is_command(line) => blocks.push(Block::command(line)),
+            _ if is_command => blocks.push(Block::command(line)),
             Some(Block::Code(before)) => *before += &format!("\n{line}"),
             _ if line.is_empty() => {}
             _ => blocks.push(Block::Code(line.to_owned())),

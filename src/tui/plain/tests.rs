@@ -130,3 +130,10 @@ fn markup_and_control_characters_of_a_scenario_stay_text() {
         "<b>bold</b> ]0;title link\n1. one\n2. two\n"
     );
 }
+
+#[test]
+fn commands_for_a_node_are_indented_like_the_others() {
+    let story = "    ssh node-1\n    crictl ps\n    exit\n    A=b kubectl edit pod c\n    d: e\n";
+    let printed: String = block::from_markdown(story).iter().map(Block::to_string).collect();
+    assert_eq!(printed, "  ssh node-1\n  crictl ps\n  exit\n  A=b kubectl edit pod c\nd: e\n");
+}

@@ -22,6 +22,7 @@ mod fit;
 mod hall;
 mod message;
 mod newcomer;
+mod node_shell;
 mod shell;
 mod story;
 mod users;

@@ -17,6 +17,7 @@ use super::ui_command::{ShellCommand, TimeCommand, UiCommand};
 use super::{BESIDE_MIN, Cover, Screen, ScreenName, instruction};
 use crate::action::Action;
 use crate::event::{KeyCode, KeyEvent, KeyModifiers};
+use crate::guidance::node_shell;
 use crate::screen_context::ScreenContext;
 use crate::state::active_session::ActiveSession;
 use crate::state::command_line;
@@ -223,6 +224,10 @@ impl Screen for Prompt {
                 Some(UiCommand::Handled)
             }
             _ if state == ShellState::Prompt => self.at_prompt(action, context, active),
+            _ if active.terminal().and_then(node_shell::prompt).is_some() => {
+                suggestion::keys(action, &mut self.story_place, context)
+                    .map(|bytes| UiCommand::Shell(ShellCommand::Keys(bytes)))
+            }
             _ => while_running(action, active),
         };
         vec![own.unwrap_or_else(|| self.type_key(action, active))]

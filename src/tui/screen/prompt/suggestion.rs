@@ -5,16 +5,20 @@ use podlab_terminal::{ShellState, Terminal};
 
 use crate::action::Action;
 use crate::event::KeyCode;
-use crate::guidance::story_commands;
+use crate::guidance::{node_shell, story_commands};
 use crate::screen_context::ScreenContext;
 use crate::state::command_line;
 
 /// It deletes the line before the cursor.
 const CTRL_U: char = '\x15';
 
-/// The line at the shell's prompt, if the cursor is at its end.
+/// The line at the prompt of the workstation or of a node, if the cursor is at its end.
 fn typed(context: &ScreenContext<'_>) -> Option<String> {
     let Some(terminal) = context.active?.terminal() else { return Some(String::new()) };
+    if let Some(line) = node_shell::prompt(terminal) {
+        return terminal.cursor_line().1.is_empty().then_some(line.text);
+    }
+
     let typed = Terminal::typed(terminal).filter(|typed| typed.is_cursor_at_end)?;
     (terminal.shell_state() == ShellState::Prompt).then_some(typed.text)
 }

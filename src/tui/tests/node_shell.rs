@@ -1,0 +1,99 @@
+//! Tests of what the prompt suggests where a story logs in to a node.
+
+use std::sync::{Arc, LazyLock};
+
+use podlab_scenario::{Language, load};
+use podlab_session::Session;
+
+use super::first_hour::expect;
+use super::{app, plain};
+use crate::app::App;
+use crate::guidance::story_commands::is_command;
+
+const VISITS: &str = r#"
+apiVersion: podlab.dev/v1
+kind: Scenario
+metadata: {name: visits}
+spec:
+  title: Visits
+  summary: Two visits to a node.
+  minutes: 1
+  cluster: {controlPlanes: 1, nodes: [{name: node, count: 1}]}
+  steps:
+  - say: |
+      Look around.
+
+          ssh master-1
+          cat /etc/hostname
+          echo …
+          exit
+          KUBE_EDITOR=nano kubectl edit ns default
+  - say: |
+      Go back.
+
+          ssh master-1
+          touch again
+          exit
+    goal: {title: there is a room for tea, expr: "exists('Namespace', 'tea')"}
+    hints: [One., Two., Three.]
+  solutions: [{name: tea, run: [kubectl create namespace tea]}]
+  debrief: Done.
+"#;
+
+static START: LazyLock<Session> = LazyLock::new(|| {
+    let mut session = Session::open(Arc::new(load("visits.yaml", VISITS).unwrap()), 1).unwrap();
+    session.pace_mut().pause();
+    session
+});
+
+fn logged_in() -> App {
+    let mut app = app(Language::English, plain());
+    app.attach(START.clone());
+    app.settle();
+    expect(&mut app, ";", &["$ ssh master-1  (right"]);
+    expect(&mut app, "right enter", &["root@master-1:~# cat /etc/hostname  (right"]);
+    app
+}
+
+#[test]
+fn a_command_may_begin_with_variables() {
+    assert!(is_command("A=1 KUBE_EDITOR=nano kubectl edit pod a"));
+    assert!(!is_command("A=1 B=2") && !is_command("expr: a=1 kubectl get"));
+}
+
+#[test]
+fn the_commands_for_a_node_are_suggested_at_its_prompt() {
+    let mut app = logged_in();
+    expect(&mut app, "'cat /e'", &["# cat /etc/hostname  (right"]);
+    expect(&mut app, "right enter", &["# echo   (right"]);
+    expect(&mut app, "down 'tea' enter", &["│tea", "# exit  (right"]);
+    expect(&mut app, "right enter", &["$ KUBE_EDITOR=nano kubectl edit ns default  (right"]);
+}
+
+#[test]
+fn the_commands_for_a_node_are_not_suggested_on_the_workstation() {
+    let shown = expect(&mut logged_in(), "f2 'cat /e'", &["$ cat /e"]);
+    assert!(!shown.contains("$ cat /etc/hostname"), "{shown}");
+}
+
+#[test]
+fn a_later_step_suggests_its_own_login() {
+    let mut app = logged_in();
+    expect(&mut app, "right enter 'exit' enter esc enter ;", &["$ ssh master-1  (right"]);
+    expect(&mut app, "right enter", &["# touch again  (right"]);
+}
+
+#[test]
+fn a_learner_who_is_still_logged_in_goes_on_there() {
+    let mut app = logged_in();
+    expect(&mut app, "right enter esc enter ;", &["# touch again  (right"]);
+    let shown = expect(&mut app, "f2", &["[2 "]);
+    assert!(!shown.contains("$ ssh master-1  (right"), "{shown}");
+}
+
+#[test]
+fn keys_of_other_screens_never_type_into_the_shell_of_a_node() {
+    let mut app = logged_in();
+    expect(&mut app, "esc : 'nodes' enter e", &["[2 "]);
+    expect(&mut app, "f3", &["[1 ", "# cat /etc/hostname  (right"]);
+}
