@@ -20,6 +20,12 @@ const SOLUTION_WAIT_MAX: SimDuration = SimDuration::from_secs(10);
 const KEY_NAMES: &str = "enter enter enter esc esc tab tab space up down down down left right pgup pgdn home end backspace \
                          ctrl-c ctrl-d ctrl-o w w w d y l s e x x t g n f r h m [ ] { } . , / : ; ? 0 1 2 3 4 5 6 7 8 9 \
                          a b c i j k o p u v z A B C D E F G L N P S T U V W X 容";
+/// For readline, editors, pagers and the tabs of the pane.
+const SHELL_KEY_NAMES: &str = "enter esc tab tab space up down left right pgup pgdn home end backspace delete f2 f3 f4 \
+                               ctrl-a ctrl-e ctrl-k ctrl-l ctrl-r ctrl-t ctrl-u ctrl-v ctrl-w ctrl-y ctrl-z ctrl-_ \
+                               alt-b alt-d alt-f alt-u alt-y alt-. a c d d g i j k n o p u v w x y G J V 0 3 $ % . / : 容";
+/// In a line of `assets/fuzz/shell.txt`, it stands for random keys.
+const RANDOM_KEYS: &str = " ... ";
 const SCREEN_SIZES: [[u16; 2]; 6] = [[80, 24], [80, 24], [100, 30], [120, 36], [60, 16], [20, 6]];
 
 /// The name of the scenario that a seed plays, unless one is given: every lesson in turn, then the
@@ -53,6 +59,8 @@ enum Draw {
     /// An extreme number in an object that exists.
     Patch,
     Keys,
+    /// A line of `assets/fuzz/shell.txt`.
+    Shell,
     Rewind,
     Wait,
 }
@@ -60,8 +68,8 @@ enum Draw {
 /// What a trial draws from; an entry that stands twice comes twice as often. Trials of different
 /// kinds go deeper than a mixture of everything would, and only a trial that does no lasting harm
 /// can be asked to recover.
-const MIXTURES: [&[Draw]; 5] = {
-    use Draw::{Keys, Line, NewObject, Patch, Rewind, Solution, Wait};
+const MIXTURES: [&[Draw]; 6] = {
+    use Draw::{Keys, Line, NewObject, Patch, Rewind, Shell, Solution, Wait};
     use Section::{Destructive, Faults, Reading, Routine};
     [
         &[
@@ -99,6 +107,7 @@ const MIXTURES: [&[Draw]; 5] = {
         &[
             Keys,
             Keys,
+            Shell,
             Solution,
             Solution,
             Line(Destructive),
@@ -108,6 +117,7 @@ const MIXTURES: [&[Draw]; 5] = {
             Rewind,
             Wait,
         ],
+        &[Shell, Shell, Shell, Shell, Shell, Shell, Keys, Line(Faults), Solution, Rewind],
     ]
 };
 
@@ -152,7 +162,8 @@ impl Generator {
             Draw::Solution => self.draw_solution(),
             Draw::NewObject => self.draw_new_object(),
             Draw::Patch => self.draw_patch(cluster),
-            Draw::Keys => self.draw_keys(),
+            Draw::Keys => self.draw_keys(KEY_NAMES),
+            Draw::Shell => self.draw_shell(cluster),
             Draw::Rewind => self
                 .queue
                 .push_back(Step::Rewind(SimDuration::from_millis(self.random.below(20_000)))),
@@ -208,12 +219,40 @@ impl Generator {
         self.kubectl(format!("{verb} {reference}"));
     }
 
-    fn draw_keys(&mut self) {
-        let all: Vec<&str> = KEY_NAMES.split_whitespace().collect();
-        let [columns, rows] = *self.random.pick(&SCREEN_SIZES);
+    fn draw_shell(&mut self, cluster: &Cluster) {
+        let Some(line) = template::draw_text(Section::Shell, cluster, &mut self.random) else {
+            return;
+        };
+        // Random keys go to the tab in the pane, which is mostly the first.
+        let terminal = u8::from(!line.contains(RANDOM_KEYS) && self.random.one_in(4));
+
+        // The pane is closed first, or the semicolon would be typed into it.
+        self.press(vec!["ctrl-]".to_owned(), ";".to_owned()]);
+
+        // Ctrl-u removes what earlier keys have left at the prompt.
+        let line = format!("\\x15{line}");
+        for (index, text) in line.split(RANDOM_KEYS).enumerate() {
+            if index > 0 {
+                self.draw_keys(SHELL_KEY_NAMES);
+            }
+            self.queue.push_back(Step::Send { terminal, text: text.to_owned() });
+        }
+
+        // Only keys make the app draw the output.
+        self.press(vec!["pgup".to_owned()]);
+    }
+
+    fn draw_keys(&mut self, key_names: &str) {
+        let all: Vec<&str> = key_names.split_whitespace().collect();
         let count = 3 + self.random.below(10);
 
         let names = (0..count).map(|_| (*self.random.pick(&all)).to_owned()).collect();
+        self.press(names);
+    }
+
+    /// Presses keys in a terminal of a random size.
+    fn press(&mut self, names: Vec<String>) {
+        let [columns, rows] = *self.random.pick(&SCREEN_SIZES);
         self.queue.push_back(Step::Keys { columns, rows, names });
     }
 

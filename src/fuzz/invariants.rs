@@ -3,6 +3,7 @@
 use podlab_engine::{CauseId, SortedMap, SortedSet};
 use podlab_model::core::Service;
 use podlab_model::{Meta, Pod};
+use podlab_session::workstation::TERMINALS_MAX;
 use podlab_session::{Cluster, Fault, Input, Session};
 
 /// Remembers the state after the previous step.
@@ -46,11 +47,28 @@ fn is_earlier_state(previous: &Cluster, cluster: &Cluster) -> bool {
 }
 
 fn has_touched_etcd(session: &Session) -> bool {
+    if has_typed_ssh(session.cluster()) {
+        return true;
+    }
+
     session.journal().entries().iter().any(|entry| match &entry.input {
+        Input::Script(script) => mentions_ssh(&script.text),
         Input::Kubectl { line, .. } | Input::AtTerminal { line, .. } => line.starts_with("ssh "),
         Input::Fault(fault) => matches!(fault, Fault::LoseEtcdData { .. }),
         _ => false,
     })
+}
+
+/// Keys do not tell which command they make, after completion and history. The terminal does.
+fn has_typed_ssh(cluster: &Cluster) -> bool {
+    let workstation = cluster.workstation();
+    let terminals = (0..TERMINALS_MAX).filter_map(|number| workstation.terminal(number));
+    let mut commands = terminals.flat_map(|terminal| terminal.screen().commands());
+    commands.any(|command| mentions_ssh(&command.line))
+}
+
+fn mentions_ssh(script: &str) -> bool {
+    script.split(|letter: char| !letter.is_alphanumeric()).any(|word| word == "ssh")
 }
 
 /// A cause comes before its effects, or *why* would walk in a circle.

@@ -15,13 +15,15 @@ use podlab_tui::locale::Locale;
 use podlab_tui::screenshot::{Keys, run_keys};
 use podlab_tui::theme::{Colours, Glyphs, Theme};
 
-use crate::step::Step;
+use crate::step::{Step, unescape};
 
 /// A command that takes longer is interrupted.
 const COMMAND_TIME_MAX: SimDuration = SimDuration::from_secs(10);
 /// Time passes in the same slices as in `podlab run`, so that a script gives the same history
 /// there.
 const SLICE: SimDuration = SimDuration::from_millis(100);
+/// Enter, Tab, ctrl-c, ctrl-d and ctrl-z: after these a learner waits for the answer.
+const ANSWERED_KEYS: [u8; 5] = [b'\r', b'\t', 0x03, 0x04, 0x1a];
 
 pub(crate) struct Player {
     app: App,
@@ -64,6 +66,7 @@ impl Player {
                     self.press(name, *columns, *rows);
                 }
             }
+            Step::Send { terminal, text } => self.send(*terminal, &unescape(text), must_stop),
             Step::Rewind(span) => {
                 let session = self.session_mut();
                 session.rewind(session.present().saturating_sub(*span));
@@ -85,6 +88,19 @@ impl Player {
         // A key may quit or go home. The trial goes on in its session.
         if self.app.is_over() || self.app.session().is_none() {
             *self = Self::new(before);
+        }
+    }
+
+    fn send(&mut self, terminal: u8, bytes: &[u8], must_stop: &dyn Fn(&Cluster) -> bool) {
+        for keys in bytes.split_inclusive(|byte| ANSWERED_KEYS.contains(byte)) {
+            let session = self.session_mut();
+            if must_stop(session.cluster()) {
+                return;
+            }
+
+            session.type_keys(terminal, keys.to_vec());
+            session.run_for(SLICE);
+            session.run_until_answered(terminal);
         }
     }
 

@@ -12,6 +12,7 @@ use podlab_kubectl::commands::is_read_only;
 use podlab_model::apps::{Deployment, ReplicaSet};
 use podlab_model::core::Node;
 use podlab_model::{Kind, Meta, Pod, time, well_known};
+use podlab_session::workstation::ScriptInput;
 use podlab_session::{Cluster, ComponentName, Fault, Input, Session};
 
 use crate::template;
@@ -58,6 +59,9 @@ pub(crate) fn check(
 
     // The cluster goes on without its lesson, whose timeline would bring new faults.
     let mut cluster = session.cluster().clone();
+    if inputs.iter().any(|input| matches!(input, Input::Keys { .. } | Input::Script(_))) {
+        end_workstation_jobs(&mut cluster);
+    }
     for input in inputs {
         if let Input::Fault(fault) = input {
             repair(&mut cluster, fault);
@@ -99,11 +103,19 @@ fn is_recoverable(input: &Input) -> bool {
                 | Fault::BreakServer { .. }
         ),
         Input::TerminalSize { .. }
+        | Input::WriteFile { .. }
         | Input::Note(_)
         | Input::Interrupt { .. }
         | Input::StartLoad { .. } => true,
         _ => false,
     }
+}
+
+/// A loop of the learner's may write for ever, which is no fault of the cluster.
+fn end_workstation_jobs(cluster: &mut Cluster) {
+    let text = "kill -9 -1".to_owned();
+    let script = ScriptInput { number: REPAIR_INVOCATIONS, text, ..ScriptInput::default() };
+    cluster.submit(Input::Script(script));
 }
 
 fn repair(cluster: &mut Cluster, fault: &Fault) {

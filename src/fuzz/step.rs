@@ -1,10 +1,12 @@
-//! The steps of a trial, and their text: a `--do` file with two more commands, `keys` and `rewind`.
+//! The steps of a trial, and their text: a `--do` file with three more commands, `keys`, `send`
+//! and `rewind`.
 
 use std::fmt;
 
 use podlab_engine::SimDuration;
 use podlab_model::text::with_line_feeds;
 use podlab_scenario::{Command, CommandError, fault_syntax};
+use podlab_session::workstation::TERMINALS_MAX;
 use podlab_tui::screenshot::Keys;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,6 +18,12 @@ pub enum Step {
         columns: u16,
         rows: u16,
         names: Vec<String>,
+    },
+    /// `send 0 ls\r`: bytes for a terminal of the workstation, with the escapes `\r`, `\t`, `\e`,
+    /// `\xHH` and `\\`.
+    Send {
+        terminal: u8,
+        text: String,
     },
     /// `rewind 10s`
     Rewind(SimDuration),
@@ -35,6 +43,7 @@ impl fmt::Display for Step {
             Self::Keys { columns, rows, names } => {
                 write!(f, "keys {columns}x{rows} {}", names.join(" "))
             }
+            Self::Send { terminal, text } => write!(f, "send {terminal} {text}"),
             Self::Rewind(span) => write!(f, "rewind {span}"),
         }
     }
@@ -49,6 +58,7 @@ pub fn parse_script(text: &str) -> Result<Vec<Step>, CommandError> {
     for (index, line) in with_line_feeds(text).lines().enumerate() {
         let step = match line.split_once(' ') {
             Some(("keys", rest)) => parse_keys(rest),
+            Some(("send", rest)) => parse_send(rest),
             Some(("rewind", rest)) => parse_rewind(rest),
             _ => {
                 commands.text += line;
@@ -96,6 +106,40 @@ fn parse_keys(text: &str) -> Result<Step, String> {
     Ok(Step::Keys { columns, rows, names })
 }
 
+fn parse_send(text: &str) -> Result<Step, String> {
+    let (number, text) = text.split_once(' ').unwrap_or((text, ""));
+    let terminal = number.parse::<u8>().ok().filter(|terminal| *terminal < TERMINALS_MAX);
+    let terminal = terminal.ok_or("write it like `send 0 ls\\r`")?;
+    Ok(Step::Send { terminal, text: text.to_owned() })
+}
+
+/// The bytes of a [`Step::Send`]. A backslash that begins no escape stays.
+pub(crate) fn unescape(text: &str) -> Vec<u8> {
+    let mut bytes = Vec::new();
+    let mut rest = text.as_bytes();
+
+    loop {
+        let (byte, length) = match rest {
+            [] => return bytes,
+            [b'\\', b'r', ..] => (b'\r', 2),
+            [b'\\', b't', ..] => (b'\t', 2),
+            [b'\\', b'e', ..] => (0x1b, 2),
+            [b'\\', b'\\', ..] => (b'\\', 2),
+            [b'\\', b'x', high, low, ..] => match hex_digit(*high).zip(hex_digit(*low)) {
+                Some((high, low)) => (high * 16 + low, 4),
+                None => (b'\\', 1),
+            },
+            [byte, ..] => (*byte, 1),
+        };
+        bytes.push(byte);
+        rest = &rest[length..];
+    }
+}
+
+fn hex_digit(byte: u8) -> Option<u8> {
+    char::from(byte).to_digit(16).map(|digit| digit as u8)
+}
+
 fn parse_rewind(text: &str) -> Result<Step, String> {
     SimDuration::parse(text.trim())
         .map(Step::Rewind)
@@ -112,6 +156,14 @@ mod tests {
         let steps: Vec<String> =
             parse_script(script).unwrap().iter().map(Step::to_string).collect();
         assert_eq!(steps.join("\n"), script);
+    }
+
+    #[test]
+    fn what_is_sent_keeps_its_escapes_until_it_is_played() {
+        let line = r"send 1 a\t\e\x03\\r\n\xzz\r";
+        assert_eq!(parse_script(line).unwrap()[0].to_string(), line);
+        assert_eq!(unescape(r"a\t\e\x03\\r\n\xzz\r"), b"a\t\x1b\x03\\r\\n\\xzz\r");
+        assert!(parse_script("send 9 ls").is_err());
     }
 
     #[test]

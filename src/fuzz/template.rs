@@ -1,4 +1,5 @@
-//! Fills in the lines of `assets/fuzz/commands.txt`, whose first lines describe the format.
+//! Fills in the lines of `assets/fuzz/commands.txt` and `shell.txt`, whose first lines describe
+//! the format.
 
 use podlab_engine::Stream;
 use podlab_model::{Kind, Object};
@@ -9,6 +10,7 @@ use crate::choice::Choose;
 use crate::numbers::{INTEGERS, LONGS, QUANTITIES};
 
 const TEXT: &str = include_str!("../../assets/fuzz/commands.txt");
+const SHELL_TEXT: &str = include_str!("../../assets/fuzz/shell.txt");
 const DURATIONS: [&str; 7] = ["0s", "1ns", "1s", "-1s", "87600h", "2562047h", "9999999999h"];
 
 #[derive(Clone, Copy, Debug)]
@@ -20,12 +22,15 @@ pub(crate) enum Section {
     /// Faults that can be repaired, and their repairs.
     Faults,
     Destructive,
+    /// Keys for a terminal of the workstation.
+    Shell,
 }
 
 impl Section {
     fn lines(self) -> Vec<&'static str> {
         let heading = format!("[{self:?}]");
-        let section = TEXT.lines().skip_while(|line| *line != heading).skip(1);
+        let text = if matches!(self, Self::Shell) { SHELL_TEXT } else { TEXT };
+        let section = text.lines().skip_while(|line| *line != heading).skip(1);
         section.take_while(|line| !line.is_empty()).collect()
     }
 }
@@ -46,8 +51,17 @@ pub(crate) fn is_routine(line: &str) -> bool {
 /// `None` if the cluster has no object that the line asks for, or if a number is too large for a
 /// fault.
 pub(crate) fn draw(section: Section, cluster: &Cluster, random: &mut Stream) -> Option<Command> {
+    Command::parse(&draw_text(section, cluster, random)?).ok()
+}
+
+/// `None` if the cluster has no object that the line asks for.
+pub(crate) fn draw_text(
+    section: Section,
+    cluster: &Cluster,
+    random: &mut Stream,
+) -> Option<String> {
     let template = *random.pick(&section.lines());
-    Command::parse(&fill(template, cluster, random)?).ok()
+    fill(template, cluster, random)
 }
 
 fn fill(template: &str, cluster: &Cluster, random: &mut Stream) -> Option<String> {
@@ -89,7 +103,8 @@ fn value(placeholder: &str, cluster: &Cluster, random: &mut Stream) -> Option<St
             let pod = random.choose(&pods)?;
             format!("{}/{}", pod.namespace(), pod.name())
         }
-        _ => match choice.strip_prefix('$') {
+        // `$(` and `${` are the shell's.
+        _ => match choice.strip_prefix('$').filter(|name| name.starts_with(char::is_alphabetic)) {
             Some(kind) => {
                 let kind = Kind::from_word(kind).expect("any other placeholder is a kind");
                 reference(random.choose(&cluster.objects(kind))?)
@@ -127,6 +142,16 @@ mod tests {
     fn every_fault_has_a_line() {
         for fault in FAULTS.iter() {
             assert!(TEXT.contains(&fault.name), "assets/fuzz/commands.txt lacks {}", fault.name);
+        }
+    }
+
+    #[test]
+    fn every_placeholder_of_the_shell_is_closed() {
+        let lines = Section::Shell.lines();
+        assert_eq!(lines.last().copied(), SHELL_TEXT.lines().last());
+
+        for line in lines {
+            assert!(line.split('<').skip(1).all(|piece| piece.contains('>')), "{line}");
         }
     }
 

@@ -7,6 +7,7 @@ use podlab_model::Kind;
 use podlab_scenario::Scenario;
 use podlab_scenario::history::history;
 use podlab_session::attempt::Attempt;
+use podlab_session::workstation::TERMINALS_MAX;
 use podlab_session::{Cluster, Session, SessionError};
 
 use crate::generator::Generator;
@@ -40,6 +41,8 @@ pub enum Finding {
     UnreadableAttempt(String),
     #[error("the replay differs: {0}")]
     Replay(Divergence),
+    #[error("the replay differs in terminal {0} of the workstation")]
+    ReplayedTerminal(u8),
     #[error("the cluster does not settle: {0}")]
     Unsettled(String),
 }
@@ -97,7 +100,7 @@ fn check(
         .map_err(|Unsettled(reason)| Finding::Unsettled(reason))
 }
 
-/// The attempt, written and read again, must give the same history.
+/// The attempt, written and read again, must give the same history and terminals.
 fn check_replay(session: &Session) -> Result<(), Finding> {
     let attempt =
         Attempt::parse("attempt", &session.attempt_text()).map_err(Finding::UnreadableAttempt)?;
@@ -106,8 +109,28 @@ fn check_replay(session: &Session) -> Result<(), Finding> {
 
     // Comparing the causes is much faster than comparing their texts.
     if session.cluster().trace().iter().eq(replayed.cluster().trace().iter()) {
-        return Ok(());
+        return check_terminals(session.cluster(), replayed.cluster());
     }
     let divergence = history(session.cluster()).first_divergence(&history(replayed.cluster()));
     Err(Finding::Replay(divergence.expect("a history shows every field of a cause")))
+}
+
+fn check_terminals(played: &Cluster, replayed: &Cluster) -> Result<(), Finding> {
+    for number in 0..TERMINALS_MAX {
+        if terminal_text(played, number) != terminal_text(replayed, number) {
+            return Err(Finding::ReplayedTerminal(number));
+        }
+    }
+    Ok(())
+}
+
+/// All its lines, and then the screen, which may be that of an editor.
+fn terminal_text(cluster: &Cluster, number: u8) -> Option<String> {
+    let terminal = cluster.workstation().terminal(number)?.screen();
+    let mut text = terminal.text(terminal.line_numbers());
+    for line in terminal.screen() {
+        text.push('\n');
+        text.push_str(line.text());
+    }
+    Some(text)
 }
