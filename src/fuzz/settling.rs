@@ -114,7 +114,7 @@ fn is_recoverable(input: &Input) -> bool {
 /// A loop of the learner's may write for ever, which is no fault of the cluster.
 fn end_workstation_jobs(cluster: &mut Cluster) {
     let text = "kill -9 -1".to_owned();
-    let script = ScriptInput { number: REPAIR_INVOCATIONS, text, ..ScriptInput::default() };
+    let script = ScriptInput { number: u64::MAX, text, ..ScriptInput::default() };
     cluster.submit(Input::Script(script));
 }
 
