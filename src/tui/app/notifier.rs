@@ -22,6 +22,8 @@ const ROWS_MAX: usize = 3;
 pub(crate) struct Notifier {
     /// A new message replaces it.
     shown: Option<Notification>,
+    /// Whether it may have come with the first letter of a line, and so outlasts that line's Enter.
+    outlasts_line: bool,
     lesson: LessonNotifier,
     /// The last of podlab's own limits that the user has been told of.
     known_limit: Option<ExceededLimit>,
@@ -64,7 +66,8 @@ impl Notifier {
     }
 
     pub(super) fn on_key(&mut self, is_typing: bool) {
-        self.shown.take_if(|shown| !(shown.is_persistent && is_typing));
+        let stays = is_typing || std::mem::take(&mut self.outlasts_line);
+        self.shown.take_if(|shown| !(shown.is_persistent && stays));
     }
 
     pub(super) fn tick(&mut self, wall_micros: u64) {
@@ -137,7 +140,11 @@ impl Notifier {
 
     pub(super) fn report_unsaved_attempt(&mut self, error: Option<String>, locale: &Locale) {
         if let Some(error) = error {
-            self.show(locale.with("attempt-not-saved", &[("error", error.into())]), Meaning::Bad);
+            self.outlasts_line = true;
+            self.show_persistent(
+                locale.with("attempt-not-saved", &[("error", error.into())]),
+                Meaning::Bad,
+            );
         }
     }
 
