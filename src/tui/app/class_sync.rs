@@ -125,7 +125,7 @@ fn follow(ui: &mut Ui, id: AttemptId, mut session: Session) {
 
     link(ui).begin_following(id, &session);
     session.pace_mut().pause();
-    let before = ui.last_invocation();
+    let before = ui.latest_command();
     match ui.active.as_mut().filter(|_| is_same_attempt) {
         Some(active) => active.replace(session),
         None => ui.attach(session, Opening::Viewed(None)),
@@ -134,7 +134,7 @@ fn follow(ui: &mut Ui, id: AttemptId, mut session: Session) {
 
     // The onlooker sees commands as the one who types them does.
     let is_at_story = matches!(ui.stack.front().name(), ScreenName::Lesson | ScreenName::Tasks);
-    if ui.last_invocation() != before && is_at_story {
+    if ui.latest_command() != before && is_at_story {
         ui.stack.open_prompt("");
     }
 }

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use podlab_engine::SimTime;
 use ratatui::layout::Rect;
 
 use podlab_scenario::{Language, Scenario};
@@ -95,6 +96,11 @@ impl Ui {
 
     pub(super) fn last_invocation(&self) -> Option<u64> {
         self.active.as_ref()?.console.last_invocation()
+    }
+
+    /// When the last command began, in any terminal.
+    pub(super) fn latest_command(&self) -> Option<SimTime> {
+        self.active.as_ref()?.commands().map(|command| command.started_at).max()
     }
 
     pub(super) fn is_command_running(&self) -> bool {

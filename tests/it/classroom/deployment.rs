@@ -24,7 +24,7 @@ fn the_manifests_come_up_in_podlab_and_survive_a_drain() {
     kubectl("apply -f classroom.yaml");
     kubectl("create secret generic database --from-literal=url=postgres://db/podlab");
     kubectl("rollout status deployment/classroom");
-    kubectl("drain node-1");
+    kubectl("drain node-1 --ignore-daemonsets");
     kubectl("wait deployment/classroom --for=jsonpath={.status.readyReplicas}=3");
     assert_eq!(kubectl("get endpointslices -o jsonpath={.items[0].ports[0].port}"), "7636");
 

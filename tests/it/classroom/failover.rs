@@ -147,8 +147,24 @@ fn after_a_failover_seats_and_teacher_send_again_what_is_missing() {
         apps[ada].session().unwrap().cluster().is_on("node-1")
             && !apps.iter().any(|app| app.has_unsent_inputs())
     });
-    let inputs =
-        |secret: &str| latest_attempt(&room.server, secret)["delta"]["rest"]["inputs"].to_string();
-    assert!(inputs(&ada_secret).contains("of-ada") && inputs(&bob_secret).contains("of-bob"));
+    let inputs = |secret: &str| {
+        latest_attempt(&room.server, secret)["delta"]["rest"]["inputs"].as_str().unwrap().to_owned()
+    };
+    assert!(typed(&inputs(&ada_secret)).contains("of-ada"));
+    assert!(typed(&inputs(&bob_secret)).contains("of-bob"));
     assert_eq!(inputs(&ada_secret).matches("NodeDown").count(), 1);
+}
+
+/// All keys in the lines of an attempt.
+fn typed(lines: &str) -> String {
+    let mut keys = Vec::new();
+    for line in lines.lines() {
+        let mut line: Value = serde_json::from_str(line).unwrap();
+        if let Ok(podlab::cluster::Input::Keys { bytes, .. }) =
+            serde_json::from_value(line["input"].take())
+        {
+            keys.extend(bytes);
+        }
+    }
+    String::from_utf8(keys).unwrap()
 }

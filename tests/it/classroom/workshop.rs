@@ -160,7 +160,7 @@ fn the_teacher_pauses_breaks_shows_and_moves_on_for_everybody() {
         "ctrl-o enter ctrl-o enter ; 'create namespace 看這裡' enter",
         "(?s)Invalid.*Everybody sees this screen",
     );
-    room.does(late, "", "(?s)create namespace 看這裡.*This is the teacher's screen");
+    room.does(late, "", "(?s)Invalid value: .看這裡.*This is the teacher's screen");
     room.does(late, "esc", "Need help");
     room.does(TEACHER, "ctrl-o enter esc q n enter", "hello-pod");
     for seat in [ada, late] {
