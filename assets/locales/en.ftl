@@ -776,6 +776,7 @@ did-destroy-disk = { $who } destroys the disk of { $what }
 did-stop = { $who } stops on { $what }
 did-exit = { $who } exits
 did-check = { $who } checks { $what }
+did-install = { $who } sets up the network of { $what }
 did-call = { $who } sends an alert: { $what }
 did-became-leader = { $who } becomes the leader
 did-election = { $who } has voted

@@ -749,6 +749,7 @@ did-destroy-disk = { $who } 销毁 { $what } 的磁盘
 did-stop = { $what } 上的 { $who } 停了
 did-exit = { $who } 结束了
 did-check = { $who } 检查 { $what }
+did-install = { $who } 配置 { $what } 的网络
 did-call = { $who } 叫人了：{ $what }
 did-became-leader = { $who } 现在是 leader
 did-election = { $who } 投过票了

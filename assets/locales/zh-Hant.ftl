@@ -749,6 +749,7 @@ did-destroy-disk = { $who } 銷毀 { $what } 的磁碟
 did-stop = { $what } 上的 { $who } 停了
 did-exit = { $who } 結束了
 did-check = { $who } 檢查 { $what }
+did-install = { $who } 設定 { $what } 的網路
 did-call = { $who } 叫人了：{ $what }
 did-became-leader = { $who } 現在是 leader
 did-election = { $who } 投過票了

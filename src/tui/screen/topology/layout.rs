@@ -145,14 +145,15 @@ impl<'a> Layout<'a> {
     fn add_nodes(&mut self, context: &ScreenContext<'a>, cluster: &'a Cluster, area: Rect) {
         let width = area.width;
         let Some(active) = context.active else { return };
+        let is_sandbox = active.session.lesson().is_sandbox();
         let (shown, pods_by_node): (Vec<&Arc<str>>, Vec<&[Arc<Pod>]>) = cluster
             .nodes()
             .iter()
             .map(|node| (&node.name, active.object_cache.pods_on(&node.name, cluster)))
-            // A control-plane node with nothing but static Pods needs no box: it has a row above.
+            // A control-plane node with nothing but its own parts needs no box: it has a row above.
             .filter(|(name, pods)| {
                 !is_control_plane(cluster, name)
-                    || pods.iter().any(|pod| !status::is_static_pod(pod))
+                    || pods.iter().any(|pod| !is_part_of_control_plane(pod, is_sandbox))
             })
             .unzip();
 
@@ -305,6 +306,13 @@ fn distance(from: Rect, to: Rect, arrow: &Action) -> Option<u32> {
         Action::Right if to.x > from.x => Some(columns + rows * 20),
         _ => None,
     }
+}
+
+/// A lesson may be about an add-on, but in a sandbox a healthy one would only hide the workers.
+fn is_part_of_control_plane(pod: &Pod, is_sandbox: bool) -> bool {
+    let is_healthy_addon =
+        pod.metadata.namespace() == "kube-system" && status::pod_status(pod).1 == Meaning::Good;
+    status::is_static_pod(pod) || is_sandbox && is_healthy_addon
 }
 
 fn is_control_plane(cluster: &Cluster, name: &str) -> bool {
