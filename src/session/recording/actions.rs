@@ -211,7 +211,7 @@ pub(super) fn patch_to(cluster: &Cluster, key: &ObjectKey, edited: Value) -> Opt
     let [before, after] = [cluster.object(key)?.to_value(), edited].map(|mut object| {
         // These change by themselves, and must not end up in the patch.
         object["status"] = Value::Null;
-        for field in ["resourceVersion", "managedFields"] {
+        for field in ["resourceVersion", "managedFields", "generation"] {
             object["metadata"][field] = Value::Null;
         }
         object

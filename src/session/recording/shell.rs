@@ -86,8 +86,6 @@ fn patch(object: &str, words: &[String], before: &Cluster, after: &Cluster) -> O
     let namespace = named.map_or(before.namespace(), |pair| &pair[1]);
 
     let key = ObjectKey::new(kind, if kind.is_namespaced() { namespace } else { "" }, name);
-    let mut edited = after.object(&key)?.to_value();
-    edited["metadata"]["generation"] =
-        before.object(&key)?.to_value()["metadata"]["generation"].take();
+    let edited = after.object(&key)?.to_value();
     Some(portable_command(&patch_to(before, &key, edited)?, before))
 }
