@@ -91,6 +91,8 @@ impl Machine {
             let init = kernel.sandbox.containers.get(&container).and_then(|found| found.init);
             let init = init.and_then(|init| kernel.sandbox.processes.get_mut(&init));
             let init = init.expect("the container has just started");
+            // As PID 1 it adopts orphans, and `kill -9 -1` spares it.
+            init.pid = 1;
             init.argv = ["/sbin/init".to_owned()].into();
             init.body = Body::new(Init);
             init.waiting = WaitReason::Child;
