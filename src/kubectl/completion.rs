@@ -230,7 +230,7 @@ mod tests {
         for line in [
             "plug",
             "get pods --kubec",
-            "delete --inter",
+            "edit --windows",
             "scale ",
             "scale pod/",
             "exec db -- ",
