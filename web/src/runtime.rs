@@ -41,7 +41,7 @@ pub(crate) struct Runtime {
 
 enum View {
     Terminal(AnsiScreen),
-    Text(PlainMode),
+    Text(Box<PlainMode>),
 }
 
 impl Runtime {
@@ -103,7 +103,7 @@ impl Runtime {
                 self.view = Some(View::Terminal(AnsiScreen::new(columns, rows)));
                 self.app.on(Event::Resize(columns, rows));
             }
-            Request::TextView => self.view = Some(View::Text(PlainMode::default())),
+            Request::TextView => self.view = Some(View::Text(Box::default())),
             Request::KeepAttempts { attempts, last } => {
                 self.page.0.borrow_mut().attempts = attempts;
                 self.page.0.borrow_mut().lesson = last.unwrap_or_default();
