@@ -230,7 +230,7 @@ mod tests {
         for line in [
             "plug",
             "get pods --kubec",
-            "edit --windows",
+            "get --chunk",
             "scale ",
             "scale pod/",
             "exec db -- ",
