@@ -57,3 +57,9 @@ fn the_learner_gets_a_shell_after_deleting_everything() {
     assert_eq!(sh(&mut cluster, "rm -rf /usr /root /bin"), "");
     assert_eq!(sh(&mut cluster, "echo still here"), "still here\n");
 }
+
+#[test]
+fn killing_everything_spares_the_shell_that_does_it() {
+    let script = "sleep 100 & sleep 1; { kill -9 -1; wait $!; } 2> /dev/null; echo $?";
+    assert_eq!(sh(&mut cluster(), script), "137\n");
+}

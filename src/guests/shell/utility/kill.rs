@@ -148,12 +148,13 @@ fn send(context: &mut Context<'_, '_>, operand: &str, signal: Option<Signal>) ->
     let targets: Vec<HostPid> = match (target, number) {
         // `kill 0`: the whole group.
         (_, 0) => context.kernel.process_group(own_host),
+        // Everything, and not the group of PID 1.
+        (_, -1) => context.kernel.broadcast_targets(own_host),
         (Some(target), 1..) => vec![target],
         // Only the PID of a group leader is a process group ID.
         (Some(target), _) if is_group_leader(context, target) => {
             context.kernel.process_group(target)
         }
-        (_, -1) => context.kernel.broadcast_targets(own_host),
         (_, _) => return Err(report(context, number, Errno::NoProcess)),
     };
 
