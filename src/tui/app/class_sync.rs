@@ -125,7 +125,8 @@ fn follow(ui: &mut Ui, id: AttemptId, mut session: Session) {
 
     link(ui).begin_following(id, &session);
     session.pace_mut().pause();
-    let before = ui.latest_command();
+    let command_before = ui.latest_command();
+    let invocation_before = ui.last_invocation();
     match ui.active.as_mut().filter(|_| is_same_attempt) {
         Some(active) => active.replace(session),
         None => ui.attach(session, Opening::Viewed(None)),
@@ -134,7 +135,9 @@ fn follow(ui: &mut Ui, id: AttemptId, mut session: Session) {
 
     // The onlooker sees commands as the one who types them does.
     let is_at_story = matches!(ui.stack.front().name(), ScreenName::Lesson | ScreenName::Tasks);
-    if ui.latest_command() != before && is_at_story {
+    let has_run_more =
+        ui.latest_command() != command_before || ui.last_invocation() != invocation_before;
+    if has_run_more && is_at_story {
         ui.stack.open_prompt("");
     }
 }
