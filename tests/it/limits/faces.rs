@@ -122,7 +122,8 @@ mod capped {
     #[test]
     fn the_plain_mode_names_the_way_back() {
         let folder = tempfile::tempdir().unwrap();
-        let lines = format!("wait 5s\n{}\nwait 15s\nrewind 16s\nget pod filler\n", run_filler());
+        let filler = run_filler().replace('$', "\\$");
+        let lines = format!("wait 5s\n{filler}\nwait 15s\nrewind 16s\nget pod filler\n");
         let printed = output(podlab(folder.path(), &["play", "--plain", "hello-pod"]), &lines);
         assert!(
             printed.contains("Type `rewind 16s` to go back to before your last action"),

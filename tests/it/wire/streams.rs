@@ -114,7 +114,8 @@ fn a_command_has_a_terminal_or_pipes() {
         "exec -it web -- bash",
         &[("root@web:/# ", "echo $0\r"), ("root@web:/# ", "\x04")],
     );
-    assert!(ran.out.contains("\nbash\r\n") && ran.code == 0, "{ran:?}");
+    // Like the real bash 5.2, it turns bracketed paste off before it runs a line.
+    assert!(ran.out.contains("\n\x1b[?2004lbash\r\n") && ran.code == 0, "{ran:?}");
 
     let ran = served.run("exec web -- sh -c 'echo out; echo err >&2; exit 4'");
     // kubectl copies the two streams side by side.
