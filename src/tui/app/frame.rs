@@ -20,6 +20,7 @@ const CLASS_ROWS_MAX: usize = 5;
 pub(super) fn draw(ui: &mut Ui, area: Rect, buffer: &mut Buffer) -> Option<Position> {
     // Clicks and keys are judged by the area of the last frame.
     ui.area = draw_class(ui, area, buffer)?;
+    ui.class_rows = area.height - ui.area.height;
     if let Some(loading) = &ui.loading {
         draw_loading(ui, loading.percent(), buffer);
         return None;

@@ -91,7 +91,9 @@ impl App {
         let is_loading = self.ui.loading.is_some();
         let is_in_shell = self.ui.stack.front().name() == ScreenName::Prompt;
         match event.into() {
-            Event::Resize(width, height) => self.ui.area = Rect::new(0, 0, width, height),
+            Event::Resize(width, height) => {
+                self.ui.area = Rect::new(0, 0, width, height.saturating_sub(self.ui.class_rows));
+            }
             // During a replay, esc and any ctrl key cancel it, and all other input is dropped.
             Event::Key(key) if is_loading && (key.code == KeyCode::Esc || key.modifiers.ctrl) => {
                 self.ui.loading = None;

@@ -46,6 +46,8 @@ pub(crate) struct Ui {
     /// The API server for the real kubectl, and the user's shell.
     pub(super) host: Box<dyn HostServices>,
     pub(super) area: Rect,
+    /// The rows that the lines of a class took from the last frame.
+    pub(super) class_rows: u16,
     /// While a key or click is handled, the layout that the user saw. The event dismisses the
     /// message first, and that gives the screens more rows than were drawn.
     pub(super) layout_seen: Option<Layout>,
@@ -72,6 +74,7 @@ impl Ui {
             loading: None,
             host: Box::new(NoHostServices),
             area: Rect::new(0, 0, 80, 24),
+            class_rows: 0,
             layout_seen: None,
             shell_requested: false,
             ends_on_leave: false,
