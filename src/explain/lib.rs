@@ -9,7 +9,8 @@
 //!
 //! | module | the question that it answers |
 //! |---|---|
-//! | [`why`], with `status_summary` | Why is this object in its present state? |
+//! | [`diagnosis`] | What is wrong with this, where does that come from, and what would cure it? |
+//! | [`why`], with `status_summary` | What has led to the present state of this object? |
 //! | [`refusal`] | Which rule has denied a request? |
 //! | [`pod_termination`] | How did this Pod end, event by event? |
 //! | [`inspect`] | What runs inside this Pod? |
@@ -17,6 +18,7 @@
 //! | [`volume_chain`], [`volume_problem`] | Where is the data of this Pod, and what keeps the Pod from it? |
 
 mod actor;
+pub mod diagnosis;
 pub mod inspect;
 pub mod pod_termination;
 pub mod refusal;

@@ -26,7 +26,7 @@ use podlab_machine::{
 pub(crate) use files::install_profile;
 pub use files::{HOME, absolute_path};
 pub use podlab_machine::LogStream;
-pub use script::{ScriptInput, ScriptRun};
+pub use script::{AS_ADMINISTRATOR, ScriptInput, ScriptRun};
 pub use terminal::{TERMINALS_MAX, Terminal};
 pub use words::{WordCall, WordReply};
 

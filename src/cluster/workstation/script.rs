@@ -11,6 +11,9 @@ use podlab_model::limits::OUTPUT_BYTES;
 use super::files::PROFILE;
 use super::{Session, Workstation};
 
+/// Begins the scripts that podlab runs itself, which must not depend on the learner's kubeconfig.
+pub const AS_ADMINISTRATOR: &str = "export KUBECONFIG=/etc/podlab/admin.conf EDITOR=true";
+
 /// The exit code of a shell that could not be started or was killed.
 const NOT_RUN: i32 = 126;
 

@@ -19,5 +19,4 @@ pub use reader::ScriptReader;
 pub(crate) use reader::calls_in;
 pub(crate) use simple::{WAIT_GOAL_TIMEOUT, parse_option, to_bash};
 
-/// Begins the scripts of the scenario itself, which must not depend on the learner's kubeconfig.
-pub(crate) const AS_ADMINISTRATOR: &str = "export KUBECONFIG=/etc/podlab/admin.conf EDITOR=true";
+pub(crate) use podlab_cluster::workstation::AS_ADMINISTRATOR;

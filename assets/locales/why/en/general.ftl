@@ -1,0 +1,11 @@
+# Findings about objects of any kind.
+
+missing = { $object } does not exist.
+deleted = { $object } was deleted.
+near-name = There is { $object }, whose name is nearly the same.
+other-namespace = There is { $object } in the namespace { $namespace }, but a name reaches only its own namespace.
+finalizers = { $object } was deleted, but stays until its finalizers are removed: { $finalizers }.
+remove-finalizers = Bring back the controller that removes the finalizer. If there is none, remove it yourself; whatever it was to clean up stays behind.
+condition = The condition { $condition } of { $object } is false: { $message }
+nothing-wrong = Nothing is wrong with { $object }.
+only-time = Nothing: it only needs time.

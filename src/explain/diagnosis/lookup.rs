@@ -1,0 +1,65 @@
+//! What examiners look up in a cluster.
+
+use std::sync::Arc;
+
+use podlab_apiserver::{Stored, storage_key};
+use podlab_cluster::Cluster;
+use podlab_engine::Sort;
+use podlab_kubectl::words::quoted;
+use podlab_model::core::Event;
+use podlab_model::suggest::closest;
+use podlab_model::{Kind, Meta, Object, ObjectKey, Resource};
+
+pub(super) use crate::volume_chain::read;
+
+/// The objects of a kind in one namespace, by name.
+pub(super) fn in_namespace<R: Resource>(cluster: &Cluster, namespace: &str) -> Vec<Arc<R>> {
+    let range = storage_key::range(R::KIND, namespace);
+    let entries = cluster.store().into_iter().flat_map(|store| store.iter(&range));
+    entries.filter_map(|entry| Stored::read_as(entry)).collect()
+}
+
+/// The object's controller, if that exists.
+pub(super) fn controller_of(cluster: &Cluster, object: &Object) -> Option<ObjectKey> {
+    let owner = object.meta().controller()?;
+    let kind = Kind::from_gvk(&owner.api_version, &owner.kind)?;
+    let namespace = if kind.is_namespaced() { object.namespace() } else { "" };
+    let key = ObjectKey::new(kind, namespace, owner.name.as_str());
+    cluster.object(&key).is_some_and(|found| found.meta().uid() == owner.uid).then_some(key)
+}
+
+/// The Warnings about an object, the latest first. Those about an earlier object of the same name
+/// are left out.
+pub(super) fn warnings(cluster: &Cluster, object: &Object) -> Vec<Arc<Event>> {
+    let mut events = cluster.events_about(&object.key());
+    events.retain(|event| {
+        // The Events of a kubelet about its Node have the name in place of the UID.
+        let uid = event.involved_object.uid.as_deref();
+        let is_own = uid.is_none_or(|uid| uid == object.meta().uid() || uid == object.name());
+        is_own && event.type_.as_deref() == Some("Warning")
+    });
+
+    events.stable_sort_by_key(|event| event.metadata.revision());
+    events.reverse();
+    events
+}
+
+/// For an object that does not exist: one whose name is spelt nearly so, or else one of the same
+/// name in another namespace.
+pub(super) fn near_miss(cluster: &Cluster, missing: &ObjectKey) -> Option<ObjectKey> {
+    let objects = cluster.objects(missing.kind);
+    let neighbours = objects.iter().filter(|object| *object.namespace() == *missing.namespace);
+    if let Some(name) = closest(&missing.name, neighbours.map(Object::name)) {
+        return Some(ObjectKey::new(missing.kind, Arc::clone(&missing.namespace), name));
+    }
+    objects.iter().find(|object| *object.name() == *missing.name).map(Object::key)
+}
+
+/// A command of kubectl about one object: `kubectl delete pod/web -n shop`.
+pub(super) fn kubectl(verb: &str, key: &ObjectKey) -> String {
+    let command = format!("kubectl {verb} {}", quoted(&key.to_string()));
+    match &*key.namespace {
+        "" | "default" => command,
+        namespace => format!("{command} -n {}", quoted(namespace)),
+    }
+}

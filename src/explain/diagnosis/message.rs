@@ -1,0 +1,136 @@
+//! Findings as data: the id of a text and the values in it. The faces put them into a language.
+
+use std::sync::Arc;
+
+use podlab_cluster::ComponentName;
+use podlab_engine::SimDuration;
+use podlab_model::ObjectKey;
+
+/// A list in a sentence shows this many items.
+const ITEMS_SHOWN: usize = 5;
+
+/// A sentence, before it is put into a language.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Message {
+    /// Its id in [`TEXTS`](super::TEXTS), and its `reason` in JSON.
+    pub id: &'static str,
+    pub values: Vec<(&'static str, Value)>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Value {
+    Text(String),
+    /// Texts can choose a plural by it.
+    Number(i64),
+}
+
+/// Declares the findings of an examiner: an enum, its conversion to a [`Message`], and a test that
+/// every language has each text and uses only the values that it is given.
+macro_rules! findings {
+    (
+        $(#[$doc:meta])*
+        $visibility:vis enum $name:ident {
+            $($(#[$variant_doc:meta])* $id:literal => $variant:ident { $($field:ident: $type:ty),* $(,)? }),* $(,)?
+        }
+    ) => {
+        $(#[$doc])*
+        $visibility enum $name {
+            $($(#[$variant_doc])* $variant { $($field: $type),* }),*
+        }
+
+        impl From<$name> for $crate::diagnosis::Message {
+            fn from(finding: $name) -> Self {
+                match finding {
+                    $($name::$variant { $($field),* } => Self {
+                        id: $id,
+                        values: Vec::from([$((stringify!($field), $field.into())),*]),
+                    }),*
+                }
+            }
+        }
+
+        #[cfg(test)]
+        #[test]
+        fn every_finding_has_its_text_in_every_language() {
+            $($crate::diagnosis::lab::check_text($id, &[$(stringify!($field)),*]);)*
+        }
+    };
+}
+
+pub(super) use findings;
+
+impl From<String> for Value {
+    fn from(text: String) -> Self {
+        Self::Text(text)
+    }
+}
+
+impl From<&str> for Value {
+    fn from(text: &str) -> Self {
+        Self::Text(text.to_owned())
+    }
+}
+
+impl From<Arc<str>> for Value {
+    fn from(text: Arc<str>) -> Self {
+        Self::Text(text.to_string())
+    }
+}
+
+/// `pod/web`
+impl From<ObjectKey> for Value {
+    fn from(key: ObjectKey) -> Self {
+        Self::Text(key.to_string())
+    }
+}
+
+impl From<ComponentName> for Value {
+    fn from(component: ComponentName) -> Self {
+        component.as_str().into()
+    }
+}
+
+/// `1m30s`; from a second on, without a fraction.
+impl From<SimDuration> for Value {
+    fn from(span: SimDuration) -> Self {
+        let seconds = SimDuration::from_secs(span.as_secs());
+        let millis = SimDuration::from_millis(span.as_millis());
+        Self::Text(if span.as_secs() > 0 { seconds } else { millis }.to_string())
+    }
+}
+
+/// `yes` or `no`, for a text to choose by.
+impl From<bool> for Value {
+    fn from(is_so: bool) -> Self {
+        if is_so { "yes" } else { "no" }.into()
+    }
+}
+
+/// `a, b, c`; a long list ends in `… (+7)`.
+impl From<Vec<String>> for Value {
+    fn from(items: Vec<String>) -> Self {
+        let shown = items[..items.len().min(ITEMS_SHOWN)].join(", ");
+        match items.len().saturating_sub(ITEMS_SHOWN) {
+            0 => Self::Text(shown),
+            more => Self::Text(format!("{shown} … (+{more})")),
+        }
+    }
+}
+
+macro_rules! number_values {
+    ($($type:ty),*) => {$(
+        impl From<$type> for Value {
+            fn from(number: $type) -> Self {
+                Self::Number(i64::try_from(i128::from(number)).unwrap_or(i64::MAX))
+            }
+        }
+    )*};
+}
+
+number_values!(u16, u32, u64, i32, i64);
+
+impl From<usize> for Value {
+    fn from(number: usize) -> Self {
+        Self::Number(i64::try_from(number).unwrap_or(i64::MAX))
+    }
+}

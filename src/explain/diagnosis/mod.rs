@@ -1,0 +1,144 @@
+//! Finds out what is wrong with something, follows that to its root, and says what would cure it.
+//!
+//! An *examiner* knows one kind of [`Subject`]. It looks at the mechanism, never at the wording of
+//! a message, and returns a `Verdict`: a finding in one sentence, and either the root or the next
+//! subject to examine. [`diagnose`] follows those from the symptom to the root:
+//!
+//! ```text
+//! ingress/shop ─► service/web ─► pod/web-1 ─► node/node-2 ─► machine/node-2 ─► the fault NodeDown
+//! ```
+//!
+//! A [`Remedy`] is only a proposal until a [`Trial`] has carried it out in a copy of the cluster.
+//!
+//! To add a finding, add a line to the `findings!` of its examiner, and its text to the three files
+//! of that examiner in `assets/locales/why/`.
+
+mod any_object;
+mod examine;
+mod field;
+#[cfg(test)]
+mod lab;
+mod lookup;
+mod message;
+mod remedy;
+mod root;
+mod subject;
+#[cfg(test)]
+mod tests;
+mod texts;
+mod trial;
+mod verdict;
+
+use podlab_cluster::Cluster;
+
+pub use field::Field;
+pub use message::{Message, Value};
+pub use remedy::{Change, Remedy};
+pub use root::{Culprit, Root};
+pub use subject::{Subject, SubjectError};
+pub use texts::{TEXTS, Texts};
+pub use trial::{Outcome, Trial};
+
+use any_object::GeneralFinding;
+use verdict::{Because, Verdict};
+
+/// No chain of real objects is longer. It bounds the work if examiners disagree.
+const SUBJECTS_MAX: usize = 24;
+
+/// What is wrong with a subject, if anything.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Diagnosis {
+    pub health: Health,
+    /// From the symptom to the cause. There is at least one.
+    pub links: Vec<Link>,
+    /// What else helps to see the cause: a near miss in a name, the last words of a process.
+    pub notes: Vec<Message>,
+    /// The field that somebody wrote, or the fault that somebody caused.
+    pub root: Option<Root>,
+    /// What could be different, the nearest to the root first.
+    pub remedies: Vec<Remedy>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Health {
+    Healthy,
+    /// Not healthy yet, but nothing is in its way.
+    Progressing,
+    Unwell,
+}
+
+/// What was found about one subject on the way.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Link {
+    pub subject: Subject,
+    pub finding: Message,
+}
+
+impl Diagnosis {
+    /// What the learner sees of the problem.
+    #[must_use]
+    pub fn symptom(&self) -> &Link {
+        self.links.first().expect("a verdict has a finding")
+    }
+
+    /// The finding that is nearest to the root.
+    #[must_use]
+    pub fn cause(&self) -> &Link {
+        self.links.last().expect("a verdict has a finding")
+    }
+}
+
+/// Examines a subject, and then whatever it depends on, until the root of its problem is found.
+#[must_use]
+pub fn diagnose(cluster: &Cluster, subject: &Subject) -> Diagnosis {
+    let mut diagnosis = Diagnosis {
+        health: Health::Healthy,
+        links: Vec::new(),
+        notes: Vec::new(),
+        root: None,
+        remedies: Vec::new(),
+    };
+
+    let mut seen = vec![subject.clone()];
+    let mut verdict = examine::examine(cluster, subject);
+    loop {
+        let about = seen.last().expect("it begins with the subject");
+        let next = match add(&mut diagnosis, about, verdict) {
+            Because::Unknown => break,
+            Because::Root(culprit) => {
+                diagnosis.root = Some(Root::find(cluster, culprit));
+                break;
+            }
+            Because::Of(next) if seen.contains(&next) || seen.len() == SUBJECTS_MAX => break,
+            Because::Of(next) => next,
+        };
+
+        // A suspect that is healthy explains nothing.
+        verdict = examine::examine(cluster, &next);
+        if verdict.health == Health::Healthy {
+            break;
+        }
+        seen.push(next);
+    }
+
+    if diagnosis.health == Health::Progressing && diagnosis.remedies.is_empty() {
+        diagnosis.remedies.push(Remedy::wait(GeneralFinding::OnlyTime {}));
+    }
+    diagnosis
+}
+
+/// Adds a verdict to a diagnosis, and returns where to go on.
+fn add(diagnosis: &mut Diagnosis, about: &Subject, verdict: Verdict) -> Because {
+    // Whatever waits for something that is on its way is on its way too, and the reverse. Only
+    // the subject itself can say that it is healthy.
+    let is_first = diagnosis.links.is_empty();
+    if is_first || diagnosis.health != Health::Healthy {
+        diagnosis.health = verdict.health;
+    }
+
+    diagnosis.links.push(Link { subject: about.clone(), finding: verdict.finding });
+    diagnosis.links.extend(verdict.further);
+    diagnosis.notes.splice(0..0, verdict.notes);
+    diagnosis.remedies.splice(0..0, verdict.remedies);
+    verdict.because
+}

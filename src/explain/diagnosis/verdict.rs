@@ -1,0 +1,93 @@
+//! What an examiner returns about one subject.
+
+use super::field::Field;
+use super::message::Message;
+use super::remedy::Remedy;
+use super::root::Culprit;
+use super::subject::Subject;
+use super::{Health, Link};
+
+#[derive(Clone, Debug)]
+pub(super) struct Verdict {
+    pub(super) health: Health,
+    /// One or two short sentences that can be read without the others of the chain.
+    pub(super) finding: Message,
+    pub(super) further: Vec<Link>,
+    pub(super) notes: Vec<Message>,
+    pub(super) because: Because,
+    pub(super) remedies: Vec<Remedy>,
+}
+
+/// Where the chain goes on.
+#[derive(Clone, Debug)]
+pub(super) enum Because {
+    /// Nowhere: the subject is healthy, only needs time, or podlab knows no more.
+    Unknown,
+    Of(Subject),
+    Root(Culprit),
+}
+
+impl Verdict {
+    pub(super) fn healthy(finding: impl Into<Message>) -> Self {
+        Self::new(Health::Healthy, finding.into())
+    }
+
+    /// It is not healthy yet, and will be if nobody does anything.
+    pub(super) fn progressing(finding: impl Into<Message>) -> Self {
+        Self::new(Health::Progressing, finding.into())
+    }
+
+    pub(super) fn unwell(finding: impl Into<Message>) -> Self {
+        Self::new(Health::Unwell, finding.into())
+    }
+
+    fn new(health: Health, finding: Message) -> Self {
+        Self {
+            health,
+            finding,
+            further: Vec::new(),
+            notes: Vec::new(),
+            because: Because::Unknown,
+            remedies: Vec::new(),
+        }
+    }
+
+    /// Adds a link that only this examiner can see, such as a policy that drops this very request.
+    pub(super) fn then(mut self, subject: impl Into<Subject>, finding: impl Into<Message>) -> Self {
+        self.further.push(Link { subject: subject.into(), finding: finding.into() });
+        self
+    }
+
+    pub(super) fn note(mut self, note: impl Into<Message>) -> Self {
+        self.notes.push(note.into());
+        self
+    }
+
+    /// Adds a note if there is one.
+    pub(super) fn note_if(mut self, note: Option<impl Into<Message>>) -> Self {
+        self.notes.extend(note.map(Into::into));
+        self
+    }
+
+    /// Hands over to the examiner of another subject. If that is healthy, the chain ends here.
+    pub(super) fn because_of(mut self, subject: impl Into<Subject>) -> Self {
+        self.because = Because::Of(subject.into());
+        self
+    }
+
+    /// Ends the chain at a field, or at the template from which it was copied.
+    pub(super) fn at_field(self, field: Field) -> Self {
+        self.rooted_in(Culprit::Field(field))
+    }
+
+    pub(super) fn rooted_in(mut self, culprit: Culprit) -> Self {
+        self.because = Because::Root(culprit);
+        self
+    }
+
+    /// The likeliest remedy comes first.
+    pub(super) fn remedy(mut self, remedy: Remedy) -> Self {
+        self.remedies.push(remedy);
+        self
+    }
+}
