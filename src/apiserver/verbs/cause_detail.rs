@@ -17,6 +17,10 @@ pub enum CauseDetail {
     ManifestsApplied {
         command_line: Arc<str>,
     },
+    /// Any other command that the scenario runs, and not the learner.
+    ScenarioCommand {
+        command_line: Arc<str>,
+    },
     /// The API server has removed an object, or marked it as terminating.
     Deleted,
     /// The same for a Pod, through its subresource `eviction`.
@@ -66,7 +70,7 @@ impl CauseDetail {
     #[must_use]
     pub fn verb(&self) -> &'static str {
         match self {
-            Self::ManifestsApplied { .. } => "run",
+            Self::ManifestsApplied { .. } | Self::ScenarioCommand { .. } => "run",
             Self::Deleted => "delete",
             Self::Evicted => "evict",
             Self::LeaseRenewed => "update",
@@ -88,7 +92,9 @@ impl CauseDetail {
 impl fmt::Display for CauseDetail {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::ManifestsApplied { command_line } => f.write_str(command_line),
+            Self::ManifestsApplied { command_line } | Self::ScenarioCommand { command_line } => {
+                f.write_str(command_line)
+            }
             Self::Bound { node } => write!(f, "to {node}"),
             Self::PodEnded { reason, message } => write!(f, "{reason}: {message}"),
             Self::PodGone => f.write_str("the kubelet stops what still runs of it"),

@@ -100,7 +100,7 @@ impl Cluster {
     ) -> Result<FromSshServer, String> {
         let node = self.reach(client, host)?;
         let line = command.argv.get(2).map_or(host.to_owned(), |text| format!("{host} {text}"));
-        let cause = self.record(parent, "ssh", "run", "", &line);
+        let cause = self.record_command(client, parent, "ssh", &line);
 
         let container = self.user_space_of(node);
         let exec = self.nodes[node].machine.exec(self.now, container, command, cause);

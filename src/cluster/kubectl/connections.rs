@@ -81,7 +81,8 @@ impl Cluster {
         self.actors[actor].is_up = true;
 
         let is_shown = !podlab_kubectl::commands::is_completion(line);
-        let cause = if is_shown { self.record(parent, program, "run", "", line) } else { parent };
+        let cause =
+            if is_shown { self.record_command(peer, parent, program, line) } else { parent };
         let connections = &mut self.kubectl.connections;
         let connection = Connection {
             actor,

@@ -59,6 +59,9 @@ impl Cluster {
         let cause = if line.ends_with("apply -f -") {
             let detail = CauseDetail::ManifestsApplied { command_line: line.as_str().into() };
             self.timeline().record_input(actor_name, "", &line, detail)
+        } else if number >= super::SCRIPTED_INVOCATIONS {
+            let detail = CauseDetail::ScenarioCommand { command_line: line.as_str().into() };
+            self.timeline().record_input(actor_name, "", &line, detail)
         } else {
             self.record(CauseId::NONE, actor_name, "run", "", &line)
         };

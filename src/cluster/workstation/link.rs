@@ -2,7 +2,8 @@
 
 use std::net::{IpAddr, SocketAddr};
 
-use podlab_engine::{CauseId, SimDuration};
+use podlab_apiserver::server::CauseDetail;
+use podlab_engine::{Cause, CauseId, SimDuration};
 use podlab_machine::cri::{
     ConntrackTable, DnsOutcome, HttpResponse, Outgoing, OutgoingId, OutgoingResult, RecordType,
 };
@@ -12,6 +13,7 @@ use podlab_machine::{MachineEvent, MachineEventKind};
 
 use super::{ScriptInput, Workstation, network};
 use crate::channels::{MachineId, Peer};
+use crate::kubectl::SCRIPTED_INVOCATIONS;
 use crate::networking::hop::Origin;
 use crate::signal::Signal;
 use crate::state::Cluster;
@@ -46,6 +48,33 @@ impl Cluster {
     pub(crate) fn on_script(&mut self, script: ScriptInput) {
         self.workstation.run_script(script, self.now);
         self.wake_workstation();
+    }
+
+    /// Records that the process behind a channel runs a command, and whether the scenario has
+    /// started it.
+    pub(crate) fn record_command(
+        &mut self,
+        peer: Peer,
+        parent: CauseId,
+        program: &str,
+        line: &str,
+    ) -> CauseId {
+        let is_of_scenario = peer.machine == MachineId::Workstation
+            && self.workstation.script_behind(peer).is_some_and(|it| it >= SCRIPTED_INVOCATIONS);
+        if !is_of_scenario {
+            return self.record(parent, program, "run", "", line);
+        }
+
+        let detail = CauseDetail::ScenarioCommand { command_line: line.into() };
+        let cause = Cause {
+            parent,
+            at: self.now,
+            actor: program.into(),
+            verb: detail.verb(),
+            object: "".into(),
+            text: line.into(),
+        };
+        self.trace.record_with(cause, detail)
     }
 
     /// Schedules its next step. To be called after anything that may have given it work.

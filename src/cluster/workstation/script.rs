@@ -10,6 +10,7 @@ use podlab_model::limits::OUTPUT_BYTES;
 
 use super::files::PROFILE;
 use super::{Session, Workstation};
+use crate::channels::Peer;
 
 /// Begins the scripts that podlab runs itself, which must not depend on the learner's kubeconfig.
 pub const AS_ADMINISTRATOR: &str = "export KUBECONFIG=/etc/podlab/admin.conf EDITOR=true";
@@ -97,6 +98,15 @@ impl Workstation {
     #[must_use]
     pub fn script(&self, number: u64) -> Option<&ScriptRun> {
         self.scripts.get(&number).map(|script| &**script)
+    }
+
+    /// The number of the script from which the process behind a channel descends.
+    pub(super) fn script_behind(&self, peer: Peer) -> Option<u64> {
+        let sandbox = self.machine().sandboxes().find(|sandbox| sandbox.id == peer.sandbox)?;
+        match self.sessions.get(&sandbox.session_of_channel(peer.channel)?)? {
+            Session::Script(number) => Some(*number),
+            _ => None,
+        }
     }
 
     pub(super) fn run_script(&mut self, input: ScriptInput, now: SimTime) {

@@ -3,9 +3,9 @@
 
 use std::collections::VecDeque;
 
-use super::Kernel;
 use super::process::HostPid;
-use crate::cri::{ChannelId, MachineEventKind, Message};
+use super::{Kernel, Sandbox};
+use crate::cri::{ChannelId, ExecId, MachineEventKind, Message};
 use podlab_engine::CauseId;
 
 /// A process that leaves so many bytes unread loses its channel, as a client that does not read
@@ -27,6 +27,16 @@ pub enum Received {
     /// The process is woken when one comes, whatever else it waits for.
     Nothing,
     Closed,
+}
+
+impl Sandbox {
+    /// The session from which the process behind a channel descends; `None` for an orphan.
+    #[must_use]
+    pub fn session_of_channel(&self, id: ChannelId) -> Option<ExecId> {
+        let own = self.processes.get(&self.channels.get(&id)?.process);
+        let mut ancestors = std::iter::successors(own, |it| self.processes.get(&it.parent?));
+        ancestors.find_map(|process| process.exec)
+    }
 }
 
 impl Kernel<'_> {
