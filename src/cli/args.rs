@@ -73,6 +73,8 @@ pub enum Command {
     Images(super::images::Images),
     /// Run one kubectl command in a scenario's cluster and print what it prints
     Kubectl(Kubectl),
+    /// Say what is wrong with an object or a request, where that comes from, and what would cure it
+    Why(Why),
     /// Trace one request hop by hop: names, rules, machines, the socket, and where it dies
     Trace(Trace),
     /// Compare what Services cost with kube-proxy's modes and with a balancer, as a cluster grows
@@ -263,6 +265,36 @@ pub struct Kubectl {
     /// The command, behind `--`.
     #[arg(last = true, required = true)]
     pub line: Vec<String>,
+}
+
+/// Arguments of `why`.
+#[derive(Debug, Args)]
+pub struct Why {
+    /// The cluster of this scenario; the sandbox when absent.
+    #[arg(long = "in", value_name = "NAME|FILE")]
+    pub scenario: Option<String>,
+    /// The namespace of the object, or of the Pod that asks for a URL.
+    #[arg(short, long)]
+    pub namespace: Option<String>,
+    /// Who asks for a URL; a client outside the cluster when absent.
+    #[arg(long, value_name = "pod/NAME|node/NAME")]
+    pub from: Option<String>,
+    /// A script to run on the workstation before; may be given several times.
+    #[arg(long, value_name = "SCRIPT")]
+    pub after: Vec<String>,
+    /// Simulated time that passes before the question, after the scripts.
+    #[arg(long, default_value = "0s", value_parser = duration)]
+    pub at: SimDuration,
+    /// The seed of everything random.
+    #[arg(long, default_value_t = 1)]
+    pub seed: u64,
+    /// For people or for programs.
+    #[arg(short, long, value_enum, default_value_t = Format::Text)]
+    pub output: Format,
+    /// An object, a component such as etcd, rack/NUMBER, load/NAME or a URL. When absent, the last
+    /// command or request of `--after` that has failed.
+    #[arg(value_name = "KIND/NAME", num_args = 0..=2)]
+    pub subject: Vec<String>,
 }
 
 /// Arguments of `trace`.

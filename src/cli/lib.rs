@@ -63,6 +63,7 @@ pub mod trace;
 mod value_parsers;
 pub mod watch;
 pub mod web;
+mod why;
 
 use std::ffi::OsString;
 use std::io::Write;
@@ -171,12 +172,13 @@ fn dispatch(
             kubectl::run(&args, raw_out, err)
         }
         Some(Command::Kubectl(args)) => kubectl::run(&args, out, err),
+        Some(Command::Why(args)) => why::why(&args, language, out),
         Some(Command::Trace(args)) => trace::trace(&args, out),
         Some(Command::Proxies(args)) => proxies::proxies(&args, out),
         Some(Command::Serve(args)) => serve::serve(&args, out),
         Some(Command::Web(args)) => web::web(&args, out),
         Some(Command::Shell(args)) => match &args.scenario {
-            Some(lesson) => sh_in_lesson::run(lesson, &args, raw_out, raw_err),
+            Some(lesson) => sh_in_lesson::run(lesson, &args, language, raw_out, raw_err),
             None => sh::sh(&args.script, out),
         },
         Some(Command::Sh(args)) => sh::sh(&args, out),

@@ -2,14 +2,17 @@
 
 use std::io::{self, BufRead, IsTerminal, Read, Write};
 
-use podlab_cluster::workstation::{LogStream, ScriptRun};
+use podlab_cluster::Cluster;
+use podlab_cluster::workstation::{LogStream, ScriptRun, WordCall};
 use podlab_model::text::with_line_feeds;
-use podlab_scenario::Run;
+use podlab_scenario::{Language, Run};
+use podlab_tui::locale::Locale;
+use podlab_tui::why::Reader;
 
 use super::args;
 use super::failure::{Failure, warn};
 use super::files::{read_stdin_text, read_text};
-use super::{NOT_MET, sources};
+use super::{NOT_MET, sources, why};
 
 /// Standard input is handed over in pieces of this size, however it arrives, so that a script takes
 /// the same simulated time in every run.
@@ -19,19 +22,26 @@ const INPUT_BYTES: u64 = 1 << 20;
 pub(super) fn run(
     lesson: &str,
     args: &args::Shell,
+    language: Option<Language>,
     out: &mut dyn Write,
     err: &mut dyn Write,
 ) -> Result<u8, Failure> {
     let scenario = sources::scenario(lesson)?;
     let (text, arguments) = script(&args.script)?;
     let mut run = Run::open(scenario, args.seed).map_err(Failure::input)?;
+    let arrived_at = run.cluster().now();
     run.run_for(args.at);
+
+    let locale = Locale::new(language.unwrap_or(Language::English));
+    let explain = |cluster: &Cluster, call: &WordCall| {
+        why::reply_to_word(&Reader { cluster, locale: &locale, arrived_at }, call)
+    };
 
     let number = run.start_script(text, arguments);
     let end = run.cluster().now() + args.script.until;
     let mut printed = 0;
     let code = loop {
-        run.advance();
+        run.advance_explaining(&explain);
         let workstation = run.cluster().workstation();
         let script = workstation.script(number).expect("it has been started");
         print(script, printed, out, err)?;

@@ -22,6 +22,7 @@
 //! | [`wording`] | from the data of a cluster to sentences |
 //! | [`guidance`] | what the learner is offered next |
 //! | [`widget`] | parts of screens |
+//! | [`why`] | the answer of *why*, for every face |
 //! | [`screen`] | the screens, and the commands that they return |
 //! | [`app`] | events in, frames out; start reading here |
 //! | [`capture`] | frames without a terminal |
@@ -44,6 +45,7 @@ mod screen_name;
 pub mod state;
 pub mod theme;
 pub mod typeset;
+pub mod why;
 pub mod widget;
 pub mod wording;
 

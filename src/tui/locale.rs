@@ -1,10 +1,13 @@
 //! The texts of the app in three languages, from `assets/locales/*.ftl` (Fluent).
 
+use std::sync::OnceLock;
+
 use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
 use unic_langid::LanguageIdentifier;
 
 use podlab_engine::SimDuration;
+use podlab_explain::diagnosis::{Message, TEXTS, Value};
 use podlab_scenario::Language;
 
 const ENGLISH: &str = include_str!("../../assets/locales/en.ftl");
@@ -15,16 +18,18 @@ const SIMPLIFIED_CHINESE: &str = include_str!("../../assets/locales/zh-Hans.ftl"
 pub struct Locale {
     language: Language,
     bundles: Vec<FluentBundle<FluentResource>>,
+    /// The findings of *why*. They are many, so they are read when the first is needed.
+    findings: OnceLock<FluentBundle<FluentResource>>,
 }
 
 impl Locale {
     #[must_use]
     pub fn new(language: Language) -> Self {
-        let mut bundles = vec![bundle(language)];
+        let mut bundles = vec![bundle(language, &[source(language)])];
         if language != Language::English {
-            bundles.push(bundle(Language::English));
+            bundles.push(bundle(Language::English, &[ENGLISH]));
         }
-        Self { language, bundles }
+        Self { language, bundles, findings: OnceLock::new() }
     }
 
     #[must_use]
@@ -60,6 +65,30 @@ impl Locale {
         self.format(id, Some(&args))
     }
 
+    /// The same for values that are all text.
+    pub(crate) fn sentence(&self, id: &str, values: &[(&'static str, &str)]) -> String {
+        let values: Vec<_> = values.iter().map(|&(name, value)| (name, value.into())).collect();
+        self.with(id, &values)
+    }
+
+    /// A finding of a diagnosis, or the advice of a remedy.
+    #[must_use]
+    pub fn finding(&self, message: &Message) -> String {
+        let mut args = FluentArgs::new();
+        for (name, value) in &message.values {
+            match value {
+                Value::Text(text) => args.set(*name, text.as_str()),
+                Value::Number(number) => args.set(*name, *number),
+            }
+        }
+
+        let language = self.language;
+        let bundle = self.findings.get_or_init(|| bundle(language, &finding_sources(language)));
+        let pattern = bundle.get_message(message.id).and_then(|message| message.value());
+        let pattern = pattern.expect("each examiner tests that its findings have texts");
+        bundle.format_pattern(pattern, Some(&args), &mut Vec::new()).into_owned()
+    }
+
     fn format(&self, id: &str, args: Option<&FluentArgs<'_>>) -> String {
         for bundle in &self.bundles {
             if let Some(pattern) = bundle.get_message(id).and_then(|message| message.value()) {
@@ -87,16 +116,27 @@ fn source(language: Language) -> &'static str {
     }
 }
 
-fn bundle(language: Language) -> FluentBundle<FluentResource> {
+fn finding_sources(language: Language) -> Vec<&'static str> {
+    let sources = TEXTS.iter().map(|texts| match language {
+        Language::English => texts.english,
+        Language::TraditionalChinese => texts.traditional_chinese,
+        Language::SimplifiedChinese => texts.simplified_chinese,
+    });
+    sources.collect()
+}
+
+fn bundle(language: Language, sources: &[&str]) -> FluentBundle<FluentResource> {
     let identifier: LanguageIdentifier =
         language.tag().parse().expect("the tags of podlab are valid");
     let mut bundle = FluentBundle::new_concurrent(vec![identifier]);
     // Terminals would show the Unicode isolation marks.
     bundle.set_use_isolating(false);
 
-    let resource = FluentResource::try_new(source(language).to_owned())
-        .unwrap_or_else(|(resource, _)| resource);
-    bundle.add_resource_overriding(resource);
+    for source in sources {
+        let resource =
+            FluentResource::try_new((*source).to_owned()).unwrap_or_else(|(resource, _)| resource);
+        bundle.add_resource_overriding(resource);
+    }
     bundle
 }
 

@@ -89,9 +89,7 @@ impl<'a> ScreenContext<'a> {
 
     /// The text `id` with its variables filled in.
     pub(crate) fn sentence(&self, id: &str, variables: &[(&'static str, &str)]) -> String {
-        let variables: Vec<_> =
-            variables.iter().map(|&(name, value)| (name, value.into())).collect();
-        self.locale.with(id, &variables)
+        self.locale.sentence(id, variables)
     }
 
     /// A line in one style.

@@ -23,6 +23,7 @@ mod message;
 mod remedy;
 mod root;
 mod subject;
+mod survey;
 #[cfg(test)]
 mod tests;
 mod texts;
@@ -36,6 +37,7 @@ pub use message::{Message, Value};
 pub use remedy::{Change, Remedy};
 pub use root::{Culprit, Root};
 pub use subject::{Subject, SubjectError};
+pub use survey::{last_failure, unwell};
 pub use texts::{TEXTS, Texts};
 pub use trial::{Outcome, Trial};
 

@@ -22,7 +22,7 @@ const HEALTHY_FOR: SimDuration = SimDuration::from_secs(40);
 /// The subject is examined this often at first, and less often the longer the trial takes.
 const INTERVAL_MIN: SimDuration = SimDuration::from_secs(1);
 /// podlab's own limit, for large clusters.
-const SIGNALS_MAX: u64 = 2_000_000;
+const SIGNALS_MAX: u64 = 500_000;
 
 /// A copy of the cluster in which a remedy is being tried.
 #[derive(Clone)]

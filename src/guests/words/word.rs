@@ -115,7 +115,10 @@ impl Word {
             Self::Story => ("story", "Prints the story so far."),
             Self::Wait => ("podlab-wait DURATION", "Lets time pass. Type it as `wait 30s`."),
             Self::WaitGoal => ("wait-goal [DURATION]", "Waits until the step is complete."),
-            Self::Why => ("why KIND/NAME [-n NAMESPACE]", "Explains the state of an object."),
+            Self::Why => (
+                "why [KIND/NAME | URL] [-n NAMESPACE] [--from pod/NAME]",
+                "Says what is wrong, where that comes from, and what would cure it.",
+            ),
             Self::Write => ("write FILE", "Writes standard input to a file, with its folders."),
         }
     }

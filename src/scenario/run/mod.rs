@@ -19,7 +19,7 @@ use super::scenario::Scenario;
 use super::script::ScriptReader;
 use super::step_progress::GoalState;
 use super::text::Language;
-use super::words::{self, Answerer};
+use super::words::{self, Answerer, Word};
 use shell::Shell;
 
 const OBSERVE_INTERVAL: SimDuration = SimDuration::from_millis(100);
@@ -34,6 +34,8 @@ pub struct Run {
     shell: Shell,
     /// Whether `hint` prints the hint, which elsewhere the story shows.
     prints_hints: bool,
+    /// Whether the caller replies to the word `why`, which needs texts that this crate has not.
+    caller_explains: bool,
     transcript: Vec<TranscriptEntry>,
     /// For each step that has begun: whether its goal was true at once.
     held_at_start: Vec<bool>,
@@ -85,6 +87,7 @@ impl Run {
             lesson,
             shell: Shell::default(),
             prints_hints: false,
+            caller_explains: false,
             transcript: Vec::new(),
             held_at_start: Vec::new(),
             missed_faults: Vec::new(),
@@ -315,7 +318,8 @@ impl Run {
 
     fn refuse_words_of_the_app(&mut self) {
         let calls = self.cluster.workstation().calls();
-        let refused = calls.filter(|call| Answerer::of(call) == Answerer::Face);
+        let of_face = calls.filter(|call| Answerer::of(call) == Answerer::Face);
+        let refused = of_face.filter(|call| !(self.caller_explains && call.word == Word::Why));
         for reply in refused.map(words::not_available).collect::<Vec<_>>() {
             self.cluster.submit(reply);
         }

@@ -1,7 +1,8 @@
 //! A whole script on the workstation, whose streams are those of the caller: `podlab sh --in`.
 
-use podlab_cluster::Input;
-use podlab_cluster::workstation::ScriptInput;
+use podlab_cluster::workstation::{ScriptInput, WordCall};
+use podlab_cluster::{Cluster, Input};
+use podlab_guest_words::Word;
 
 use super::{OBSERVE_INTERVAL, Run};
 
@@ -23,6 +24,19 @@ impl Run {
     /// Gives a script more of its standard input. No bytes are the end.
     pub fn feed_script(&mut self, number: u64, bytes: &[u8]) {
         self.cluster.feed_script(number, bytes);
+    }
+
+    /// Like [`Self::advance`]. `explain` replies to each call of the word `why`.
+    pub fn advance_explaining(&mut self, explain: &dyn Fn(&Cluster, &WordCall) -> Input) {
+        self.caller_explains = true;
+        self.advance();
+
+        let calls = self.cluster.workstation().calls().filter(|call| call.word == Word::Why);
+        let replies: Vec<Input> = calls.map(|call| explain(&self.cluster, call)).collect();
+        for reply in replies {
+            self.cluster.submit(reply);
+        }
+        self.cluster.run_until(self.cluster.now());
     }
 
     /// Runs up to the next evaluation of the lesson.

@@ -180,6 +180,7 @@ impl App {
         // These go on at home and while time is paused.
         self.retry_saving(wall_micros);
         self.sync_class(wall_micros);
+        self.ui.let_screen_work();
 
         let Some(active) = self.ui.active.as_mut().filter(|active| active.is_running()) else {
             return;
@@ -229,6 +230,7 @@ impl App {
         self.is_running()
             || self.is_loading()
             || self.ui.class.is_some()
+            || self.ui.stack.front().has_work()
             || self.ui.has_failed_to_save()
     }
 

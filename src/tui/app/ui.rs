@@ -141,6 +141,14 @@ impl Ui {
         }
     }
 
+    pub(super) fn let_screen_work(&mut self) {
+        let front = self.stack.front();
+        if front.has_work() {
+            front.work(&self.context(front.name()));
+            self.is_dirty = true;
+        }
+    }
+
     /// Gives an action to the front screen. If that does not handle it, the default of all screens
     /// applies.
     pub(crate) fn dispatch(&mut self, action: &Action) {

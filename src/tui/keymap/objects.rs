@@ -22,6 +22,7 @@ pub(super) fn objects() -> Vec<Entry> {
         S::Services,
         S::Dns,
         S::Network,
+        S::Why,
     ]);
     vec![
         entry(
@@ -47,7 +48,13 @@ pub(super) fn objects() -> Vec<Entry> {
             2,
         ),
         entry(key(KeyCode::Enter), Action::Enter, "key-become", Scope::On(&[S::Users]), 0),
-        entry(key(KeyCode::Enter), Action::Enter, "key-open", Scope::On(&[S::Hall, S::Rack]), 0),
+        entry(
+            key(KeyCode::Enter),
+            Action::Enter,
+            "key-open",
+            Scope::On(&[S::Hall, S::Rack, S::Why]),
+            0,
+        ),
         entry(key(KeyCode::Tab), Action::Cycle, "key-next-layer", Scope::On(&[S::Hall]), 0),
         entry(letter('d'), Action::Describe, "key-describe", selection, 2),
         entry(letter('y'), Action::Yaml, "key-yaml", selection, 2),
@@ -86,7 +93,13 @@ pub(super) fn objects() -> Vec<Entry> {
             Scope::On(&[S::Network, S::Services, S::Dns]),
             0,
         ),
-        entry(key(KeyCode::Tab), Action::Cycle, "key-next-link", Scope::On(&[S::Storage]), 0),
+        entry(
+            key(KeyCode::Tab),
+            Action::Cycle,
+            "key-next-link",
+            Scope::On(&[S::Storage, S::Why]),
+            0,
+        ),
         entry(key(KeyCode::Tab), Action::Cycle, "key-next-sender", Scope::On(&[S::Route]), 0),
         entry(key(KeyCode::Enter), Action::Enter, "key-target", Scope::On(&[S::Route]), 0),
         entry(letter('/'), Action::Filter, "key-target", Scope::On(&[S::Route]), 9),

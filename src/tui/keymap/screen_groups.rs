@@ -23,6 +23,11 @@ pub(super) const OBJECTS: &[S] = &[
     S::Dns,
     S::Network,
     S::Termination,
+    S::Hall,
+    S::Load,
+    S::Etcd,
+    S::Route,
+    S::Why,
 ];
 /// Screens that open in front of a view.
 pub(super) const FRONT: &[S] = &[

@@ -1,7 +1,6 @@
 //! The commands of the plain mode. Every other line goes to the shell of the workstation.
 
 use podlab_engine::SimDuration;
-use podlab_model::{Kind, ObjectKey};
 use podlab_scenario::words::Word;
 use podlab_scenario::{Command, LessonAction};
 use podlab_session::Session;
@@ -16,16 +15,14 @@ use crate::capture::picture;
 use crate::capture::screenshot::{Keys, run_keys};
 use crate::class::{ClassCommand, ClassLink};
 use crate::screen::ui_command::{TimeCommand, UiCommand};
-use crate::screen::why::WhyScreen;
 use crate::screen::{ScreenName, fault};
+use crate::why::Reader;
 use crate::widget::shared_screen;
 
 /// The longest `wait`. No input is read meanwhile.
 const WAIT_MAX: SimDuration = SimDuration::from_secs(600);
 /// The size of the screen that `keys` prints.
 const SCREEN_SIZE: (u16, u16) = (80, 24);
-/// So many columns that no sentence is wrapped.
-const UNWRAPPED: usize = 10_000;
 
 impl PlainMode {
     /// Executes a line; returns its answer and whatever else is new.
@@ -111,7 +108,11 @@ impl PlainMode {
             }
             ("story", "") => self.printed_parts.clear(),
             ("keys", keys) => blocks.push(press_keys(app, keys)),
-            ("why", object) => blocks = why(app, object).unwrap_or_else(|offers| offers),
+            // Quotes are the shell's to read.
+            ("why", words) if !words.contains(['\'', '"']) => {
+                let words: Vec<String> = words.split_whitespace().map(str::to_owned).collect();
+                blocks = why(app, &words).unwrap_or_else(|offers| offers);
+            }
             ("fault", words) if let Some(answer) = inject_fault(app, words) => blocks = answer,
             (word, rest) => match session_command(app, word, rest) {
                 Handled::Silently => {}
@@ -218,25 +219,9 @@ fn press_keys(app: &mut App, keys: &str) -> Block {
     }
 }
 
-/// Explains `KIND/NAME [-n NAMESPACE]`. If there is no such object, the error offers the Pods.
-pub(super) fn why(app: &App, object: &str) -> Result<Vec<Block>, Vec<Block>> {
-    let context = app.ui.context(ScreenName::Lesson);
-    let cluster = context.cluster().expect("a session is open");
-
-    let (object, namespace) = object.split_once(" -n ").unwrap_or((object, cluster.namespace()));
-    let (kind, name) = object.split_once(['/', ' ']).unwrap_or(("pod", object));
-    let key = Kind::from_word(kind)
-        .map(|kind| ObjectKey::new(kind, if kind.is_namespaced() { namespace } else { "" }, name));
-    if let Some(key) = key.filter(|key| cluster.object(key).is_some()) {
-        let lines =
-            WhyScreen::new(key).lines(&context, UNWRAPPED).into_iter().map(|line| line.to_string());
-        return Ok(lines.filter(|line| !line.trim().is_empty()).map(Block::Text).collect());
-    }
-
-    let pods =
-        context.objects(Kind::Pod).iter().filter(|pod| pod.namespace() == cluster.namespace());
-    let offers = pods.map(|pod| Block::command(format!("why pod/{}", pod.name())));
-    Err(std::iter::once(Block::Text(context.text("plain-why-which"))).chain(offers).collect())
+pub(super) fn why(app: &App, arguments: &[String]) -> Result<Vec<Block>, Vec<Block>> {
+    let reader = Reader::of(&app.ui.context(ScreenName::Lesson)).expect("a session is open");
+    super::why::reply(&reader, arguments)
 }
 
 /// Injects the fault of the palette that has exactly this name, or else lists those that contain

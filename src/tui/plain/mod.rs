@@ -11,6 +11,7 @@ mod shell;
 mod story;
 #[cfg(test)]
 mod tests;
+pub mod why;
 mod words;
 
 use crate::app::App;

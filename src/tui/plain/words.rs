@@ -69,7 +69,7 @@ fn output(app: &App, call: &WordCall) -> Result<Vec<Block>, (i32, String)> {
     let name = call.word.name();
     let seat = app.ui.class.as_ref().and_then(ClassLink::seat);
     match call.word {
-        Word::Why => commands::why(app, &call.arguments.join(" "))
+        Word::Why => commands::why(app, &call.arguments)
             .map_err(|offers| (1, offers.iter().map(Block::to_string).collect())),
         Word::Story => {
             let context = app.ui.context(ScreenName::Lesson);

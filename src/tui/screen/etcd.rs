@@ -6,13 +6,16 @@ use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
 use podlab_engine::SimDuration;
+use podlab_explain::diagnosis::Subject;
 use podlab_model::coordination::Lease;
 use podlab_model::{Kind, Meta, Resource, time};
+use podlab_session::ComponentName;
 use podlab_session::{Cluster, ControlPlaneNode, ControlPlaneProblem, Payload};
 
 use super::ui_command::UiCommand;
 use super::{Screen, ScreenName};
 use crate::action::Action;
+use crate::screen::why::WhyScreen;
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
 use crate::widget::{pane, scroll, text};
@@ -255,6 +258,10 @@ impl Screen for EtcdScreen {
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
+        if *action == Action::Why {
+            let etcd = Subject::Component { component: ComponentName::Etcd, node: None };
+            return WhyScreen::open(etcd);
+        }
         if *action == Action::Cycle {
             self.member += 1;
             return vec![UiCommand::Handled];

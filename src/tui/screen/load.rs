@@ -4,11 +4,13 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
+use podlab_explain::diagnosis::Subject;
 use podlab_session::{Load, LoadStats, Outcome};
 
 use super::ui_command::UiCommand;
 use super::{Screen, ScreenName};
 use crate::action::Action;
+use crate::screen::why::WhyScreen;
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
 use crate::widget::{pane, scroll, text};
@@ -231,7 +233,12 @@ impl Screen for LoadScreen {
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
-        let count = context.cluster().map_or(0, |cluster| cluster.loads().len());
+        let loads = context.cluster().map_or(&[][..], |cluster| cluster.loads());
+        if let (Action::Why, Some(load)) = (action, loads.get(self.cursor)) {
+            return WhyScreen::open(Subject::Load(load.spec.name.clone()));
+        }
+
+        let count = loads.len();
         let action = if *action == Action::Cycle { &Action::Down } else { action };
         match scroll::moved(self.cursor, action, count, 3) {
             Some(cursor) => {

@@ -122,6 +122,14 @@ pub trait Screen {
         None
     }
 
+    /// Whether it wants [`Self::work`] to be called, even while time is paused.
+    fn has_work(&self) -> bool {
+        false
+    }
+
+    /// Does a small part of something that takes longer than a frame.
+    fn work(&self, _context: &ScreenContext<'_>) {}
+
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer);
 
     fn cursor(&self, _context: &ScreenContext<'_>, _area: Rect) -> Option<Position> {

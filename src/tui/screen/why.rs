@@ -1,251 +1,200 @@
-//! Explains an object: its status, the causes of its last change, and what would have to be
-//! different.
+//! Shows the [answer](crate::why) of *why*, and lets the learner open its links and commands.
+
+use std::cell::RefCell;
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
-use ratatui::text::{Line, Span};
+use ratatui::text::Line;
 
-use podlab_engine::SimTime;
-use podlab_explain::refusal::Refusal;
+use podlab_explain::diagnosis::Subject;
 use podlab_explain::why::why;
-use podlab_explain::{Actor, CauseDetail, Why, WhyLink};
-use podlab_model::{Kind, Object, ObjectKey, Pod};
+use podlab_model::ObjectKey;
 
+use super::prompt::Prompt;
 use super::ui_command::{TimeCommand, UiCommand};
-use super::{Cover, Screen, ScreenName};
+use super::{Cover, Screen, ScreenName, object_actions};
 use crate::action::Action;
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
+use crate::why::{Answer, Mark, Reader, Row};
 use crate::widget::{pane, scroll, text};
-use crate::wording::cause_sentence::{self, ChainEntry};
-use crate::wording::{explanation, signal_outcome, status};
+
+const COVER: Cover = Cover::Box { width: 94, height: 94 };
+/// A trial handles this many signals between two frames: a few milliseconds of work.
+const SIGNALS_PER_FRAME: u64 = 800;
 
 pub struct WhyScreen {
-    key: ObjectKey,
+    subject: Subject,
+    /// It is found when it is first drawn, and then follows the cluster.
+    answer: RefCell<Option<Answer>>,
     top: usize,
+    /// The index among the links and commands.
+    selected: Option<usize>,
+}
+
+/// The lines of an answer, and what can be selected in them.
+#[derive(Default)]
+struct Page {
+    lines: Vec<Line<'static>>,
+    targets: Vec<Target>,
+}
+
+struct Target {
+    lines: std::ops::Range<usize>,
+    what: Opens,
+}
+
+enum Opens {
+    Subject(Subject),
+    Command(String),
 }
 
 impl WhyScreen {
     #[must_use]
     pub fn new(key: ObjectKey) -> Self {
-        Self { key, top: 0 }
+        Self::about(Subject::Object(key))
     }
 
-    pub(crate) fn lines(&self, context: &ScreenContext<'_>, columns: usize) -> Vec<Line<'static>> {
-        let Some(cluster) = context.cluster() else { return Vec::new() };
-        let why = why(cluster, &self.key);
-        let locale = context.locale;
-        let mut page = Page { context, columns, lines: self.head(&why, context, columns) };
-
-        let problems = crate::wording::control_plane_problem::sentences(
-            locale,
-            &cluster.control_plane_problems(),
-        );
-        page.section("why-control-plane", Meaning::Bad, problems);
-        page.section("why-waits", Meaning::Warning, waiting_reasons(&why, context));
-        page.section(
-            "why-if",
-            Meaning::Good,
-            sentences(&why.counterfactuals, |change| explanation::counterfactual(locale, change)),
-        );
-        let preemption = why
-            .room
-            .iter()
-            .flat_map(|(preemptor, info)| explanation::preemption(locale, preemptor, info));
-        page.section("why-room", Meaning::Warning, preemption.collect());
-        page.section("why-refused", Meaning::Warning, sentences(&why.refusals, Refusal::sentence));
-        page.section("why-order", Meaning::Text, self.order(&why, context));
-
-        if !why.signals.is_empty() {
-            page.head("why-signals");
-            for signal in &why.signals {
-                let entries = signal_outcome::describe(locale, signal);
-                page.lines.extend(timestamped(
-                    context,
-                    context.theme.pick("↯", "!"),
-                    signal.at,
-                    &entries,
-                    columns,
-                ));
-            }
-        }
-
-        page.chain(&why.chain, &self.key);
-        page.lines
+    fn about(subject: Subject) -> Self {
+        Self { subject, answer: RefCell::new(None), top: 0, selected: None }
     }
 
-    fn head(&self, why: &Why, context: &ScreenContext<'_>, columns: usize) -> Vec<Line<'static>> {
-        let object = context.cluster().and_then(|cluster| cluster.object(&self.key));
-        let pod = object.as_ref().and_then(Object::get::<Pod>);
-        let (status, meaning) = match pod {
-            Some(pod) => status::pod_status(pod),
-            None if why.state.is_empty() => (String::new(), Meaning::Text),
-            None => (String::new(), Meaning::Warning),
-        };
-
-        let mut lines = vec![Line::from(vec![
-            Span::styled(
-                format!("{} {}", context.theme.symbol(meaning), self.key),
-                context.style(Meaning::Accent),
-            ),
-            Span::styled(format!("  {status}"), context.style(meaning)),
-        ])];
-
-        // A summary that only repeats the status in the first line is left out.
-        let says_nothing = why.state == status || pod.is_some_and(|pod| why.state == pod.phase());
-        if !says_nothing {
-            lines.extend(text::paragraph(&why.state, columns, context.style(meaning)));
-        }
-        lines
+    pub(super) fn open(subject: Subject) -> Vec<UiCommand> {
+        vec![UiCommand::Open(Box::new(Self::about(subject)))]
     }
 
-    /// The order in which a scale-down deletes Pods, with this Pod marked; empty for a single Pod.
-    fn order(&self, why: &Why, context: &ScreenContext<'_>) -> Vec<String> {
-        if why.order.len() < 2 {
-            return Vec::new();
-        }
-
-        let own = why
-            .order
-            .iter()
-            .position(|(pod, _)| **pod == *self.key.name && self.key.kind == Kind::Pod);
-        let places = (0..why.order.len()).filter(|&place| place < ORDER_MAX || Some(place) == own);
-        let entries = places.map(|place| {
-            let (pod, criterion) = &why.order[place];
-            let mark = if Some(place) == own { context.theme.pick(" ◂", " <") } else { "" };
-            let criterion = criterion.map(|criterion| {
-                format!(": {}", explanation::deletion_order_reason(context.locale, criterion))
-            });
-            format!("{}. {pod}{}{mark}", place + 1, criterion.unwrap_or_default())
-        });
-        entries.collect()
-    }
-}
-
-/// The number of Pods listed in the deletion order.
-const ORDER_MAX: usize = 4;
-
-fn sentences<T>(all: &[T], sentence: impl Fn(&T) -> String) -> Vec<String> {
-    all.iter().map(sentence).collect()
-}
-
-/// A component that does not run, or else what the workload waits for. Without its controller the
-/// status of a workload is stale.
-fn waiting_reasons(why: &Why, context: &ScreenContext<'_>) -> Vec<String> {
-    match (&why.absent, &why.standing) {
-        (Some(absent), _) => vec![explanation::absent_component(context.locale, absent)],
-        (None, Some(rollout)) => explanation::rollout_status(context, rollout),
-        (None, None) => Vec::new(),
-    }
-}
-
-struct Page<'a> {
-    context: &'a ScreenContext<'a>,
-    columns: usize,
-    lines: Vec<Line<'static>>,
-}
-
-impl Page<'_> {
-    fn head(&mut self, title: &str) {
-        self.lines.push(Line::default());
-        self.lines.push(self.context.heading(title));
+    fn with_answer<R>(&self, reader: &Reader<'_>, read: impl FnOnce(&mut Answer) -> R) -> R {
+        let mut answer = self.answer.borrow_mut();
+        let answer =
+            answer.get_or_insert_with(|| Answer::new(reader.cluster, self.subject.clone()));
+        answer.refresh(reader.cluster);
+        read(answer)
     }
 
-    /// Adds a list under a title, unless it is empty.
-    fn section(&mut self, title: &str, meaning: Meaning, sentences: Vec<String>) {
-        if sentences.is_empty() {
-            return;
-        }
-        self.head(title);
-        for sentence in sentences {
-            let parts =
-                text::wrap(&sentence, self.columns.saturating_sub(2)).into_iter().enumerate();
-            self.lines.extend(parts.map(|(row, part)| {
-                // Numbered sentences have no bullet.
-                let is_numbered = part.starts_with(|first: char| first.is_ascii_digit());
-                let bullet = if is_numbered { "" } else { self.context.theme.pick("• ", "* ") };
-                let head = if row == 0 { bullet } else { "  " };
-                self.context.line(format!("{head}{part}"), meaning)
-            }));
-        }
-    }
+    fn page(&self, context: &ScreenContext<'_>, inside: Rect) -> Page {
+        let Some(reader) = Reader::of(context) else { return Page::default() };
+        let columns = usize::from(inside.width).saturating_sub(2);
 
-    fn chain(&mut self, chain: &[WhyLink], about: &ObjectKey) {
-        let context = self.context;
-        let columns = self.columns;
-        self.head("why-chain");
-        if chain.is_empty() {
-            self.lines.push(context.line(context.text("why-no-chain"), Meaning::Muted));
-        }
+        let mut page = Page::default();
+        for row in self.with_answer(&reader, |answer| answer.rows(&reader)) {
+            let is_selected = self.selected == Some(page.targets.len());
+            let first = page.lines.len();
+            page.lines.extend(lines(context, &row, is_selected, columns));
 
-        let mut entries = Vec::new();
-        for link in chain {
-            let detail = detail_of(context, link);
-            entries.push((link.at, cause_sentence::describe(context.locale, link, detail, about)));
-        }
-        // A request and its execution may have the same sentence; it is shown once.
-        entries.dedup_by_key(|(at, sentence)| (context.clock(*at), sentence.clone()));
-
-        for (number, entries) in cause_sentence::collapse_repeats(entries).into_iter().enumerate() {
-            let joint = if number == 0 {
-                context.theme.pick("●", "o")
-            } else {
-                context.theme.pick("↑", "^")
+            let what = match row {
+                Row::Link { subject, .. } => Opens::Subject(subject),
+                Row::Command(line) => Opens::Command(line),
+                _ => continue,
             };
-            self.lines.extend(match entries {
-                ChainEntry::Single(at, sentence) => {
-                    timestamped(context, joint, at, &sentence, columns)
-                }
-                ChainEntry::Repeated(at, times) => {
-                    let again = context.locale.with("did-again", &[("count", times.into())]);
-                    timestamped(context, context.theme.pick("⋮", ":"), at, &again, columns)
-                }
-            });
+            page.targets.push(Target { lines: first..page.lines.len(), what });
         }
+        page
+    }
 
-        if let Some(root) = chain.last() {
-            self.lines.push(context.line(context.text(origin(context, root)), Meaning::Muted));
+    /// Selects the next link or command, and after the last one none.
+    fn select_next(&mut self, page: &Page, height: usize) {
+        let next = self.selected.map_or(0, |selected| selected + 1);
+        self.selected = (next < page.targets.len()).then_some(next);
+
+        let Some(target) = page.targets.get(next) else { return self.top = 0 };
+        self.top = self.top.max(target.lines.end.saturating_sub(height)).min(target.lines.start);
+    }
+
+    /// Views the instant at which the problem began, or else that of the first cause.
+    fn look_at_beginning(&self, reader: &Reader<'_>) -> Vec<UiCommand> {
+        let root = self.with_answer(reader, |answer| answer.diagnosis.root.clone());
+        let began = root.and_then(|root| reader.cluster.trace().get(root.cause?)).map(|it| it.at);
+        let began =
+            began.or_else(|| Some(why(reader.cluster, self.subject.key()?).chain.pop()?.at));
+        began.map(|at| UiCommand::Time(TimeCommand::LookAt(at))).into_iter().collect()
+    }
+
+    fn act_on(&self, what: &Opens, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
+        match (what, action) {
+            // It is only put at the prompt. Whether to run it is the learner's choice.
+            (Opens::Command(commands), Action::Enter) => {
+                let line = commands.replace('\n', "; ");
+                vec![UiCommand::Close, UiCommand::Open(Box::new(Prompt::new(&line)))]
+            }
+            (Opens::Subject(subject), Action::Enter | Action::Why) if *subject != self.subject => {
+                Self::open(subject.clone())
+            }
+            (_, Action::Enter | Action::Why) => vec![UiCommand::Handled],
+            (Opens::Subject(subject), _) => act_on_object(subject, action, context),
+            (Opens::Command(_), _) => act_on_object(&self.subject, action, context),
         }
     }
 }
 
-fn timestamped(
+fn act_on_object(
+    subject: &Subject,
+    action: &Action,
     context: &ScreenContext<'_>,
-    joint: &str,
-    at: SimTime,
-    sentence: &str,
+) -> Vec<UiCommand> {
+    subject.key().map(|key| object_actions::commands(action, key, context)).unwrap_or_default()
+}
+
+fn lines(
+    context: &ScreenContext<'_>,
+    row: &Row,
+    is_selected: bool,
     columns: usize,
 ) -> Vec<Line<'static>> {
-    let when = format!("{joint} {:>10}  ", context.clock(at));
-    let indent = text::width(&when);
-    let parts = text::wrap(sentence, columns.saturating_sub(indent)).into_iter().enumerate();
-    parts
-        .map(|(row, part)| {
-            let head = if row == 0 { when.clone() } else { " ".repeat(indent) };
-            context.spans(vec![(head, Meaning::Muted), (part, Meaning::Text)])
-        })
-        .collect()
-}
+    let theme = context.theme;
+    let hang = |head: &str, text: &str, meaning| {
+        hanging(context, (head, Meaning::Muted), (text, meaning), columns)
+    };
 
-/// The text id for the origin of a causal chain.
-fn origin(context: &ScreenContext<'_>, root: &WhyLink) -> &'static str {
-    let arrival = context.session().map_or(SimTime::ZERO, podlab_session::Session::arrived_at);
-    let is_before_arrival = root.at < arrival;
-    let is_manifests =
-        matches!(detail_of(context, root), Some(CauseDetail::ManifestsApplied { .. }));
-
-    match Actor::named(&root.actor) {
-        // Applied by the scenario, not typed by the learner.
-        Actor::Kubectl if is_before_arrival || is_manifests => "why-root-scenario",
-        Actor::Kubectl => "why-root-typed",
-        Actor::Other("podlab") if is_before_arrival => "why-root-scenario",
-        Actor::Fault => "why-root-fault",
-        _ => "why-root",
+    match row {
+        Row::Title { subject, status, meaning } => {
+            let symbol = format!("{} ", theme.symbol(*meaning));
+            let pieces = [(symbol, *meaning), (subject.clone(), Meaning::Accent)];
+            vec![context.spans([&pieces[..], &[(format!("  {status}"), *meaning)]].concat())]
+        }
+        Row::Heading(title) => vec![Line::default(), context.line(title, Meaning::Accent)],
+        Row::Paragraph(text, meaning) => hang("", text, *meaning),
+        Row::Item(text, meaning) => hang(theme.pick("• ", "* "), text, *meaning),
+        Row::Detail(text, meaning) => hang("  ", text, *meaning),
+        Row::Root(text) => hang(theme.pick("● ", "o "), text, Meaning::Warning),
+        Row::Link { name, text, .. } => {
+            let arrow = if is_selected { theme.pointer(true) } else { theme.pick("↓", "v") };
+            let meaning = if is_selected { Meaning::Selected } else { Meaning::Key };
+            let mut lines = hang(&format!("{arrow} "), name, meaning);
+            lines.extend(hang("  ", text, Meaning::Text));
+            lines
+        }
+        Row::Command(commands) => {
+            let head = if is_selected { theme.pointer(true) } else { " " };
+            let meaning = if is_selected { Meaning::Selected } else { Meaning::Key };
+            let each = commands.lines().flat_map(|line| hang(&format!("{head} $ "), line, meaning));
+            each.collect()
+        }
+        Row::Moment { mark, clock, text } => {
+            let mark = match mark {
+                Mark::Latest => theme.pick("●", "o"),
+                Mark::Earlier => theme.pick("↑", "^"),
+                Mark::Repetition => theme.pick("⋮", ":"),
+                Mark::Signal => theme.pick("↯", "!"),
+            };
+            hang(&format!("{mark} {clock:>10}  "), text, Meaning::Text)
+        }
     }
 }
 
-fn detail_of<'a>(context: &'a ScreenContext<'_>, link: &WhyLink) -> Option<&'a CauseDetail> {
-    context.cluster()?.trace().detail(link.id)
+/// Wraps a text behind a head; further lines are indented to its width.
+fn hanging(
+    context: &ScreenContext<'_>,
+    (head, head_meaning): (&str, Meaning),
+    (body, meaning): (&str, Meaning),
+    columns: usize,
+) -> Vec<Line<'static>> {
+    let indent = text::width(head);
+    let parts = text::wrap(body, columns.saturating_sub(indent)).into_iter().enumerate();
+    let lines = parts.map(|(row, part)| {
+        let head = if row == 0 { head.to_owned() } else { " ".repeat(indent) };
+        context.spans(vec![(head, head_meaning), (part, meaning)])
+    });
+    lines.collect()
 }
 
 impl Screen for WhyScreen {
@@ -254,39 +203,58 @@ impl Screen for WhyScreen {
     }
 
     fn title(&self, context: &ScreenContext<'_>) -> String {
-        format!("{} {}", context.text("key-why"), self.key)
+        format!("{} {}", context.text("key-why"), self.subject)
     }
 
     fn cover(&self, _context: &ScreenContext<'_>) -> Cover {
-        Cover::Box { width: 86, height: 86 }
+        COVER
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
+        let Some(reader) = Reader::of(context) else { return Vec::new() };
         let inside = pane::inside(context.body);
-        let count = self.lines(context, usize::from(inside.width).saturating_sub(2)).len();
-        if let Some(top) = scroll::scrolled(self.top, action, count, usize::from(inside.height)) {
+        let height = usize::from(inside.height);
+        let page = self.page(context, inside);
+
+        if let Some(top) = scroll::scrolled(self.top, action, page.lines.len(), height) {
             self.top = top;
             return vec![UiCommand::Handled];
         }
 
-        match action {
-            // `r` views the instant of the first cause.
-            Action::Rewind
-                if context.session().is_some_and(|session| !session.is_in_the_past()) =>
-            {
-                let first_cause =
-                    context.cluster().and_then(|cluster| why(cluster, &self.key).chain.pop());
-                first_cause.map_or_else(Vec::new, |link| {
-                    vec![UiCommand::Time(TimeCommand::LookAt(link.at))]
-                })
+        let is_present = context.session().is_some_and(|session| !session.is_in_the_past());
+        let selected = self.selected.and_then(|index| page.targets.get(index));
+        match (action, selected) {
+            (Action::Rewind, _) if is_present => self.look_at_beginning(&reader),
+            (Action::Cycle, _) | (Action::Enter, None) => {
+                self.select_next(&page, height);
+                vec![UiCommand::Handled]
             }
-            _ => Vec::new(),
+            (Action::Click { row, .. }, _) => {
+                let top = self.top.min(page.lines.len().saturating_sub(height));
+                let line = row.checked_sub(inside.y).map(|row| top + usize::from(row));
+                let mut targets = page.targets.iter();
+                let hit = targets.find(|it| line.is_some_and(|line| it.lines.contains(&line)));
+                hit.map(|hit| self.act_on(&hit.what, &Action::Enter, context)).unwrap_or_default()
+            }
+            (_, Some(target)) => self.act_on(&target.what, action, context),
+            (_, None) => self.act_on(&Opens::Subject(self.subject.clone()), action, context),
+        }
+    }
+
+    fn has_work(&self) -> bool {
+        self.answer.borrow().as_ref().is_none_or(Answer::is_trying)
+    }
+
+    fn work(&self, context: &ScreenContext<'_>) {
+        if let Some(reader) = Reader::of(context) {
+            self.with_answer(&reader, |it| it.try_remedies(reader.cluster, SIGNALS_PER_FRAME));
         }
     }
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let inside = pane::popup(buffer, area, context.theme, &self.title(context));
-        let lines = self.lines(context, usize::from(inside.width).saturating_sub(2));
+        let lines = self.page(context, inside).lines;
+
         let top = self.top.min(lines.len().saturating_sub(usize::from(inside.height)));
         let available = Rect { x: inside.x + 1, width: inside.width.saturating_sub(2), ..inside };
         text::put_lines(buffer, available, &lines[top..]);

@@ -2,14 +2,15 @@
 
 use fluent_bundle::FluentValue;
 
+use podlab_engine::SimTime;
 use podlab_explain::AbsentComponent;
 use podlab_session::{
     Counterfactual, DeletionCriterion, PreemptionCriterion, PreemptionInfo, RollingUpdateStatus,
-    RolloutStatus,
+    RolloutStatus, Session,
 };
 
 use crate::locale::Locale;
-use crate::screen_context::ScreenContext;
+use crate::screen_context::{ScreenContext, clock};
 
 /// Longer lists end with the number of the remaining names.
 const NAMED_MAX: usize = 3;
@@ -49,35 +50,42 @@ pub fn absent_component(locale: &Locale, absent: &AbsentComponent) -> String {
 /// What a workload waits for: a sentence, and the Pods concerned.
 #[must_use]
 pub fn rollout_status(context: &ScreenContext<'_>, rollout: &RolloutStatus) -> Vec<String> {
-    let locale = context.locale;
+    let arrived_at = context.session().map_or(SimTime::ZERO, Session::arrived_at);
+    rollout_sentences(context.locale, arrived_at, rollout)
+}
 
+/// The same without a screen. The clock counts from `arrived_at`.
+pub(crate) fn rollout_sentences(
+    locale: &Locale,
+    arrived_at: SimTime,
+    rollout: &RolloutStatus,
+) -> Vec<String> {
     let sentence = match rollout {
         RolloutStatus::NotObserved => locale.text("standing-not-observed"),
         RolloutStatus::Complete => locale.text("standing-complete"),
         RolloutStatus::Paused => locale.text("standing-paused"),
         RolloutStatus::Progressing => locale.text("standing-moving"),
-        RolloutStatus::CreateFailed(text) => {
-            context.sentence("standing-refused", &[("text", text)])
-        }
-        RolloutStatus::Failed(text) => context.sentence("standing-given-up", &[("text", text)]),
+        RolloutStatus::CreateFailed(text) => locale.sentence("standing-refused", &[("text", text)]),
+        RolloutStatus::Failed(text) => locale.sentence("standing-given-up", &[("text", text)]),
         RolloutStatus::WaitsForOldPods(pods) => {
-            context.sentence("standing-old-pods", &[("pods", &join_names(locale, pods))])
+            locale.sentence("standing-old-pods", &[("pods", &join_names(locale, pods))])
         }
         RolloutStatus::WaitsForDeletion(pods) => {
-            context.sentence("standing-deletion", &[("pods", &join_names(locale, pods))])
+            locale.sentence("standing-deletion", &[("pods", &join_names(locale, pods))])
         }
         RolloutStatus::KeptByPartition(number) => {
             locale.with("standing-partition", &[("number", (*number).into())])
         }
         RolloutStatus::SleepsUntil(at) => {
-            context.sentence("standing-sleeps", &[("at", &context.clock(*at))])
+            locale.sentence("standing-sleeps", &[("at", &clock(*at, arrived_at))])
         }
         RolloutStatus::BacksOff(failures, at) => locale.with(
             "standing-back-off",
-            &[("failures", (*failures).into()), ("at", context.clock(*at).into())],
+            &[("failures", (*failures).into()), ("at", clock(*at, arrived_at).into())],
         ),
-        RolloutStatus::WaitsForPod(blocking) => context
-            .sentence("standing-pod", &[("pod", &blocking.pod), ("reason", &blocking.reason)]),
+        RolloutStatus::WaitsForPod(blocking) => {
+            locale.sentence("standing-pod", &[("pod", &blocking.pod), ("reason", &blocking.reason)])
+        }
         RolloutStatus::WaitsForNewPods(waiting) => return new_pods(locale, waiting),
     };
     vec![sentence]

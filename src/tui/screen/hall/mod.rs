@@ -13,12 +13,14 @@ pub(super) mod summary;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_explain::diagnosis::Subject;
 use podlab_session::hall::{Hall, Unit};
 
 use super::fault::FaultPalette;
 use super::{Screen, ScreenName};
 use crate::action::Action;
 use crate::screen::ui_command::UiCommand;
+use crate::screen::why::WhyScreen;
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
 use crate::widget::{pane, text};
@@ -99,7 +101,11 @@ impl HallScreen {
                 let rack = Unit::Rack(hall.racks[self.cursor].number);
                 return vec![UiCommand::Open(Box::new(FaultPalette::new(Some(rack.to_string()))))];
             }
-            Action::Why | Action::Describe | Action::Yaml | Action::Logs | Action::Inspect => {
+            Action::Why => {
+                let rack = Unit::Rack(hall.racks[self.cursor].number);
+                return WhyScreen::open(Subject::Equipment(rack));
+            }
+            Action::Describe | Action::Yaml | Action::Logs | Action::Inspect => {
                 return vec![UiCommand::ShowMessage(context.text("hall-open-first"))];
             }
             Action::Cycle => self.layer = self.layer.next(),

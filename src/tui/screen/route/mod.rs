@@ -4,6 +4,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_explain::diagnosis::Subject;
 use podlab_model::core::Service;
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Resource};
 use podlab_session::{RequestTrace, TraceSource, TraceTarget};
@@ -12,6 +13,7 @@ use super::filter::Filter;
 use super::{Screen, ScreenName};
 use crate::action::{Action, View};
 use crate::screen::ui_command::UiCommand;
+use crate::screen::why::WhyScreen;
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
 use crate::widget::{pane, scroll, text};
@@ -164,6 +166,11 @@ impl Screen for RouteScreen {
                     senders.iter().position(|sender| *sender == self.sender(context)).unwrap_or(0);
                 self.from = senders.get((here + 1) % senders.len().max(1)).cloned();
                 return vec![UiCommand::Handled];
+            }
+            Action::Why => {
+                let request =
+                    Subject::Request { from: self.sender(context), url: self.target(context) };
+                return WhyScreen::open(request);
             }
             Action::Route => return vec![UiCommand::View(View::Services)],
             _ => {}

@@ -1,0 +1,46 @@
+//! Finds something to ask about, for a learner who has named nothing.
+
+use podlab_cluster::Cluster;
+use podlab_model::{Kind, Meta};
+
+use super::examine::examine;
+use super::{Health, Subject};
+
+/// What people deploy and call, with the nodes last: those are more often a cause than a symptom.
+const KINDS: [Kind; 12] = [
+    Kind::Ingress,
+    Kind::Service,
+    Kind::Deployment,
+    Kind::StatefulSet,
+    Kind::DaemonSet,
+    Kind::CronJob,
+    Kind::Job,
+    Kind::Pod,
+    Kind::PersistentVolumeClaim,
+    Kind::HorizontalPodAutoscaler,
+    Kind::Namespace,
+    Kind::Node,
+];
+/// Of one kind, no more are examined. podlab's own limit, which keeps a large cluster quick.
+const EXAMINED_MAX: usize = 200;
+
+/// The first `count` things that are unwell, without those that a controller speaks for.
+#[must_use]
+pub fn unwell(cluster: &Cluster, count: usize) -> Vec<Subject> {
+    let loads = cluster.loads().iter().map(|load| Subject::Load(load.spec.name.clone()));
+    let objects = KINDS.into_iter().flat_map(|kind| {
+        let all = cluster.objects(kind).into_iter();
+        let own = all.filter(|object| object.meta().controller().is_none());
+        own.take(EXAMINED_MAX).map(|object| Subject::Object(object.key()))
+    });
+
+    let subjects = loads.chain(objects);
+    let unwell = subjects.filter(|subject| examine(cluster, subject).health == Health::Unwell);
+    unwell.take(count).collect()
+}
+
+/// The learner's last command or request that has failed.
+#[must_use]
+pub fn last_failure(_cluster: &Cluster) -> Option<Subject> {
+    None
+}

@@ -1,0 +1,67 @@
+//! An answer as lines of text, for the word `why` and for `podlab why`.
+
+use podlab_explain::diagnosis::{self, Subject};
+use podlab_model::Kind;
+
+use super::Block;
+use crate::why::{Answer, Question, QuestionError, Reader, Row, command_for};
+
+/// A question without a subject is answered with at most this many to choose from.
+const OFFERS_MAX: usize = 12;
+
+/// Answers the word `why`. The error says what is wrong with the question, and offers others.
+///
+/// # Errors
+/// If the arguments name nothing that the cluster has.
+pub fn reply(reader: &Reader<'_>, arguments: &[String]) -> Result<Vec<Block>, Vec<Block>> {
+    match Question::parse(arguments).and_then(|question| question.subject(reader.cluster)) {
+        Ok(subject) => Ok(answer_blocks(reader, &Answer::complete(reader.cluster, subject))),
+        Err(QuestionError::Nothing) => Err(offers(reader)),
+        Err(error @ QuestionError::Subject(_)) => {
+            Err([vec![Block::Text(format!("why: {error}"))], offers(reader)].concat())
+        }
+        Err(error) => Err(vec![Block::Text(format!("why: {error}"))]),
+    }
+}
+
+/// What is unwell, or else the Pods of the namespace.
+fn offers(reader: &Reader<'_>) -> Vec<Block> {
+    let cluster = reader.cluster;
+    let mut subjects = diagnosis::unwell(cluster, OFFERS_MAX);
+    let title = if subjects.is_empty() { "plain-why-which" } else { "plain-why-unwell" };
+
+    if subjects.is_empty() {
+        let pods = cluster.objects(Kind::Pod).into_iter();
+        let own = pods.filter(|pod| pod.namespace() == cluster.namespace());
+        subjects.extend(own.take(OFFERS_MAX).map(|pod| Subject::Object(pod.key())));
+    }
+
+    let commands = subjects.iter().filter_map(|subject| command_for(subject, cluster));
+    let mut blocks = vec![Block::Text(reader.locale.text(title))];
+    blocks.extend(commands.map(Block::command));
+    blocks
+}
+
+#[must_use]
+pub fn answer_blocks(reader: &Reader<'_>, answer: &Answer) -> Vec<Block> {
+    answer.rows(reader).into_iter().map(|row| block(reader, row)).collect()
+}
+
+fn block(reader: &Reader<'_>, row: Row) -> Block {
+    match row {
+        Row::Title { subject, status, .. } => {
+            Block::Text(format!("{subject}  {status}").trim_end().to_owned())
+        }
+        Row::Heading(text) => Block::Heading(text),
+        Row::Paragraph(text, _) | Row::Root(text) => Block::Text(text),
+        Row::Item(text, _) => Block::Text(format!("- {text}")),
+        Row::Detail(text, _) => Block::Text(format!("  {text}")),
+        Row::Link { subject, name, text } => match command_for(&subject, reader.cluster) {
+            Some(line) => Block::Choice { line, label: text },
+            None if text.is_empty() => Block::Text(format!("  {name}")),
+            None => Block::Text(format!("  {name}: {text}")),
+        },
+        Row::Command(line) => Block::command(line),
+        Row::Moment { clock, text, .. } => Block::Text(format!("{clock:>10}  {text}")),
+    }
+}
