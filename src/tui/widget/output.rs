@@ -67,7 +67,13 @@ impl<'t> Table<'t> {
             return None;
         }
 
-        let rows: Vec<Vec<&str>> = lines.iter().map_while(|line| cells(line, &starts)).collect();
+        // The table of the next command may follow at once, and happen to have the same columns.
+        let is_header =
+            |line: &&str| line.starts_with("NAME") && !line.contains(char::is_lowercase);
+        let count = 1 + lines[1..].iter().take_while(|line| !is_header(line)).count();
+
+        let rows: Vec<Vec<&str>> =
+            lines[..count].iter().map_while(|line| cells(line, &starts)).collect();
         (rows.len() > 1).then_some(Self { rows })
     }
 
@@ -188,6 +194,20 @@ web    3 (6s ago)           10.244.1.2   <none>
     fn shown(output: &str, columns: usize) -> Vec<String> {
         let lines = fitted(output, columns, &Locale::new(podlab_scenario::Language::English));
         lines.iter().map(|line| line.trim_end().to_owned()).collect()
+    }
+
+    #[test]
+    fn two_tables_in_a_row_are_fitted_each_by_itself() {
+        let output = "NAME   TYPE       PORTS\nweb    NodePort   80/TCP\nNAME   READY      AGE\np      1/1        5s";
+        assert_eq!(
+            shown(output, 22),
+            [
+                "NAME  TYPE      PORTS",
+                "web   NodePort  80/TCP",
+                "NAME   READY      AGE",
+                "p      1/1        5s"
+            ]
+        );
     }
 
     #[test]
