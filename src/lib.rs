@@ -41,7 +41,7 @@
 //! | `guests/helm` | helm, which waits as a kubectl verb does |
 //! | `guests/kubectl` | the processes of kubectl and helm: their files, streams and channel to the API |
 //! | [`cluster`] | the composition root: boots the parts, carries signals, breaks things on purpose; it has the learner's [workstation](cluster::workstation) too |
-//! | `explain` | why an object is as it is; it only reads a cluster, and is reached through [`session`] |
+//! | `explain` | what is wrong with an object, and what has led to it; it only reads a cluster, and tries remedies in a copy |
 //! | [`scenario`] | lessons in YAML: load, lint, grade, test |
 //! | [`session`] | the façade: one learner, one cluster, one journal |
 //! | [`classroom`] | a class: its state, its protocol, the clients of seats and teacher |
@@ -65,6 +65,7 @@
 //! | a controller | a file in [`controllers`] with a [`Controller`](client::Controller) | [`controllers::all`] |
 //! | a scheduler plugin | a file in [`scheduler::plugins`] with a [`Plugin`](scheduler::framework::Plugin) | [`scheduler::plugins::default_set`], or [`optional_set`](scheduler::plugins::optional_set) if profiles have to ask for it |
 //! | what the API server knows of a kind | a file in `apiserver/registry/` with a `Strategy` | the list in its `mod.rs`; columns in [`printers::table`] |
+//! | a cause that *why* names | a finding of an examiner in `explain/diagnosis/` | its three files in `assets/locales/why/` |
 //! | a screen | a file in [`tui::screen`] | [`tui::screen::ScreenName`], its keys in [`tui::keymap`] |
 //! | something that is not as in Kubernetes | a row in [`model::fidelity`] | `docs/fidelity.md` |
 //!

@@ -312,6 +312,7 @@ fn every_text_that_is_asked_for_exists() {
             "\"lesson-",
             "\"sign-",
             "\"plain-",
+            "\"why-",
         ] {
             for (at, _) in text.match_indices(call) {
                 let quoted = text[at..].split('"').nth(1).unwrap_or_default();
