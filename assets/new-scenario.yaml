@@ -49,9 +49,12 @@ spec:
     goal:
       title: Two Pods serve the customers
       # Check what the cluster does, not what was typed; see `podlab explain goals`.
-      expr: >-
-        pods('default', 'app=web').filter(p, p.ready).size() >= 2
-        && load('customers').lostSince(5) == 0
+      # All parts have to hold. The learner reads `unmet` of the first one that does not.
+      parts:
+      - expr: pods('default', 'app=web').filter(p, p.ready).size() >= 2
+        unmet: Fewer than two Pods with the label `app=web` are Ready.
+      - expr: load('customers').lostSince(5) == 0
+        unmet: Customers have lost requests in the last five seconds.
     # A nudge, a direction, the answer.
     hints:
     - How many Pods does the Deployment want? Try `kubectl get deployment web`.

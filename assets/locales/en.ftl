@@ -143,6 +143,14 @@ lesson-choose-first = Choose an answer first, with the down and up keys
 lesson-mistake = That won't solve it
 lesson-too-late = That took too long. Look back with [ and press r to try again from there.
 lesson-interrupted = A condition that had to hold throughout was broken. Look back with [ and press r to try again from there.
+goal-not-yet = Not yet: { $reason }
+goal-conditions = It has { $total } conditions, and { $holding ->
+    [0] none holds
+    [1] 1 holds
+   *[other] { $holding } hold
+}.
+goal-hold = All is in place. It has to stay so for another { $left }.
+goal-hold-cut-short = All was in place, but not yet for long enough.
 lesson-do-answer = Choose with up and down, then enter
 lesson-do-read = Press enter to continue
 lesson-do-reached = Goal reached. Press enter to continue

@@ -139,6 +139,10 @@ impl Lesson {
             state.began_at.get_or_insert(now);
         }
 
+        for step in 0..self.steps.len() {
+            self.watch_unmet(step, cluster);
+        }
+
         if self.goals().all(|(_, _, state)| matches!(state, GoalState::Reached { .. })) {
             self.current = self.steps.len();
             self.shown = self.steps.len();

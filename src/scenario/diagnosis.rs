@@ -173,6 +173,9 @@ impl BadValue<'_> {
                 "write it like {kind: NodeDown, node: node-1}; `podlab explain faults` lists the fields"
             }
             "goal" => "a goal has a `title` for the learner and an `expr` that is checked",
+            _ if self.pointer.contains("/goal/parts") => {
+                "each of the `parts` has an `expr` that is checked, and an `unmet` for the learner"
+            }
             "nodes" if self.pointer.ends_with("/cluster/nodes") => {
                 "write it like [{name: node, count: 3}]"
             }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use podlab_model::Kind;
 
 use super::goal::{Expression, ExpressionError};
+use super::goal_parts::{GoalPart, GoalParts};
 use super::spec::{Hint, ScenarioSpec};
 
 #[derive(Clone, Debug, Default)]
@@ -38,12 +39,20 @@ pub struct GoalError {
 impl Goals {
     #[must_use]
     pub fn compile(spec: &ScenarioSpec) -> Self {
+        Self::compile_with(spec, &[])
+    }
+
+    /// A goal that has `parts` is compiled from these, so that an error has its place in the file.
+    pub(super) fn compile_with(spec: &ScenarioSpec, parts: &[GoalParts]) -> Self {
         let mut goals = Self::default();
         for (index, step) in spec.steps.iter().enumerate() {
             let at = format!("/spec/steps/{index}");
             let mut compiled = StepGoals::default();
             if let Some(goal) = &step.goal {
-                compiled.expr = goals.compile_expression(&format!("{at}/goal/expr"), &goal.expr);
+                compiled.expr = match parts.get(index).filter(|goal| !goal.parts.is_empty()) {
+                    Some(GoalParts { parts, .. }) => goals.compile_parts(&at, parts),
+                    None => goals.compile_expression(&format!("{at}/goal/expr"), &goal.expr),
+                };
                 let always = goal.always.as_ref();
                 compiled.always = always.and_then(|always| {
                     goals.compile_expression(&format!("{at}/goal/always"), always)
@@ -68,6 +77,16 @@ impl Goals {
         }
 
         goals
+    }
+
+    fn compile_parts(&mut self, step: &str, parts: &[GoalPart]) -> Option<Arc<Expression>> {
+        // Each is compiled even after an error, so that all errors are reported.
+        let mut compiled = Vec::new();
+        for (number, part) in parts.iter().enumerate() {
+            let pointer = format!("{step}/goal/parts/{number}/expr");
+            compiled.extend(self.compile_expression(&pointer, &part.expr));
+        }
+        (compiled.len() == parts.len()).then(|| Arc::new(Expression::of_parts(&compiled)))
     }
 
     fn compile_expression(&mut self, pointer: &str, source: &str) -> Option<Arc<Expression>> {

@@ -13,6 +13,7 @@ use super::scenario::Scenario;
 use super::spec::{Goal, Predict, Step, WrongAnswer};
 use super::step_progress::{Answer, GoalState, Miss, Mistake, StepProgress};
 use super::timeline::Timeline;
+use super::tries::Tries;
 use super::words::Words;
 
 /// The progress of a learner in a scenario.
@@ -32,6 +33,7 @@ pub struct Lesson {
     wrong: Vec<WrongAnswerState>,
     timeline: Timeline,
     pub(super) words: Words,
+    pub(super) tries: Tries,
 }
 
 /// The watch for one wrong answer of the scenario.
@@ -67,6 +69,7 @@ impl Lesson {
             wrong,
             timeline: Timeline::of(&scenario),
             words: Words::default(),
+            tries: Tries::default(),
             scenario,
         };
 
@@ -256,6 +259,7 @@ impl Lesson {
     pub fn observe(&mut self, cluster: &Cluster) -> Vec<Input> {
         let step = self.current;
         self.observed.sync(cluster);
+        self.tries.observe(cluster, self.observed.files_version);
         self.run_goal_scripts(cluster);
         if let Some(assessment) = self.assessment() {
             self.check_tasks(assessment, cluster);
@@ -263,11 +267,13 @@ impl Lesson {
             self.check_always(cluster);
             // One observation may complete several steps whose goals hold already.
             while self.check_goal(cluster) {}
+            self.watch_unmet(self.current, cluster);
             self.evaluate_hint_conditions(cluster);
             self.check_mistakes(cluster);
         }
 
         let mut inputs = self.timeline.due(cluster.now().since(self.arrived_at), &self.scenario);
+        self.tries.expect_from_timeline(&inputs);
         inputs.extend(self.answer_words(step, cluster));
         inputs
     }
@@ -292,6 +298,7 @@ impl Lesson {
 
     /// Applies an input if it stands for a [`LessonAction`].
     pub fn apply_input(&mut self, input: &Input, now: SimTime) {
+        self.tries.note_input(input, now);
         if let Some(act) = LessonAction::of_input(input) {
             self.act(act, now);
         } else if matches!(input, Input::AtTerminal { .. } | Input::Fault(_))
@@ -326,6 +333,7 @@ impl Lesson {
         }
 
         self.shown += 1;
+        self.tries.forget();
         // A time limit counts from when the learner sees the task.
         if !self.is_behind() && self.step().and_then(|step| step.goal.as_ref()?.within).is_some() {
             let state = &mut self.steps[self.current];
@@ -356,6 +364,7 @@ impl Lesson {
 
     fn begin_step(&mut self, now: SimTime) {
         self.observed.step_began_at = now;
+        self.tries.forget();
         if let Some(state) = self.steps.get_mut(self.current) {
             state.began_at = Some(now);
             if state.goal == GoalState::Ahead {

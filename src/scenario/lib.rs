@@ -7,10 +7,10 @@
 //! **Invariants.** A lesson is checked by what the cluster does, never by what was typed.
 //! Evaluating a goal changes nothing.
 //!
-//! Reading order: [`spec`], [`text`], [`load`](mod@load), [`scenario`], [`goal`], [`goals`],
-//! [`lesson`] with [`step_progress`], [`lesson_action`], [`words`] and [`timeline`],
-//! [`lint`](mod@lint), [`command`], [`script`], [`run`], [`test`](mod@test), [`mutation`],
-//! [`reference`](mod@reference), [`schema`](mod@schema), [`catalog`].
+//! Reading order: [`spec`], `goal_parts`, [`text`], [`load`](mod@load), [`scenario`], [`goal`],
+//! [`goals`], [`lesson`] with [`step_progress`], `unmet`, `tries`, [`lesson_action`], [`words`] and
+//! [`timeline`], [`lint`](mod@lint), [`command`], [`script`], [`run`], [`test`](mod@test),
+//! [`mutation`], [`reference`](mod@reference), [`schema`](mod@schema), [`catalog`].
 
 pub mod assessment;
 pub mod catalog;
@@ -22,6 +22,7 @@ mod exported_manifest;
 pub mod fault_syntax;
 mod field_suggestion;
 pub mod goal;
+mod goal_parts;
 pub mod goals;
 pub mod history;
 pub mod learning_path;
@@ -42,9 +43,12 @@ pub mod step_progress;
 pub mod test;
 pub mod text;
 pub mod timeline;
+mod tries;
+mod unmet;
 pub mod words;
 
 pub use command::{Command, CommandError};
+pub use goal_parts::GoalPart;
 pub use lesson::Lesson;
 pub use lesson_action::LessonAction;
 pub use lint::{Finding, Severity, lint, lint_text};
@@ -57,3 +61,4 @@ pub use spec::ScenarioFile;
 pub use step_progress::{Answer, GoalState, Miss, Mistake, StepProgress};
 pub use test::{Check, Report, test};
 pub use text::{Language, Text};
+pub use unmet::Unmet;

@@ -8,6 +8,7 @@ use podlab_model::yaml::{self, Place};
 
 use super::diagnosis::{self, BadValue, Diagnosis};
 use super::exported_manifest;
+use super::goal_parts::GoalParts;
 use super::goals::GoalError;
 use super::scenario::Scenario;
 use super::spec::ScenarioFile;
@@ -133,7 +134,8 @@ fn read_with(
         exported_manifest::clean(object);
     }
 
-    Ok(Scenario::new(file, text, decoded, document.spans.clone()))
+    let parts = GoalParts::of_steps(&document.value);
+    Ok(Scenario::new(file, text, decoded, parts, document.spans.clone()))
 }
 
 /// Reads a document as a `T`.

@@ -39,7 +39,7 @@ pub fn weaknesses(scenario: &Arc<Scenario>, seed: u64) -> Result<Vec<String>, Ru
         run.run_until_solved(SOLVED_WITHIN);
         for (step, goal, _) in run.lesson().goals() {
             if run.held_from_the_start(step) && early.insert(step) {
-                let place = scenario.place(&format!("/spec/steps/{step}/goal/expr"));
+                let place = scenario.goal_place(step, None);
                 let title = goal.title.get(Language::English);
                 found.push(format!(
                     "{place}: \"{title}\" already holds when its step begins (solution {name})"

@@ -12,8 +12,11 @@ use podlab_machine::Catalogue;
 use podlab_model::yaml::{self, Spans};
 use podlab_network::{LoadSource, LoadSpec};
 
+use super::goal::{Expression, breakdown};
+use super::goal_parts::{GoalPart, GoalParts};
 use super::goals::Goals;
 use super::spec::{Load, ScenarioFile, ScenarioSpec};
+use super::text::Text;
 
 /// How long the control plane gets to come up before the scenario's objects are applied: Raft
 /// elects, leases are taken, nodes register and become Ready.
@@ -34,17 +37,28 @@ pub struct Scenario {
     pub spans: Arc<Spans>,
     /// Compiled on first use.
     goals: OnceLock<Arc<Goals>>,
+    /// By step.
+    parts: Arc<[GoalParts]>,
+    /// By step: what its goal joins with `&&`, compiled on first use.
+    conditions: Arc<[OnceLock<Vec<Arc<Expression>>>]>,
 }
 
 impl Scenario {
-    pub(super) fn new(source: &str, text: &str, file: ScenarioFile, spans: Spans) -> Self {
-        let goals = OnceLock::new();
+    pub(super) fn new(
+        source: &str,
+        text: &str,
+        file: ScenarioFile,
+        parts: Vec<GoalParts>,
+        spans: Spans,
+    ) -> Self {
         Self {
             source: source.into(),
             text: text.into(),
             file: Arc::new(file),
             spans: Arc::new(spans),
-            goals,
+            goals: OnceLock::new(),
+            conditions: parts.iter().map(|_| OnceLock::new()).collect(),
+            parts: parts.into(),
         }
     }
 
@@ -60,13 +74,41 @@ impl Scenario {
 
     #[must_use]
     pub fn goals(&self) -> &Arc<Goals> {
-        self.goals.get_or_init(|| Arc::new(Goals::compile(self.spec())))
+        self.goals.get_or_init(|| Arc::new(Goals::compile_with(self.spec(), &self.parts)))
+    }
+
+    /// The `parts` of a step's goal; none if it is one expression.
+    #[must_use]
+    pub fn goal_parts(&self, step: usize) -> &[GoalPart] {
+        self.parts.get(step).map_or(&[], |goal| &goal.parts)
+    }
+
+    /// What a step's goal says once its `always` has been false.
+    #[must_use]
+    pub fn broken_text(&self, step: usize) -> Option<&Text> {
+        self.parts.get(step).map(|goal| &goal.broken).filter(|text| !text.is_empty())
+    }
+
+    /// The conditions that a step's goal joins with `&&`.
+    pub(super) fn goal_conditions(&self, step: usize) -> &[Arc<Expression>] {
+        let goal = self.spec().steps.get(step).and_then(|step| step.goal.as_ref());
+        let Some((goal, conditions)) = goal.zip(self.conditions.get(step)) else { return &[] };
+        conditions.get_or_init(|| {
+            let sources = breakdown::conditions(&goal.expr);
+            sources.iter().flat_map(|source| Expression::compile(source)).map(Arc::new).collect()
+        })
     }
 
     /// `FILE:LINE:COLUMN` of the value at a JSON pointer.
     pub(super) fn place(&self, pointer: &str) -> String {
         let place = self.spans.nearest(pointer).value.start;
         format!("{}:{}:{}", self.source, place.line, place.column)
+    }
+
+    /// `FILE:LINE:COLUMN` of a step's goal, or of one of its parts.
+    pub(super) fn goal_place(&self, step: usize, part: Option<usize>) -> String {
+        let part = part.map_or_else(String::new, |part| format!("/parts/{part}"));
+        self.place(&format!("/spec/steps/{step}/goal{part}/expr"))
     }
 
     /// The value of a label: `track`, `level`.

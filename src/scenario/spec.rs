@@ -11,6 +11,7 @@ use podlab_cluster::{ClusterSpec, Fault};
 use podlab_machine::image::ImageSpec;
 
 use super::assessment::{Assessment, Task};
+use super::goal_parts::WrittenGoal;
 use super::text::Text;
 
 /// A lesson in one YAML file: a cluster, a story, goals, hints, solutions.
@@ -214,53 +215,12 @@ pub struct Predict {
 #[serde(try_from = "WrittenGoal")]
 pub struct Goal {
     pub title: Text,
-    /// A CEL expression. What is written as `script:` is a call of `script()` here.
+    /// A CEL expression. What is written as `script:` is a call of `script()` here, and
+    /// `parts` are joined with `&&`.
     pub expr: String,
     pub hold: Option<Duration>,
     pub within: Option<Duration>,
     pub always: Option<String>,
-}
-
-/// What must be true: an `expr` or a `script`.
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase", deny_unknown_fields)]
-struct WrittenGoal {
-    /// What it is called in the list of goals.
-    title: Text,
-    /// A CEL expression over objects, events, requests and time. It must hold once (or for `hold`).
-    #[serde(default)]
-    expr: Option<String>,
-    /// Instead of `expr`: a bash script that must exit with 0. It runs on the workstation of a copy
-    /// of the cluster, so it changes nothing.
-    #[serde(default)]
-    script: Option<String>,
-    /// It must hold without a break for this long.
-    #[serde(default)]
-    hold: Option<Duration>,
-    /// It must be reached this long after the step began; later does not count.
-    #[serde(default)]
-    within: Option<Duration>,
-    /// It must never have been false since the learner arrived, up to the end of the step.
-    #[serde(default)]
-    always: Option<String>,
-}
-
-impl TryFrom<WrittenGoal> for Goal {
-    type Error = &'static str;
-
-    fn try_from(written: WrittenGoal) -> Result<Self, Self::Error> {
-        let WrittenGoal { title, expr, script, hold, within, always } = written;
-        let expr = match (expr, script) {
-            (Some(expr), None) => expr,
-            // A string of JSON is one of CEL too.
-            (None, Some(script)) => format!("script({})", Value::String(script)),
-            (None, None) => return Err("missing field `expr`"),
-            (Some(_), Some(_)) => {
-                return Err("a goal has `expr` or `script`; an `expr` can call script('…')");
-            }
-        };
-        Ok(Self { title, expr, hold, within, always })
-    }
 }
 
 /// A piece of help.

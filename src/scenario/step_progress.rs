@@ -5,6 +5,7 @@ use podlab_engine::SimTime;
 use super::goal::CachedExpression;
 use super::goals::StepGoals;
 use super::text::Text;
+use super::unmet::UnmetWatch;
 
 #[derive(Clone, Debug)]
 pub struct StepProgress {
@@ -20,6 +21,7 @@ pub struct StepProgress {
     pub(super) expr: Option<CachedExpression>,
     pub(super) always: Option<CachedExpression>,
     pub(super) hint_conditions: Vec<Option<CachedExpression>>,
+    pub(super) watch: UnmetWatch,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -79,6 +81,7 @@ impl StepProgress {
                 .iter()
                 .map(|hint| hint.clone().map(CachedExpression::new))
                 .collect(),
+            watch: UnmetWatch::default(),
         }
     }
 }

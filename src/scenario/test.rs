@@ -14,6 +14,7 @@ use super::shared_runs::SharedRuns;
 use super::spec::WrongAnswer;
 use super::step_progress::{GoalState, Miss};
 use super::text::Language;
+use super::unmet::Unmet;
 
 /// For how long nothing is done to see whether a scenario solves itself.
 const IDLE_MAX: SimDuration = SimDuration::from_secs(300);
@@ -185,11 +186,29 @@ fn progress_text(run: &Run) -> String {
             GoalState::Reached { .. } => "is reached".to_owned(),
             _ => "is not reached".to_owned(),
         };
-        let place = run.scenario().place(&format!("/spec/steps/{index}/goal/expr"));
+        let place = run.scenario().goal_place(index, None);
         text += &format!("\n{place}: \"{}\" {verdict}", goal.title.get(Language::English));
+        text += &learner_text(run, index, state);
         text += &parts_text(&Breakdown::of(goal), run);
     }
     text + &failed_commands(run)
+}
+
+/// What a learner would read below the goal.
+fn learner_text(run: &Run, step: usize, state: &GoalState) -> String {
+    let scenario = run.scenario();
+    let (place, text) = match (state, run.lesson().unmet(step)) {
+        (GoalState::Missed { why: Miss::Interrupted, .. }, _) => {
+            (scenario.place(&format!("/spec/steps/{step}/goal/broken")), scenario.broken_text(step))
+        }
+        (_, Some(Unmet::Part(part))) => {
+            (scenario.goal_place(step, Some(part)), run.lesson().unmet_text(step))
+        }
+        _ => return String::new(),
+    };
+    text.map_or_else(String::new, |text| {
+        format!("\n{place}: {}", text.get(Language::English).trim())
+    })
 }
 
 fn parts_text(breakdown: &Breakdown, run: &Run) -> String {

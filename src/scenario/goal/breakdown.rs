@@ -68,11 +68,8 @@ impl Breakdown {
     pub(crate) fn of_expressions<'s>(sources: impl IntoIterator<Item = &'s String>) -> Self {
         let mut breakdown = Self::default();
         for source in sources {
-            // Comments go first: once the lines are joined, one would swallow the rest.
-            let source =
-                source.lines().map(|line| split(line, &["//"])[0]).collect::<Vec<_>>().join(" ");
-            for part in conjuncts(&source) {
-                breakdown.add(part, 0);
+            for part in conditions(source) {
+                breakdown.add(&part, 0);
             }
         }
         breakdown
@@ -198,6 +195,13 @@ impl fmt::Display for PartValue {
             Self::Broken(error) => error.clone(),
         })
     }
+}
+
+/// What an expression joins with `&&` at its top, each in one line.
+pub(crate) fn conditions(source: &str) -> Vec<String> {
+    // Comments go first: once the lines are joined, one would swallow the rest.
+    let lines: Vec<&str> = source.lines().map(|line| split(line, &["//"])[0]).collect();
+    conjuncts(&lines.join(" ")).into_iter().map(str::to_owned).collect()
 }
 
 /// The offsets of the characters outside quotes and brackets, and of the outermost opening

@@ -19,6 +19,7 @@ const MANY_OBJECTS: usize = 2_000;
 pub struct CachedExpression {
     expression: Arc<Expression>,
     last: Option<(CacheKey, Verdict)>,
+    failing_part: Option<usize>,
     evaluated_at: SimTime,
 }
 
@@ -34,7 +35,7 @@ struct CacheKey {
 impl CachedExpression {
     #[must_use]
     pub fn new(expression: Arc<Expression>) -> Self {
-        Self { expression, last: None, evaluated_at: SimTime::ZERO }
+        Self { expression, last: None, failing_part: None, evaluated_at: SimTime::ZERO }
     }
 
     /// The present value; evaluated anew only if something that it depends on may have changed.
@@ -58,13 +59,20 @@ impl CachedExpression {
         self.last.take_if(|(last, _)| {
             *last != key && !(is_recent && observed.count(&dependencies.kinds) > MANY_OBJECTS)
         });
-        if self.last.is_none() {
-            self.evaluated_at = cluster.now();
-        }
 
-        let evaluate =
-            || (key, self.expression.evaluate(&Resolver { cluster, observed, arrived_at }));
-        &self.last.get_or_insert_with(evaluate).1
+        let (_, verdict) = self.last.get_or_insert_with(|| {
+            let resolver = Resolver { cluster, observed, arrived_at };
+            let (verdict, failing_part) = self.expression.evaluate(&resolver);
+            self.failing_part = failing_part;
+            self.evaluated_at = cluster.now();
+            (key, verdict)
+        });
+        verdict
+    }
+
+    /// Of a goal with parts: the first that did not hold at the last evaluation.
+    pub(crate) fn failing_part(&self) -> Option<usize> {
+        self.failing_part
     }
 
     /// The value of the last evaluation.

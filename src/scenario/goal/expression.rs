@@ -21,8 +21,15 @@ static ENVIRONMENT: LazyLock<Arc<Env>> = LazyLock::new(|| Arc::new(Env::stdlib()
 /// A compiled and type-checked CEL expression.
 #[derive(Clone, Debug)]
 pub struct Expression {
-    program: Arc<Program>,
+    body: Body,
     pub(super) dependencies: Dependencies,
+}
+
+#[derive(Clone, Debug)]
+enum Body {
+    Whole(Arc<Program>),
+    /// All have to be true. They are evaluated in order, up to the first that is not.
+    Parts(Vec<Arc<Program>>),
 }
 
 /// What an expression reads; while none of it changes, its value does not either.
@@ -84,7 +91,24 @@ impl Expression {
 
         let mut dependencies = Dependencies::default();
         collect_dependencies(program.expression(), &mut dependencies);
-        Ok(Self { program: Arc::new(program), dependencies })
+        Ok(Self { body: Body::Whole(Arc::new(program)), dependencies })
+    }
+
+    /// The expression of a goal with these parts.
+    pub(crate) fn of_parts(parts: &[Arc<Self>]) -> Self {
+        let programs: Vec<_> = parts.iter().flat_map(|part| part.programs()).cloned().collect();
+        let mut dependencies = Dependencies::default();
+        for program in &programs {
+            collect_dependencies(program.expression(), &mut dependencies);
+        }
+        Self { body: Body::Parts(programs), dependencies }
+    }
+
+    fn programs(&self) -> &[Arc<Program>] {
+        match &self.body {
+            Body::Whole(program) => std::slice::from_ref(program),
+            Body::Parts(programs) => programs,
+        }
     }
 
     pub(crate) fn kinds(&self) -> impl Iterator<Item = Kind> {
@@ -113,35 +137,54 @@ impl Expression {
         })
     }
 
-    pub(super) fn evaluate(&self, resolver: &Resolver<'_>) -> Verdict {
-        match self.value(resolver) {
+    /// The verdict and, for a goal with parts, the index of the first that does not hold.
+    pub(super) fn evaluate(&self, resolver: &Resolver<'_>) -> (Verdict, Option<usize>) {
+        let (value, part) = self.run(resolver);
+        let verdict = match value {
             PartValue::Flag(true) => Verdict::Holds,
             // A missing object is no error: the goal is not reached yet.
             PartValue::Flag(false) | PartValue::Missing => Verdict::Fails,
             PartValue::Broken(error) => Verdict::Broken(error),
             _ => Verdict::Broken("the expression must be true or false".into()),
-        }
+        };
+        (verdict, part)
     }
 
     pub(super) fn value(&self, resolver: &Resolver<'_>) -> PartValue {
+        self.run(resolver).0
+    }
+
+    fn run(&self, resolver: &Resolver<'_>) -> (PartValue, Option<usize>) {
         let mut context = Context::with_env(Arc::clone(&ENVIRONMENT));
         if let Err(error) = register_functions(&mut context, &self.dependencies.functions) {
-            return PartValue::Broken(error);
+            return (PartValue::Broken(error), None);
         }
         context.set_variable_resolver(resolver);
 
-        match Value::resolve_val(self.program.expression(), &context) {
-            Ok(value) => match (value.downcast_ref::<CelBool>(), argument(&*value)) {
-                (Some(flag), _) => PartValue::Flag(*flag.inner()),
-                (_, Some(Argument::Number(number))) => PartValue::Number(number),
-                (_, Some(Argument::Text(text))) => PartValue::Text(text),
-                _ => PartValue::Other,
-            },
-            Err(ExecutionError::NoSuchKey(_) | ExecutionError::IndexOutOfBounds(_)) => {
-                PartValue::Missing
+        match &self.body {
+            Body::Whole(program) => (value_of(program, &context), None),
+            // A part that cannot be evaluated does not hold: it may have read what a learner wrote.
+            Body::Parts(programs) => {
+                let mut values = programs.iter().map(|program| value_of(program, &context));
+                let failing = values.position(|value| value != PartValue::Flag(true));
+                (PartValue::Flag(failing.is_none()), failing)
             }
-            Err(error) => PartValue::Broken(error.to_string()),
         }
+    }
+}
+
+fn value_of(program: &Program, context: &Context<'_, '_>) -> PartValue {
+    match Value::resolve_val(program.expression(), context) {
+        Ok(value) => match (value.downcast_ref::<CelBool>(), argument(&*value)) {
+            (Some(flag), _) => PartValue::Flag(*flag.inner()),
+            (_, Some(Argument::Number(number))) => PartValue::Number(number),
+            (_, Some(Argument::Text(text))) => PartValue::Text(text),
+            _ => PartValue::Other,
+        },
+        Err(ExecutionError::NoSuchKey(_) | ExecutionError::IndexOutOfBounds(_)) => {
+            PartValue::Missing
+        }
+        Err(error) => PartValue::Broken(error.to_string()),
     }
 }
 

@@ -77,7 +77,7 @@ impl Lint<'_> {
 
     fn goal_script(&mut self, pointer: &str, script: &str) {
         // `script:` is compiled to an expression.
-        let own = pointer.replace("/goal/expr", "/goal/script");
+        let own = pointer.replace("/expr", "/script");
         let at = if self.scenario.spans.find(&own).is_some() { &own } else { pointer };
 
         match ScriptReader::of(self.scenario).read_shell(script) {

@@ -43,6 +43,14 @@ impl Lint<'_> {
             if let Some(goal) = &step.goal {
                 self.text(&format!("{at}/goal/title"), &goal.title, true);
             }
+            for (number, part) in scenario.goal_parts(index).iter().enumerate() {
+                let pointer = format!("{at}/goal/parts/{number}/unmet");
+                self.text(&pointer, &part.unmet, true);
+                self.check_leak(&pointer, &part.unmet, "text");
+            }
+            if let Some(broken) = scenario.broken_text(index) {
+                self.text(&format!("{at}/goal/broken"), broken, true);
+            }
             for (number, hint) in step.hints.iter().enumerate() {
                 self.hint(&format!("{at}/hints/{number}"), number, hint);
             }
@@ -63,12 +71,12 @@ impl Lint<'_> {
         for (pointer, text) in texts {
             self.text(&pointer, text, true);
             if tier < DISCREET_HINTS {
-                self.check_leak(&pointer, text);
+                self.check_leak(&pointer, text, "hint");
             }
         }
     }
 
-    fn check_leak(&mut self, at: &str, text: &Text) {
+    fn check_leak(&mut self, at: &str, text: &Text, noun: &str) {
         let scenario = self.scenario;
         let lines = scenario.spec().solutions.iter().flat_map(|solution| &solution.run);
         for line in lines {
@@ -90,7 +98,7 @@ impl Lint<'_> {
                     "the third hint may give the whole answer, the first two must not".to_owned();
                 self.error(
                     at,
-                    format!("this hint contains a whole command of a solution: {line}"),
+                    format!("this {noun} contains a whole command of a solution: {line}"),
                     hint,
                 );
             }

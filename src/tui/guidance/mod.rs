@@ -7,4 +7,5 @@ pub mod instruction;
 pub(crate) mod node_shell;
 pub mod story_commands;
 pub mod tabs;
+pub(crate) mod unmet;
 pub mod waits;

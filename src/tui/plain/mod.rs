@@ -14,6 +14,8 @@ mod tests;
 mod words;
 
 use crate::app::App;
+use crate::guidance::unmet;
+use crate::screen_context::ScreenContext;
 use crate::wording::exceeded_limit;
 
 use crate::screen::{ScreenName, terminal_io};
@@ -21,7 +23,8 @@ use crate::state::active_session::ActiveSession;
 use crate::state::console::ConsoleOutput;
 use crate::widget::terminal_buffer::TerminalBuffer;
 pub use block::Block;
-use podlab_engine::SortedSet;
+use podlab_engine::{SortedMap, SortedSet};
+use podlab_scenario::{Lesson, Unmet};
 pub(crate) use shell::is_busy;
 use story::Part;
 pub(crate) use words::answer_words;
@@ -32,6 +35,8 @@ pub struct PlainMode {
     /// `None` before the first output.
     place: Option<Place>,
     printed_parts: SortedSet<Part>,
+    /// By step: what was said last about why its goal is not reached.
+    printed_unmet: SortedMap<usize, Unmet>,
     printed_output: Option<PrintedOutput>,
     shell: shell::Shell,
     /// Whether the last command was `keys`: then the screen that it opened gets the next keys.
@@ -99,6 +104,7 @@ impl PlainMode {
         blocks.extend(self.new_output(active));
         blocks.extend(from_shell);
         blocks.extend(story);
+        blocks.extend(self.new_unmet(&context, lesson));
 
         let limits = active.session.cluster().exceeded_limits();
         for exceeded in limits.iter().skip(self.printed_limits) {
@@ -109,6 +115,19 @@ impl PlainMode {
             )));
         }
         self.printed_limits = limits.len();
+        blocks
+    }
+
+    fn new_unmet(&mut self, context: &ScreenContext<'_>, lesson: &Lesson) -> Vec<Block> {
+        let mut blocks = Vec::new();
+        for step in story::open_steps(lesson) {
+            match unmet::to_tell(lesson, step) {
+                None => _ = self.printed_unmet.remove(&step),
+                Some(_) if !unmet::has_settled(context, lesson, step) => {}
+                Some(unmet) if self.printed_unmet.insert(step, unmet) == Some(unmet) => {}
+                Some(_) => blocks.extend(story::unmet_blocks(context, lesson, step)),
+            }
+        }
         blocks
     }
 

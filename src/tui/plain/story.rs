@@ -1,12 +1,14 @@
 //! The list of lessons and the story of a lesson, as blocks of the plain mode.
 
+use std::ops::Range;
+
 use podlab_classroom::handout::is_withheld;
 use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::spec::Predict;
 use podlab_scenario::{GoalState, Lesson, Miss};
 
 use super::block::{Block, from_markdown};
-use crate::guidance::assessment;
+use crate::guidance::{assessment, unmet};
 use crate::screen::home::{other_entries, track_title};
 use crate::screen::story::solved_sentence;
 use crate::screen_context::ScreenContext;
@@ -164,6 +166,29 @@ pub(super) fn blocks(part: Part, lesson: &Lesson, context: &ScreenContext<'_>) -
             }
             blocks
         }
+    }
+}
+
+/// The steps whose goals the learner may be working on.
+pub(super) fn open_steps(lesson: &Lesson) -> Range<usize> {
+    match lesson.assessment() {
+        Some(_) => 0..lesson.steps().len(),
+        None => lesson.shown()..lesson.shown() + 1,
+    }
+}
+
+/// Why the goal of a step is not reached, if the learner may be told.
+pub(super) fn unmet_blocks(
+    context: &ScreenContext<'_>,
+    lesson: &Lesson,
+    step: usize,
+) -> Vec<Block> {
+    match unmet::told(context, lesson, step) {
+        Some(told) if lesson.assessment().is_some() => {
+            section(task_title(context, lesson, step), &told)
+        }
+        Some(told) => from_markdown(&told),
+        None => Vec::new(),
     }
 }
 

@@ -1,0 +1,136 @@
+//! A goal as it is written, and what a [`Goal`] has no field for: its parts, with the texts that
+//! tell a learner what is missing.
+
+use schemars::JsonSchema;
+use serde::Deserialize;
+use serde_json::Value;
+
+use super::spec::{Duration, Goal};
+use super::text::Text;
+
+/// What must be true: an `expr`, a `script`, or `parts`.
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub(super) struct WrittenGoal {
+    /// What it is called in the list of goals.
+    title: Text,
+    /// A CEL expression over objects, events, requests and time. It must hold once (or for `hold`).
+    #[serde(default)]
+    expr: Option<String>,
+    /// Instead of `expr`: a bash script that must exit with 0. It runs on the workstation of a copy
+    /// of the cluster, so it changes nothing.
+    #[serde(default)]
+    script: Option<String>,
+    /// Instead of `expr`: conditions that must all hold, in the order in which a learner gets
+    /// there. The learner is told of the first that does not.
+    #[serde(default)]
+    parts: Option<Vec<GoalPart>>,
+    /// It must hold without a break for this long.
+    #[serde(default)]
+    hold: Option<Duration>,
+    /// It must be reached this long after the step began; later does not count.
+    #[serde(default)]
+    within: Option<Duration>,
+    /// It must never have been false since the learner arrived, up to the end of the step.
+    #[serde(default)]
+    always: Option<String>,
+    /// What the learner reads once `always` has been false: what happened, and what to do.
+    #[serde(default)]
+    broken: Text,
+}
+
+/// One condition of a goal.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
+#[serde(try_from = "WrittenPart")]
+#[non_exhaustive]
+pub struct GoalPart {
+    /// A CEL expression. What is written as `script:` is a call of `script()` here.
+    pub expr: String,
+    pub unmet: Text,
+}
+
+/// One condition of a goal: an `expr` or a `script`.
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+struct WrittenPart {
+    /// A CEL expression. It may rely on the earlier parts.
+    #[serde(default)]
+    expr: Option<String>,
+    /// Instead of `expr`: a bash script that must exit with 0.
+    #[serde(default)]
+    script: Option<String>,
+    /// One short sentence that says what is missing while this is the first part that does not
+    /// hold. It names the condition, and leaves the solution to the hints.
+    unmet: Text,
+}
+
+/// The parts of one step's goal, and its `broken`.
+#[derive(Clone, Debug, Default)]
+pub(super) struct GoalParts {
+    /// Empty for a goal that is one expression.
+    pub(super) parts: Vec<GoalPart>,
+    pub(super) broken: Text,
+}
+
+impl GoalParts {
+    /// One for each step of a document that is known to be a scenario.
+    pub(super) fn of_steps(document: &Value) -> Vec<Self> {
+        let steps = document["spec"]["steps"].as_array().into_iter().flatten();
+        steps.map(|step| Self::of(&step["goal"])).collect()
+    }
+
+    fn of(goal: &Value) -> Self {
+        let written: Option<WrittenGoal> =
+            podlab_model::from_value(goal.clone()).expect("it was read as a goal before");
+        let Some(WrittenGoal { parts, broken, .. }) = written else { return Self::default() };
+        Self { parts: parts.unwrap_or_default(), broken }
+    }
+}
+
+impl TryFrom<WrittenGoal> for Goal {
+    type Error = &'static str;
+
+    fn try_from(written: WrittenGoal) -> Result<Self, Self::Error> {
+        let WrittenGoal { title, expr, script, parts, hold, within, always, broken } = written;
+        if always.is_none() && !broken.is_empty() {
+            return Err("`broken` is read when `always` has been false, and there is no `always`");
+        }
+
+        let expr = match parts {
+            None => expression(expr, script)?,
+            Some(_) if expr.is_some() || script.is_some() => {
+                return Err("a goal with `parts` has no `expr` or `script`; make that a part too");
+            }
+            Some(parts) => conjunction(&parts)?,
+        };
+        Ok(Self { title, expr, hold, within, always })
+    }
+}
+
+impl TryFrom<WrittenPart> for GoalPart {
+    type Error = &'static str;
+
+    fn try_from(WrittenPart { expr, script, unmet }: WrittenPart) -> Result<Self, Self::Error> {
+        Ok(Self { expr: expression(expr, script)?, unmet })
+    }
+}
+
+fn expression(expr: Option<String>, script: Option<String>) -> Result<String, &'static str> {
+    match (expr, script) {
+        (Some(expr), None) => Ok(expr),
+        // A string of JSON is one of CEL too.
+        (None, Some(script)) => Ok(format!("script({})", Value::String(script))),
+        (None, None) => Err("missing field `expr`"),
+        (Some(_), Some(_)) => Err("a goal has `expr` or `script`; an `expr` can call script('…')"),
+    }
+}
+
+fn conjunction(parts: &[GoalPart]) -> Result<String, &'static str> {
+    if parts.is_empty() {
+        return Err("`parts` is empty; a goal needs one at least");
+    }
+
+    // On lines of their own, so that a comment does not swallow a parenthesis.
+    let operands: Vec<String> = parts.iter().map(|part| format!("(\n{}\n)", part.expr)).collect();
+    Ok(operands.join(" && "))
+}

@@ -1,0 +1,89 @@
+//! Whether the learner has tried to reach the present goal, or has only looked around.
+//!
+//! This decides what is shown, never whether a goal is reached.
+
+use podlab_cluster::kubectl::SCRIPTED_INVOCATIONS;
+use podlab_cluster::{Cluster, Input};
+use podlab_engine::{Cause, SimTime};
+use podlab_kubectl::commands::is_read_only;
+
+use super::lesson::Lesson;
+
+/// The commands of helm that change a release. Source: `helm --help`.
+const HELM_CHANGES: [&str; 4] = ["install", "upgrade", "rollback", "uninstall"];
+
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Tries {
+    /// Whether the learner has entered anything in this step. What changes before that is the
+    /// scenario's doing.
+    has_entered: bool,
+    last_at: Option<SimTime>,
+    /// How many causes were looked at.
+    causes: usize,
+    files_version: u64,
+    /// Faults that the timeline has handed out, and that have not come back as inputs yet.
+    scenario_faults: usize,
+}
+
+impl Tries {
+    pub(super) fn last_at(&self) -> Option<SimTime> {
+        self.last_at
+    }
+
+    pub(super) fn forget(&mut self) {
+        self.has_entered = false;
+        self.last_at = None;
+    }
+
+    pub(super) fn expect_from_timeline(&mut self, inputs: &[Input]) {
+        let faults = inputs.iter().filter(|input| matches!(input, Input::Fault(_)));
+        self.scenario_faults = faults.count();
+    }
+
+    pub(super) fn note_input(&mut self, input: &Input, now: SimTime) {
+        match input {
+            Input::Fault(_) if self.scenario_faults > 0 => self.scenario_faults -= 1,
+            Input::Fault(_) | Input::WriteFile { .. } | Input::Edited { text: Some(_), .. } => {
+                self.last_at = Some(now)
+            }
+            Input::Keys { bytes, .. } => self.has_entered |= bytes.contains(&b'\r'),
+            Input::Kubectl { invocation, .. } | Input::AtTerminal { invocation, .. } => {
+                self.has_entered |= *invocation < SCRIPTED_INVOCATIONS
+            }
+            Input::Api { .. } => self.has_entered = true,
+            _ => {}
+        }
+    }
+
+    /// A line may be any bash, so what it has done is read from the trace and the files.
+    pub(super) fn observe(&mut self, cluster: &Cluster, files_version: u64) {
+        let trace = cluster.trace();
+        let seen = std::mem::replace(&mut self.causes, trace.len());
+        let has_written = std::mem::replace(&mut self.files_version, files_version) < files_version;
+
+        let mut causes = trace.iter_from(seen);
+        if self.has_entered && (has_written || causes.any(|(_, cause)| is_change(cause))) {
+            self.last_at = Some(cluster.now());
+        }
+    }
+}
+
+fn is_change(cause: &Cause) -> bool {
+    match (cause.verb, &*cause.actor) {
+        ("run", "kubectl" | "dcim") => !is_read_only(&cause.text),
+        ("run", "helm") => cause.text.split(' ').any(|word| HELM_CHANGES.contains(&word)),
+        // What is done on a node cannot be told from here.
+        ("run", "ssh") => true,
+        // Of a client outside the cluster, only writes are recorded.
+        (_, actor) => actor.ends_with(" (outside)"),
+    }
+}
+
+impl Lesson {
+    /// Whether the learner has done something in the present step that changes the cluster or a
+    /// file: a command, a fault, an edit.
+    #[must_use]
+    pub fn has_tried(&self) -> bool {
+        self.tries.last_at.is_some()
+    }
+}

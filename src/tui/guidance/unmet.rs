@@ -1,0 +1,59 @@
+//! The sentence below a goal that says why it is not reached.
+
+use podlab_engine::SimDuration;
+use podlab_scenario::assessment::AssessmentKind;
+use podlab_scenario::{GoalState, Lesson, Unmet};
+
+use crate::screen_context::{ScreenContext, minutes_and_seconds};
+
+/// A rollout passes through states that last a second or two, and are no news.
+const SETTLING_TIME: SimDuration = SimDuration::from_secs(3);
+
+/// What the learner may be told now about the goal of a step.
+pub(crate) fn to_tell(lesson: &Lesson, step: usize) -> Option<Unmet> {
+    let state = &lesson.steps().get(step)?.goal;
+    let is_open = matches!(state, GoalState::Open | GoalState::Holding { .. });
+    let is_exam = lesson.assessment().is_some_and(|rules| rules.kind == AssessmentKind::Exam);
+
+    // Before the first try, what is missing is the task itself, or the answer to its question.
+    let is_due = lesson.has_tried() || matches!(state, GoalState::Holding { .. });
+    lesson.unmet(step).filter(|_| is_open && is_due && !is_exam)
+}
+
+/// Whether it has lasted long enough to be printed where nothing can be taken back.
+pub(crate) fn has_settled(context: &ScreenContext<'_>, lesson: &Lesson, step: usize) -> bool {
+    let is_paused = context.session().is_some_and(|session| session.pace().is_paused());
+    is_paused || context.now() >= lesson.unmet_since(step) + SETTLING_TIME
+}
+
+/// [`Lesson::unmet`] as one line of Markdown.
+pub(crate) fn sentence(
+    context: &ScreenContext<'_>,
+    lesson: &Lesson,
+    step: usize,
+) -> Option<String> {
+    match lesson.unmet(step)? {
+        Unmet::Conditions { holding, total } => {
+            let counts = [("holding", holding.into()), ("total", total.into())];
+            Some(context.locale.with("goal-conditions", &counts))
+        }
+        Unmet::Hold => Some(match lesson.hold_left(step, context.now()) {
+            Some(left) => {
+                let left = SimDuration::from_secs(left.as_millis().div_ceil(1_000));
+                context.locale.with("goal-hold", &[("left", minutes_and_seconds(left).into())])
+            }
+            None => context.text("goal-hold-cut-short"),
+        }),
+        _ => Some(lesson.unmet_text(step)?.get(context.language()).trim().to_owned()),
+    }
+}
+
+/// [`sentence`], if the learner may be told now.
+pub(crate) fn told(context: &ScreenContext<'_>, lesson: &Lesson, step: usize) -> Option<String> {
+    let unmet = to_tell(lesson, step)?;
+    let reason = sentence(context, lesson, step)?;
+    Some(match unmet {
+        Unmet::Hold => reason,
+        _ => context.locale.with("goal-not-yet", &[("reason", reason.into())]),
+    })
+}
