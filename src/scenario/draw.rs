@@ -16,6 +16,7 @@ use super::load::{decode_asset, read};
 use super::scenario::Scenario;
 use super::spec::Duration;
 use super::text::{Language, Text};
+use super::typed_solution::typed;
 
 const EXAM: &str = include_str!("../../assets/pools/exam.yaml");
 const NIGHT: &str = include_str!("../../assets/pools/night.yaml");
@@ -162,7 +163,7 @@ fn add_task(spec: &mut Value, task: &PoolTask, points: u32, start: SimDuration) 
 
     extend(&mut spec["solutions"][0]["run"], task.solution.iter().map(|line| json!(line)));
 
-    let commands = format!("```\n{}\n```", task.solution.join("\n"));
+    let commands = format!("```sh\n{}\n```", typed(&task.solution));
     let explained = |language: Language| {
         (language.tag(), format!("{}\n\n{commands}", task.cause.get(language)))
     };

@@ -29,6 +29,8 @@ pub struct Lesson {
     /// Whether nothing was done to the cluster since the last answer: the learner may still be
     /// reading the explanation.
     has_just_answered: bool,
+    /// Whether the present step stays on the screen when its goal is reached.
+    stays: bool,
     pub(super) steps: Vec<StepProgress>,
     wrong: Vec<WrongAnswerState>,
     timeline: Timeline,
@@ -65,11 +67,12 @@ impl Lesson {
             current: 0,
             shown: 0,
             has_just_answered: false,
+            stays: false,
             steps,
             wrong,
             timeline: Timeline::of(&scenario),
             words: Words::default(),
-            tries: Tries::default(),
+            tries: Tries::new(cluster),
             scenario,
         };
 
@@ -135,6 +138,17 @@ impl Lesson {
     #[must_use]
     pub fn shown(&self) -> usize {
         self.shown
+    }
+
+    /// Keeps the present step on the screen when its goal is reached, until the learner
+    /// [continues](LessonAction::Continue).
+    pub fn stay(&mut self) {
+        self.stays = true;
+    }
+
+    #[must_use]
+    pub fn stays(&self) -> bool {
+        self.stays
     }
 
     /// Whether the goal of the shown step is reached already.
@@ -259,7 +273,7 @@ impl Lesson {
     pub fn observe(&mut self, cluster: &Cluster) -> Vec<Input> {
         let step = self.current;
         self.observed.sync(cluster);
-        self.tries.observe(cluster, self.observed.files_version);
+        self.tries.observe(cluster);
         self.run_goal_scripts(cluster);
         if let Some(assessment) = self.assessment() {
             self.check_tasks(assessment, cluster);
@@ -376,7 +390,8 @@ impl Lesson {
     fn complete_step(&mut self, now: SimTime) {
         // The screen stays on a step whose question is open or whose explanation is being read.
         let is_reading = std::mem::take(&mut self.has_just_answered) || self.question().is_some();
-        if !self.is_behind() && !is_reading {
+        let stays = std::mem::take(&mut self.stays);
+        if !self.is_behind() && !is_reading && !stays {
             self.shown += 1;
         }
 

@@ -44,6 +44,7 @@ pub mod test;
 pub mod text;
 pub mod timeline;
 mod tries;
+mod typed_solution;
 mod unmet;
 pub mod words;
 

@@ -6,13 +6,14 @@ use podlab_cluster::kubectl::SCRIPTED_INVOCATIONS;
 use podlab_cluster::{Cluster, Input};
 use podlab_engine::{Cause, SimTime};
 use podlab_kubectl::commands::is_read_only;
+use podlab_machine::fs::Directory;
 
 use super::lesson::Lesson;
 
 /// The commands of helm that change a release. Source: `helm --help`.
 const HELM_CHANGES: [&str; 4] = ["install", "upgrade", "rollback", "uninstall"];
 
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Debug)]
 pub(super) struct Tries {
     /// Whether the learner has entered anything in this step. What changes before that is the
     /// scenario's doing.
@@ -20,12 +21,23 @@ pub(super) struct Tries {
     last_at: Option<SimTime>,
     /// How many causes were looked at.
     causes: usize,
-    files_version: u64,
+    /// The files of the workstation as they were last seen.
+    files: Directory,
     /// Faults that the timeline has handed out, and that have not come back as inputs yet.
     scenario_faults: usize,
 }
 
 impl Tries {
+    pub(super) fn new(cluster: &Cluster) -> Self {
+        Self {
+            has_entered: false,
+            last_at: None,
+            causes: cluster.trace().len(),
+            files: cluster.workstation().machine().host_files().clone(),
+            scenario_faults: 0,
+        }
+    }
+
     pub(super) fn last_at(&self) -> Option<SimTime> {
         self.last_at
     }
@@ -56,10 +68,11 @@ impl Tries {
     }
 
     /// A line may be any bash, so what it has done is read from the trace and the files.
-    pub(super) fn observe(&mut self, cluster: &Cluster, files_version: u64) {
+    pub(super) fn observe(&mut self, cluster: &Cluster) {
         let trace = cluster.trace();
         let seen = std::mem::replace(&mut self.causes, trace.len());
-        let has_written = std::mem::replace(&mut self.files_version, files_version) < files_version;
+        let files = cluster.workstation().machine().host_files();
+        let has_written = !std::mem::replace(&mut self.files, files.clone()).is_same_as(files);
 
         let mut causes = trace.iter_from(seen);
         if self.has_entered && (has_written || causes.any(|(_, cause)| is_change(cause))) {
@@ -80,10 +93,11 @@ fn is_change(cause: &Cause) -> bool {
 }
 
 impl Lesson {
-    /// Whether the learner has done something in the present step that changes the cluster or a
-    /// file: a command, a fault, an edit.
+    /// Whether the learner has done something that changes the cluster or a file since an open step
+    /// was shown: a command, a fault, an edit.
     #[must_use]
-    pub fn has_tried(&self) -> bool {
-        self.tries.last_at.is_some()
+    pub fn has_tried(&self, step: usize) -> bool {
+        let began_at = self.steps.get(step).and_then(|state| state.began_at);
+        began_at.is_some() && self.tries.last_at >= began_at
     }
 }

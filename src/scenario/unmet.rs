@@ -66,11 +66,11 @@ impl Lesson {
         let Some(expr) = &state.expr else { return };
 
         let unmet = match (&state.goal, expr.last()) {
-            (GoalState::Missed { .. }, _) => return,
+            (GoalState::Ahead | GoalState::Missed { .. }, _) => return,
             (_, Some(Verdict::Holds)) => Some(Unmet::Hold),
             _ if !self.scenario.goal_parts(step).is_empty() => expr.failing_part().map(Unmet::Part),
             // Counting evaluates the goal a second time, so it waits until somebody is told.
-            _ if self.has_tried() || self.assessment().is_some() => {
+            _ if self.has_tried(step) || self.assessment().is_some() => {
                 self.count_conditions(step, cluster)
             }
             _ => None,

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use podlab_apiserver::Verb;
 use podlab_cluster::Input;
 use podlab_engine::{SimDuration, SimTime, Sort};
-use podlab_scenario::{GoalState, Language, Lesson};
+use podlab_scenario::{GoalState, Language, Lesson, Miss};
 
 use super::attempt::{Attempt, ClassRecord, scenario_hash};
 use super::session::{Session, SessionError};
@@ -26,7 +26,7 @@ pub struct Grade {
     pub seconds: u64,
     pub goals: Vec<GoalGrade>,
     pub diverged_after_seconds: Option<u64>,
-    /// What a teacher has to know before trusting the grade.
+    /// What a teacher has to know before trusting the grade, and what a goal that was tried lacks.
     pub notes: Vec<String>,
     /// Why there is no grade.
     pub error: Option<String>,
@@ -98,6 +98,8 @@ impl Grade {
             format!("after {} s: {exceeded}", exceeded.at.since(lesson.arrived_at()).as_secs())
         });
 
+        let shortfalls = if diverged.is_none() { shortfalls(lesson, language) } else { Vec::new() };
+
         let score = lesson.score();
         Ok(Self {
             person: class.person,
@@ -113,7 +115,7 @@ impl Grade {
             seconds: session.elapsed().as_secs(),
             goals,
             diverged_after_seconds: seconds,
-            notes: divergence.into_iter().chain(limits).collect(),
+            notes: divergence.into_iter().chain(limits).chain(shortfalls).collect(),
             ..Self::default()
         })
     }
@@ -123,6 +125,21 @@ impl Grade {
     pub fn remarks(&self) -> String {
         self.error.clone().unwrap_or_else(|| self.notes.join("; "))
     }
+}
+
+/// What the goals that are not reached lack, in the words of their author.
+fn shortfalls(lesson: &Lesson, language: Language) -> Vec<String> {
+    let mut notes = Vec::new();
+    for (index, _, state) in lesson.goals() {
+        let text = match state {
+            GoalState::Missed { why: Miss::Interrupted, .. } => {
+                lesson.scenario().broken_text(index)
+            }
+            _ => lesson.unmet_text(index).filter(|_| lesson.has_tried(index)),
+        };
+        notes.extend(text.map(|text| format!("step {}: {}", index + 1, text.get(language).trim())));
+    }
+    notes
 }
 
 fn goal_grades(

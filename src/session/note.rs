@@ -5,12 +5,15 @@ use podlab_cluster::Input;
 use podlab_scenario::LessonAction;
 
 const EVALUATE: &str = "lesson: evaluate";
+const STAY: &str = "lesson: stay";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Note {
     /// Evaluates the goals between two regular evaluations, as is needed while time is paused. The
     /// cluster never sees it.
     Evaluate,
+    /// Keeps the step on the screen when its goal is reached. The cluster never sees it.
+    Stay,
     /// What the learner did in the lesson. The cluster records it in its trace.
     Action(LessonAction),
 }
@@ -19,6 +22,7 @@ impl Note {
     pub(crate) fn of(input: &Input) -> Option<Self> {
         match input {
             Input::Note(text) if text == EVALUATE => Some(Self::Evaluate),
+            Input::Note(text) if text == STAY => Some(Self::Stay),
             _ => LessonAction::of_input(input).map(Self::Action),
         }
     }
@@ -26,6 +30,7 @@ impl Note {
     pub(crate) fn to_input(self) -> Input {
         match self {
             Self::Evaluate => Input::Note(EVALUATE.to_owned()),
+            Self::Stay => Input::Note(STAY.to_owned()),
             Self::Action(action) => action.to_input(),
         }
     }
@@ -39,6 +44,7 @@ mod tests {
     fn notes_keep_the_texts_of_stored_attempts() {
         for (text, note) in [
             ("lesson: evaluate", Note::Evaluate),
+            ("lesson: stay", Note::Stay),
             ("lesson: answer 2", Note::Action(LessonAction::Answer(2))),
         ] {
             let input = Input::Note(text.to_owned());

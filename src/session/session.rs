@@ -166,6 +166,14 @@ impl Session {
         self.submit(Note::Action(action).to_input());
     }
 
+    /// Keeps the present step on the screen when its goal is reached. This is journalled, so that a
+    /// rewind and a resumed attempt show the same step; the history of the cluster is unchanged.
+    pub fn stay_at_step(&mut self) {
+        if !self.lesson.stays() {
+            self.submit(Note::Stay.to_input());
+        }
+    }
+
     /// The viewed instant: the present, or an instant of the past.
     #[must_use]
     pub fn now(&self) -> SimTime {
@@ -344,12 +352,14 @@ impl Session {
         }
         self.tell_input(&input);
 
-        if Note::of(&input) == Some(Note::Evaluate) {
-            return self.observe();
+        match Note::of(&input) {
+            Some(Note::Evaluate) => self.observe(),
+            Some(Note::Stay) => self.lesson.stay(),
+            _ => {
+                self.lesson.apply_input(&input, now);
+                self.cluster.submit(input);
+            }
         }
-
-        self.lesson.apply_input(&input, now);
-        self.cluster.submit(input);
     }
 
     /// Runs until a command ends or `time_limit` has passed; returns whether it has ended.

@@ -108,11 +108,13 @@ impl Session {
                 break;
             }
             replay_until(&mut cluster, &mut lesson, entry.at);
-            if Note::of(&entry.input) == Some(Note::Evaluate) {
-                lesson.observe(&cluster);
-            } else {
-                lesson.apply_input(&entry.input, entry.at);
-                cluster.submit(entry.input.clone());
+            match Note::of(&entry.input) {
+                Some(Note::Evaluate) => _ = lesson.observe(&cluster),
+                Some(Note::Stay) => lesson.stay(),
+                _ => {
+                    lesson.apply_input(&entry.input, entry.at);
+                    cluster.submit(entry.input.clone());
+                }
             }
             journal_len += 1;
         }

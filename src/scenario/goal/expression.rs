@@ -13,6 +13,7 @@ use podlab_model::{Kind, Meta, Pod};
 
 use super::breakdown::PartValue;
 use super::call::{self, Argument, Call, PodFilter};
+use super::demands::{self, Demand};
 use super::resolver::Resolver;
 use super::type_check::TypeCheck;
 
@@ -125,6 +126,14 @@ impl Expression {
 
     pub(crate) fn object_names(&self) -> impl Iterator<Item = &String> {
         self.dependencies.object_names.iter()
+    }
+
+    pub(crate) fn demands(&self) -> Vec<Demand> {
+        let mut found = Vec::new();
+        for program in self.programs() {
+            demands::collect(program.expression(), &mut found);
+        }
+        found
     }
 
     pub(crate) fn is_about(&self, pod: &Pod) -> bool {
@@ -282,7 +291,7 @@ fn collect_dependencies(expression: &IdedExpr, dependencies: &mut Dependencies) 
 }
 
 /// The namespace and the name or selector, unless the objects belong to Kubernetes itself.
-fn object_names(call: &Call) -> Option<[String; 2]> {
+pub(super) fn object_names(call: &Call) -> Option<[String; 2]> {
     let (namespace, name) = match call {
         Call::List { namespace, selector, .. }
         | Call::Exits { namespace, pods: PodFilter::Labelled(selector) } => {

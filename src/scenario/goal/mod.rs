@@ -8,12 +8,14 @@
 //! something that it names has changed.
 //!
 //! Reading order: [`expression`], `functions`, [`call`], `type_check`, [`observed_objects`],
-//! `object_value`, [`container_exit`], `scripts`, `resolver`, [`cached_expression`], [`breakdown`].
+//! `object_value`, [`container_exit`], `scripts`, `resolver`, [`cached_expression`], [`breakdown`],
+//! `demands`.
 
 pub mod breakdown;
 pub mod cached_expression;
 pub mod call;
 pub mod container_exit;
+mod demands;
 pub mod expression;
 mod functions;
 mod hall_value;
@@ -27,6 +29,7 @@ pub use breakdown::{Breakdown, Part, PartValue};
 pub use cached_expression::CachedExpression;
 pub use call::{FUNCTIONS, Function};
 pub use container_exit::{ContainerExit, ContainerExits};
+pub(crate) use demands::Demand;
 pub use expression::{Expression, ExpressionError, Verdict};
 pub(crate) use object_value::short_fields;
 pub use observed_objects::ObservedObjects;

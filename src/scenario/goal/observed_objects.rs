@@ -28,7 +28,7 @@ pub struct ObservedObjects {
     pub(super) any_changed: Revision,
     /// The workstation's files as they were last seen, and how often they have changed.
     files: Directory,
-    pub(crate) files_version: u64,
+    pub(super) files_version: u64,
     pub(super) scripts: Scripts,
     pub(crate) step_began_at: SimTime,
 }

@@ -26,6 +26,7 @@ pub struct Finding {
 }
 
 pub(super) const MISSING_TRANSLATIONS: &str = "missing translations";
+pub(super) const NO_PARTS: &str = "a learner is not told";
 
 impl Finding {
     #[must_use]
@@ -33,14 +34,15 @@ impl Finding {
         self.message.starts_with(MISSING_TRANSLATIONS)
     }
 
-    /// Whether it only says that a part is not written yet: translations, hints, solutions, wrong
-    /// answers, the debrief.
+    /// Whether it only says that a part is not written yet: translations, the parts of a goal,
+    /// hints, solutions, wrong answers, the debrief.
     #[must_use]
     pub fn is_about_unwritten_part(&self) -> bool {
         let list = self
             .path
             .trim_end_matches(|letter: char| letter.is_ascii_digit() || "[]".contains(letter));
         self.is_about_translations()
+            || self.message.starts_with(NO_PARTS)
             || matches!(list, "spec" | "spec.steps" | "spec.solutions" | "spec.wrong")
     }
 

@@ -1,9 +1,10 @@
 //! Checks a scenario beyond its schema. Each finding has a place in the file and a suggestion.
 //!
-//! Reading order: [`finding`], `texts`, `commands`, `manifests`, `names`.
+//! Reading order: [`finding`], `texts`, `commands`, `manifests`, `names`, `goals`.
 
 mod commands;
 pub mod finding;
+mod goals;
 mod manifests;
 mod names;
 mod texts;
@@ -72,6 +73,7 @@ pub fn lint(scenario: &Scenario) -> Vec<Finding> {
     lint.files();
     lint.commands();
     lint.names();
+    lint.goals();
     lint.cluster();
 
     lint.findings.stable_sort_by_key(|finding| (finding.line, finding.column));

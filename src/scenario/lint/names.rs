@@ -10,8 +10,9 @@ use podlab_model::suggest;
 use super::{Lint, finding};
 
 /// Names and label keys that Kubernetes or kubectl make up.
-const IMPLICIT_NAMES: &str =
+pub(super) const IMPLICIT_NAMES: &str =
     "default kubernetes kube-system kube-public kube-node-lease app run job-name control-plane";
+const UNKNOWN_NAME: &str = "no manifest, file or command of this scenario mentions";
 
 impl Lint<'_> {
     pub(super) fn names(&mut self) {
@@ -84,10 +85,20 @@ impl Lint<'_> {
         }
 
         if let Some(close) = suggest::closest(stem, known.iter().copied()) {
-            let message =
-                format!("no manifest, file or command of this scenario mentions \"{stem}\"");
-            self.warning(at, message, format!("did you mean {close}?"));
+            self.warning(
+                at,
+                format!("{UNKNOWN_NAME} \"{stem}\""),
+                format!("did you mean {close}?"),
+            );
         }
+    }
+
+    /// Whether a misspelt name was found in this expression.
+    pub(super) fn is_misspelt(&self, at: &str) -> bool {
+        let path = finding::path_of(at);
+        self.findings
+            .iter()
+            .any(|found| found.path == path && found.message.starts_with(UNKNOWN_NAME))
     }
 }
 

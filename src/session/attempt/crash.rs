@@ -73,7 +73,7 @@ impl Attempt {
         for (index, input) in inputs.iter().take(crash.position.inputs) {
             let keys = match input {
                 Input::Keys { bytes, .. } => Some(bytes),
-                _ if Note::of(input) == Some(Note::Evaluate) => continue,
+                _ if matches!(Note::of(input), Some(Note::Evaluate | Note::Stay)) => continue,
                 _ => None,
             };
             if !is_within_line || keys.is_none() {

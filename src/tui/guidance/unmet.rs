@@ -16,8 +16,7 @@ pub(crate) fn to_tell(lesson: &Lesson, step: usize) -> Option<Unmet> {
     let is_exam = lesson.assessment().is_some_and(|rules| rules.kind == AssessmentKind::Exam);
 
     // Before the first try, what is missing is the task itself, or the answer to its question.
-    let is_due = lesson.has_tried() || matches!(state, GoalState::Holding { .. });
-    lesson.unmet(step).filter(|_| is_open && is_due && !is_exam)
+    lesson.unmet(step).filter(|_| is_open && lesson.has_tried(step) && !is_exam)
 }
 
 /// Whether it has lasted long enough to be printed where nothing can be taken back.
