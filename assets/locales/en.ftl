@@ -141,10 +141,13 @@ lesson-right = Correct.
 lesson-wrong = Not quite.
 lesson-choose-first = Choose an answer first, with the down and up keys
 lesson-mistake = That won't solve it
-lesson-too-late = That took too long. Look back with [ and press r to try again from there.
-lesson-interrupted = A condition that had to hold throughout was broken. Look back with [ and press r to try again from there.
+lesson-too-late = This goal had a time limit of { $limit }, which ran out at { $at }.
+lesson-interrupted = A condition that had to hold throughout was broken at { $at }.
+lesson-way-back = Look back with [ and press r to try again from there.
+goal-then = At that moment: { $reason }
+goal-broken = Lost at { $at }: { $reason }
 goal-not-yet = Not yet: { $reason }
-goal-conditions = It has { $total } conditions, and { $holding ->
+goal-conditions = The goal has { $total } conditions, and { $holding ->
     [0] none holds
     [1] 1 holds
    *[other] { $holding } hold
@@ -154,6 +157,7 @@ goal-hold-cut-short = All was in place, but not yet for long enough.
 lesson-do-answer = Choose with up and down, then enter
 lesson-do-read = Press enter to continue
 lesson-do-reached = Goal reached. Press enter to continue
+lesson-do-reached-shell = Goal reached. Enter alone goes on
 lesson-do-read-on = More below: press enter
 lesson-do-goal = Type a command, or press h for a hint
 lesson-do-play = Type a kubectl command
@@ -307,6 +311,10 @@ compare-count = { $count ->
 compare-absent = absent
 fault-title = Break something
 fault-type = type to filter
+fault-which = which one?
+fault-targets = one of { $count }
+fault-then-target = After enter you choose which one.
+fault-choose = Choose one with down and up, or type its name. Then press enter.
 fault-hits = Affects:
 fault-undo = To undo: x, then "{ $repair }"
 fault-undo-rewind = To undo: rewind with {"{"}, then r
@@ -548,7 +556,7 @@ hall-state-rebooting = rebooting
 hall-state-overheated = overheated
 hall-state-no-power = no power
 hall-state-broken = broken
-usage-caption = Recent CPU and memory use; a full bar means a full node
+usage-caption = Recent CPU and memory use; a full bar is a Pod's limit, or a full node
 
 ## Explanations
 list-comma = {", "}
@@ -856,6 +864,7 @@ exam-passed = Passed: { $points } of { $most } points in { $time }. The pass mar
 exam-failed = Not passed yet: { $points } of { $most } points in { $time }. The pass mark is { $mark } %.
 exam-review = Lessons to repeat
 exam-reached = Solved
+exam-missing = **When it ended:** { $reason }
 night-pager = Pager
 night-quiet = The pager is quiet. Look around, or press `+` to wait faster.
 night-tools = `;` opens the shell. `x` repairs what kubectl cannot reach, such as a part of a node.

@@ -6,12 +6,15 @@ use podlab_cluster::kubectl::SCRIPTED_INVOCATIONS;
 use podlab_cluster::{Cluster, Input};
 use podlab_engine::{Cause, SimTime};
 use podlab_kubectl::commands::is_read_only;
-use podlab_machine::fs::Directory;
+use podlab_machine::fs::{Directory, Node};
 
 use super::lesson::Lesson;
 
 /// The commands of helm that change a release. Source: `helm --help`.
 const HELM_CHANGES: [&str; 4] = ["install", "upgrade", "rollback", "uninstall"];
+
+/// Where a learner keeps files. The workstation writes to the others when a shell starts.
+const WORK_FOLDERS: [&str; 5] = ["root", "tmp", "opt", "home", "srv"];
 
 #[derive(Clone, Debug)]
 pub(super) struct Tries {
@@ -72,12 +75,21 @@ impl Tries {
         let trace = cluster.trace();
         let seen = std::mem::replace(&mut self.causes, trace.len());
         let files = cluster.workstation().machine().host_files();
-        let has_written = !std::mem::replace(&mut self.files, files.clone()).is_same_as(files);
+        let before = std::mem::replace(&mut self.files, files.clone());
+        let has_written = !before.is_same_as(files)
+            && WORK_FOLDERS.iter().any(|name| is_changed(before.entry(name), files.entry(name)));
 
         let mut causes = trace.iter_from(seen);
         if self.has_entered && (has_written || causes.any(|(_, cause)| is_change(cause))) {
             self.last_at = Some(cluster.now());
         }
+    }
+}
+
+fn is_changed(before: Option<&Node>, after: Option<&Node>) -> bool {
+    match (before, after) {
+        (Some(Node::Directory(before)), Some(Node::Directory(after))) => !before.is_same_as(after),
+        _ => before.is_some() != after.is_some(),
     }
 }
 

@@ -50,6 +50,17 @@ mod tests {
             "wait-goal",
             "ssh node-1 systemctl start kubelet",
         ];
-        insta::assert_snapshot!(typed(&entries.map(str::to_owned)), @"");
+        insta::assert_snapshot!(typed(&entries.map(str::to_owned)), @"
+        cat > claim.yaml <<EOF
+        kind: Claim
+        EOF
+        cat > run.sh <<'EOF_'
+        echo $HOME
+        EOF
+        EOF_
+        kubectl apply   -f claim.yaml
+        sleep 90
+        ssh node-1 systemctl start kubelet
+        ");
     }
 }

@@ -35,4 +35,6 @@ pub(crate) use object_value::short_fields;
 pub use observed_objects::ObservedObjects;
 
 #[cfg(test)]
+mod parts_tests;
+#[cfg(test)]
 mod tests;

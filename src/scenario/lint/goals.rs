@@ -111,13 +111,20 @@ impl Told {
                 let word = usize::try_from(number - 2).ok().and_then(|at| NUMBER_WORDS.get(at));
                 self.has(&number.to_string()) || word.is_some_and(|word| self.has(word))
             }
-            // Kubernetes' own labels, such as `app.kubernetes.io/name`.
-            Demand::Text(text) if text.contains("kubernetes.io/") => true,
+            // The labels that Kubernetes and a hall give by themselves.
+            Demand::Text(text) if text.contains("kubernetes.io/") || text.starts_with("hall/") => {
+                true
+            }
             Demand::Text(text) => {
-                // Controllers join names and ordinals, as in `data-web-0`.
                 let text = text.to_lowercase();
+                // A part of an image, as `:v1.32.` is, stands in a text as 1.32.
+                let text = text.trim_matches([':', '.']);
+                let version =
+                    text.strip_prefix('v').filter(|rest| rest.starts_with(char::is_numeric));
+                // Controllers join names and ordinals, as in `data-web-0`.
                 let mut pieces = text.split('-');
-                self.has(&text)
+                self.has(text)
+                    || version.is_some_and(|version| self.has(version))
                     || pieces
                         .all(|piece| piece.bytes().all(|it| it.is_ascii_digit()) || self.has(piece))
             }

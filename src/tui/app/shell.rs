@@ -5,6 +5,7 @@ use podlab_terminal::Terminal;
 use super::layout::{behind, covered};
 use super::ui::Ui;
 use crate::action::Action;
+use crate::guidance::story_commands;
 use crate::screen::ui_command::ShellCommand;
 use crate::screen::{PastedKeys, ScreenName, prompt};
 use crate::state::active_session::ActiveSession;
@@ -117,6 +118,18 @@ pub(super) fn type_keys(ui: &mut Ui, bytes: Vec<u8>) {
     // kubectl answers while time is paused, but controllers do not react. The user has to know.
     if active.session.pace().is_paused() && !takes_space {
         ui.notifier.show_persistent(ui.locale.text("said-still"), Meaning::Warning);
+    }
+}
+
+/// Before a command or a fault is entered: its step must not go while the learner is still trying
+/// the commands in its text.
+pub(super) fn keep_step(ui: &mut Ui) {
+    let front = ui.stack.front().name();
+    if matches!(front, ScreenName::Prompt | ScreenName::Fault)
+        && story_commands::keeps_step(&ui.context(front))
+        && let Some(active) = &mut ui.active
+    {
+        active.session.stay_at_step();
     }
 }
 

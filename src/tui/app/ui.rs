@@ -54,6 +54,8 @@ pub(crate) struct Ui {
     pub(super) shell_requested: bool,
     /// For an author, who has no home to return to.
     pub(super) ends_on_leave: bool,
+    /// Whether the keys come from the plain mode, where a new step takes nothing away.
+    pub(crate) is_plain: bool,
     pub(super) is_over: bool,
     pub(super) is_dirty: bool,
     start: Start,
@@ -78,6 +80,7 @@ impl Ui {
             layout_seen: None,
             shell_requested: false,
             ends_on_leave: false,
+            is_plain: false,
             is_over: false,
             is_dirty: true,
             start,
@@ -146,6 +149,10 @@ impl Ui {
     pub(crate) fn dispatch(&mut self, action: &Action) {
         if self.session().is_some_and(|session| assessment::forbids(session, action)) {
             return self.notifier.show(self.locale.text("exam-not-now"), Meaning::Warning);
+        }
+
+        if *action == Action::Enter && !self.is_plain {
+            shell::keep_step(self);
         }
 
         // The screen is off the stack while it runs, because its context borrows all of `self`.

@@ -5,6 +5,7 @@ use podlab_scenario::GoalState;
 use podlab_scenario::assessment::AssessmentKind;
 use podlab_session::Session;
 
+use super::unmet;
 use crate::action::Action;
 use crate::screen_context::{ScreenContext, minutes_and_seconds};
 
@@ -108,6 +109,9 @@ pub fn report(context: &ScreenContext<'_>, session: &Session) -> String {
         } else {
             format!("## {title}\n\n{}\n\n", incident_state(context, session, index))
         };
+        if let Some(reason) = unmet::sentence(context, lesson, index) {
+            details += &format!("{}\n\n", context.sentence("exam-missing", &[("reason", &reason)]));
+        }
         let Some(task) = &step.task else { continue };
         details += &format!("{}\n\n", task.explanation.get(language));
         review.extend(task.review.iter().filter(|_| !is_reached));

@@ -1,8 +1,9 @@
 //! The last row of the story: what to do now.
 
-use podlab_scenario::{GoalState, Lesson};
+use podlab_scenario::{GoalState, Lesson, LessonAction};
+use podlab_terminal::{ShellState, Terminal};
 
-use super::waits;
+use super::{story_commands, waits};
 use crate::screen_context::ScreenContext;
 use crate::screen_name::ScreenName;
 
@@ -13,6 +14,17 @@ const LONG_WAIT_SECONDS: u64 = 20;
 #[must_use]
 pub fn awaits_key(lesson: &Lesson) -> bool {
     lesson.is_finished() || lesson.shown_question().is_some() || lesson.next_action().is_some()
+}
+
+/// Whether enter on an empty line of the shell leaves a step whose goal is reached.
+pub(crate) fn continues_from_shell(context: &ScreenContext<'_>) -> bool {
+    let Some(active) = context.active else { return false };
+    let state = active.terminal().map_or(ShellState::Prompt, Terminal::shell_state);
+
+    context.front == ScreenName::Prompt
+        && state == ShellState::Prompt
+        && !active.session.is_in_the_past()
+        && active.session.lesson().next_action() == Some(LessonAction::Continue)
 }
 
 /// `has_more` says that the learner has to scroll down to go on.
@@ -28,6 +40,7 @@ pub fn text(
     context.text(match context.front {
         ScreenName::Editor => "lesson-do-save",
         _ if context.is_beside_program() => "lesson-do-scroll",
+        _ if continues_from_shell(context) => "lesson-do-reached-shell",
         _ if !context.is_front && has_question => "lesson-do-esc-answer",
         _ if !context.is_front && (awaits_key(lesson) || lesson.is_lost()) => "lesson-do-esc",
         _ if !has_focus && awaits_key(lesson) => "lesson-do-tab",
@@ -46,9 +59,22 @@ pub fn text(
     })
 }
 
+/// The old lease is the learner's wait only if they have started its next holder in this step, and
+/// the story has no more commands for them. The top bar counts down in any case.
+fn lease_wait(context: &ScreenContext<'_>, lesson: &Lesson) -> Option<u64> {
+    let step = lesson.current();
+    let began_at = lesson.steps().get(step)?.began_at.filter(|_| lesson.has_tried(step))?;
+    let states = context.cluster()?.components();
+    let (component, seconds) = waits::lease(context, &states)?;
+
+    let mut candidates = states.iter().filter(|state| state.component == component && state.is_up);
+    let is_started = candidates.all(|state| state.since >= began_at);
+    (is_started && !story_commands::has_change_left(context)).then_some(seconds)
+}
+
 /// A countdown, if there is nothing to do but wait: for a lease, or for a goal to hold.
 fn wait(context: &ScreenContext<'_>, lesson: &Lesson) -> Option<String> {
-    if let Some((_, seconds)) = waits::lease(context, &context.cluster()?.components()) {
+    if let Some(seconds) = lease_wait(context, lesson) {
         return Some(context.locale.with("lesson-do-lease", &[("seconds", seconds.into())]));
     }
 

@@ -34,6 +34,31 @@ pub fn all(context: &ScreenContext<'_>) -> Vec<String> {
     }
 }
 
+/// Whether the present step has commands that are worth trying once its goal is reached.
+pub(crate) fn keeps_step(context: &ScreenContext<'_>) -> bool {
+    let Some(session) = context.session().filter(|it| !it.is_in_the_past()) else { return false };
+    let lesson = session.lesson();
+    let is_in_story = lesson.assessment().is_none() && !lesson.is_behind();
+    let Some(step) = lesson.step().filter(|step| is_in_story && step.goal.is_some()) else {
+        return false;
+    };
+
+    let commands = commands_of(context, step);
+    if lesson.current() + 1 < lesson.steps().len() {
+        return !commands.is_empty();
+    }
+
+    // The end of a lesson waits only for a look at what a command has done.
+    let mut from_change = commands.iter().skip_while(|command| is_read_only(&command.line));
+    from_change.any(|command| is_read_only(&command.line))
+}
+
+/// Whether the story has a command that changes something, and that was not run yet.
+pub(crate) fn has_change_left(context: &ScreenContext<'_>) -> bool {
+    let commands = for_workstation(context);
+    commands.iter().any(|command| !is_read_only(&command.line) && !is_done(context, command))
+}
+
 fn present_host(context: &ScreenContext<'_>) -> Option<String> {
     node_shell::prompt(context.active?.terminal()?).map(|line| line.host)
 }

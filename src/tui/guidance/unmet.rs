@@ -1,8 +1,8 @@
-//! The sentence below a goal that says why it is not reached.
+//! The sentences below a goal that say why it is not reached, or how it was lost.
 
 use podlab_engine::SimDuration;
 use podlab_scenario::assessment::AssessmentKind;
-use podlab_scenario::{GoalState, Lesson, Unmet};
+use podlab_scenario::{GoalState, Lesson, Miss, Unmet};
 
 use crate::screen_context::{ScreenContext, minutes_and_seconds};
 
@@ -55,4 +55,33 @@ pub(crate) fn told(context: &ScreenContext<'_>, lesson: &Lesson, step: usize) ->
         Unmet::Hold => reason,
         _ => context.locale.with("goal-not-yet", &[("reason", reason.into())]),
     })
+}
+
+/// How the goal of a step was lost, in Markdown; empty if it was not.
+pub(crate) fn loss(context: &ScreenContext<'_>, lesson: &Lesson, step: usize) -> String {
+    let GoalState::Missed { at, why } = &lesson.steps()[step].goal else { return String::new() };
+    let at = minutes_and_seconds(at.since(lesson.arrived_at()));
+    let scenario = lesson.scenario();
+
+    match why {
+        Miss::Broken(error) => error.clone(),
+        Miss::Interrupted => match scenario.broken_text(step) {
+            Some(text) => {
+                let reason = text.get(context.language()).trim();
+                context.sentence("goal-broken", &[("at", &at), ("reason", reason)])
+            }
+            None => context.sentence("lesson-interrupted", &[("at", &at)]),
+        },
+        Miss::TooLate => {
+            let within = scenario.spec().steps[step].goal.as_ref().and_then(|goal| goal.within);
+            let limit = minutes_and_seconds(within.unwrap_or_default().0);
+            let late = context.sentence("lesson-too-late", &[("limit", &limit), ("at", &at)]);
+            match sentence(context, lesson, step) {
+                Some(reason) => {
+                    format!("{late} {}", context.sentence("goal-then", &[("reason", &reason)]))
+                }
+                None => late,
+            }
+        }
+    }
 }

@@ -22,6 +22,13 @@ pub fn lease(
     context: &ScreenContext<'_>,
     states: &[ComponentState],
 ) -> Option<(ComponentName, u64)> {
+    // Without an API that can write, nobody gets the lease, however long they wait.
+    let has_server =
+        states.iter().any(|state| state.component == ComponentName::KubeApiserver && state.is_up);
+    if !has_server || !context.cluster()?.etcd_summary().has_quorum() {
+        return None;
+    }
+
     [ComponentName::KubeControllerManager, ComponentName::KubeScheduler]
         .into_iter()
         .find_map(|component| Some((component, seconds_to_takeover(context, states, component)?)))

@@ -8,6 +8,7 @@ use unicode_width::UnicodeWidthChar;
 
 use crate::guidance::{node_shell, story_commands};
 use crate::typeset::chinese_emphasis::{with_separators, without_separators};
+use crate::typeset::shell_wrap::here_document_end;
 
 /// A piece of output. Its texts come from scenarios and containers and are never markup.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -119,10 +120,21 @@ pub(super) fn from_markdown(markdown: &str) -> Vec<Block> {
 fn from_code(code: &str) -> Vec<Block> {
     let mut blocks = Vec::new();
     let mut is_on_node = false;
+    let mut document_end: Option<String> = None;
     for line in code.lines() {
+        // A here-document belongs to its command.
+        if document_end.is_some()
+            && let Some(Block::Choice { line: command, .. }) = blocks.last_mut()
+        {
+            *command += &format!("\n{line}");
+            document_end.take_if(|end| end == line);
+            continue;
+        }
+
         let is_command = story_commands::is_command(line) || is_on_node && !line.is_empty();
         is_on_node = node_shell::login_host(line).is_some()
             || is_on_node && is_command && line != node_shell::EXIT;
+        document_end = here_document_end(line).filter(|_| is_command);
 
         match blocks.last_mut() {
             _ if is_command => blocks.push(Block::command(line)),

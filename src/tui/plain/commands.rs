@@ -17,7 +17,7 @@ use crate::capture::screenshot::{Keys, run_keys};
 use crate::class::{ClassCommand, ClassLink};
 use crate::screen::ui_command::{TimeCommand, UiCommand};
 use crate::screen::why::WhyScreen;
-use crate::screen::{ScreenName, fault};
+use crate::screen::{ScreenName, fault, fault_options};
 use crate::widget::shared_screen;
 
 /// The longest `wait`. No input is read meanwhile.
@@ -109,7 +109,10 @@ impl PlainMode {
             _ if Word::from_name(word).is_some_and(|word| is_forbidden(app, word)) => {
                 blocks.push(Block::Text(app.ui.locale.text("exam-not-now")))
             }
-            ("story", "") => self.printed_parts.clear(),
+            ("story", "") => {
+                self.printed_parts.clear();
+                self.printed_unmet.clear();
+            }
             ("keys", keys) => blocks.push(press_keys(app, keys)),
             ("why", object) => blocks = why(app, object).unwrap_or_else(|offers| offers),
             ("fault", words) if let Some(answer) = inject_fault(app, words) => blocks = answer,
@@ -207,9 +210,12 @@ fn clock(app: &App) -> String {
 fn press_keys(app: &mut App, keys: &str) -> Block {
     match Keys::parse(keys) {
         Ok(keys) => {
+            app.ui.is_plain = true;
+            let screen = run_keys(app, keys, SCREEN_SIZE);
+            app.ui.is_plain = false;
+
             // A screen reader would name every piece of a frame.
-            let text = picture::text(&run_keys(app, keys, SCREEN_SIZE))
-                .replace(|sign| ('─'..='╿').contains(&sign), " ");
+            let text = picture::text(&screen).replace(|sign| ('─'..='╿').contains(&sign), " ");
             let lines: Vec<&str> =
                 text.lines().map(str::trim_end).filter(|line| !line.is_empty()).collect();
             Block::Code(lines.join("\n"))
@@ -244,7 +250,7 @@ pub(super) fn why(app: &App, object: &str) -> Result<Vec<Block>, Vec<Block>> {
 fn inject_fault(app: &mut App, words: &str) -> Option<Vec<Block>> {
     let context = app.ui.context(ScreenName::Lesson);
     let mut names = Vec::new();
-    for option in fault::FaultPalette::filtered(words).options(&context) {
+    for option in fault_options::matching(&context, words, None) {
         let caption = context.text(fault::caption(&option.fault));
         let name = format!("{caption} {}", option.target).trim().to_owned();
         if name.eq_ignore_ascii_case(words) {

@@ -141,7 +141,10 @@ pub(super) fn blocks(part: Part, lesson: &Lesson, context: &ScreenContext<'_>) -
         Part::Reached(step) => about_goal(context, lesson, "said-goal", step),
         Part::Missed(step) => match &lesson.steps()[step].goal {
             GoalState::Missed { why: Miss::Broken(error), .. } => vec![Block::Text(error.clone())],
-            _ => about_goal(context, lesson, "plain-missed", step),
+            _ => {
+                let loss = from_markdown(&unmet::loss(context, lesson, step));
+                [loss, about_goal(context, lesson, "plain-missed", step)].concat()
+            }
         },
         Part::Mistake(index) => {
             section(context.text("lesson-mistake"), spec.wrong[index].because.get(language))

@@ -137,3 +137,9 @@ fn commands_for_a_node_are_indented_like_the_others() {
     let printed: String = block::from_markdown(story).iter().map(Block::to_string).collect();
     assert_eq!(printed, "  ssh node-1\n  crictl ps\n  exit\n  A=b kubectl edit pod c\nd: e\n");
 }
+
+#[test]
+fn a_here_document_is_one_command() {
+    let blocks = block::from_markdown("```sh\ncat > a <<EOF\nkubectl: b\nEOF\ncat a\n```");
+    assert_eq!(blocks, ["cat > a <<EOF\nkubectl: b\nEOF", "cat a"].map(Block::command));
+}

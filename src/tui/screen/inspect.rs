@@ -124,6 +124,10 @@ fn mebibytes(bytes: u64) -> String {
     }
 }
 
+/// Without a limit, a full bar is at least one CPU or 256Mi, so that an idle container looks idle.
+const CPU_SCALE_MIN: u64 = 1_000;
+const MEMORY_SCALE_MIN: u64 = 256 << 20;
+
 /// A gauge of a value and its limit, with a sparkline of the last minutes.
 fn gauge_line(
     context: &ScreenContext<'_>,
@@ -131,6 +135,7 @@ fn gauge_line(
     (used, limit): (u64, Option<u64>),
     text: &str,
     values: &[u64],
+    scale_min: u64,
     width: usize,
 ) -> Line<'static> {
     let meaning = limit.map_or(Meaning::Text, |limit| gauge::meaning(used, limit));
@@ -138,7 +143,7 @@ fn gauge_line(
         limit.map_or_else(|| " ".repeat(10), |limit| gauge::bar(context.theme, used, limit, 10));
     let available = width.saturating_sub(LABEL + 10 + 20 + 3);
     // The sparkline is scaled to the limit, so that it shows how close the container came.
-    let most = limit.unwrap_or(0).max(values.iter().copied().max().unwrap_or(0));
+    let most = limit.unwrap_or(scale_min).max(values.iter().copied().max().unwrap_or(0));
     let line =
         sparkline::bars(context.theme, &values[values.len().saturating_sub(available)..], most)
             .concat();
@@ -175,14 +180,23 @@ fn resource_usage(
     let memory_text = usage_text(container.memory, mebibytes);
 
     let lines = vec![
-        gauge_line(context, "inside-cpu", container.cpu, &cpu_text, &cpu, width),
-        gauge_line(context, "inside-memory", container.memory, &memory_text, &memory, width),
+        gauge_line(context, "inside-cpu", container.cpu, &cpu_text, &cpu, CPU_SCALE_MIN, width),
+        gauge_line(
+            context,
+            "inside-memory",
+            container.memory,
+            &memory_text,
+            &memory,
+            MEMORY_SCALE_MIN,
+            width,
+        ),
         gauge_line(
             context,
             "inside-disk",
             (container.disk, None),
             &mebibytes(container.disk),
             &[],
+            0,
             width,
         ),
     ];

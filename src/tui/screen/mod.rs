@@ -18,6 +18,7 @@ pub mod editor;
 pub mod etcd;
 pub mod events;
 pub mod fault;
+pub(crate) mod fault_options;
 pub mod filter;
 pub mod flows;
 pub mod hall;

@@ -7,8 +7,9 @@ use ratatui::text::{Line, Span};
 use podlab_classroom::handout::is_withheld;
 use podlab_engine::SimDuration;
 use podlab_scenario::spec::{Predict, Step};
-use podlab_scenario::{Answer, GoalState, Lesson, Miss, StepProgress};
+use podlab_scenario::{Answer, GoalState, Lesson, Miss, StepProgress, Unmet};
 
+use crate::guidance::unmet;
 use crate::screen_context::{ScreenContext, minutes_and_seconds};
 use crate::theme::Meaning;
 use crate::typeset::markdown;
@@ -80,7 +81,12 @@ impl Story<'_> {
                 let lines = self.section(&heading, Meaning::Key, hint.get(self.context.language()));
                 story.remark = Some(story.add_paragraph(lines));
             }
-            self.add_missed_goal(state, &mut story);
+            self.add_missed_goal(index, &mut story);
+        }
+
+        // A goal with `always` can be lost before its step is shown.
+        for index in lesson.shown() + 1..lesson.steps().len() {
+            self.add_missed_goal(index, &mut story);
         }
 
         if lesson.is_finished() {
@@ -121,19 +127,46 @@ impl Story<'_> {
                 .with("plain-goal", &[("title", goal.title.get(context.language()).into())]);
             lines.push(Line::default());
             lines.extend(self.item(&format!("{symbol} "), &title, meaning));
+            lines.extend(self.unmet(index));
         }
         lines
     }
 
-    fn add_missed_goal(&self, state: &StepProgress, story: &mut RenderedStory) {
+    /// Why the goal of a step is not reached. These are the last lines of its task.
+    pub(super) fn unmet(&self, step: usize) -> Vec<Line<'static>> {
+        let Some(told) = unmet::told(self.context, self.lesson, step) else { return Vec::new() };
+        let is_holding = self.lesson.unmet(step) == Some(Unmet::Hold);
+        self.tinted("  ", &told, if is_holding { Meaning::Busy } else { Meaning::Warning })
+    }
+
+    /// Markdown whose ordinary text has the colour of `meaning`.
+    fn tinted(&self, indent: &'static str, text: &str, meaning: Meaning) -> Vec<Line<'static>> {
         let context = self.context;
-        let GoalState::Missed { why, .. } = &state.goal else { return };
-        let text = match why {
-            Miss::TooLate => context.text("lesson-too-late"),
-            Miss::Interrupted => context.text("lesson-interrupted"),
-            Miss::Broken(why) => why.clone(),
+        let columns = self.columns.saturating_sub(indent.len());
+
+        let mut lines = markdown::lines(text, columns, context.theme);
+        for line in &mut lines {
+            for span in line.iter_mut().filter(|span| span.style == context.style(Meaning::Text)) {
+                span.style = context.style(meaning);
+            }
+            line.spans.insert(0, Span::raw(indent));
+        }
+        lines
+    }
+
+    fn add_missed_goal(&self, step: usize, story: &mut RenderedStory) {
+        let context = self.context;
+        let GoalState::Missed { why, .. } = &self.lesson.steps()[step].goal else { return };
+
+        let lines = match why {
+            Miss::Broken(why) => self.item("", why, Meaning::Bad),
+            Miss::TooLate | Miss::Interrupted => {
+                let loss = unmet::loss(context, self.lesson, step);
+                let way_back = self.item("", &context.text("lesson-way-back"), Meaning::Text);
+                [self.tinted("", &loss, Meaning::Bad), way_back].concat()
+            }
         };
-        story.remark = Some(story.add_paragraph(self.item("", &text, Meaning::Bad)));
+        story.remark = Some(story.add_paragraph(lines));
     }
 
     /// Adds the wrong answers that are recognised now.

@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
+use ratatui::text::Line;
 
 use podlab_scenario::Lesson;
 
@@ -15,6 +16,9 @@ use crate::guidance::story_commands;
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
 use crate::widget::{pane, scroll, text};
+
+/// Nothing is pinned if that leaves fewer rows for the text.
+const TEXT_ROWS_MIN: usize = 3;
 
 #[derive(Clone, Copy, Default)]
 pub struct StoryPane {
@@ -50,6 +54,9 @@ struct Page {
     story: RenderedStory,
     top: usize,
     height: usize,
+    /// Why the goal is not reached, in rows of its own below the text, while the goal is out of
+    /// sight.
+    pinned: Vec<Line<'static>>,
 }
 
 impl Page {
@@ -102,6 +109,7 @@ fn command_count(context: &ScreenContext<'_>) -> usize {
 /// Whether a rendered line is the first of this command's block of code.
 fn begins_command(context: &ScreenContext<'_>, line: &str, command: &str) -> bool {
     let Some(code) = line.strip_prefix(context.theme.pick("▏ ", "| ")) else { return false };
+    let code = code.strip_suffix(" \\").unwrap_or(code);
     command.starts_with(code.split_once('…').map_or(code, |(start, _)| start))
 }
 
@@ -128,10 +136,26 @@ impl StoryPane {
 
     fn page(&self, context: &ScreenContext<'_>, lesson: &Lesson, area: Rect) -> Page {
         let area = text_area(area);
-        let story =
-            Story { context, lesson, option: self.option, columns: area.width.into() }.render();
-        let mut page = Page { top: story.task.start, story, height: area.height.into() };
+        let story = Story { context, lesson, option: self.option, columns: area.width.into() };
+        let unmet = story.unmet(lesson.shown());
 
+        let height = area.height.into();
+        let mut page = Page { top: 0, story: story.render(), height, pinned: Vec::new() };
+        self.scroll(&mut page, context, lesson);
+
+        let end = page.story.task.end;
+        let is_in_sight = page.top + unmet.len() <= end && end <= page.top + height;
+        if !is_in_sight && !unmet.is_empty() && height >= unmet.len() + TEXT_ROWS_MIN {
+            page.height -= unmet.len();
+            page.pinned = unmet;
+            self.scroll(&mut page, context, lesson);
+        }
+        page
+    }
+
+    /// Finds the first visible line.
+    fn scroll(&self, page: &mut Page, context: &ScreenContext<'_>, lesson: &Lesson) {
+        page.top = page.story.task.start;
         let RenderedStory { remark, explanation, question, .. } = &page.story;
         let part = match self.position {
             Position::FromShell { top, commands } if commands == command_count(context) => {
@@ -154,7 +178,6 @@ impl StoryPane {
         page.top = part
             .map_or(page.top, |part| page.top_for(&part))
             .min(page.count().saturating_sub(page.height));
-        page
     }
 
     /// Returns `None` for actions that do not concern the story.
@@ -242,7 +265,10 @@ impl StoryPane {
             &story::caption(context, lesson, rows.width.into()),
             focus,
         );
-        text::put_lines(buffer, rows, &page.story.lines[page.top..]);
+        let height = page.height as u16;
+        text::put_lines(buffer, Rect { height, ..rows }, &page.story.lines[page.top..]);
+        let below = Rect { y: rows.y + height, height: rows.height - height, ..rows };
+        text::put_lines(buffer, below, &page.pinned);
         scroll::bar(buffer, inside, context.theme, page.top, page.count());
 
         let has_more = if context.is_front {

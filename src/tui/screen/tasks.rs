@@ -12,7 +12,7 @@ use super::confirm::Confirm;
 use super::ui_command::UiCommand;
 use super::{Screen, ScreenName};
 use crate::action::Action;
-use crate::guidance::assessment;
+use crate::guidance::{assessment, unmet};
 use crate::screen_context::ScreenContext;
 use crate::state::active_session::ActiveSession;
 use crate::theme::Meaning;
@@ -109,6 +109,9 @@ fn pager_lines(
                 columns,
                 context.theme,
             ));
+        }
+        if let Some(told) = unmet::told(context, session.lesson(), *index) {
+            lines.extend(markdown::lines(&told, columns, context.theme));
         }
         lines.push(Line::default());
     }

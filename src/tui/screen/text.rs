@@ -18,8 +18,11 @@ use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
 use crate::typeset::line_wrap::{Piece, wrap};
 use crate::typeset::markdown::paint_yaml;
-use crate::widget::{pane, scroll, text};
+use crate::widget::{output, pane, scroll, text};
 use crate::wording::status;
+
+/// As in `Container Runtime Version`.
+const NAME_WORDS_MAX: usize = 4;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Source {
@@ -48,7 +51,8 @@ impl TextScreen {
     #[must_use]
     pub fn new(source: Source) -> Self {
         let follows = matches!(source, Source::Logs { .. });
-        Self { source, top: 0, shift: 0, follows, wraps: follows, search: String::new() }
+        let wraps = !matches!(source, Source::Yaml(_));
+        Self { source, top: 0, shift: 0, follows, wraps, search: String::new() }
     }
 
     fn key(&self) -> &ObjectKey {
@@ -58,16 +62,20 @@ impl TextScreen {
     }
 
     fn rows(&self, context: &ScreenContext<'_>, columns: usize) -> Vec<Vec<Piece>> {
-        let rows = self.painted(context);
+        let rows = self.painted(context, columns);
         if self.wraps { rows.iter().flat_map(|row| wrap(row, columns)).collect() } else { rows }
     }
 
-    fn painted(&self, context: &ScreenContext<'_>) -> Vec<Vec<Piece>> {
+    fn painted(&self, context: &ScreenContext<'_>, columns: usize) -> Vec<Vec<Piece>> {
         let Some(cluster) = context.cluster() else { return Vec::new() };
         let painted = match &self.source {
-            Source::Describe(key) => cluster
-                .object(key)
-                .map(|object| paint_describe(&described(context, &object), context)),
+            Source::Describe(key) => cluster.object(key).map(|object| {
+                let mut text = described(context, &object);
+                if self.wraps {
+                    text = output::fitted(&text, columns, context.locale).join("\n");
+                }
+                paint_describe(&text, context)
+            }),
             Source::Yaml(key) => cluster
                 .object(key)
                 .map(|object| paint_yaml(&yaml::write(&manifest::value(&object)), context.theme)),
@@ -119,6 +127,8 @@ fn paint_describe(text: &str, context: &ScreenContext<'_>) -> Vec<Vec<Piece>> {
 fn paint_describe_line(line: &str, context: &ScreenContext<'_>) -> Vec<Piece> {
     // A colon within a value, as in an image or a URL, is not followed by a space.
     let field = line.split_once(':').filter(|(_, rest)| rest.is_empty() || rest.starts_with(' '));
+    // Nor is the beginning of an event a name, up to a colon in its message.
+    let field = field.filter(|(name, _)| name.split_whitespace().count() <= NAME_WORDS_MAX);
     let value = field.map_or(line, |(_, value)| value);
 
     // A line that is no field is coloured only if its first word is alarming.
@@ -169,7 +179,7 @@ impl Screen for TextScreen {
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let inside = pane::inside(context.body);
-        let rows = self.rows(context, usize::from(inside.width));
+        let rows = self.rows(context, usize::from(inside.width).saturating_sub(1));
         let height = usize::from(inside.height);
         let here = if self.follows { rows.len().saturating_sub(height) } else { self.top };
         if let Some(top) = scroll::scrolled(here, action, rows.len(), height) {

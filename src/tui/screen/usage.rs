@@ -4,8 +4,9 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
-use podlab_engine::Sort;
+use podlab_engine::{Sort, SortedMap};
 use podlab_model::core::Node;
+use podlab_model::resources::pod_limits;
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Resource};
 use podlab_session::{Sample, Session};
 
@@ -35,9 +36,9 @@ pub struct UsageScreen {
 struct Row {
     key: ObjectKey,
     samples: Vec<Sample>,
-    /// In thousandths of a CPU; 0 for a Pod.
+    /// The most that it can use, in thousandths of a CPU.
     cpu_capacity: u64,
-    /// In bytes; 0 for a Pod.
+    /// Likewise, in bytes.
     memory_capacity: u64,
 }
 
@@ -81,17 +82,34 @@ fn pod_samples(pod: &Pod, session: &Session) -> Vec<Sample> {
     sums
 }
 
+/// The most that a Pod can use of a resource: its limit, or all that its node has.
+fn pod_capacity(pod: &Pod, resource: &str, of_node: u64) -> u64 {
+    let is_limited = pod.spec.containers.iter().all(|container| {
+        let limits = container.resources.as_ref().and_then(|all| all.limits.as_ref());
+        limits.is_some_and(|limits| limits.contains_key(resource))
+    });
+    let limit = u64::try_from(pod_limits(&pod.spec).amount(resource)).unwrap_or(0);
+    if is_limited && limit > 0 { limit } else { of_node }
+}
+
 /// Pods, sorted by memory usage.
-fn pod_rows(context: &ScreenContext<'_>, session: &Session) -> Vec<Row> {
+fn pod_rows(context: &ScreenContext<'_>, session: &Session, nodes: &[Row]) -> Vec<Row> {
+    let nodes: SortedMap<&str, &Row> = nodes.iter().map(|row| (&*row.key.name, row)).collect();
+
     let mut rows: Vec<Row> = Vec::new();
     for pod in context.objects(Kind::Pod).iter().filter_map(Pod::of) {
         let samples = pod_samples(pod, session);
         if !samples.is_empty() {
+            let node = nodes.get(pod.node_name());
             rows.push(Row {
                 key: ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name()),
                 samples,
-                cpu_capacity: 0,
-                memory_capacity: 0,
+                cpu_capacity: pod_capacity(pod, "cpu", node.map_or(0, |it| it.cpu_capacity)),
+                memory_capacity: pod_capacity(
+                    pod,
+                    "memory",
+                    node.map_or(0, |it| it.memory_capacity),
+                ),
             });
         }
     }
@@ -106,7 +124,7 @@ fn rows(context: &ScreenContext<'_>) -> Vec<Row> {
     let Some(session) = context.session() else { return Vec::new() };
     let nodes = context.objects(Kind::Node).iter().filter_map(Node::of);
     let mut rows: Vec<Row> = nodes.map(|node| node_row(node, session)).collect();
-    rows.extend(pod_rows(context, session));
+    rows.extend(pod_rows(context, session, &rows));
     rows
 }
 

@@ -72,9 +72,13 @@ fn damage(source: &str, columns: usize) -> Vec<String> {
 fn every_text_of_every_lesson_fits() {
     let mut found = Vec::new();
     for scenario in catalog::all().unwrap().into_iter().chain([catalog::sandbox().unwrap()]) {
-        for source in texts(scenario.spec())
-            .iter()
-            .flat_map(|text| Language::ALL.map(|language| text.get(language)))
+        let mut texts = texts(scenario.spec());
+        for step in 0..scenario.spec().steps.len() {
+            texts.extend(scenario.goal_parts(step).iter().map(|part| &part.unmet));
+            texts.extend(scenario.broken_text(step));
+        }
+
+        for source in texts.iter().flat_map(|text| Language::ALL.map(|language| text.get(language)))
         {
             for columns in widths() {
                 found.extend(

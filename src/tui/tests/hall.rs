@@ -15,6 +15,7 @@ fn the_hall_zooms_to_a_rack_a_server_and_its_pods() {
         ("wait:6s", "8 running  4 no power  Nodes:  12 Ready"),
         (";", "$ dcim status"),
         ("esc 2", "Failed: pdu-2"),
+        ("", "rack-1        rack-2"),
         ("tab", "▶75"),
         ("tab tab", "A 6.8.0-45-generic (12)"),
         ("right enter", "r2-2"),

@@ -19,7 +19,9 @@ use crate::theme::{Colours, Glyphs, Theme};
 
 mod first_hour;
 mod fit;
+mod goals;
 mod hall;
+mod markdown;
 mod message;
 mod newcomer;
 mod node_shell;

@@ -126,7 +126,7 @@ fn the_prompt_offers_the_next_command_of_the_story() {
 
 #[test]
 fn what_the_story_wanted_to_be_looked_at_is_offered_although_the_goal_was_quicker() {
-    let shown = first_lesson("down enter ; right enter esc > > > > > > > > ;", SMALL);
+    let shown = first_lesson("down enter ; right enter esc > > > > > > > > ; enter ;", SMALL);
     assert!(
         shown.contains("Step 4/5") && shown.contains(" kubectl get pods -o wide  ("),
         "{shown}"

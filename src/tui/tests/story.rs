@@ -131,7 +131,7 @@ fn the_story_says_what_the_keys_do_that_are_pressed_now() {
     says("", "▶ Type a command, or press h for a hint");
     says(";", "▶ Need a hint? Press esc, then h");
     says("; 'vi tea.yaml' enter", "▶ shift-up and shift-down scroll this");
-    let holds = "; 'create namespace tea' enter 'create namespace cake' enter esc > > >";
+    let holds = "; 'create namespace tea' enter enter ; 'create namespace cake' enter esc > > >";
     says(holds, "(+ speeds up)");
 }
 
@@ -189,7 +189,7 @@ fn whoever_ran_time_to_wait_reads_on_at_the_usual_pace() {
 
 #[test]
 fn nobody_goes_home_before_the_debrief_was_read() {
-    let solves = "; 'create namespace tea' enter 'create namespace cake' enter esc + + + + + + space wait:1s";
+    let solves = "; 'create namespace tea' enter enter ; 'create namespace cake' enter esc + + + + + + space wait:1s";
     let mut app = tea();
     let shown = picture::text(&frame(&mut app, solves, SMALL));
     assert!(shown.contains("More below: press enter") && !shown.contains("last"), "{shown}");

@@ -10,6 +10,8 @@ pub type Piece = (String, Style);
 const CLOSING: &str = "，。、；：？！」』）》】〉”’…,.!?;:)]}%";
 /// Characters that must not end a line.
 const OPENING: &str = "「『（《【〈“‘([{";
+/// A word that is wider than the line is broken after one of these, if it can be.
+pub(super) const WORD_JOINTS: [char; 6] = ['/', ',', '=', ':', '{', '@'];
 
 /// Breaks styled text into lines of at most `columns`: between words and between Chinese
 /// characters, but never before closing or after opening punctuation.
@@ -39,15 +41,18 @@ pub fn wrap(pieces: &[Piece], columns: usize) -> Vec<Vec<Piece>> {
             continue;
         }
 
-        for (text, style) in atom {
-            // A word that is wider than the line is broken anywhere.
-            for grapheme in text.graphemes(true) {
-                if used + grapheme.width() > columns {
-                    lines.push(Vec::new());
-                    used = 0;
+        for (text, style) in &atom {
+            for part in text.split_inclusive(WORD_JOINTS) {
+                // A part that is wider than the line itself is broken anywhere.
+                let mut needed = Some(part.width()).filter(|width| *width <= columns);
+                for grapheme in part.graphemes(true) {
+                    if used + needed.take().unwrap_or(0).max(grapheme.width()) > columns {
+                        lines.push(Vec::new());
+                        used = 0;
+                    }
+                    used += grapheme.width();
+                    add(lines.last_mut(), grapheme, *style);
                 }
-                used += grapheme.width();
-                add(lines.last_mut(), grapheme, style);
             }
         }
     }

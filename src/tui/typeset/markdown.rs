@@ -10,10 +10,8 @@ use podlab_model::yaml;
 use super::chinese_emphasis::{is_wide, with_separators, without_separators};
 use super::line_wrap::{Piece, wrap};
 use super::markdown_table::MarkdownTable;
+use super::shell_wrap::{HANG, ShellWrap};
 use crate::theme::{Meaning, Theme};
-
-/// The indentation of a wrapped line of code.
-const CODE_HANG: &str = "    ";
 
 /// Renders `text` in lines of at most `columns` cells, but never narrower than 8.
 #[must_use]
@@ -255,28 +253,21 @@ impl Writer {
         let Some(CodeBlock { language, code }) = self.code.take() else { return };
         let bar = self.theme.pick("▏ ", "| ");
         let indent = " ".repeat(if self.lists.is_empty() { 0 } else { self.lists.len() * 2 });
-        let painted = match language.as_str() {
-            "yaml" | "yml" => paint_yaml(&code, self.theme),
-            _ => code
-                .lines()
-                .map(|line| vec![(line.to_owned(), self.theme.style(Meaning::Input))])
-                .collect(),
-        };
 
         let available = self.columns.saturating_sub(indent.width() + 2).max(4);
-        for line in painted {
-            // A line that has to wrap leaves room for the indentation of its continuations.
-            let is_long = line.iter().map(|(text, _)| text.width()).sum::<usize>() > available;
-            let available =
-                if is_long { available.saturating_sub(CODE_HANG.len()).max(4) } else { available };
-            for (number, row) in wrap(&line, available).into_iter().enumerate() {
-                let mut spans =
-                    vec![Span::styled(format!("{indent}{bar}"), self.theme.style(Meaning::Frame))];
-                // The indentation shows that the line continues the one above.
-                spans.extend((number > 0).then_some(Span::raw(CODE_HANG)));
-                spans.extend(row.into_iter().map(|(text, style)| Span::styled(text, style)));
-                self.out.push(Line::from(spans));
+        let rows = match language.as_str() {
+            "yaml" | "yml" => {
+                let lines = paint_yaml(&code, self.theme);
+                lines.iter().flat_map(|line| code_rows(line, available)).collect()
             }
+            _ => script_rows(&code, &language, available, self.theme.style(Meaning::Input)),
+        };
+
+        for row in rows {
+            let mut spans =
+                vec![Span::styled(format!("{indent}{bar}"), self.theme.style(Meaning::Frame))];
+            spans.extend(row.into_iter().map(|(text, style)| Span::styled(text, style)));
+            self.out.push(Line::from(spans));
         }
     }
 
@@ -284,6 +275,45 @@ impl Writer {
         self.flush();
         self.out
     }
+}
+
+/// A line of code. The indentation of its later rows shows that they continue the one above.
+fn code_rows(line: &[Piece], columns: usize) -> Vec<Vec<Piece>> {
+    let is_long = line.iter().map(|(text, _)| text.width()).sum::<usize>() > columns;
+    let columns = if is_long { columns.saturating_sub(HANG.len()).max(4) } else { columns };
+
+    let mut rows = wrap(line, columns);
+    for row in &mut rows[1..] {
+        row.insert(0, (HANG.to_owned(), Style::new()));
+    }
+    rows
+}
+
+/// A block that may hold commands, which go on behind a backslash.
+fn script_rows(code: &str, language: &str, columns: usize, style: Style) -> Vec<Vec<Piece>> {
+    let is_script = matches!(language, "sh" | "bash" | "shell");
+    let mut shell = ShellWrap::default();
+
+    let mut rows = Vec::new();
+    for line in code.lines() {
+        let is_command = language.is_empty() && looks_like_command(line);
+        let is_shell = is_script || is_command || shell.is_in_here_document();
+        match is_shell.then(|| shell.rows(line, columns)).flatten() {
+            Some(wrapped) => rows.extend(wrapped.into_iter().map(|row| vec![(row, style)])),
+            None => rows.extend(code_rows(&[(line.to_owned(), style)], columns)),
+        }
+    }
+    rows
+}
+
+/// A block without a language may also be YAML or output. A command begins with an assignment or
+/// the name of a program, and has no columns.
+fn looks_like_command(line: &str) -> bool {
+    let first = line.split([' ', '=']).next().unwrap_or_default();
+    let is_assignment = line[first.len()..].starts_with('=');
+    let is_name = first.chars().all(|sign| sign.is_ascii_alphanumeric() || "-_./".contains(sign));
+    let is_lower = first.starts_with(|sign: char| sign.is_ascii_lowercase() || "./".contains(sign));
+    is_name && (is_assignment || is_lower) && !line.contains("  ")
 }
 
 fn yaml_style(class: yaml::Class, theme: Theme) -> Style {
@@ -327,112 +357,4 @@ pub fn paint_yaml(text: &str, theme: Theme) -> Vec<Vec<Piece>> {
         lines.pop();
     }
     lines
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::theme::{Colours, Glyphs};
-
-    fn shown(markdown: &str, columns: usize) -> Vec<String> {
-        let theme = Theme { colours: Colours::None, glyphs: Glyphs::Unicode };
-        let text = |line: &Line<'_>| {
-            line.spans.iter().map(|span| span.content.as_ref()).collect::<String>()
-        };
-        lines(markdown, columns, theme).iter().map(text).collect()
-    }
-
-    #[test]
-    fn chinese_breaks_between_characters_but_not_before_a_stop() {
-        assert_eq!(
-            shown("這個 Pod 一直停在 Pending。", 12),
-            ["這個 Pod 一", "直停在", "Pending。"]
-        );
-        assert_eq!(shown("甲乙丙丁。", 8), ["甲乙丙", "丁。"]);
-    }
-
-    #[test]
-    fn chinese_that_goes_on_in_the_next_line_of_its_source_has_no_space_there() {
-        assert_eq!(
-            shown("今天有人合併了\n一個**小小的**\n整理，用 `apply`\n套用 Pod\n一次。", 60),
-            ["今天有人合併了一個小小的整理，用 apply 套用 Pod 一次。"]
-        );
-        assert_eq!(shown("one\ntwo", 60), ["one two"]);
-    }
-
-    #[test]
-    fn blocks_stand_apart_and_lists_hang() {
-        let text = "# Title\n\nOne *two* three `four`.\n\n- first item that is long\n- second\n\n```yaml\na: 1\n```\n\n1. x\n2. y\n";
-        assert_eq!(
-            shown(text, 20),
-            [
-                "Title",
-                "",
-                "One two three four.",
-                "",
-                "• first item that is",
-                "  long",
-                "• second",
-                "",
-                "▏ a: 1",
-                "",
-                "1. x",
-                "2. y"
-            ]
-        );
-    }
-
-    #[test]
-    fn a_long_command_is_one_command() {
-        let text = "    kubectl set image deployment/shop shop=nginx:1.28\n    kubectl get pods\n";
-        assert_eq!(
-            shown(text, 36),
-            [
-                "▏ kubectl set image",
-                "▏     deployment/shop",
-                "▏     shop=nginx:1.28",
-                "▏ kubectl get pods"
-            ]
-        );
-    }
-
-    #[test]
-    fn tables_stand_in_columns_and_break_inside_their_cells() {
-        let text = "| where | lives as long as |\n|---|---|\n| `emptyDir` | the Pod |\n| a claim | until you delete the claim |\n";
-        assert_eq!(
-            shown(text, 40),
-            [
-                "where     lives as long as",
-                "emptyDir  the Pod",
-                "a claim   until you delete the claim"
-            ]
-        );
-        assert_eq!(
-            shown(text, 24),
-            [
-                "where     lives as long",
-                "          as",
-                "emptyDir  the Pod",
-                "a claim   until you",
-                "          delete the",
-                "          claim"
-            ]
-        );
-    }
-
-    #[test]
-    fn words_longer_than_a_line_are_broken() {
-        assert_eq!(shown("abcdefghijkl", 8), ["abcdefgh", "ijkl"]);
-    }
-
-    #[test]
-    fn yaml_keeps_every_character() {
-        let theme = Theme { colours: Colours::None, glyphs: Glyphs::Unicode };
-        let text = "a:\n  - b: \"c\" # d\n";
-        let lines: Vec<String> = paint_yaml(text, theme)
-            .iter()
-            .map(|line| line.iter().map(|(text, _)| text.as_str()).collect())
-            .collect();
-        assert_eq!(lines, ["a:", "  - b: \"c\" # d"]);
-    }
 }

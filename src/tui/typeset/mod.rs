@@ -4,3 +4,4 @@ pub(crate) mod chinese_emphasis;
 pub mod line_wrap;
 pub mod markdown;
 pub mod markdown_table;
+pub(crate) mod shell_wrap;

@@ -5,8 +5,10 @@ use super::text;
 use crate::locale::Locale;
 
 const GAP: &str = "  ";
-/// A last column of sentences is wrapped in place if it gets this much room.
-const SENTENCE_MIN: usize = 24;
+/// A last column is wrapped in place if it gets this much room, and else stands below its row.
+const SENTENCE_MIN: usize = 60;
+/// The indentation of a cell below its row.
+const BELOW: &str = "    ";
 /// A longer line, which would fill a dozen screens, is shown without its middle: it is wrapped for
 /// every frame.
 const LINE_BYTES_MAX: usize = 32 * 1024;
@@ -106,9 +108,8 @@ impl<'t> Table<'t> {
         for column in shown {
             let is_message =
                 column + 1 == header.len() && header[column].eq_ignore_ascii_case("message");
-            let needed =
-                if is_message { self.width(column).min(SENTENCE_MIN) } else { self.width(column) };
-            if part.len() > 1 && self.offset(&part) + needed > columns {
+            // A message stays with its row, so that it can be read together with its reason.
+            if !is_message && part.len() > 1 && self.offset(&part) + self.width(column) > columns {
                 lines.extend(self.part_lines(&part, columns));
                 lines.push(String::new());
                 part = Vec::from_iter((name < column).then_some(name));
@@ -132,17 +133,22 @@ impl<'t> Table<'t> {
         let widths: Vec<usize> =
             others.iter().map(|column| self.width(*column) + GAP.len()).collect();
 
+        let room = columns.saturating_sub(widths.iter().sum());
+
         let mut lines = Vec::new();
         for row in &self.rows {
             let cells = others.iter().zip(&widths);
             let head: String =
                 cells.map(|(column, width)| text::fit(row[*column], *width, "")).collect();
-            let room = columns.saturating_sub(text::width(&head));
-            lines.extend(if text::width(row[*last]) > room && room >= SENTENCE_MIN {
-                text::hanging(&head, row[*last], columns)
+            let cell = text::abridged(row[*last], LINE_BYTES_MAX);
+            if text::width(&cell) <= room || others.is_empty() {
+                lines.extend(wrapped((head + &cell).trim_end(), columns));
+            } else if room >= SENTENCE_MIN {
+                lines.extend(text::hanging(&head, &cell, columns));
             } else {
-                wrapped(&(head + row[*last]), columns)
-            });
+                lines.extend(wrapped(head.trim_end(), columns));
+                lines.extend(text::hanging(BELOW, &cell, columns));
+            }
         }
         lines
     }
@@ -205,6 +211,24 @@ web    3 (6s ago)           10.244.1.2   <none>
             shown(PODS, 30)[..5],
             ["NAME  RESTARTS    CLASS", "web   3 (6s ago)", "", "NAME  IP", "web   10.244.1.2"]
         );
+    }
+
+    #[test]
+    fn a_long_message_gets_the_whole_width() {
+        let events = "\
+  Type     Reason       Age   From               Message
+  ----     ------       ----  ----               -------
+  Normal   Scheduled    9s    default-scheduler  Assigned to node-1
+  Warning  FailedMount  2s    kubelet            MountVolume.SetUp failed for volume \"data\" : hostPath type check failed: /var/lib/shop/uploads/thumbnails is not a directory
+";
+        insta::assert_snapshot!(shown(events, 78).join("\n"), @r#"
+        Type     Reason       Age   From               Message
+        ----     ------       ----  ----               -------
+        Normal   Scheduled    9s    default-scheduler  Assigned to node-1
+        Warning  FailedMount  2s    kubelet
+            MountVolume.SetUp failed for volume "data" : hostPath type check failed:
+            /var/lib/shop/uploads/thumbnails is not a directory
+        "#);
     }
 
     #[test]

@@ -61,15 +61,23 @@ pub fn caption(fault: &Fault) -> &'static str {
     }
 }
 
+/// What a fault does to any target, for those that have such a text.
+pub(crate) fn general_effect(context: &ScreenContext<'_>, fault: &Fault) -> Option<String> {
+    let id = caption(fault).replacen("fault", "effect", 1);
+    context.locale.has(&id).then(|| context.text(&id))
+}
+
 /// What will be lost, for the faults that have such a text.
 #[must_use]
 pub fn effect(context: &ScreenContext<'_>, fault: &Fault) -> Option<String> {
     let cluster = context.cluster()?;
-    let id = match fault {
-        Fault::StopComponent { component, .. } => format!("effect-stop-{}", component.as_str()),
-        _ => caption(fault).replacen("fault", "effect", 1),
+    let general = match fault {
+        Fault::StopComponent { component, .. } => {
+            let id = format!("effect-stop-{}", component.as_str());
+            context.locale.has(&id).then(|| context.text(&id))?
+        }
+        _ => general_effect(context, fault)?,
     };
-    let general = context.locale.has(&id).then(|| context.text(&id))?;
 
     let node = match fault {
         Fault::NodeDown { node } | Fault::NodeShutdown { node } => node,

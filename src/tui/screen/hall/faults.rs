@@ -3,7 +3,7 @@
 use podlab_session::Fault;
 use podlab_session::hall::{Hall, Part, ServerState, Unit};
 
-use crate::screen::fault::FaultOption;
+use crate::screen::fault_options::FaultOption;
 
 /// Source: Jeff Dean's figures for Google, where five racks a year lose half their packets.
 const LOSS_PERCENT: u32 = 50;

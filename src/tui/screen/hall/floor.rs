@@ -1,4 +1,4 @@
-//! The racks in their rows. With enough space a cell also shows the rack's number, and with more,
+//! The racks in their rows. With enough space a cell also shows the rack's name, and with more,
 //! each of its servers.
 
 use std::ops::Range;
@@ -6,18 +6,15 @@ use std::ops::Range;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
-use podlab_session::hall::{Hall, Rack};
+use podlab_session::hall::{Hall, Rack, Unit};
 
 use super::layer::{Layer, Readings};
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
 use crate::widget::{scroll, text};
 
-/// For the number of a row's first rack, where cells have no space for their own.
-const MARGIN: u16 = 5;
-/// The narrowest cells that hold a symbol and a rack's number.
+/// The narrowest cell that holds the pointer and a symbol.
 const SYMBOL_WIDTH: u16 = 2;
-const NUMBER_WIDTH: u16 = 5;
 const WIDTH_MAX: u16 = 14;
 const HEIGHT_MAX: u16 = 4;
 
@@ -25,12 +22,19 @@ pub(super) struct Floor<'h> {
     hall: &'h Hall,
     cursor: usize,
     area: Rect,
+    /// For the name of a row's first rack; 0 if each cell has space for its own.
+    margin: u16,
     /// The size of a cell.
     width: u16,
     height: u16,
     /// The visible part.
     rows: Range<usize>,
     columns: Range<usize>,
+}
+
+/// As `dcim` and the faults call it.
+fn name(rack: &Rack) -> String {
+    Unit::Rack(rack.number).to_string()
 }
 
 fn visible(cursor: usize, count: u16, fitting: u16) -> Range<usize> {
@@ -42,22 +46,26 @@ impl<'h> Floor<'h> {
     pub(super) fn new(hall: &'h Hall, cursor: usize, area: Rect) -> Self {
         let rows = hall.spec.rows as u16;
         let columns = hall.spec.racks_per_row as u16;
-        let available = area.width.saturating_sub(MARGIN);
-        let width = (available / columns).clamp(SYMBOL_WIDTH, WIDTH_MAX);
         let height = (area.height / rows).clamp(1, HEIGHT_MAX);
+
+        let name_width = hall.racks.last().map_or(0, |rack| name(rack).len() as u16 + 1);
+        let has_names = height > 1 && area.width / columns >= name_width;
+        let margin = if has_names { 0 } else { name_width };
+        let available = area.width.saturating_sub(margin);
+        let width = (available / columns).clamp(SYMBOL_WIDTH, WIDTH_MAX);
 
         let rows = visible(cursor / usize::from(columns), rows, area.height / height);
         let columns = visible(cursor % usize::from(columns), columns, available / width);
-        Self { hall, cursor, area, width, height, rows, columns }
+        Self { hall, cursor, area, margin, width, height, rows, columns }
     }
 
     /// The positions of the visible racks, with their areas.
     pub(super) fn cells(&self) -> impl Iterator<Item = (usize, Rect)> {
-        let Self { area, width, height, .. } = *self;
+        let Self { area, margin, width, height, .. } = *self;
         (0..).zip(self.rows.clone()).flat_map(move |(y, row)| {
             (0..).zip(self.columns.clone()).map(move |(x, column)| {
                 let cell =
-                    Rect { x: area.x + MARGIN + x * width, y: area.y + y * height, width, height };
+                    Rect { x: area.x + margin + x * width, y: area.y + y * height, width, height };
                 (row * self.hall.spec.racks_per_row as usize + column, cell)
             })
         })
@@ -70,20 +78,14 @@ impl<'h> Floor<'h> {
         layer: Layer,
         buffer: &mut Buffer,
     ) {
-        let has_numbers = self.height > 1 && self.width >= NUMBER_WIDTH;
+        let has_names = self.margin == 0;
         let muted = context.style(Meaning::Muted);
         for (position, cell) in self.cells() {
             let rack = &self.hall.racks[position];
-            if has_numbers {
-                text::put_at(buffer, cell, (1, 0), &format!("r{}", rack.number), muted);
-            } else if cell.x == self.area.x + MARGIN {
-                text::put_at(
-                    buffer,
-                    self.area,
-                    (0, cell.y - self.area.y),
-                    &format!("{:>4}", rack.number),
-                    muted,
-                );
+            if has_names {
+                text::put_at(buffer, cell, (1, 0), &name(rack), muted);
+            } else if cell.x == self.area.x + self.margin {
+                text::put_at(buffer, self.area, (1, cell.y - self.area.y), &name(rack), muted);
             }
 
             let is_selected = position == self.cursor;
@@ -95,7 +97,7 @@ impl<'h> Floor<'h> {
                     (piece, if is_selected { context.theme.on_selected(style) } else { style })
                 },
             );
-            text::put(buffer, cell, has_numbers.into(), &text::spans(pieces.collect()));
+            text::put(buffer, cell, has_names.into(), &text::spans(pieces.collect()));
         }
     }
 

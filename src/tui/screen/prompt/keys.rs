@@ -7,6 +7,9 @@ use podlab_terminal::Modes;
 use crate::action::Action;
 use crate::event::{KeyCode, KeyEvent, KeyModifiers};
 
+/// The edge of a pane, and its scroll bar.
+const FRAME: [char; 2] = ['│', '┃'];
+
 /// `None` for actions that are no key of a terminal.
 pub(super) fn bytes(action: &Action, modes: Modes) -> Option<Vec<u8>> {
     let plain = |code| KeyEvent::new(code, KeyModifiers::NONE);
@@ -29,9 +32,28 @@ pub(super) fn bytes(action: &Action, modes: Modes) -> Option<Vec<u8>> {
 
 /// Control characters are left out, so that a text can neither end its brackets nor press keys.
 fn pasted(text: &str, modes: Modes) -> String {
-    let mut text = text.replace("\r\n", "\r").replace('\n', "\r");
+    let mut text = without_frame(&text.replace("\r\n", "\r").replace('\n', "\r"));
     text.retain(|letter| !letter.is_control() || matches!(letter, '\r' | '\t'));
     if modes.brackets_pastes { format!("\x1b[200~{text}\x1b[201~") } else { text }
+}
+
+/// Whoever copies several rows of code from a story or a report gets the pane's frame with them.
+fn without_frame(text: &str) -> String {
+    if !text.split('\r').any(|row| behind_bar(row).is_some()) {
+        return text.to_owned();
+    }
+
+    let code = text.split('\r').map(|row| {
+        let row = behind_bar(row).unwrap_or(row);
+        row.split(FRAME).next().unwrap_or_default().trim_end()
+    });
+    code.collect::<Vec<_>>().join("\r")
+}
+
+/// What follows the bar of a block of code, if the row begins with one.
+fn behind_bar(row: &str) -> Option<&str> {
+    let rest = row.trim_start_matches(FRAME).trim_start().strip_prefix('▏')?;
+    Some(rest.strip_prefix(' ').unwrap_or(rest))
 }
 
 fn encoded(KeyEvent { code, modifiers }: KeyEvent, modes: Modes) -> Option<String> {
@@ -100,6 +122,14 @@ mod tests {
             let key = Action::Key(KeyEvent::new(code, modifiers));
             assert_eq!(sent(&key, Modes::default()), expected);
         }
+    }
+
+    #[test]
+    fn code_that_is_copied_from_a_pane_loses_its_frame() {
+        let rows = "cat > a <<EOF   │\n│ ▏ spec:        ┃│ node-1 │\n│ ▏   a: b       │\n│ ▏ EOF";
+        let paste = Action::Paste(rows.to_owned());
+        assert_eq!(sent(&paste, Modes::default()), "cat > a <<EOF\rspec:\r  a: b\rEOF");
+        assert_eq!(sent(&Action::Paste("echo │ ".to_owned()), Modes::default()), "echo │ ");
     }
 
     #[test]

@@ -11,6 +11,7 @@ mod suggestion;
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
+use podlab_scenario::LessonAction;
 use podlab_terminal::{ShellState, Terminal};
 
 use super::ui_command::{ShellCommand, TimeCommand, UiCommand};
@@ -211,6 +212,12 @@ impl Screen for Prompt {
         let Some(active) = context.active else { return vec![UiCommand::Close] };
         if let Some(command) = self.arrange(action, context, active) {
             return vec![command];
+        }
+        if *action == Action::Enter
+            && instruction::continues_from_shell(context)
+            && active.terminal().is_none_or(Terminal::is_free)
+        {
+            return vec![UiCommand::Lesson(LessonAction::Continue), UiCommand::Close];
         }
         if active.has_full_screen_program() {
             return vec![self.type_key(action, active)];
