@@ -287,3 +287,11 @@ fn an_idle_pod_has_no_full_bars() {
     let shown = picture::text(&frame(&mut tea(), "wait:15s : 'usage' enter", SMALL));
     assert!(shown.contains("etcd-master-1") && !shown.contains('█'), "{shown}");
 }
+
+#[test]
+fn chinese_behind_the_palette_does_not_cover_its_edge() {
+    let mut app = super::sandbox(plain(), Language::TraditionalChinese);
+    let shown = picture::text(&frame(&mut app, "x enter", SMALL));
+    let mut rows = shown.lines().skip(4).take(16);
+    assert!(rows.all(|row| row.matches(['│', '┃']).count() == 4), "{shown}");
+}

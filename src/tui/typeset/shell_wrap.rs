@@ -155,9 +155,12 @@ fn hang_for(rest: &[Letter], columns: usize) -> &'static str {
 
 /// After a space or a joint if there is one, and never between a backslash and what it escapes.
 fn cut_in_word(letters: &[Letter], most: usize) -> usize {
-    let mut cuts = (1..=most).rev().filter(|at| !letters[*at].is_escaped);
-    let after = |signs: &[char]| cuts.clone().find(|at| signs.contains(&letters[at - 1].letter));
-    after(&[' ']).or_else(|| after(&WORD_JOINTS)).or_else(|| cuts.next()).unwrap_or(most)
+    let cuts = (1..=most).filter(|at| !letters[*at].is_escaped);
+    let best = cuts.max_by_key(|at| {
+        let before = letters[at - 1].letter;
+        (before == ' ', WORD_JOINTS.contains(&before))
+    });
+    best.unwrap_or(most)
 }
 
 #[cfg(test)]

@@ -88,6 +88,14 @@ fn bordered(
 
 /// Clears an area and draws a frame; returns the area inside.
 pub fn popup(buffer: &mut Buffer, area: Rect, theme: Theme, caption: &str) -> Rect {
+    // A wide character just left of the box would cover its edge.
+    for row in area.top()..area.bottom() {
+        let left = area.x.checked_sub(1).and_then(|column| buffer.cell_mut((column, row)));
+        if let Some(cell) = left.filter(|cell| super::text::width(cell.symbol()) > 1) {
+            cell.set_symbol(" ");
+        }
+    }
+
     Clear.render(area, buffer);
     frame(buffer, area, theme, caption, Focus::Here)
 }
