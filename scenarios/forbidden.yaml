@@ -86,15 +86,35 @@ spec:
         en: the dashboard can read Pods in shop, and no more
         zh-Hant: dashboard 看得到 shop 的 Pod，只有這些
         zh-Hans: dashboard 看得到 shop 的 Pod，只有这些
-      expr: >-
-        list('RoleBinding', 'shop').exists(b, b.subjects.exists(s, s.name == 'dashboard' && s.kind == 'ServiceAccount' &&
-          (!has(s.namespace) || s.namespace == 'shop')) && b.roleRef.kind == 'Role' &&
-        list('Role', 'shop').exists(r, r.name == b.roleRef.name &&
-        r.rules.exists(x, x.resources.exists(y, y == 'pods') && x.verbs.exists(v, v == 'list') && x.verbs.exists(v, v == 'get')))) &&
-        !list('ClusterRoleBinding').exists(b, has(b.subjects) && b.subjects.exists(s, s.name == 'dashboard')) &&
-        list('RoleBinding', 'shop').filter(b, has(b.subjects) && b.subjects.exists(s, s.name == 'dashboard')).all(b,
-          b.roleRef.kind == 'Role' && list('Role', 'shop').filter(r, r.name == b.roleRef.name).all(r, r.rules.all(x,
-            x.resources.all(y, y in ['pods', 'pods/log']) && x.verbs.all(v, v in ['get', 'list', 'watch']))))
+      parts:
+      - expr: >-
+          ['get', 'list'].all(verb, can('system:serviceaccount:shop:dashboard', verb, 'pods', 'shop'))
+        unmet:
+          en: The ServiceAccount `dashboard` may not both get and list Pods in `shop`.
+          zh-Hant: ServiceAccount `dashboard` 還不能同時 get 和 list `shop` 裡的 Pod。
+          zh-Hans: ServiceAccount `dashboard` 还不能同时 get 和 list `shop` 里的 Pod。
+      - expr: >-
+          !['get', 'list', 'watch'].exists(verb, can('system:serviceaccount:shop:dashboard', verb, 'secrets', 'shop'))
+        unmet:
+          en: The dashboard can read Secrets too.
+          zh-Hant: dashboard 也讀得到 Secret。
+          zh-Hans: dashboard 也读得到 Secret。
+      - expr: >-
+          !list('Namespace').exists(n, n.name != 'shop' && ['get', 'list'].exists(verb,
+          can('system:serviceaccount:shop:dashboard', verb, 'pods', n.name)))
+        unmet:
+          en: The dashboard can read Pods in another namespace too.
+          zh-Hant: dashboard 也讀得到其他 namespace 的 Pod。
+          zh-Hans: dashboard 也读得到其他命名空间的 Pod。
+      - expr: >-
+          !['create', 'update', 'patch', 'delete'].exists(verb,
+          can('system:serviceaccount:shop:dashboard', verb, 'pods', 'shop')) &&
+          !['configmaps', 'services', 'deployments', 'rolebindings'].exists(kind, ['get', 'list', 'create'].exists(verb,
+          can('system:serviceaccount:shop:dashboard', verb, kind, 'shop')))
+        unmet:
+          en: The dashboard may do more in `shop` than read Pods.
+          zh-Hant: dashboard 在 `shop` 裡能做的不只是讀取 Pod。
+          zh-Hans: dashboard 在 `shop` 里能做的不只是读取 Pod。
     hints:
     - en: "Two objects: a Role says *what*, a RoleBinding says *who*. Both live in the namespace."
       zh-Hant: 兩個物件：Role 說*什麼*，RoleBinding 說*誰*。兩個都在 namespace 裡。
@@ -148,15 +168,30 @@ spec:
         en: deployer changes Deployments in shop, and no more
         zh-Hant: deployer 能改 shop 的 Deployment，僅此而已
         zh-Hans: deployer 能改 shop 的 Deployment，仅此而已
-      expr: >-
-        !list('ClusterRoleBinding').exists(b, has(b.subjects) && b.subjects.exists(s, s.name == 'deployer')) &&
-        list('RoleBinding', 'shop').exists(b, b.subjects.exists(s, s.name == 'deployer' && s.kind == 'ServiceAccount' &&
-          (!has(s.namespace) || s.namespace == 'shop')) && b.roleRef.kind == 'Role' &&
-        list('Role', 'shop').exists(r, r.name == b.roleRef.name &&
-        ['get', 'list', 'patch', 'update'].all(v, r.rules.exists(x, x.resources.exists(y, y == 'deployments') && x.apiGroups.exists(g, g == 'apps') && x.verbs.exists(w, w == v))))) &&
-        list('RoleBinding', 'shop').filter(b, has(b.subjects) && b.subjects.exists(s, s.name == 'deployer')).all(b,
-          b.roleRef.kind == 'Role' && list('Role', 'shop').filter(r, r.name == b.roleRef.name).all(r, r.rules.all(x,
-            x.resources.all(y, y == 'deployments') && x.verbs.all(v, v in ['get', 'list', 'watch', 'patch', 'update']))))
+      parts:
+      - expr: >-
+          !can('system:serviceaccount:shop:deployer', 'delete', 'nodes') && !list('Namespace').exists(n, n.name != 'shop' &&
+          ['pods', 'secrets', 'deployments'].exists(kind, ['list', 'patch'].exists(verb,
+          can('system:serviceaccount:shop:deployer', verb, kind, n.name))))
+        unmet:
+          en: "`deployer` still has rights outside `shop`."
+          zh-Hant: "`deployer` 在 `shop` 之外仍有權限。"
+          zh-Hans: "`deployer` 在 `shop` 之外仍有权限。"
+      - expr: >-
+          ['get', 'list', 'patch', 'update'].all(verb,
+          can('system:serviceaccount:shop:deployer', verb, 'deployments', 'shop'))
+        unmet:
+          en: "`deployer` lacks at least one of the four verbs on Deployments in `shop`."
+          zh-Hant: 對 `shop` 裡的 Deployment，`deployer` 至少還缺四個動詞中的一個。
+          zh-Hans: 对 `shop` 里的 Deployment，`deployer` 至少还缺四个动词中的一个。
+      - expr: >-
+          !['create', 'delete'].exists(verb, can('system:serviceaccount:shop:deployer', verb, 'deployments', 'shop')) &&
+          !['pods', 'secrets', 'configmaps', 'services', 'statefulsets', 'rolebindings'].exists(kind, ['get', 'list', 'create', 'patch'].exists(verb,
+          can('system:serviceaccount:shop:deployer', verb, kind, 'shop')))
+        unmet:
+          en: "`deployer` may do more in `shop` than it needs."
+          zh-Hant: "`deployer` 在 `shop` 裡的權限超過它需要的。"
+          zh-Hans: "`deployer` 在 `shop` 里的权限超过它需要的。"
     hints:
     - en: "First find the binding: `kubectl get clusterrolebindings -o wide`."
       zh-Hant: 先找是誰給的：`kubectl get clusterrolebindings -o wide`。
@@ -185,6 +220,15 @@ spec:
     - kubectl create rolebinding deployer-deploys --role=deploy --serviceaccount=shop:deployer -n shop
     - wait 3s
     - kubectl get deployments -n shop --as=system:serviceaccount:shop:deployer
+  - name: cluster-roles-bound-in-shop
+    run:
+    - answer 2
+    - kubectl create clusterrole pod-reader --verb=get,list --resource=pods
+    - kubectl create rolebinding dashboard --clusterrole=pod-reader --serviceaccount=shop:dashboard -n shop
+    - wait-goal 3s
+    - kubectl delete clusterrolebinding deployer-can-do-it
+    - kubectl create clusterrole deploy --verb=get,list,patch,update --resource=deployments.apps
+    - kubectl create rolebinding deployer --clusterrole=deploy --user=system:serviceaccount:shop:deployer -n shop
   wrong:
   - name: view-for-everything
     run:

@@ -188,7 +188,12 @@ spec:
         en: "Six agents have run for 20 seconds"
         zh-Hant: "六個 agent 已執行 20 秒"
         zh-Hans: "六个 agent 已运行 20 秒"
-      expr: pods('default', 'app=agent').filter(p, p.ready).size() == 6
+      parts:
+      - expr: pods('default', 'app=agent').filter(p, p.ready).size() == 6
+        unmet:
+          en: Not all six nodes run a ready agent.
+          zh-Hant: 不是六個節點都有就緒的 agent。
+          zh-Hans: 不是六个节点都有就绪的 agent。
       hold: 20s
     hints:
     - en: "The DaemonSet selects nodes by a label."
@@ -217,7 +222,7 @@ spec:
 
         You still get in because `system:masters` is exempt. A **FlowSchema** sends each request to a **priority level** with a limited number of seats. Outside the prompt, type `:flows` to see who holds them.
 
-        **Your task:** bring the shop back while all six agents keep running. `agents.yaml` is an untested draft.
+        **Your task:** bring the shop back while all six agents keep running, and exempt nobody else. `agents.yaml` is an untested draft.
       zh-Hant: |
         商店停擺了，值班工程師也進不去：
 
@@ -225,7 +230,7 @@ spec:
 
         你還進得去，是因為 `system:masters` 不受限制。**FlowSchema** 把每個請求分到一個**優先等級**，每級的席位有限。在 kubectl 輸入框之外輸入 `:flows` 看看被誰佔用。
 
-        **任務：**讓商店恢復，六個 agent 都要繼續執行。`agents.yaml` 是還沒測試過的草稿。
+        **任務：**讓商店恢復，六個 agent 都要繼續執行，也不要讓其他人不受限制。`agents.yaml` 是還沒測試過的草稿。
       zh-Hans: |
         商店停摆了，值班工程师也进不去：
 
@@ -233,15 +238,29 @@ spec:
 
         你还进得去，是因为 `system:masters` 不受限制。**FlowSchema** 把每个请求分到一个**优先级**，每级的席位有限。在 kubectl 输入框之外输入 `:flows` 看看被谁占用。
 
-        **任务：**让商店恢复，六个 agent 都要继续运行。`agents.yaml` 是还没测试过的草稿。
+        **任务：**让商店恢复，六个 agent 都要继续运行，也不要让其他人不受限制。`agents.yaml` 是还没测试过的草稿。
     goal:
       title:
         en: "Customers are served while six agents run"
         zh-Hant: "六個 agent 執行時，顧客仍得到服務"
         zh-Hans: "六个 agent 运行时，顾客仍得到服务"
-      expr: >-
-        pods('default', 'app=agent').filter(p, p.ready).size() == 6 && load('customers').lostSince(3) == 0 &&
-        !flowschemas().exists(f, f.name != 'exempt' && f.spec.priorityLevelConfiguration.name == 'exempt')
+      parts:
+      - expr: pods('default', 'app=agent').filter(p, p.ready).size() == 6
+        unmet:
+          en: Not all six nodes run a ready agent.
+          zh-Hant: 不是六個節點都有就緒的 agent。
+          zh-Hans: 不是六个节点都有就绪的 agent。
+      - expr: >-
+          !flowschemas().exists(f, f.name != 'exempt' && f.spec.priorityLevelConfiguration.name == 'exempt')
+        unmet:
+          en: A FlowSchema exempts more clients from the limits.
+          zh-Hant: 有 FlowSchema 讓更多用戶端不受限制。
+          zh-Hans: 有 FlowSchema 让更多客户端不受限制。
+      - expr: load('customers').lostSince(3) == 0
+        unmet:
+          en: "Customers still get errors: the shop's requests to the API do not get through."
+          zh-Hant: 顧客仍遇到錯誤：商店送往 API 的請求沒有得到處理。
+          zh-Hans: 顾客仍遇到错误：商店发往 API 的请求没有得到处理。
       hold: 15s
     hints:
     - en: "The agents, the shop and the engineers share one queue. `kubectl get flowschemas` shows why."
@@ -295,10 +314,26 @@ spec:
         en: "Each agent reads only its own node's Pods"
         zh-Hant: "每個 agent 只讀自己節點的 Pod"
         zh-Hans: "每个 agent 只读自己节点的 Pod"
-      expr: >-
-        pods('default', 'app=agent').filter(p, p.ready && logs('default', p.name).contains(p.node)).size() == 6 &&
-        listed('system:serviceaccount:default:agent') > 0 &&
-        listed('system:serviceaccount:default:agent') < pods('default').size()
+      parts:
+      - expr: pods('default', 'app=agent').filter(p, p.ready).size() == 6
+        unmet:
+          en: Not all six nodes run a ready agent.
+          zh-Hant: 不是六個節點都有就緒的 agent。
+          zh-Hans: 不是六个节点都有就绪的 agent。
+      - expr: >-
+          pods('default', 'app=agent').filter(p, p.ready && logs('default', p.name).contains(p.node) && logs('default',
+          p.name).contains('nodeName')).size() == 6
+        unmet:
+          en: Not every agent selects Pods by its own node. Each logs the request it sends.
+          zh-Hant: 不是每個 agent 都依自己的節點挑選 Pod。它們的日誌會記下送出的請求。
+          zh-Hans: 不是每个 agent 都按自己的节点挑选 Pod。它们的日志会记下发出的请求。
+      - expr: >-
+          listed('system:serviceaccount:default:agent') > 0 &&
+          listed('system:serviceaccount:default:agent') < pods('default').size()
+        unmet:
+          en: The agents' last list still read every Pod, or none at all.
+          zh-Hant: agent 上一次的 list 仍讀了所有 Pod，或是一個也沒讀到。
+          zh-Hans: agent 上一次的 list 仍读了所有 Pod，或是一个也没读到。
       hold: 5s
     hints:
     - en: "The kubelet has the same need. It uses a field selector, for which the server keeps an index."

@@ -110,7 +110,12 @@ spec:
         en: "Memory runs out"
         zh-Hant: "記憶體用完了"
         zh-Hans: "内存用完了"
-      expr: events('default', 'Evicted').size() > 0 || exits('default', 'app=heapster').exists(e, e.reason == 'OOMKilled')
+      parts:
+      - expr: events('default', 'Evicted').size() > 0 || exits('default', 'app=heapster').exists(e, e.reason == 'OOMKilled')
+        unmet:
+          en: Nothing has run out of memory yet. Heapster has to run for about a minute.
+          zh-Hant: 記憶體還沒有用完。Heapster 要執行大約一分鐘。
+          zh-Hans: 内存还没有用完。Heapster 要运行大约一分钟。
     hints:
     - en: "The Deployment has no replicas yet."
       zh-Hant: "這個 Deployment 還沒有副本。"
@@ -154,9 +159,22 @@ spec:
         en: "Heapster is limited, and the shop stays up"
         zh-Hant: "Heapster 有上限，商店保持正常"
         zh-Hans: "Heapster 有上限，商店保持正常"
-      expr: >-
-        pods('default', 'app=heapster').exists(p, amount(p.spec.containers[0].resources.limits.memory) <= amount('150Mi')) &&
-        pods('default', 'app=shop').filter(p, p.ready).size() >= 2
+      parts:
+      - expr: pods('default', 'app=heapster').exists(p, p.spec.containers[0].image.contains('heapster'))
+        unmet:
+          en: No Pod runs Heapster.
+          zh-Hant: 沒有 Pod 在執行 Heapster。
+          zh-Hans: 没有 Pod 在运行 Heapster。
+      - expr: pods('default', 'app=heapster').exists(p, amount(p.spec.containers[0].resources.limits.memory) <= amount('150Mi'))
+        unmet:
+          en: Heapster's Pod has no memory limit of 150Mi or less.
+          zh-Hant: Heapster 的 Pod 沒有 150Mi 以下的記憶體上限。
+          zh-Hans: Heapster 的 Pod 没有 150Mi 以下的内存上限。
+      - expr: pods('default', 'app=shop').filter(p, p.ready).size() >= 2
+        unmet:
+          en: The shop does not have its two ready Pods.
+          zh-Hant: 商店就緒的 Pod 不到兩個。
+          zh-Hans: 商店就绪的 Pod 不到两个。
       hold: 25s
     hints:
     - en: "A limit makes the kernel kill the container before the node is in danger."
@@ -181,29 +199,47 @@ spec:
       en: |
         The shop is safe, but Heapster is now **OOMKilled** over and over. It needs *containers × samples kept*, about 4Gi here.
 
-        The advice in 2015 was to turn the cache off, and to run Heapster standalone, away from the workloads. Its variable `CACHE` sets how long samples are kept; the patch `dedicated.yaml` moves it to its own machine.
+        The advice in 2015 was to keep no history in memory, and to run Heapster standalone, away from the workloads. Its variable `CACHE` is the duration for which samples are kept, now `10m`; the patch `dedicated.yaml` moves it to its own machine.
 
-        **Your task:** keep Heapster running, either way.
+        **Your task:** keep Heapster running, either way. It keeps a memory limit.
       zh-Hant: |
         商店沒事了，Heapster 卻一再被 **OOMKilled**。它需要的記憶體是*容器數 × 保留的樣本數*，這裡大約 4Gi。
 
-        2015 年的建議是關掉快取，並讓 Heapster 離開工作負載獨立執行。變數 `CACHE` 決定樣本保留多久；`dedicated.yaml` 這個 patch 會把它移到專用機器。
+        2015 年的建議是不在記憶體裡保留歷史資料，並讓 Heapster 離開工作負載獨立執行。變數 `CACHE` 是樣本保留的時間長度，目前是 `10m`；`dedicated.yaml` 這個 patch 會把它移到專用機器。
 
-        **任務：**任選一種方法，讓 Heapster 持續執行。
+        **任務：**任選一種方法，讓 Heapster 持續執行。記憶體上限仍要保留。
       zh-Hans: |
         商店没事了，Heapster 却一再被 **OOMKilled**。它需要的内存是*容器数 × 保留的样本数*，这里大约 4Gi。
 
-        2015 年的建议是关掉缓存，并让 Heapster 离开工作负载独立运行。变量 `CACHE` 决定样本保留多久；`dedicated.yaml` 这个 patch 会把它移到专用机器。
+        2015 年的建议是不在内存里保留历史数据，并让 Heapster 离开工作负载独立运行。变量 `CACHE` 是样本保留的时间长度，目前是 `10m`；`dedicated.yaml` 这个 patch 会把它移到专用机器。
 
-        **任务：**任选一种方法，让 Heapster 持续运行。
+        **任务：**任选一种方法，让 Heapster 持续运行。内存上限仍要保留。
     goal:
       title:
         en: "Heapster and the shop run for 90 seconds"
         zh-Hant: "Heapster 和商店連續執行 90 秒"
         zh-Hans: "Heapster 和商店连续运行 90 秒"
-      expr: >-
-        pods('default', 'app=heapster').exists(p, p.ready && p.restarts == 0 && has(p.spec.containers[0].resources.limits.memory)) &&
-        pods('default', 'app=shop').filter(p, p.ready).size() >= 2
+      parts:
+      - expr: pods('default', 'app=heapster').exists(p, p.spec.containers[0].image.contains('heapster'))
+        unmet:
+          en: No Pod runs Heapster.
+          zh-Hant: 沒有 Pod 在執行 Heapster。
+          zh-Hans: 没有 Pod 在运行 Heapster。
+      - expr: pods('default', 'app=heapster').exists(p, has(p.spec.containers[0].resources.limits.memory))
+        unmet:
+          en: Heapster has no memory limit any more.
+          zh-Hant: Heapster 沒有記憶體上限了。
+          zh-Hans: Heapster 没有内存上限了。
+      - expr: pods('default', 'app=heapster').exists(p, p.ready && p.restarts == 0)
+        unmet:
+          en: Heapster is not ready, or has been killed since its Pod was created.
+          zh-Hant: Heapster 沒有就緒，或是在 Pod 建立之後被終止過。
+          zh-Hans: Heapster 没有就绪，或是在 Pod 创建之后被终止过。
+      - expr: pods('default', 'app=shop').filter(p, p.ready).size() >= 2
+        unmet:
+          en: The shop does not have its two ready Pods.
+          zh-Hant: 商店就緒的 Pod 不到兩個。
+          zh-Hans: 商店就绪的 Pod 不到两个。
       hold: 90s
     hints:
     - en: "Either it keeps less, or it gets a machine with enough memory."
@@ -263,6 +299,18 @@ spec:
       en: "A higher limit only delays the kill. The full cache is larger than this whole node."
       zh-Hant: "調高 limit 只是晚一點被終止。完整的快取比這整個節點的記憶體還大。"
       zh-Hans: "调高 limit 只是晚一点被终止。完整的缓存比这整个节点的内存还大。"
+  - name: off-is-no-duration
+    run:
+    - answer 2
+    - kubectl set env deployment/heapster CACHE=off
+    - wait 1s
+    detect: >-
+      get('Deployment', 'default', 'heapster').spec.template.spec.containers[0].env.exists(e, e.name == 'CACHE' &&
+      (!has(e.value) || (e.value != '0' && !['s', 'm', 'h'].exists(unit, e.value.endsWith(unit)))))
+    because:
+      en: "`CACHE` becomes the flag `--cache_duration`, which takes a duration such as `30s`, not a word or a bare number. To keep nothing, use `0s`."
+      zh-Hant: "`CACHE` 會成為 `--cache_duration` 的值，必須是像 `30s` 這樣的時間長度，不能是單字或沒有單位的數字。不想保留任何樣本，就用 `0s`。"
+      zh-Hans: "`CACHE` 会成为 `--cache_duration` 的值，必须是像 `30s` 这样的时间长度，不能是单词或没有单位的数字。不想保留任何样本，就用 `0s`。"
   debrief:
     en: |
       Monitoring is a workload too, and it grows with the cluster. Give it limits, and size it for the cluster you will have.

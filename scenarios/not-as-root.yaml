@@ -137,9 +137,24 @@ spec:
         en: "A Pod with a read-only root passes the policy"
         zh-Hant: "根檔案系統唯讀的 Pod 通過政策"
         zh-Hans: "根文件系统只读的 Pod 通过策略"
-      expr: >-
-        list('Namespace', 'pod-security.kubernetes.io/enforce=restricted').exists(n, n.name == 'default') &&
-        pods('default', 'app=web').exists(p, p.spec.containers[0].securityContext.readOnlyRootFilesystem)
+      parts:
+      - expr: list('Namespace', 'pod-security.kubernetes.io/enforce=restricted').exists(n, n.name == 'default')
+        unmet:
+          en: The namespace no longer enforces `restricted`.
+          zh-Hant: 這個 namespace 不再強制執行 `restricted` 了。
+          zh-Hans: 这个命名空间不再强制执行 `restricted` 了。
+      - expr: get('Deployment', 'default', 'web').spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem
+        unmet:
+          en: The Pod template of `web` has a writable root file system.
+          zh-Hant: "`web` 的 Pod template 仍使用可寫入的根檔案系統。"
+          zh-Hans: "`web` 的 Pod template 仍使用可写入的根文件系统。"
+      - expr: >-
+          pods('default', 'app=web').exists(p, p.spec.containers[0].securityContext.readOnlyRootFilesystem &&
+          (has(p.spec.containers[0].securityContext.runAsNonRoot) ? p.spec.containers[0].securityContext.runAsNonRoot : p.spec.securityContext.runAsNonRoot))
+        unmet:
+          en: No Pod with the new settings has passed the policy. The events list what is left.
+          zh-Hant: 還沒有採用新設定的 Pod 通過政策。事件會列出還缺什麼。
+          zh-Hans: 还没有采用新设置的 Pod 通过策略。事件会列出还缺什么。
     hints:
     - en: "Each violation names the field and the value it must have."
       zh-Hant: "每項違規都寫出了欄位和應有的值。"
@@ -186,9 +201,25 @@ spec:
         en: "The container starts as a non-root user"
         zh-Hant: "容器以非 root 使用者啟動"
         zh-Hans: "容器以非 root 用户启动"
-      expr: >-
-        list('Namespace', 'pod-security.kubernetes.io/enforce=restricted').exists(n, n.name == 'default') &&
-        pods('default', 'app=web').exists(p, p.spec.containers[0].securityContext.readOnlyRootFilesystem && (p.ready || p.restarts > 0))
+      parts:
+      - expr: list('Namespace', 'pod-security.kubernetes.io/enforce=restricted').exists(n, n.name == 'default')
+        unmet:
+          en: The namespace no longer enforces `restricted`.
+          zh-Hant: 這個 namespace 不再強制執行 `restricted` 了。
+          zh-Hans: 这个命名空间不再强制执行 `restricted` 了。
+      - expr: get('Deployment', 'default', 'web').spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem
+        unmet:
+          en: The Pod template of `web` has a writable root file system.
+          zh-Hant: "`web` 的 Pod template 仍使用可寫入的根檔案系統。"
+          zh-Hans: "`web` 的 Pod template 仍使用可写入的根文件系统。"
+      - expr: >-
+          pods('default', 'app=web').exists(p, p.spec.containers[0].securityContext.readOnlyRootFilesystem &&
+          (has(p.spec.containers[0].securityContext.runAsNonRoot) ? p.spec.containers[0].securityContext.runAsNonRoot : p.spec.securityContext.runAsNonRoot) &&
+          (p.ready || p.restarts > 0))
+        unmet:
+          en: The kubelet has not started the container of a restricted Pod yet.
+          zh-Hant: kubelet 還沒有啟動受限 Pod 的容器。
+          zh-Hans: kubelet 还没有启动受限 Pod 的容器。
     hints:
     - en: "`runAsNonRoot` only checks the user. It does not choose one."
       zh-Hant: "`runAsNonRoot` 只檢查使用者，不會替你選一個。"
@@ -214,27 +245,54 @@ spec:
 
             kubectl get pods
 
-        **Your task:** give nginx somewhere to write, while the root file system stays read-only. It needs two directories.
+        **Your task:** give nginx somewhere to write, while the root file system stays read-only. It needs two directories. Keep the readiness probe.
       zh-Hant: |
         現在 nginx 一啟動就結束。找出一直重新啟動的 Pod，用 `kubectl logs` 看它被禁止做什麼：
 
             kubectl get pods
 
-        **任務：**給 nginx 可以寫入的地方，根檔案系統保持唯讀。它需要兩個目錄。
+        **任務：**給 nginx 可以寫入的地方，根檔案系統保持唯讀。它需要兩個目錄。請保留 readiness probe。
       zh-Hans: |
         现在 nginx 一启动就结束。找出一直重启的 Pod，用 `kubectl logs` 看它被禁止做什么：
 
             kubectl get pods
 
-        **任务：**给 nginx 可以写入的地方，根文件系统保持只读。它需要两个目录。
+        **任务：**给 nginx 可以写入的地方，根文件系统保持只读。它需要两个目录。请保留 readiness probe。
     goal:
       title:
         en: "Three restricted Pods are ready"
         zh-Hant: "三個受限的 Pod 都就緒"
         zh-Hans: "三个受限的 Pod 都就绪"
-      expr: >-
-        list('Namespace', 'pod-security.kubernetes.io/enforce=restricted').exists(n, n.name == 'default') &&
-        pods('default', 'app=web').filter(p, p.ready && p.spec.containers[0].securityContext.readOnlyRootFilesystem).size() >= 3
+      parts:
+      - expr: list('Namespace', 'pod-security.kubernetes.io/enforce=restricted').exists(n, n.name == 'default')
+        unmet:
+          en: The namespace no longer enforces `restricted`.
+          zh-Hant: 這個 namespace 不再強制執行 `restricted` 了。
+          zh-Hans: 这个命名空间不再强制执行 `restricted` 了。
+      - expr: get('Deployment', 'default', 'web').spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem
+        unmet:
+          en: The Pod template of `web` has a writable root file system.
+          zh-Hant: "`web` 的 Pod template 仍使用可寫入的根檔案系統。"
+          zh-Hans: "`web` 的 Pod template 仍使用可写入的根文件系统。"
+      - expr: has(get('Deployment', 'default', 'web').spec.template.spec.containers[0].readinessProbe.httpGet)
+        unmet:
+          en: The HTTP readiness probe is gone, so nothing shows that nginx answers.
+          zh-Hant: HTTP 的 readiness probe 不見了，無從得知 nginx 是否有回應。
+          zh-Hans: HTTP 的 readiness probe 不见了，无从得知 nginx 是否有响应。
+      - expr: >-
+          pods('default', 'app=web').exists(p, p.ready && p.spec.containers[0].securityContext.readOnlyRootFilesystem &&
+          (has(p.spec.containers[0].securityContext.runAsNonRoot) ? p.spec.containers[0].securityContext.runAsNonRoot : p.spec.securityContext.runAsNonRoot))
+        unmet:
+          en: No restricted Pod is ready. The log of the newest one names the path that nginx cannot write.
+          zh-Hant: 還沒有受限的 Pod 就緒。最新那個 Pod 的日誌會指出 nginx 無法寫入哪個路徑。
+          zh-Hans: 还没有受限的 Pod 就绪。最新那个 Pod 的日志会指出 nginx 无法写入哪个路径。
+      - expr: >-
+          pods('default', 'app=web').filter(p, p.ready && p.spec.containers[0].securityContext.readOnlyRootFilesystem &&
+          (has(p.spec.containers[0].securityContext.runAsNonRoot) ? p.spec.containers[0].securityContext.runAsNonRoot : p.spec.securityContext.runAsNonRoot)).size() >= 3
+        unmet:
+          en: Fewer than three restricted Pods are ready.
+          zh-Hant: 就緒的受限 Pod 不到三個。
+          zh-Hans: 就绪的受限 Pod 不到三个。
     hints:
     - en: "A volume is writable even when the root file system is not."
       zh-Hant: "即使根檔案系統唯讀，volume 仍然可以寫入。"

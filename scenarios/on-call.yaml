@@ -141,7 +141,7 @@ spec:
 
         (`:alerts` lists every alert.) It's only the monthly invoice run. The shop is fine and customers are happy.
 
-        **Your task:** stop the false alarm. The rules are in `alerts.yaml`. Leave the invoices running: they are due at six.
+        **Your task:** stop the false alarm. The rules are in `alerts.yaml`; keep `ShopErrors`. Leave the invoices running: they are due at six.
 
             nano alerts.yaml
             kubectl apply -f alerts.yaml
@@ -152,7 +152,7 @@ spec:
 
         （`:alerts` 會列出每個警報。）原來是在算這個月的帳單，每個月一號都這樣。商店照常賣東西，顧客很滿意。
 
-        **任務**：從現在起，沒事就別把人叫醒。規則在 `alerts.yaml` 裡；帳單六點以前要算完。
+        **任務**：從現在起，沒事就別把人叫醒。規則在 `alerts.yaml` 裡，`ShopErrors` 要留著；帳單六點以前要算完。
 
             nano alerts.yaml
             kubectl apply -f alerts.yaml
@@ -163,7 +163,7 @@ spec:
 
         （`:alerts` 会列出每个告警。）原来是在算这个月的账单，每个月一号都这样。商店照常卖东西，顾客很满意。
 
-        **任务**：从现在起，没事就别把人叫醒。规则在 `alerts.yaml` 里；账单六点以前要算完。
+        **任务**：从现在起，没事就别把人叫醒。规则在 `alerts.yaml` 里，`ShopErrors` 要留着；账单六点以前要算完。
 
             nano alerts.yaml
             kubectl apply -f alerts.yaml
@@ -185,11 +185,27 @@ spec:
         zh-Hans: 半夜的告警必须是*现在就需要人*。CPU 忙是你花钱买来的，Pod 重启是 Kubernetes 在做事。顾客看到错误，那才是*症状*。原因放在图表上，给已经醒着的人看。
     goal:
       title: {en: "the false alarm has stopped", zh-Hant: "沒事不再叫醒人", zh-Hans: "没事不再叫醒人"}
-      expr: >-
-        alerts('PodUsesCpu').exists(a, a.ended >= 0) && !alerts().exists(a, a.firing) &&
-        get('Deployment', 'default', 'invoices').status.readyReplicas == 1 &&
-        get('ConfigMap', 'monitoring', 'alerts').data.rules.contains('ShopErrors') &&
-        pods('monitoring', 'app=prometheus').exists(p, p.ready)
+      parts:
+      - expr: pods('monitoring', 'app=prometheus').exists(p, p.ready)
+        unmet:
+          en: Prometheus is not ready.
+          zh-Hant: Prometheus 沒有就緒。
+          zh-Hans: Prometheus 没有就绪。
+      - expr: get('Deployment', 'default', 'invoices').readyReplicas >= 1
+        unmet:
+          en: The invoices are not running.
+          zh-Hant: 帳單的計算停了。
+          zh-Hans: 账单的计算停了。
+      - expr: get('ConfigMap', 'monitoring', 'alerts').data.rules.contains('ShopErrors')
+        unmet:
+          en: The rule `ShopErrors` is gone. You still need it.
+          zh-Hant: 規則 `ShopErrors` 不見了，你還需要它。
+          zh-Hans: 规则 `ShopErrors` 不见了，你还需要它。
+      - expr: alerts('PodUsesCpu').exists(a, a.ended >= 0) && !alerts().exists(a, a.firing)
+        unmet:
+          en: An alert is still firing. New rules can take a minute to reach Prometheus.
+          zh-Hant: 仍有警報在觸發。新規則可能要一分鐘才會傳到 Prometheus。
+          zh-Hans: 仍有告警在触发。新规则可能要一分钟才会传到 Prometheus。
       hold: 5s
     hints:
     - en: Which rule is firing, and what would you do about it? If *nothing*, it shouldn't be an alert.
@@ -237,8 +253,17 @@ spec:
         **任务**：商店关着的时候，告警会触发。
     goal:
       title: {en: "an alert fires while the shop is down", zh-Hant: "商店關了，警報會觸發", zh-Hans: "商店关了，告警会触发"}
-      expr: >-
-        load('customers').lostSince(20) > 100 && alerts().exists(a, a.firing && a.name != 'PodUsesCpu')
+      parts:
+      - expr: load('customers').lostSince(20) > 100
+        unmet:
+          en: "The shop is not down: customers are still served."
+          zh-Hant: 商店沒有停擺：顧客仍得到服務。
+          zh-Hans: 商店没有停摆：顾客仍得到服务。
+      - expr: alerts().exists(a, a.firing && a.name != 'PodUsesCpu')
+        unmet:
+          en: The shop is down, and no alert says so. New rules can take a minute to reach Prometheus.
+          zh-Hant: 商店停擺了，卻沒有警報通知。新規則可能要一分鐘才會傳到 Prometheus。
+          zh-Hans: 商店停摆了，却没有告警通知。新规则可能要一分钟才会传到 Prometheus。
     hints:
     - en: Compare the labels in the rule with those in the result.
       zh-Hant: 比一比規則裡的 label 和查到的 label。
@@ -291,9 +316,27 @@ spec:
         en: an alert fires when metrics are missing
         zh-Hant: 指標消失時，警報也會觸發
         zh-Hans: 指标消失时，告警也会触发
-      expr: >-
-        get('Deployment', 'monitoring', 'front-door').spec.replicas == 0 && load('customers').lostSince(20) == 0 &&
-        alerts().exists(a, a.name != 'PodUsesCpu' && a.ended >= 0) && alerts().exists(a, a.firing)
+      parts:
+      - expr: load('customers').lostSince(20) == 0
+        unmet:
+          en: Customers have had errors in the last 20 seconds.
+          zh-Hant: 顧客在最近 20 秒內還遇到錯誤。
+          zh-Hans: 顾客在最近 20 秒内还遇到错误。
+      - expr: get('Deployment', 'monitoring', 'front-door').spec.replicas == 0
+        unmet:
+          en: The exporter `front-door` is still running.
+          zh-Hant: exporter `front-door` 還在執行。
+          zh-Hans: exporter `front-door` 还在运行。
+      - expr: alerts().exists(a, a.name != 'PodUsesCpu' && a.ended >= 0)
+        unmet:
+          en: The alert of the first drill has not resolved yet.
+          zh-Hant: 第一次演練的警報還沒有解除。
+          zh-Hans: 第一次演练的告警还没有解除。
+      - expr: alerts().exists(a, a.firing)
+        unmet:
+          en: The metrics are missing, and no alert says so. New rules can take a minute to reach Prometheus.
+          zh-Hant: 指標消失了，卻沒有警報通知。新規則可能要一分鐘才會傳到 Prometheus。
+          zh-Hans: 指标消失了，却没有告警通知。新规则可能要一分钟才会传到 Prometheus。
     hints:
     - {en: "PromQL can test for missing series.", zh-Hant: "PromQL 可以問「什麼不在」。", zh-Hans: "PromQL 可以问“什么不在”。"}
     - en: >-
@@ -366,12 +409,47 @@ spec:
         en: Prometheus stays up, with no alert firing
         zh-Hant: Prometheus 持續運作，沒有警報
         zh-Hans: Prometheus 持续运行，没有告警
-      expr: >-
-        get('Deployment', 'monitoring', 'front-door').spec.template.spec.containers.exists(c, has(c.args) && c.args.exists(word, word == '--by-customer')) &&
-        pods('monitoring', 'app=front-door').exists(p, p.ready && now() - p.created > 45) &&
-        get('Deployment', 'monitoring', 'prometheus').spec.template.spec.containers.exists(c, c.name == 'prometheus' && c.resources.limits.memory == '46Mi') &&
-        pods('monitoring', 'app=prometheus').exists(p, p.ready) &&
-        !alerts().exists(a, a.firing)
+      parts:
+      - expr: >-
+          get('Deployment', 'monitoring', 'front-door').spec.template.spec.containers.exists(c, has(c.args) &&
+          c.args.exists(word, word == '--by-customer'))
+        unmet:
+          en: The exporter does not run as in `marketing.yaml`.
+          zh-Hant: exporter 沒有照 `marketing.yaml` 的設定執行。
+          zh-Hans: exporter 没有照 `marketing.yaml` 的设置运行。
+      - expr: >-
+          get('Deployment', 'monitoring', 'prometheus').spec.template.spec.containers.exists(c, c.name == 'prometheus' &&
+          amount(c.resources.limits.memory) <= amount('46Mi'))
+        unmet:
+          en: Prometheus is no longer limited to 46 MiB.
+          zh-Hant: Prometheus 的上限不再是 46 MiB。
+          zh-Hans: Prometheus 的上限不再是 46 MiB。
+      - expr: pods('monitoring', 'app=front-door').exists(p, p.ready && now() - p.created > 45)
+        unmet:
+          en: Marketing's exporter has not been running for long enough to tell.
+          zh-Hant: 新的 exporter 執行得還不夠久，看不出結果。
+          zh-Hans: 新的 exporter 运行得还不够久，看不出结果。
+      - expr: pods('monitoring', 'app=prometheus').exists(p, p.ready)
+        unmet:
+          en: Prometheus is not ready.
+          zh-Hant: Prometheus 沒有就緒。
+          zh-Hans: Prometheus 没有就绪。
+      - expr: >-
+          !alerts().exists(a, a.firing)
+        unmet:
+          en: An alert is firing; `:alerts` says which.
+          zh-Hant: 有警報在觸發，`:alerts` 會顯示是哪一個。
+          zh-Hans: 有告警在触发，`:alerts` 会显示是哪一个。
+      - expr: get('ConfigMap', 'monitoring', 'prometheus').data['prometheus.yml'].contains('front-door')
+        unmet:
+          en: Prometheus no longer scrapes `front-door`, so it cannot see the shop.
+          zh-Hant: Prometheus 不再抓取 `front-door`，所以看不到商店。
+          zh-Hans: Prometheus 不再抓取 `front-door`，所以看不到商店。
+      - expr: get('ConfigMap', 'monitoring', 'alerts').data.rules.contains('http_requests_total')
+        unmet:
+          en: No rule watches the shop's requests any more.
+          zh-Hant: 已經沒有規則在監控商店的請求了。
+          zh-Hans: 已经没有规则在监控商店的请求了。
       hold: 30s
     hints:
     - en: >-

@@ -129,9 +129,22 @@ spec:
         en: "batch runs with default CPU limits"
         zh-Hant: "batch 帶著預設的 CPU limit 執行"
         zh-Hans: "batch 带着默认的 CPU limit 运行"
-      expr: >-
-        limitranges('data').size() > 0 && pods('data', 'app=batch').exists(p, p.ready) &&
-        pods('data', 'app=batch').all(p, milli(p.spec.containers[0].resources.limits.cpu) <= 500)
+      parts:
+      - expr: limitranges('data').size() > 0
+        unmet:
+          en: The namespace `data` has no LimitRange.
+          zh-Hant: namespace `data` 沒有 LimitRange。
+          zh-Hans: 命名空间 `data` 没有 LimitRange。
+      - expr: pods('data', 'app=batch').exists(p, p.ready)
+        unmet:
+          en: No `batch` Pod is ready.
+          zh-Hant: 沒有就緒的 `batch` Pod。
+          zh-Hans: 没有就绪的 `batch` Pod。
+      - expr: pods('data', 'app=batch').all(p, milli(p.spec.containers[0].resources.limits.cpu) <= 500)
+        unmet:
+          en: A `batch` Pod still runs without the default CPU limit.
+          zh-Hant: 仍有 `batch` Pod 沒有預設的 CPU limit。
+          zh-Hans: 仍有 `batch` Pod 没有默认的 CPU limit。
     hints:
     - en: "Apply the file, then look at a Pod's limits with `kubectl describe`."
       zh-Hant: "套用這個檔案，再用 `kubectl describe` 看 Pod 的 limit。"
@@ -178,9 +191,36 @@ spec:
         en: "data is within its quota, and web has three Pods"
         zh-Hant: "data 不超過配額，web 有三個 Pod"
         zh-Hans: "data 不超过配额，web 有三个 Pod"
-      expr: >-
-        resourcequotas('data').exists(q, ['requests.cpu', 'cpu'].exists(r, r in q.hard && q.hard[r] <= 1000 && q.used[r] <= 1000)) &&
-        pods('data', 'app=batch').exists(p, p.ready) && pods('shop', 'app=web').filter(p, p.ready).size() >= 3
+      parts:
+      - expr: resourcequotas('data').exists(q, ['requests.cpu', 'cpu'].exists(r, r in q.hard && q.hard[r] <= 1000))
+        unmet:
+          en: No ResourceQuota caps the CPU requests of `data` at 1.
+          zh-Hant: 沒有 ResourceQuota 把 `data` 的 CPU request 限制在 1。
+          zh-Hans: 没有 ResourceQuota 把 `data` 的 CPU request 限制在 1。
+      - expr: pods('data', 'app=batch').exists(p, p.ready)
+        unmet:
+          en: No `batch` Pod is ready.
+          zh-Hant: 沒有就緒的 `batch` Pod。
+          zh-Hans: 没有就绪的 `batch` Pod。
+      - expr: >-
+          resourcequotas('data').exists(q, ['requests.cpu', 'cpu'].exists(r, r in q.hard && q.hard[r] <= 1000 &&
+          q.used[r] > 0))
+        unmet:
+          en: The quota does not count the `batch` Pods.
+          zh-Hant: 這個配額沒有把 `batch` 的 Pod 算進去。
+          zh-Hans: 这个配额没有把 `batch` 的 Pod 算进去。
+      - expr: >-
+          resourcequotas('data').exists(q, ['requests.cpu', 'cpu'].exists(r, r in q.hard && q.used[r] > 0 &&
+          q.used[r] <= 1000))
+        unmet:
+          en: The Pods of `data` still request more than its quota allows.
+          zh-Hant: "`data` 的 Pod 要求的 CPU 仍超過配額。"
+          zh-Hans: "`data` 的 Pod 要求的 CPU 仍超过配额。"
+      - expr: pods('shop', 'app=web').filter(p, p.ready).size() >= 3
+        unmet:
+          en: Fewer than three `web` Pods are ready.
+          zh-Hant: 就緒的 `web` Pod 不到三個。
+          zh-Hans: 就绪的 `web` Pod 不到三个。
     hints:
     - en: "`kubectl create quota` takes `--hard=requests.cpu=…`. Press `8` to see its usage."
       zh-Hant: "`kubectl create quota` 可以加 `--hard=requests.cpu=…`。按 `8` 看用量。"
@@ -233,10 +273,34 @@ spec:
         en: "orders reaches db, and notebook does not"
         zh-Hant: "orders 連得到 db，notebook 連不到"
         zh-Hans: "orders 连得到 db，notebook 连不到"
-      expr: >-
-        networkpolicies('shop').size() > 0 && get('Pod', 'data', 'notebook').ready &&
-        load('notebook').lostSince(5) > 0 && load('notebook').lostSince(5) == load('notebook').totalSince(5) &&
-        load('orders').totalSince(5) > 0 && load('orders').lostSince(5) == 0
+      parts:
+      - expr: networkpolicies('shop').size() > 0
+        unmet:
+          en: The namespace `shop` has no NetworkPolicy.
+          zh-Hant: namespace `shop` 沒有 NetworkPolicy。
+          zh-Hans: 命名空间 `shop` 没有 NetworkPolicy。
+      - expr: get('Pod', 'data', 'notebook').ready
+        unmet:
+          en: The Pod `notebook` must keep running, to show that it is shut out.
+          zh-Hant: Pod `notebook` 必須繼續執行，才看得出它被擋住。
+          zh-Hans: Pod `notebook` 必须继续运行，才看得出它被挡住。
+      - expr: load('notebook').lostSince(5) > 0 && load('notebook').lostSince(5) == load('notebook').totalSince(5)
+        unmet:
+          en: "`notebook` has reached `db` in the last 5 seconds."
+          zh-Hant: "`notebook` 在最近 5 秒內連到了 `db`。"
+          zh-Hans: "`notebook` 在最近 5 秒内连到了 `db`。"
+      - expr: >-
+          !networkpolicies('shop').exists(n, has(n.spec.ingress) && n.spec.ingress.exists(r, has(r.from) && r.from.exists(f,
+          has(f.namespaceSelector) && !has(f.namespaceSelector.matchLabels) && !has(f.namespaceSelector.matchExpressions))))
+        unmet:
+          en: A policy in `shop` still admits Pods from every namespace.
+          zh-Hant: "`shop` 裡仍有政策允許所有 namespace 的 Pod 連入。"
+          zh-Hans: "`shop` 里仍有策略允许所有命名空间的 Pod 连入。"
+      - expr: load('orders').totalSince(5) > 0 && load('orders').lostSince(5) == 0
+        unmet:
+          en: The shop's own Pod `orders` does not reach `db`.
+          zh-Hant: shop 自己的 Pod `orders` 連不到 `db`。
+          zh-Hans: shop 自己的 Pod `orders` 连不到 `db`。
       hold: 3s
     hints:
     - en: "An empty selector matches everything. What does the one under `from` select?"

@@ -123,7 +123,12 @@ spec:
         en: "The server recognises backup"
         zh-Hant: "伺服器認得 backup"
         zh-Hans: "服务器认得 backup"
-      expr: whoami('backup') == 'backup'
+      parts:
+      - expr: whoami('backup') == 'backup'
+        unmet:
+          en: The context `backup` does not authenticate as the user `backup`.
+          zh-Hant: context `backup` 還不能以使用者 `backup` 的身分通過認證。
+          zh-Hans: context `backup` 还不能以用户 `backup` 的身份通过认证。
     hints:
     - en: "The columns are token, user, UID and groups."
       zh-Hant: "每行依序是權杖、使用者、UID、群組。"
@@ -167,9 +172,29 @@ spec:
         en: "You are Dana, a developer in shop only"
         zh-Hant: "你是 Dana，只是 shop 的開發者"
         zh-Hans: "你是 Dana，只是 shop 的开发者"
-      expr: >-
-        whoami() == 'dana' && can('dana', 'create', 'deployments', 'shop') &&
-        !can('dana', 'create', 'rolebindings', 'shop') && !can('dana', 'list', 'pods', 'default')
+      parts:
+      - expr: can('dana', 'create', 'deployments', 'shop')
+        unmet:
+          en: Dana may not create Deployments in `shop`.
+          zh-Hant: Dana 不能在 `shop` 建立 Deployment。
+          zh-Hans: Dana 不能在 `shop` 创建 Deployment。
+      - expr: >-
+          !can('dana', 'create', 'rolebindings', 'shop')
+        unmet:
+          en: Dana may hand out roles in `shop`, which a Developer may not.
+          zh-Hant: Dana 能在 `shop` 指派角色，這不是開發者該有的權限。
+          zh-Hans: Dana 能在 `shop` 指派角色，这不是开发者该有的权限。
+      - expr: >-
+          !can('dana', 'list', 'pods', 'default')
+        unmet:
+          en: Dana has access outside `shop`.
+          zh-Hant: Dana 在 `shop` 之外也有權限。
+          zh-Hans: Dana 在 `shop` 之外也有权限。
+      - expr: whoami() == 'dana'
+        unmet:
+          en: You are not Dana yet.
+          zh-Hant: 你還不是 Dana。
+          zh-Hans: 你还不是 Dana。
     hints:
     - en: "A RoleBinding can refer to a ClusterRole. Its rules then apply in that namespace only."
       zh-Hant: "RoleBinding 可以引用 ClusterRole，規則就只在該 namespace 生效。"
@@ -254,8 +279,18 @@ spec:
         en: "The intern is out, and ci still reads Pods"
         zh-Hant: "實習生進不來，ci 仍能讀取 Pod"
         zh-Hans: "实习生进不来，ci 仍能读取 Pod"
-      expr: >-
-        !can('intern', 'list', 'secrets', 'shop') && !can('intern', 'list', 'pods', 'shop') && can('ci', 'list', 'pods', 'shop')
+      parts:
+      - expr: >-
+          !can('intern', 'list', 'secrets', 'shop') && !can('intern', 'list', 'pods', 'shop')
+        unmet:
+          en: No running API server refuses the intern yet. It reads the policy file only when it starts.
+          zh-Hant: 還沒有執行中的 API server 拒絕實習生。它只在啟動時讀取政策檔案。
+          zh-Hans: 还没有运行中的 API server 拒绝实习生。它只在启动时读取策略文件。
+      - expr: can('ci', 'list', 'pods', 'shop')
+        unmet:
+          en: "`ci` can no longer list the Pods in `shop`."
+          zh-Hant: "`ci` 不能再列出 `shop` 的 Pod 了。"
+          zh-Hans: "`ci` 不能再列出 `shop` 的 Pod 了。"
     hints:
     - en: "A certificate cannot be revoked, so remove the permission. In this old format, a line with only a user allows everything."
       zh-Hant: "憑證無法撤銷，只能拿掉權限。在這種舊格式裡，只寫使用者的一行代表全部允許。"
@@ -290,7 +325,7 @@ spec:
 
             ssh master-1 grep mode /etc/kubernetes/manifests/kube-apiserver.yaml
 
-        **Your task:** change the order in that file; the server then restarts by itself. Prove that Dana is refused:
+        **Your task:** change the order in that file; the server then restarts by itself. Pat must keep access. Prove that Dana is refused:
 
             ssh -t master-1 nano /etc/kubernetes/manifests/kube-apiserver.yaml
             kubectl --context=dana get secrets
@@ -299,7 +334,7 @@ spec:
 
             ssh master-1 grep mode /etc/kubernetes/manifests/kube-apiserver.yaml
 
-        **任務：**修改該檔案裡的順序，伺服器會自動重新啟動。然後證明 Dana 被拒絕：
+        **任務：**修改該檔案裡的順序，伺服器會自動重新啟動。Pat 的權限要保留。然後證明 Dana 被拒絕：
 
             ssh -t master-1 nano /etc/kubernetes/manifests/kube-apiserver.yaml
             kubectl --context=dana get secrets
@@ -308,7 +343,7 @@ spec:
 
             ssh master-1 grep mode /etc/kubernetes/manifests/kube-apiserver.yaml
 
-        **任务：**修改该文件里的顺序，服务器会自动重启。然后证明 Dana 被拒绝：
+        **任务：**修改该文件里的顺序，服务器会自动重启。Pat 的权限要保留。然后证明 Dana 被拒绝：
 
             ssh -t master-1 nano /etc/kubernetes/manifests/kube-apiserver.yaml
             kubectl --context=dana get secrets
@@ -317,8 +352,31 @@ spec:
         en: "Dana is refused Secrets, but can still deploy"
         zh-Hant: "Dana 讀不到 Secret，但仍能部署"
         zh-Hans: "Dana 读不到 Secret，但仍能部署"
-      expr: >-
-        !can('dana', 'list', 'secrets', 'shop') && can('dana', 'create', 'deployments', 'shop') && can('pat', 'list', 'secrets', 'shop')
+      parts:
+      - expr: >-
+          get('Pod', 'kube-system', 'kube-apiserver-master-1').spec.containers[0].command.exists(flag,
+          flag.startsWith('--authorization-mode=') && ['Webhook,RBAC', 'Webhook,ABAC', 'Webhook,Node'].exists(order,
+          flag.contains(order)) && !flag.contains('RBAC,Webhook'))
+        unmet:
+          en: The API server does not run with an order in which the webhook gets its say.
+          zh-Hant: API server 目前的授權順序還輪不到 webhook。
+          zh-Hans: API server 目前的授权顺序还轮不到 webhook。
+      - expr: >-
+          !can('dana', 'list', 'secrets', 'shop')
+        unmet:
+          en: Dana has not been refused yet. Ask for the Secrets as Dana.
+          zh-Hant: Dana 還沒有被拒絕過。請以 Dana 的身分查詢 Secret。
+          zh-Hans: Dana 还没有被拒绝过。请以 Dana 的身份查询 Secret。
+      - expr: can('dana', 'create', 'deployments', 'shop')
+        unmet:
+          en: Dana can no longer create Deployments in `shop`.
+          zh-Hant: Dana 不能再於 `shop` 建立 Deployment 了。
+          zh-Hans: Dana 不能再于 `shop` 创建 Deployment 了。
+      - expr: can('pat', 'list', 'secrets', 'shop')
+        unmet:
+          en: Pat can no longer read the Secrets in `shop`.
+          zh-Hant: Pat 讀不到 `shop` 的 Secret 了。
+          zh-Hans: Pat 读不到 `shop` 的 Secret 了。
     hints:
     - en: "RBAC allows the request before the webhook is asked."
       zh-Hant: "還沒問到 webhook，RBAC 就先允許了。"
