@@ -79,7 +79,12 @@ spec:
         en: Certificates have been expired for 25 s
         zh-Hant: 憑證已過期 25 秒
         zh-Hans: 证书已过期 25 秒
-      expr: problems().exists(p, p.kind == 'ExpiredCertificate')
+      parts:
+      - expr: problems().exists(p, p.kind == 'ExpiredCertificate')
+        unmet:
+          en: No certificate has expired.
+          zh-Hant: 還沒有憑證過期。
+          zh-Hans: 还没有证书过期。
       hold: 25s
     hints:
     - en: kubeadm's certificates last 365 days.
@@ -127,7 +132,18 @@ spec:
         en: "kubectl works: web asks for 3 replicas"
         zh-Hant: kubectl 恢復：web 要求 3 個副本
         zh-Hans: kubectl 恢复：web 要求 3 个副本
-      expr: get('Deployment', 'default', 'web').spec.replicas == 3
+      parts:
+      - expr: >-
+          !problems().exists(p, p.kind == 'ExpiredCertificate' && p.component == 'kube-apiserver')
+        unmet:
+          en: The API server's certificate is still expired.
+          zh-Hant: API server 的憑證仍然是過期的。
+          zh-Hans: API server 的证书仍然是过期的。
+      - expr: get('Deployment', 'default', 'web').spec.replicas == 3
+        unmet:
+          en: "`web` does not ask for 3 replicas. If kubectl says `Unauthorized`, your kubeconfig is still the old one."
+          zh-Hant: "`web` 要求的副本數不是 3。如果 kubectl 回應 `Unauthorized`，表示你的 kubeconfig 還是舊的。"
+          zh-Hans: "`web` 要求的副本数不是 3。如果 kubectl 响应 `Unauthorized`，表示你的 kubeconfig 还是旧的。"
     hints:
     - en: "`x509` is about the server's certificate, `Unauthorized` about yours."
       zh-Hant: "`x509` 指的是伺服器的憑證，`Unauthorized` 指的是你的。"
@@ -177,7 +193,24 @@ spec:
         en: The third Pod is created and scheduled
         zh-Hant: 第三個 Pod 已建立並完成排程
         zh-Hans: 第三个 Pod 已创建并完成调度
-      expr: leader('kube-scheduler') != '' && pods('default', 'app=web').filter(p, p.node != '').size() >= 3
+      parts:
+      - expr: >-
+          !problems().exists(p, p.kind == 'ExpiredCertificate' && p.component == 'kube-controller-manager')
+        unmet:
+          en: The controller manager still runs with its expired certificate.
+          zh-Hant: controller manager 仍在使用過期的憑證。
+          zh-Hans: controller manager 仍在使用过期的证书。
+      - expr: >-
+          !problems().exists(p, p.kind == 'ExpiredCertificate' && p.component == 'kube-scheduler')
+        unmet:
+          en: The scheduler still runs with its expired certificate.
+          zh-Hant: 排程器仍在使用過期的憑證。
+          zh-Hans: 调度器仍在使用过期的证书。
+      - expr: leader('kube-scheduler') != '' && pods('default', 'app=web').filter(p, p.node != '').size() >= 3
+        unmet:
+          en: The third Pod is not on a node yet. Both components must be running and hold their leases, which takes about 15 s.
+          zh-Hant: 第三個 Pod 還沒有分配到節點。兩個元件都要在執行並取得 lease，這大約需要 15 秒。
+          zh-Hans: 第三个 Pod 还没有分配到节点。两个组件都要在运行并取得 lease，这大约需要 15 秒。
     hints:
     - en: They read their kubeconfig only when they start. Afterwards they wait 15 s for the old lease.
       zh-Hant: 它們只在啟動時讀取 kubeconfig，啟動後還要等 15 秒讓舊的 lease 過期。
@@ -218,7 +251,22 @@ spec:
         en: No expired certificate, and all Pods are ready
         zh-Hant: 沒有過期的憑證，所有 Pod 都已就緒
         zh-Hans: 没有过期的证书，所有 Pod 都已就绪
-      expr: problems().size() == 0 && get('Deployment', 'default', 'web').readyReplicas == 3 && nodes().all(n, n.ready) && exists('Node', 'old-1')
+      parts:
+      - expr: problems().size() == 0
+        unmet:
+          en: A component still has a problem; the etcd view (`7`) names it.
+          zh-Hant: 仍有元件有問題，etcd 畫面（`7`）會指出是哪一個。
+          zh-Hans: 仍有组件有问题，etcd 画面（`7`）会指出是哪一个。
+      - expr: exists('Node', 'old-1') && nodes().all(n, n.ready)
+        unmet:
+          en: old-1 is missing, or a node is not Ready.
+          zh-Hant: old-1 不見了，或是有節點不是 Ready。
+          zh-Hans: old-1 不见了，或是有节点不是 Ready。
+      - expr: get('Deployment', 'default', 'web').readyReplicas >= 3
+        unmet:
+          en: "`web` does not have 3 ready Pods yet."
+          zh-Hant: "`web` 還沒有 3 個就緒的 Pod。"
+          zh-Hans: "`web` 还没有 3 个就绪的 Pod。"
     hints:
     - en: The kubelet, too, reads its kubeconfig only when it starts.
       zh-Hant: kubelet 同樣只在啟動時讀取 kubeconfig。

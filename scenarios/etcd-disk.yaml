@@ -74,7 +74,23 @@ spec:
         en: master-1 stalls and another member leads
         zh-Hant: master-1 停頓，由其他成員擔任 leader
         zh-Hans: master-1 停顿，由其他成员担任 leader
-      expr: problems().exists(p, p.kind == 'SlowDisk' && p.node == 'master-1') && etcd().leader != '' && etcd().leader != 'master-1'
+      parts:
+      - expr: problems().exists(p, p.kind == 'SlowDisk' && p.node == 'master-1')
+        unmet:
+          en: The disk of master-1 is not slow.
+          zh-Hant: master-1 的磁碟沒有變慢。
+          zh-Hans: master-1 的磁盘没有变慢。
+      - expr: etcd().leader != '' && etcd().leader != 'master-1'
+        unmet:
+          en: No other member has taken over from master-1.
+          zh-Hant: 還沒有其他成員接替 master-1。
+          zh-Hans: 还没有其他成员接替 master-1。
+      # The first leader is elected in term 2.
+      - expr: etcd().members.exists(m, m.term > 2)
+        unmet:
+          en: There was no election, because master-1 was not the leader. Restore its disk speed, and begin with `move-leader`.
+          zh-Hant: master-1 原本就不是 leader，所以沒有發生選舉。請恢復它的磁碟速度，從 `move-leader` 重新開始。
+          zh-Hans: master-1 原本就不是 leader，所以没有发生选举。请恢复它的磁盘速度，从 `move-leader` 重新开始。
       hold: 4s
     hints:
     - en: Followers start an election after 1 to 2 seconds without a heartbeat.
@@ -116,7 +132,33 @@ spec:
         en: No slow disk, and 3 ready Pods of web
         zh-Hant: 沒有慢速磁碟，web 有 3 個就緒的 Pod
         zh-Hans: 没有慢速磁盘，web 有 3 个就绪的 Pod
-      expr: etcd().up == 3 && problems().size() == 0 && get('Deployment', 'default', 'web').readyReplicas == 3
+      parts:
+      - expr: >-
+          !problems().exists(p, p.kind == 'SlowDisk')
+        unmet:
+          en: A disk is still slow.
+          zh-Hant: 仍有磁碟很慢。
+          zh-Hans: 仍有磁盘很慢。
+      - expr: etcd().up == 3
+        unmet:
+          en: Not all three members are running. The etcd view (`7`) says why.
+          zh-Hant: 三個成員沒有全部在運作。etcd 畫面（`7`）會說明原因。
+          zh-Hans: 三个成员没有全部在运行。etcd 画面（`7`）会说明原因。
+      - expr: problems().size() == 0
+        unmet:
+          en: The etcd view (`7`) still lists a problem.
+          zh-Hant: etcd 畫面（`7`）仍列出問題。
+          zh-Hans: etcd 画面（`7`）仍列出问题。
+      - expr: get('Deployment', 'default', 'web').spec.replicas == 3
+        unmet:
+          en: "`web` does not ask for 3 replicas."
+          zh-Hant: "`web` 要求的副本數不是 3。"
+          zh-Hans: "`web` 要求的副本数不是 3。"
+      - expr: get('Deployment', 'default', 'web').readyReplicas == 3
+        unmet:
+          en: "`web` does not have 3 ready Pods yet."
+          zh-Hant: "`web` 還沒有 3 個就緒的 Pod。"
+          zh-Hans: "`web` 还没有 3 个就绪的 Pod。"
     hints:
     - en: The etcd view (`7`) lists the slow disks.
       zh-Hant: etcd 畫面（`7`）會列出慢速磁碟。
@@ -203,7 +245,22 @@ spec:
         en: Every database is well below its quota
         zh-Hant: 每個資料庫都遠低於配額
         zh-Hans: 每个数据库都远低于配额
-      expr: etcd().up == 3 && etcd().members.all(m, m.dbSize * 4 < m.quota * 3)
+      parts:
+      - expr: etcd().up == 3
+        unmet:
+          en: Not all three members are running. The etcd view (`7`) says why.
+          zh-Hant: 三個成員沒有全部在運作。etcd 畫面（`7`）會說明原因。
+          zh-Hans: 三个成员没有全部在运行。etcd 画面（`7`）会说明原因。
+      - expr: etcd().members.all(m, m.inUse * 4 < m.quota * 3)
+        unmet:
+          en: Old revisions still fill the database.
+          zh-Hant: 舊的 revision 仍佔滿資料庫。
+          zh-Hans: 旧的 revision 仍占满数据库。
+      - expr: etcd().members.all(m, m.dbSize * 4 < m.quota * 3)
+        unmet:
+          en: The space is free, but at least one member's file has not shrunk.
+          zh-Hant: 空間已經釋出，但至少還有一個成員的檔案沒有縮小。
+          zh-Hans: 空间已经释放，但至少还有一个成员的文件没有缩小。
     hints:
     - en: Compare DB SIZE with the amount in use after each command.
       zh-Hant: 每執行一個指令，就比較資料庫大小和使用中的空間。
@@ -238,7 +295,28 @@ spec:
         en: No alarm, and 4 ready Pods of web
         zh-Hant: 沒有警報，web 有 4 個就緒的 Pod
         zh-Hans: 没有告警，web 有 4 个就绪的 Pod
-      expr: problems().size() == 0 && get('Deployment', 'default', 'web').readyReplicas == 4
+      parts:
+      - expr: >-
+          !problems().exists(p, p.kind == 'NoSpace')
+        unmet:
+          en: The NOSPACE alarm is still on.
+          zh-Hant: NOSPACE 警報還沒有解除。
+          zh-Hans: NOSPACE 告警还没有解除。
+      - expr: problems().size() == 0
+        unmet:
+          en: The etcd view (`7`) still lists a problem.
+          zh-Hant: etcd 畫面（`7`）仍列出問題。
+          zh-Hans: etcd 画面（`7`）仍列出问题。
+      - expr: get('Deployment', 'default', 'web').spec.replicas == 4
+        unmet:
+          en: "`web` does not ask for 4 replicas."
+          zh-Hant: "`web` 要求的副本數不是 4。"
+          zh-Hans: "`web` 要求的副本数不是 4。"
+      - expr: get('Deployment', 'default', 'web').readyReplicas == 4
+        unmet:
+          en: "`web` does not have 4 ready Pods yet."
+          zh-Hant: "`web` 還沒有 4 個就緒的 Pod。"
+          zh-Hans: "`web` 还没有 4 个就绪的 Pod。"
     hints:
     - en: "`etcdctl alarm` has two subcommands."
       zh-Hant: "`etcdctl alarm` 有兩個子指令。"
@@ -298,9 +376,9 @@ spec:
     - ssh master-1 etcdctl alarm disarm
     detect: etcd().members.exists(m, m.dbSize * 10 > m.quota * 9) && etcd().members.exists(m, m.up && m.dbSize < 20000000) && !problems().exists(p, p.kind == 'SlowDisk') && problems().exists(p, p.kind == 'NoSpace')
     because:
-      en: "`defrag` shrinks only the member that you call. The others are still full and will raise the alarm again. Add `--cluster`."
-      zh-Hant: "`defrag` 只會縮小你連線的那個成員。其他成員仍然是滿的，會再次發出警報。請加上 `--cluster`。"
-      zh-Hans: "`defrag` 只会缩小你连接的那个成员。其他成员仍然是满的，会再次发出告警。请加上 `--cluster`。"
+      en: "`defrag` shrinks only the member that you call. The others are still full and will raise the alarm again. Defragment them too, one by one or with `--cluster`."
+      zh-Hant: "`defrag` 只會縮小你連線的那個成員。其他成員仍然是滿的，會再次發出警報。請逐一處理它們，或加上 `--cluster`。"
+      zh-Hans: "`defrag` 只会缩小你连接的那个成员。其他成员仍然是满的，会再次发出告警。请逐一处理它们，或加上 `--cluster`。"
   - name: wipe-a-member
     run:
     - fault FillEtcd

@@ -106,7 +106,37 @@ spec:
         en: one control-plane node is down, and web was scaled to 3
         zh-Hant: 少一台控制平面節點，web 仍擴到 3
         zh-Hans: 少一台控制平面节点，web 仍扩到 3
-      expr: etcd().up == 2 && etcd().leader != '' && get('Deployment', 'default', 'web').readyReplicas == 3
+      parts:
+      - expr: etcd().up < 3
+        unmet:
+          en: All three control-plane nodes are still running.
+          zh-Hant: 三台控制平面節點都還在執行。
+          zh-Hans: 三台控制平面节点都还在运行。
+      - expr: etcd().up == 2
+        unmet:
+          en: More than one control-plane node is down. Power the others on again.
+          zh-Hant: 關掉的控制平面節點不只一台，請把其他的重新開機。
+          zh-Hans: 关掉的控制平面节点不只一台，请把其他的重新开机。
+      - expr: etcd().quorum && etcd().leader != ''
+        unmet:
+          en: etcd has no leader.
+          zh-Hant: etcd 沒有 leader。
+          zh-Hans: etcd 没有 leader。
+      - expr: get('Deployment', 'default', 'web').spec.replicas == 3
+        unmet:
+          en: "`web` does not ask for 3 replicas."
+          zh-Hant: "`web` 要求的副本數不是 3。"
+          zh-Hans: "`web` 要求的副本数不是 3。"
+      - expr: get('Deployment', 'default', 'web').readyReplicas == 3
+        unmet:
+          en: "`web` does not have 3 ready Pods yet."
+          zh-Hant: "`web` 還沒有 3 個就緒的 Pod。"
+          zh-Hans: "`web` 还没有 3 个就绪的 Pod。"
+      always: etcd().up < 3 || pods('default', 'app=web').filter(p, !p.deleting).size() < 3
+      broken:
+        en: "`web` grew while all three control-plane nodes were running, which proves nothing. Rewind, and power off first."
+        zh-Hant: "`web` 是在三台控制平面節點都正常時擴充的，這證明不了什麼。請倒轉，先關閉電源。"
+        zh-Hans: "`web` 是在三台控制平面节点都正常时扩容的，这证明不了什么。请倒回，先关闭电源。"
     hints:
     - en: The fault menu can power off control-plane nodes, like any other machine.
       zh-Hant: 故障選單專門弄壞東西；控制平面節點也是機器。
@@ -153,7 +183,22 @@ spec:
         en: quorum is lost, and shop loses nothing for 20 s
         zh-Hant: 失去多數，而 shop 20 秒內什麼都沒掉
         zh-Hans: 失去多数，而 shop 20 秒内什么都没丢
-      expr: etcd().up == 1 && !etcd().quorum && load('shop').totalSince(10) > 50 && load('shop').lostSince(10) == 0
+      parts:
+      - expr: etcd().up < 2 && !etcd().quorum
+        unmet:
+          en: A majority of the control-plane nodes is still running.
+          zh-Hant: 多數的控制平面節點還在執行。
+          zh-Hans: 多数的控制平面节点还在运行。
+      - expr: etcd().up == 1
+        unmet:
+          en: "No control-plane node is left. Power one on: this step needs exactly one."
+          zh-Hant: 控制平面節點全都關了。請開啟其中一台：這一步需要剛好一台。
+          zh-Hans: 控制平面节点全都关了。请打开其中一台：这一步需要刚好一台。
+      - expr: load('shop').totalSince(10) > 50 && load('shop').lostSince(10) == 0
+        unmet:
+          en: "`shop` has lost requests in the last 10 seconds."
+          zh-Hant: "`shop` 在最近 10 秒內有請求失敗。"
+          zh-Hans: "`shop` 在最近 10 秒内有请求失败。"
       hold: 20s
     hints:
     - en: The last control-plane node is running, but it can't commit anything alone.
@@ -178,7 +223,17 @@ spec:
         en: no control-plane node is left, and shop is still served
         zh-Hant: 一台控制平面節點都不剩，shop 的請求仍正常
         zh-Hans: 一台控制平面节点都不剩，shop 的请求仍正常
-      expr: etcd().up == 0 && load('shop').totalSince(10) > 50 && load('shop').lostSince(10) == 0
+      parts:
+      - expr: etcd().up == 0
+        unmet:
+          en: A control-plane node is still running.
+          zh-Hant: 還有控制平面節點在執行。
+          zh-Hans: 还有控制平面节点在运行。
+      - expr: load('shop').totalSince(10) > 50 && load('shop').lostSince(10) == 0
+        unmet:
+          en: "`shop` has lost requests in the last 10 seconds."
+          zh-Hant: "`shop` 在最近 10 秒內有請求失敗。"
+          zh-Hans: "`shop` 在最近 10 秒内有请求失败。"
       hold: 10s
     hints:
     - en: Everything that matters to the customer runs on the workers.
@@ -194,21 +249,41 @@ spec:
       en: |
         As long as nothing goes wrong, nobody notices. But lost Pods aren't replaced, and nobody can deploy.
 
-        **Your task:** bring back as many control-plane nodes as you need (`x`, **power on**), and scale `web` to 4.
+        **Your task:** bring back as many control-plane nodes as you need (`x`, **power on**), and scale `web` to 4. A new Pod shows that the control plane works again.
       zh-Hant: |
         只要不出事，就沒有人察覺。但現在死掉的 Pod 不會有人補，也沒有人能部署。
 
-        **任務**：把需要的控制平面節點救回來（`x`，**開啟電源**），把 `web` 擴到 4。
+        **任務**：把需要的控制平面節點救回來（`x`，**開啟電源**），把 `web` 擴到 4。有新的 Pod 出現，就表示控制平面恢復了。
       zh-Hans: |
         只要不出事，就没有人察觉。但现在死掉的 Pod 不会有人补，也没有人能部署。
 
-        **任务**：把需要的控制平面节点救回来（`x`，**开启电源**），把 `web` 扩到 4。
+        **任务**：把需要的控制平面节点救回来（`x`，**开启电源**），把 `web` 扩到 4。有新的 Pod 出现，就表示控制平面恢复了。
     goal:
       title:
         en: a leader is elected, and web was scaled to 4
         zh-Hant: 選出 leader，web 擴到 4
         zh-Hans: 选出 leader，web 扩到 4
-      expr: etcd().quorum && etcd().leader != '' && get('Deployment', 'default', 'web').readyReplicas == 4
+      parts:
+      - expr: etcd().quorum && etcd().leader != ''
+        unmet:
+          en: etcd has no leader.
+          zh-Hant: etcd 沒有 leader。
+          zh-Hans: etcd 没有 leader。
+      - expr: get('Deployment', 'default', 'web').spec.replicas == 4
+        unmet:
+          en: "`web` does not ask for 4 replicas."
+          zh-Hant: "`web` 要求的副本數不是 4。"
+          zh-Hans: "`web` 要求的副本数不是 4。"
+      - expr: get('Deployment', 'default', 'web').readyReplicas == 4
+        unmet:
+          en: "`web` does not have 4 ready Pods yet."
+          zh-Hant: "`web` 還沒有 4 個就緒的 Pod。"
+          zh-Hans: "`web` 还没有 4 个就绪的 Pod。"
+      - expr: pods('default', 'app=web').exists(p, p.ready && p.created >= step_began())
+        unmet:
+          en: All four Pods are from before the outage. Delete one, to see it replaced.
+          zh-Hant: 四個 Pod 都是停擺之前建立的。刪掉一個，看看它會不會被補上。
+          zh-Hans: 四个 Pod 都是停摆之前创建的。删掉一个，看看它会不会被补上。
     hints:
     - {en: "One control-plane node isn't enough. Why not?", zh-Hant: "只有一台不夠。為什麼？", zh-Hans: "只有一台不够。为什么？"}
     - when: etcd().up == 1

@@ -111,7 +111,22 @@ spec:
         en: master-3 lost its data and was removed
         zh-Hant: master-3 已遺失資料並被移除
         zh-Hans: master-3 已丢失数据并被移除
-      expr: etcd().size == 2 && etcd().quorum && etcd().members.exists(m, m.name == 'master-3' && !m.voter) && problems().exists(p, p.node == 'master-3' && p.kind == 'CannotStart')
+      parts:
+      - expr: problems().exists(p, p.node == 'master-3' && p.kind == 'CannotStart')
+        unmet:
+          en: master-3 has not lost its data.
+          zh-Hant: master-3 還沒有遺失資料。
+          zh-Hans: master-3 还没有丢失数据。
+      - expr: etcd().members.exists(m, m.name == 'master-3' && !m.voter)
+        unmet:
+          en: master-3 is still a member.
+          zh-Hant: master-3 仍然是成員。
+          zh-Hans: master-3 仍然是成员。
+      - expr: etcd().size == 2 && etcd().quorum
+        unmet:
+          en: master-1 and master-2 must remain, as the only two members.
+          zh-Hant: master-1 和 master-2 必須留下，而且成員只有它們兩個。
+          zh-Hans: master-1 和 master-2 必须留下，而且成员只有它们两个。
     hints:
     - en: A member that has forgotten its votes and its log must not return under the same ID.
       zh-Hant: 忘了自己的投票和日誌的成員，不能用同一個 ID 回來。
@@ -140,7 +155,22 @@ spec:
         en: Three voting members are running
         zh-Hant: 三個有投票權的成員都在運作
         zh-Hans: 三个有投票权的成员都在运行
-      expr: etcd().size == 3 && etcd().up == 3 && problems().size() == 0
+      parts:
+      - expr: etcd().size == 3
+        unmet:
+          en: etcd does not have three voting members.
+          zh-Hant: etcd 有投票權的成員不是三個。
+          zh-Hans: etcd 有投票权的成员不是三个。
+      - expr: etcd().up == 3
+        unmet:
+          en: Not all three members are running. The etcd view (`7`) says why.
+          zh-Hant: 三個成員沒有全部在運作。etcd 畫面（`7`）會說明原因。
+          zh-Hans: 三个成员没有全部在运行。etcd 画面（`7`）会说明原因。
+      - expr: problems().size() == 0
+        unmet:
+          en: The etcd view (`7`) still lists a problem.
+          zh-Hant: etcd 畫面（`7`）仍列出問題。
+          zh-Hans: etcd 画面（`7`）仍列出问题。
     hints:
     - en: If master-3 does not start, the etcd view (`7`) says why.
       zh-Hant: 如果 master-3 沒有啟動，etcd 畫面（`7`）會說明原因。
@@ -192,7 +222,12 @@ spec:
         en: Two members lost their data
         zh-Hant: 兩個成員遺失了資料
         zh-Hans: 两个成员丢失了数据
-      expr: "!etcd().quorum && problems().filter(p, p.kind == 'CannotStart').size() == 2"
+      parts:
+      - expr: problems().filter(p, p.kind == 'CannotStart').size() >= 2 && !etcd().quorum
+        unmet:
+          en: Fewer than two members have lost their data.
+          zh-Hant: 遺失資料的成員不到兩個。
+          zh-Hans: 丢失数据的成员不到两个。
     hints:
     - en: "Scale first: without a quorum nothing can be written."
       zh-Hant: 請先調整副本數：沒有法定人數就無法寫入。
@@ -212,7 +247,7 @@ spec:
             sed -i s,lib/etcd,lib/restored, /etc/kubernetes/manifests/etcd.yaml
             exit
 
-        Bumping the revision makes every client discard its cache.
+        Bumping the revision makes every client discard its cache. Without it, kubelets and controllers miss later changes until you restart them.
       zh-Hant: |
         法定人數不會自己回來，所以要在 master-1 上建立新的 etcd 叢集。把快照還原到新目錄，再讓 etcd 的 manifest 指向它：
 
@@ -221,7 +256,7 @@ spec:
             sed -i s,lib/etcd,lib/restored, /etc/kubernetes/manifests/etcd.yaml
             exit
 
-        調高 revision 會讓所有用戶端丟棄快取。
+        調高 revision 會讓所有用戶端丟棄快取。否則 kubelet 和控制器會漏掉之後的變更，直到重新啟動為止。
       zh-Hans: |
         法定人数不会自己回来，所以要在 master-1 上创建新的 etcd 集群。把快照恢复到新目录，再让 etcd 的 manifest 指向它：
 
@@ -230,13 +265,24 @@ spec:
             sed -i s,lib/etcd,lib/restored, /etc/kubernetes/manifests/etcd.yaml
             exit
 
-        调高 revision 会让所有客户端丢弃缓存。
+        调高 revision 会让所有客户端丢弃缓存。否则 kubelet 和控制器会漏掉之后的变更，直到重启为止。
     goal:
       title:
         en: etcd has a leader again
         zh-Hant: etcd 又有 leader 了
         zh-Hans: etcd 又有 leader 了
-      expr: etcd().quorum && etcd().leader != '' && !problems().exists(p, p.kind == 'SeparateEtcd')
+      parts:
+      - expr: etcd().quorum && etcd().leader != ''
+        unmet:
+          en: etcd has no leader. It starts anew only when its manifest changes.
+          zh-Hant: etcd 沒有 leader。manifest 改變時它才會重新啟動。
+          zh-Hans: etcd 没有 leader。manifest 改变时它才会重启。
+      - expr: >-
+          !problems().exists(p, p.kind == 'SeparateEtcd')
+        unmet:
+          en: Two separate etcd clusters are running.
+          zh-Hant: 有兩個各自獨立的 etcd 叢集在運作。
+          zh-Hans: 有两个各自独立的 etcd 集群在运行。
     hints:
     - en: The restore only writes files. The kubelet restarts etcd when its manifest changes.
       zh-Hant: 還原只會寫入檔案。manifest 改變時，kubelet 才會重新啟動 etcd。
@@ -271,7 +317,37 @@ spec:
         en: Three members, and 4 ready Pods of web
         zh-Hant: 三個成員，web 有 4 個就緒的 Pod
         zh-Hans: 三个成员，web 有 4 个就绪的 Pod
-      expr: etcd().size == 3 && etcd().up == 3 && problems().size() == 0 && get('Deployment', 'default', 'web').readyReplicas == 4
+      parts:
+      - expr: etcd().size == 3
+        unmet:
+          en: etcd does not have three voting members.
+          zh-Hant: etcd 有投票權的成員不是三個。
+          zh-Hans: etcd 有投票权的成员不是三个。
+      - expr: etcd().up == 3
+        unmet:
+          en: Not all three members are running. The etcd view (`7`) says why.
+          zh-Hant: 三個成員沒有全部在運作。etcd 畫面（`7`）會說明原因。
+          zh-Hans: 三个成员没有全部在运行。etcd 画面（`7`）会说明原因。
+      - expr: problems().size() == 0
+        unmet:
+          en: The etcd view (`7`) still lists a problem.
+          zh-Hant: etcd 畫面（`7`）仍列出問題。
+          zh-Hans: etcd 画面（`7`）仍列出问题。
+      - expr: get('Deployment', 'default', 'web').spec.replicas == 4
+        unmet:
+          en: "`web` does not ask for 4 replicas."
+          zh-Hant: "`web` 要求的副本數不是 4。"
+          zh-Hans: "`web` 要求的副本数不是 4。"
+      - expr: pods('default', 'app=web').filter(p, p.node != '' && !p.deleting).size() >= 4
+        unmet:
+          en: The new Pods are not scheduled yet. After a restore without `--bump-revision`, the `kube-` containers on all control-plane nodes need a restart (`crictl stop`).
+          zh-Hant: 新的 Pod 還沒有完成排程。還原時如果沒加 `--bump-revision`，所有控制平面節點上的 `kube-` 容器都需要重新啟動（`crictl stop`）。
+          zh-Hans: 新的 Pod 还没有完成调度。恢复时如果没加 `--bump-revision`，所有控制平面节点上的 `kube-` 容器都需要重启（`crictl stop`）。
+      - expr: get('Deployment', 'default', 'web').readyReplicas == 4
+        unmet:
+          en: node-1 has not started the new Pods. After a restore without `--bump-revision`, its kubelet needs a restart.
+          zh-Hant: node-1 還沒有啟動新的 Pod。還原時如果沒加 `--bump-revision`，它的 kubelet 就需要重新啟動。
+          zh-Hans: node-1 还没有启动新的 Pod。恢复时如果没加 `--bump-revision`，它的 kubelet 就需要重启。
     hints:
     - en: Use `member add` as in step 3. The controllers may need a minute to recover.
       zh-Hant: 和第 3 步一樣使用 `member add`。控制器可能需要一分鐘才會恢復。
@@ -332,6 +408,31 @@ spec:
     - ssh master-1 etcdctl member add master-3 --peer-urls=https://10.0.0.13:2380
     - wait 7s
     - kubectl scale deployment web --replicas=4
+  - name: restore-and-restart-everything
+    run:
+    - ssh master-1 etcdctl snapshot save backup.db
+    - wait 1s
+    - fault LoseEtcdData master-3
+    - wait 4s
+    - ssh master-1 etcdctl member remove 3
+    - wait 1s
+    - ssh master-1 etcdctl member add master-3 --peer-urls=https://10.0.0.13:2380
+    - wait 8s
+    - kubectl scale deployment web --replicas=3
+    - wait 2s
+    - fault LoseEtcdData master-2
+    - fault LoseEtcdData master-3
+    - wait 2s
+    - ssh master-1 etcdutl snapshot restore backup.db --data-dir=/var/lib/restored
+    - ssh master-1 sed -i s,lib/etcd,lib/restored, /etc/kubernetes/manifests/etcd.yaml
+    - wait 2s
+    - ssh master-1 etcdctl member add master-2 --peer-urls=https://10.0.0.12:2380
+    - wait 5s
+    - ssh master-1 etcdctl member add master-3 --peer-urls=https://10.0.0.13:2380
+    - wait 7s
+    - kubectl scale deployment web --replicas=4
+    - for node in master-1 master-2 master-3; do ssh $node 'crictl stop $(crictl ps -q --name ^kube-)'; done
+    - ssh node-1 systemctl restart kubelet
   wrong:
   - name: fourth-member
     run:

@@ -135,7 +135,19 @@ spec:
         en: The control plane runs v1.32
         zh-Hant: 控制平面已是 v1.32
         zh-Hans: 控制平面已是 v1.32
-      expr: pods('kube-system', 'tier=control-plane').filter(p, p.ready && p.spec.containers[0].image.contains(':v1.32.')).size() == 3
+      parts:
+      - expr: >-
+          pods('kube-system', 'tier=control-plane').filter(p, p.ready &&
+          p.spec.containers[0].image.contains(':v1.32.')).size() == 3
+        unmet:
+          en: The API server, the controller manager and the scheduler do not all run v1.32 yet.
+          zh-Hant: API server、controller manager 和排程器還沒有全部執行 v1.32。
+          zh-Hans: API server、controller manager 和调度器还没有全部运行 v1.32。
+      - script: ssh master-1 kubeadm version -o short | grep -q ^v1.32
+        unmet:
+          en: master-1 still has the old kubeadm. Changing the images by hand is only part of an upgrade.
+          zh-Hant: master-1 上仍是舊版 kubeadm。手動修改映像檔只完成了升級的一部分。
+          zh-Hans: master-1 上仍是旧版 kubeadm。手动修改镜像只完成了升级的一部分。
     hints:
     - en: The command is at the end of the plan.
       zh-Hant: 指令在計畫的最後面。
@@ -176,17 +188,30 @@ spec:
             nano flow.yaml
     goal:
       title:
-        en: The FlowSchema is created again on v1.32
-        zh-Hant: 已在 v1.32 上重新建立 reports
-        zh-Hans: 已在 v1.32 上重新创建 reports
-      expr: get('FlowSchema', 'reports').created >= get('Pod', 'kube-system', 'kube-apiserver-master-1').created
+        en: The FlowSchema's file works on v1.32
+        zh-Hant: FlowSchema 的檔案能在 v1.32 上使用
+        zh-Hans: FlowSchema 的文件能在 v1.32 上使用
+      parts:
+      - expr: >-
+          (exists('FlowSchema', 'reports') &&
+          get('FlowSchema', 'reports').created >= get('Pod', 'kube-system', 'kube-apiserver-master-1').created) ||
+          (!file('flow.yaml').contains('v1beta3') && script('kubectl apply -f flow.yaml'))
+        unmet:
+          en: v1.32 does not accept `flow.yaml` as it is.
+          zh-Hant: v1.32 不接受目前的 `flow.yaml`。
+          zh-Hans: v1.32 不接受目前的 `flow.yaml`。
+      - expr: exists('FlowSchema', 'reports')
+        unmet:
+          en: The file is fixed, but the FlowSchema `reports` does not exist.
+          zh-Hant: 檔案修好了，但 FlowSchema `reports` 不存在。
+          zh-Hans: 文件修好了，但 FlowSchema `reports` 不存在。
     hints:
     - en: The warning in step 1 named the replacement.
       zh-Hant: 第 1 步的警告已指出替代的版本。
       zh-Hans: 第 1 步的警告已指出替代的版本。
-    - en: Only `apiVersion` has to change. The old object must be deleted first.
-      zh-Hant: 只需要修改 `apiVersion`。舊的物件要先刪除。
-      zh-Hans: 只需要修改 `apiVersion`。旧的对象要先删除。
+    - en: Only `apiVersion` has to change.
+      zh-Hant: 只需要修改 `apiVersion`。
+      zh-Hans: 只需要修改 `apiVersion`。
     - en: In the first line, change `v1beta3` to `v1`. Then run `kubectl apply -f flow.yaml`.
       zh-Hant: 把開頭的 `v1beta3` 改成 `v1`，然後執行 `kubectl apply -f flow.yaml`。
       zh-Hans: 把开头的 `v1beta3` 改成 `v1`，然后运行 `kubectl apply -f flow.yaml`。
@@ -226,7 +251,28 @@ spec:
         en: node-1 is drained, upgraded and back in use
         zh-Hant: node-1 已排空、升級並恢復使用
         zh-Hans: node-1 已排空、升级并恢复使用
-      expr: nodes().exists(n, n.metadata.name == 'node-1' && n.status.nodeInfo.kubeletVersion.startsWith('v1.32.') && n.ready && !has(n.spec.unschedulable) && !pods('default', 'app=web').exists(p, p.node == n.metadata.name && p.created < now() - since_arrival()))
+      parts:
+      - expr: >-
+          !pods('default', 'app=web').exists(p, p.node == 'node-1' && p.created < now() - since_arrival())
+        unmet:
+          en: "node-1 has not been drained: a Pod from before the upgrade is still on it."
+          zh-Hant: node-1 還沒有排空：上面仍有升級之前的 Pod。
+          zh-Hans: node-1 还没有排空：上面仍有升级之前的 Pod。
+      - expr: get('Node', 'node-1').status.nodeInfo.kubeletVersion.startsWith('v1.32.')
+        unmet:
+          en: The kubelet that runs on node-1 is not v1.32.
+          zh-Hant: node-1 上執行的 kubelet 不是 v1.32。
+          zh-Hans: node-1 上运行的 kubelet 不是 v1.32。
+      - expr: get('Node', 'node-1').ready && get('Node', 'node-1').schedulable
+        unmet:
+          en: node-1 is still cordoned, or not Ready.
+          zh-Hant: node-1 仍處於 cordon 狀態，或不是 Ready。
+          zh-Hans: node-1 仍处于 cordon 状态，或不是 Ready。
+      - script: ssh node-1 kubeadm version -o short | grep -q ^v1.32
+        unmet:
+          en: node-1 still has the old kubeadm, so `kubeadm upgrade node` has not upgraded the kubelet's configuration.
+          zh-Hant: node-1 上仍是舊版 kubeadm，所以 `kubeadm upgrade node` 還沒有升級 kubelet 的設定。
+          zh-Hans: node-1 上仍是旧版 kubeadm，所以 `kubeadm upgrade node` 还没有升级 kubelet 的配置。
     hints:
     - en: Installing the package does not replace the running kubelet. Restarting it does.
       zh-Hant: 安裝套件不會換掉運作中的 kubelet，重新啟動才會。
@@ -243,14 +289,45 @@ spec:
       zh-Hans: "**任务：**用同样的方法升级 node-2 和 master-1 的 kubelet。"
     goal:
       title:
-        en: Every node runs v1.32 and the shop answers
-        zh-Hant: 所有節點都是 v1.32，商店正常回應
-        zh-Hans: 所有节点都是 v1.32，商店正常响应
-      expr: nodes().size() == 3 && nodes().all(n, n.status.nodeInfo.kubeletVersion.startsWith('v1.32.') && n.ready && !has(n.spec.unschedulable) && !pods('default', 'app=web').exists(p, p.node == n.metadata.name && p.created < now() - since_arrival())) && get('Deployment', 'default', 'web').readyReplicas >= 2 && load('shop').lostSince(5) == 0
+        en: Every node runs v1.32 and web answers
+        zh-Hant: 所有節點都是 v1.32，web 正常回應
+        zh-Hans: 所有节点都是 v1.32，web 正常响应
+      parts:
+      - expr: nodes().size() == 3
+        unmet:
+          en: A node has been deleted. Restart its kubelet to register it again.
+          zh-Hant: 有節點被刪除了。重新啟動它的 kubelet，它就會重新註冊。
+          zh-Hans: 有节点被删除了。重启它的 kubelet，它就会重新注册。
+      - expr: nodes().all(n, n.status.nodeInfo.kubeletVersion.startsWith('v1.32.'))
+        unmet:
+          en: A kubelet is not v1.32 yet; `kubectl get nodes` shows which.
+          zh-Hant: 還有 kubelet 不是 v1.32，`kubectl get nodes` 會顯示是哪一個。
+          zh-Hans: 还有 kubelet 不是 v1.32，`kubectl get nodes` 会显示是哪一个。
+      - expr: >-
+          !pods('default', 'app=web').exists(p, p.created < now() - since_arrival())
+        unmet:
+          en: "A node was not drained: a Pod from before the upgrade is still on it."
+          zh-Hant: 有節點沒有排空：上面仍有升級之前的 Pod。
+          zh-Hans: 有节点没有排空：上面仍有升级之前的 Pod。
+      - expr: nodes().all(n, n.ready && n.schedulable)
+        unmet:
+          en: A node is still cordoned, or not Ready.
+          zh-Hant: 仍有節點處於 cordon 狀態，或不是 Ready。
+          zh-Hans: 仍有节点处于 cordon 状态，或不是 Ready。
+      - expr: get('Deployment', 'default', 'web').readyReplicas >= 2 && load('shop').lostSince(5) == 0
+        unmet:
+          en: "`web` has fewer than its two ready Pods, or has just lost requests."
+          zh-Hant: "`web` 就緒的 Pod 不到兩個，或剛剛有請求失敗。"
+          zh-Hans: "`web` 就绪的 Pod 不到两个，或刚刚有请求失败。"
+      - script: ssh node-2 kubeadm version -o short | grep -q ^v1.32
+        unmet:
+          en: node-2 still has the old kubeadm, so `kubeadm upgrade node` has not upgraded the kubelet's configuration.
+          zh-Hant: node-2 上仍是舊版 kubeadm，所以 `kubeadm upgrade node` 還沒有升級 kubelet 的設定。
+          zh-Hans: node-2 上仍是旧版 kubeadm，所以 `kubeadm upgrade node` 还没有升级 kubelet 的配置。
     hints:
-    - en: "For each node: drain, install, restart, uncordon."
-      zh-Hant: 每個節點都要：排空、安裝、重新啟動、uncordon。
-      zh-Hans: 每个节点都要：排空、安装、重启、uncordon。
+    - en: "For each node: drain, install, `kubeadm upgrade node`, restart, uncordon."
+      zh-Hant: 每個節點都一樣：排空、安裝、`kubeadm upgrade node`、重新啟動、uncordon。
+      zh-Hans: 每个节点都一样：排空、安装、`kubeadm upgrade node`、重启、uncordon。
     - en: The drain waits while the disruption budget protects the last ready Pod.
       zh-Hant: 中斷預算保護最後一個就緒的 Pod 時，排空會暫停等待。
       zh-Hans: 中断预算保护最后一个就绪的 Pod 时，排空会暂停等待。

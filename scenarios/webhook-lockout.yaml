@@ -151,7 +151,18 @@ spec:
         en: The webhook is down and web cannot grow
         zh-Hant: webhook 停擺，web 無法擴充
         zh-Hans: webhook 停摆，web 无法扩容
-      expr: "!pods('policy', 'app=webhook').exists(p, p.ready) && events('default', 'FailedCreate').size() > 0"
+      parts:
+      - expr: >-
+          !pods('policy', 'app=webhook').exists(p, p.ready)
+        unmet:
+          en: The webhook is still running.
+          zh-Hant: webhook 還在執行。
+          zh-Hans: webhook 还在运行。
+      - expr: events('default', 'FailedCreate').size() > 0
+        unmet:
+          en: "`web` has not tried to create a Pod since the webhook went down."
+          zh-Hant: webhook 停擺之後，`web` 還沒有嘗試建立 Pod。
+          zh-Hans: webhook 停摆之后，`web` 还没有尝试创建 Pod。
     hints:
     - en: The webhook must be down before you scale `web`.
       zh-Hant: 要先讓 webhook 停擺，再調整 `web`。
@@ -189,7 +200,22 @@ spec:
         en: The webhook and 3 Pods of web are ready
         zh-Hant: webhook 和 web 的 3 個 Pod 都已就緒
         zh-Hans: webhook 和 web 的 3 个 Pod 都已就绪
-      expr: pods('policy', 'app=webhook').exists(p, p.ready) && get('Deployment', 'default', 'web').readyReplicas >= 3
+      parts:
+      - expr: get('Deployment', 'policy', 'webhook').spec.replicas > 0
+        unmet:
+          en: No Deployment asks for a Pod of the webhook.
+          zh-Hant: 沒有 Deployment 要求 webhook 的 Pod。
+          zh-Hans: 没有 Deployment 要求 webhook 的 Pod。
+      - expr: pods('policy', 'app=webhook').exists(p, p.ready)
+        unmet:
+          en: The webhook has no ready Pod.
+          zh-Hant: webhook 沒有就緒的 Pod。
+          zh-Hans: webhook 没有就绪的 Pod。
+      - expr: get('Deployment', 'default', 'web').readyReplicas >= 3
+        unmet:
+          en: "`web` has fewer than 3 ready Pods. Its ReplicaSet retries less and less often."
+          zh-Hant: "`web` 就緒的 Pod 不到 3 個。它的 ReplicaSet 重試的間隔會越來越長。"
+          zh-Hans: "`web` 就绪的 Pod 不到 3 个。它的 ReplicaSet 重试的间隔会越来越长。"
     hints:
     - en: Delete the configuration, or edit it so that it skips the namespace `policy`.
       zh-Hant: 刪除這份設定，或修改它，讓它略過 `policy` 命名空間。
@@ -224,7 +250,32 @@ spec:
         en: The policy is enforced, the webhook is stopped
         zh-Hant: 規則仍強制執行，webhook 已停止
         zh-Hans: 规则仍强制执行，webhook 已停止
-      expr: get('ValidatingWebhookConfiguration', 'policy').webhooks[0].failurePolicy == 'Fail' && !get('ValidatingWebhookConfiguration', 'policy').webhooks[0].namespaceSelector.matchExpressions.exists(e, e.operator == 'NotIn' && 'default' in e.values) && pods('policy', 'app=webhook').size() == 0
+      parts:
+      - expr: exists('ValidatingWebhookConfiguration', 'policy')
+        unmet:
+          en: The webhook configuration `policy` does not exist.
+          zh-Hant: webhook 設定 `policy` 不存在。
+          zh-Hans: webhook 配置 `policy` 不存在。
+      - expr: get('ValidatingWebhookConfiguration', 'policy').webhooks[0].failurePolicy == 'Fail'
+        unmet:
+          en: Its `failurePolicy` is not `Fail`.
+          zh-Hant: 它的 `failurePolicy` 不是 `Fail`。
+          zh-Hans: 它的 `failurePolicy` 不是 `Fail`。
+      - script: kubectl run probe -n policy -l app=webhook --image=nginx:latest --dry-run=server
+        unmet:
+          en: The webhook is still asked about its own Pods in `policy`.
+          zh-Hant: "`policy` 裡 webhook 自己的 Pod 仍要經過它審查。"
+          zh-Hans: "`policy` 里 webhook 自己的 Pod 仍要经过它审查。"
+      - expr: pods('policy', 'app=webhook').size() == 0
+        unmet:
+          en: The webhook has not been stopped.
+          zh-Hant: webhook 還沒有停止。
+          zh-Hans: webhook 还没有停止。
+      - script: "! kubectl run probe -n default --image=nginx:latest --dry-run=server"
+        unmet:
+          en: A Pod with the tag `latest` would be admitted in `default`.
+          zh-Hant: 使用 `latest` 標籤的 Pod 在 `default` 會被放行。
+          zh-Hans: 使用 `latest` 标签的 Pod 在 `default` 会被放行。
     hints:
     - en: Look at `namespaceSelector`.
       zh-Hant: 看看 `namespaceSelector`。
@@ -253,7 +304,27 @@ spec:
         en: Two webhook Pods start under the policy
         zh-Hant: 規則生效時，兩個 webhook Pod 順利啟動
         zh-Hans: 规则生效时，两个 webhook Pod 顺利启动
-      expr: get('ValidatingWebhookConfiguration', 'policy').webhooks[0].failurePolicy == 'Fail' && !get('ValidatingWebhookConfiguration', 'policy').webhooks[0].namespaceSelector.matchExpressions.exists(e, e.operator == 'NotIn' && 'default' in e.values) && get('Deployment', 'policy', 'webhook').readyReplicas >= 2
+      parts:
+      - expr: exists('ValidatingWebhookConfiguration', 'policy')
+        unmet:
+          en: The webhook configuration `policy` does not exist.
+          zh-Hant: webhook 設定 `policy` 不存在。
+          zh-Hans: webhook 配置 `policy` 不存在。
+      - expr: get('ValidatingWebhookConfiguration', 'policy').webhooks[0].failurePolicy == 'Fail'
+        unmet:
+          en: Its `failurePolicy` is not `Fail`.
+          zh-Hant: 它的 `failurePolicy` 不是 `Fail`。
+          zh-Hans: 它的 `failurePolicy` 不是 `Fail`。
+      - expr: get('Deployment', 'policy', 'webhook').readyReplicas >= 2
+        unmet:
+          en: Fewer than two Pods of the webhook are ready.
+          zh-Hant: 就緒的 webhook Pod 不到兩個。
+          zh-Hans: 就绪的 webhook Pod 不到两个。
+      - script: "! kubectl run probe -n default --image=nginx:latest --dry-run=server"
+        unmet:
+          en: A Pod with the tag `latest` would be admitted in `default`.
+          zh-Hant: 使用 `latest` 標籤的 Pod 在 `default` 會被放行。
+          zh-Hans: 使用 `latest` 标签的 Pod 在 `default` 会被放行。
     hints:
     - en: If no Pod appears, the webhook still applies to its own namespace.
       zh-Hant: 如果沒有出現 Pod，表示 webhook 仍套用在自己的命名空間。
