@@ -123,9 +123,22 @@ spec:
         en: The control plane is running and cooled
         zh-Hant: 控制平面已啟動，也有冷卻
         zh-Hans: 控制平面已启动，也有冷却
-      expr: >-
-        since_arrival() >= 2 && racks().exists(r, r.number == 3 && r.powered && r.cooled) &&
-        leader('kube-controller-manager') != ''
+      parts:
+      - expr: since_arrival() >= 2 && racks().exists(r, r.number == 3 && r.powered)
+        unmet:
+          en: The rack of master-1 has no power.
+          zh-Hant: master-1 所在的機櫃沒有電。
+          zh-Hans: master-1 所在的机柜没有电。
+      - expr: racks().exists(r, r.number == 3 && r.cooled)
+        unmet:
+          en: The rack of master-1 is not cooled.
+          zh-Hant: master-1 所在的機櫃沒有冷卻。
+          zh-Hans: master-1 所在的机柜没有冷却。
+      - expr: leader('kube-controller-manager') != ''
+        unmet:
+          en: The control plane is still starting.
+          zh-Hant: 控制平面還在啟動。
+          zh-Hans: 控制平面还在启动。
     hints:
     - en: "`dcim status` names the rack of master-1."
       zh-Hant: "`dcim status` 會顯示 master-1 在哪個機櫃。"
@@ -174,7 +187,22 @@ spec:
         en: All servers are running and cooled
         zh-Hant: 所有伺服器都已啟動，也都有冷卻
         zh-Hans: 所有服务器都已启动，也都有冷却
-      expr: hall().down.size() == 0 && racks().all(r, r.cooled) && nodes().all(n, n.ready)
+      parts:
+      - expr: racks().all(r, r.powered)
+        unmet:
+          en: A rack still has no power.
+          zh-Hant: 仍有機櫃沒有電。
+          zh-Hans: 仍有机柜没有电。
+      - expr: racks().all(r, r.cooled)
+        unmet:
+          en: A rack is not cooled.
+          zh-Hant: 仍有機櫃沒有冷卻。
+          zh-Hans: 仍有机柜没有冷却。
+      - expr: hall().down.size() == 0 && nodes().all(n, n.ready)
+        unmet:
+          en: Not every server is running and Ready yet.
+          zh-Hant: 還不是每台伺服器都已啟動並且 Ready。
+          zh-Hans: 还不是每台服务器都已启动并且 Ready。
       hold: 5s
     hints:
     - en: "`dcim status` lists what is still switched off."
@@ -196,7 +224,7 @@ spec:
 
         The disks are intact, and there is an off-site copy of one image, `mirror.example/registry:3`.
 
-        **Your task:** get the registry running, and then `shop`. A failed Pod waits up to five minutes before it tries
+        **Your task:** get the registry running, and then `shop` with its own image. A failed Pod waits up to five minutes before it tries
         again; a new Pod tries at once.
       zh-Hant: |
         每個節點都是 Ready，卻沒有任何容器啟動。所有映像檔都來自 `registry.hall.example`，而它就跑在這個叢集裡。
@@ -206,7 +234,7 @@ spec:
 
         磁碟都沒有損壞，另外在機房外還有一份映像檔：`mirror.example/registry:3`。
 
-        **任務**：先讓 registry 跑起來，然後是 `shop`。失敗的 Pod 最多要等五分鐘才會重試，新的 Pod 則會立刻嘗試。
+        **任務**：先讓 registry 跑起來，然後是 `shop`，它的映像檔不能換。失敗的 Pod 最多要等五分鐘才會重試，新的 Pod 則會立刻嘗試。
       zh-Hans: |
         每个节点都是 Ready，却没有任何容器启动。所有镜像都来自 `registry.hall.example`，而它就跑在这个集群里。
 
@@ -215,15 +243,29 @@ spec:
 
         磁盘都没有损坏，另外在机房外还有一份镜像：`mirror.example/registry:3`。
 
-        **任务**：先让 registry 跑起来，然后是 `shop`。失败的 Pod 最多要等五分钟才会重试，新的 Pod 则会立刻尝试。
+        **任务**：先让 registry 跑起来，然后是 `shop`，它的镜像不能换。失败的 Pod 最多要等五分钟才会重试，新的 Pod 则会立刻尝试。
     goal:
       title:
         en: The registry and four shop Pods are ready
         zh-Hant: registry 和四個 shop Pod 都已就緒
         zh-Hans: registry 和四个 shop Pod 都已就绪
-      expr: >-
-        pods('registry').exists(p, p.ready && !p.deleting) &&
-        pods('default', 'app=shop').filter(p, p.ready && !p.deleting).size() >= 4
+      parts:
+      - expr: pods('registry').exists(p, p.ready && !p.deleting && p.spec.containers[0].image.contains('/registry:'))
+        unmet:
+          en: No ready Pod runs the registry.
+          zh-Hant: 沒有就緒的 Pod 在執行 registry。
+          zh-Hans: 没有就绪的 Pod 在运行 registry。
+      - expr: >-
+          get('Deployment', 'default', 'shop').spec.template.spec.containers[0].image.startsWith('registry.hall.example/shop')
+        unmet:
+          en: "`shop` no longer uses its own image."
+          zh-Hant: "`shop` 用的不再是它自己的映像檔。"
+          zh-Hans: "`shop` 用的不再是它自己的镜像。"
+      - expr: pods('default', 'app=shop').filter(p, p.ready && !p.deleting).size() >= 4
+        unmet:
+          en: Fewer than four `shop` Pods are ready. Failed Pods wait before they pull again.
+          zh-Hant: 就緒的 `shop` Pod 不到四個。失敗的 Pod 要等一陣子才會再次拉取。
+          zh-Hans: 就绪的 `shop` Pod 不到四个。失败的 Pod 要等一阵子才会再次拉取。
       hold: 3s
     hints:
     - en: Where does the registry's own image come from?

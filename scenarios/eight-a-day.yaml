@@ -45,7 +45,7 @@ spec:
         seconds. Repairs take seconds instead of hours.
 
         Kubernetes doesn't repair hardware. For that, podlab has a tool of its own, `dcim`. The hall view (`2`) shows the
-        racks.
+        racks; `r4-3` is the third server of rack 4.
 
             dcim repairs
 
@@ -53,7 +53,7 @@ spec:
       zh-Hant: |
         完整的機房有 5,000 台伺服器。這一課只有 12 台，老化速度是實際的 50,000 倍，大約每 90 秒壞一台。維修也從幾小時縮短成幾十秒。
 
-        Kubernetes 不會修硬體，這件事由 podlab 自己的工具 `dcim` 負責。機房畫面（`2`）會顯示所有機櫃。
+        Kubernetes 不會修硬體，這件事由 podlab 自己的工具 `dcim` 負責。機房畫面（`2`）會顯示所有機櫃；`r4-3` 是 4 號機櫃的第三台伺服器。
 
             dcim repairs
 
@@ -61,7 +61,7 @@ spec:
       zh-Hans: |
         完整的机房有 5,000 台服务器。这一课只有 12 台，老化速度是实际的 50,000 倍，大约每 90 秒坏一台。维修也从几小时缩短成几十秒。
 
-        Kubernetes 不会修硬件，这件事由 podlab 自己的工具 `dcim` 负责。机房画面（`2`）会显示所有机柜。
+        Kubernetes 不会修硬件，这件事由 podlab 自己的工具 `dcim` 负责。机房画面（`2`）会显示所有机柜；`r4-3` 是 4 号机柜的第三台服务器。
 
             dcim repairs
 
@@ -91,7 +91,12 @@ spec:
         en: One server has been repaired
         zh-Hant: 修好了一台伺服器
         zh-Hans: 修好了一台服务器
-      expr: hall().repaired >= 1
+      parts:
+      - expr: hall().repaired >= 1
+        unmet:
+          en: No repair has finished. A server has to be reported first, and then takes about 20 seconds.
+          zh-Hant: 還沒有完成任何維修。伺服器要先報修，之後大約需要 20 秒。
+          zh-Hans: 还没有完成任何维修。服务器要先报修，之后大约需要 20 秒。
     hints:
     - en: The technicians only work on servers that have been reported.
       zh-Hant: 技術人員只會處理已經報修的伺服器。
@@ -147,7 +152,17 @@ spec:
         en: Repairs are automatic, and five boards are in stock
         zh-Hant: 自動報修已開啟，庫存有五片主機板
         zh-Hans: 自动报修已打开，库存有五片主板
-      expr: hall().autoRepair && hall().boards >= 5
+      parts:
+      - expr: hall().autoRepair
+        unmet:
+          en: Broken servers are not reported automatically.
+          zh-Hant: 壞掉的伺服器不會自動報修。
+          zh-Hans: 坏掉的服务器不会自动报修。
+      - expr: hall().boards >= 5
+        unmet:
+          en: Fewer than five boards are in stock. An order takes 15 seconds to arrive.
+          zh-Hant: 庫存的主機板不到五片。訂貨後要 15 秒才會送到。
+          zh-Hans: 库存的主板不到五片。订货后要 15 秒才会送到。
     hints:
     - en: A repair needs a report, a technician and a part.
       zh-Hant: 維修需要三件事：報修、技術人員和零件。
@@ -166,28 +181,37 @@ spec:
             kubectl get pods -o wide
 
         **Your task:** make sure that `shop` would still have four working Pods if any two servers died now. Use no more
-        than eight Pods.
+        than eight Pods, each on a server of its own.
       zh-Hant: |
         `shop` 需要四個 Pod 才撐得住流量，現在也剛好只有四個，各占一台伺服器。伺服器壞掉之後，Kubernetes 要等將近六分鐘才會補上新的 Pod。
 
             kubectl get pods -o wide
 
-        **任務**：就算現在任意兩台伺服器壞掉，`shop` 也還要有四個正常的 Pod。最多只能用八個 Pod。
+        **任務**：就算現在任意兩台伺服器壞掉，`shop` 也還要有四個正常的 Pod。最多只能用八個 Pod，各占一台伺服器。
       zh-Hans: |
         `shop` 需要四个 Pod 才撑得住流量，现在也刚好只有四个，各占一台服务器。服务器坏掉之后，Kubernetes 要等将近六分钟才会补上新的 Pod。
 
             kubectl get pods -o wide
 
-        **任务**：就算现在任意两台服务器坏掉，`shop` 也还要有四个正常的 Pod。最多只能用八个 Pod。
+        **任务**：就算现在任意两台服务器坏掉，`shop` 也还要有四个正常的 Pod。最多只能用八个 Pod，各占一台服务器。
     goal:
       title:
         en: shop can lose any two servers
         zh-Hant: shop 能承受任意兩台伺服器故障
         zh-Hans: shop 能承受任意两台服务器故障
-      expr: >-
-        get('Deployment', 'default', 'shop').replicas <= 8 &&
-        servers().filter(s, s.state == 'running' &&
-        pods('default', 'app=shop').exists(p, p.node == s.name && p.ready && !p.deleting)).size() >= 6
+      parts:
+      - expr: get('Deployment', 'default', 'shop').replicas <= 8
+        unmet:
+          en: "`shop` has more than eight Pods."
+          zh-Hant: "`shop` 的 Pod 超過八個。"
+          zh-Hans: "`shop` 的 Pod 超过八个。"
+      - expr: >-
+          servers().filter(s, s.state == 'running' && pods('default', 'app=shop').exists(p, p.node == s.name && p.ready &&
+          !p.deleting)).size() >= 6
+        unmet:
+          en: If two more servers died, fewer than four would run a ready Pod of `shop`.
+          zh-Hant: 如果再壞兩台伺服器，執行 `shop` 就緒 Pod 的伺服器就不到四台。
+          zh-Hans: 如果再坏两台服务器，运行 `shop` 就绪 Pod 的服务器就不到四台。
       hold: 3s
     hints:
     - en: The reserve has to be running before the failure.

@@ -85,7 +85,23 @@ spec:
         en: The whole hall is NotReady, and shop still answers
         zh-Hant: 整個機房 NotReady，shop 仍在回應
         zh-Hans: 整个机房 NotReady，shop 仍在响应
-      expr: nodes('hall/rack').all(n, !n.ready) && load('customers').lostSince(5) == 0
+      parts:
+      - expr: >-
+          'uplink' in hall().off || 'uplink' in hall().failed
+        unmet:
+          en: The hall's heartbeats get through. If you restored its link, cut it again.
+          zh-Hant: 機房的心跳仍然送得到。如果你恢復了連線，請再切斷。
+          zh-Hans: 机房的心跳仍然送得到。如果你恢复了连接，请再切断。
+      - expr: nodes('hall/rack').all(n, !n.ready)
+        unmet:
+          en: Some nodes of the hall still count as Ready. It takes about a minute.
+          zh-Hant: 機房仍有節點被視為 Ready。這大約需要一分鐘。
+          zh-Hans: 机房仍有节点被视为 Ready。这大约需要一分钟。
+      - expr: load('customers').lostSince(5) == 0
+        unmet:
+          en: Customers are losing requests.
+          zh-Hant: 顧客的請求正在失敗。
+          zh-Hans: 顾客的请求正在失败。
       hold: 6s
     hints:
     - en: Just watch for now.
@@ -140,9 +156,22 @@ spec:
         en: All nodes and shop's Pods are ready again
         zh-Hant: 所有節點和 shop 的 Pod 都恢復就緒
         zh-Hans: 所有节点和 shop 的 Pod 都恢复就绪
-      expr: >-
-        nodes().filter(n, n.ready).size() == 7 && pods('default', 'app=shop').filter(p, p.ready).size() >= 3
+      parts:
+      - expr: nodes().filter(n, n.ready).size() == 7
+        unmet:
+          en: Not all seven nodes are Ready.
+          zh-Hant: 七個節點沒有全部 Ready。
+          zh-Hans: 七个节点没有全部 Ready。
+      - expr: pods('default', 'app=shop').filter(p, p.ready).size() >= 3
+        unmet:
+          en: The three Pods of `shop` are not all ready yet.
+          zh-Hant: "`shop` 的三個 Pod 還沒有全部就緒。"
+          zh-Hans: "`shop` 的三个 Pod 还没有全部就绪。"
       always: nodes().size() == 7 && pods('default', 'app=shop').all(p, p.restarts == 0 && !p.deleting)
+      broken:
+        en: A node was deleted, or a Pod of `shop` was restarted or replaced. Rewind to before that.
+        zh-Hant: 有節點被刪除，或是 `shop` 的 Pod 被重新啟動或替換了。請倒轉到那之前。
+        zh-Hans: 有节点被删除，或是 `shop` 的 Pod 被重启或替换了。请倒回到那之前。
     hints:
     - en: Nothing in Kubernetes needs fixing.
       zh-Hant: Kubernetes 裡沒有任何東西需要修。
@@ -192,9 +221,31 @@ spec:
         en: Three nodes of the hall's zone have a NoExecute taint
         zh-Hant: 機房的 zone 有三個節點被加上 NoExecute taint
         zh-Hans: 机房的 zone 有三个节点被加上 NoExecute 污点
-      expr: >-
-        nodes('topology.kubernetes.io/zone').filter(n,
-        has(n.spec.taints) && n.spec.taints.exists(t, t.effect == 'NoExecute')).size() >= 3
+      parts:
+      - expr: nodes('hall/rack,topology.kubernetes.io/zone').size() >= 3
+        unmet:
+          en: The hall's nodes have no zone label.
+          zh-Hant: 機房的節點沒有 zone 標籤。
+          zh-Hans: 机房的节点没有 zone 标签。
+      - expr: >-
+          !nodes('!hall/rack,topology.kubernetes.io/zone').exists(a, nodes('hall/rack,topology.kubernetes.io/zone').exists(n,
+          n.labels['topology.kubernetes.io/zone'] == a.labels['topology.kubernetes.io/zone']))
+        unmet:
+          en: "`admin-1` is in the hall's zone too."
+          zh-Hant: "`admin-1` 也在機房的 zone 裡。"
+          zh-Hans: "`admin-1` 也在机房的 zone 里。"
+      - expr: nodes('hall/rack').exists(n, !n.ready)
+        unmet:
+          en: The hall's nodes are still Ready. Without the link, that changes after about 50 seconds.
+          zh-Hant: 機房的節點仍是 Ready。連線中斷大約 50 秒後才會改變。
+          zh-Hans: 机房的节点仍是 Ready。连接中断大约 50 秒后才会改变。
+      - expr: >-
+          nodes('topology.kubernetes.io/zone').filter(n, has(n.spec.taints) && n.spec.taints.exists(t,
+          t.key == 'node.kubernetes.io/unreachable' && t.effect == 'NoExecute')).size() >= 3
+        unmet:
+          en: Kubernetes has tainted fewer than three nodes so far.
+          zh-Hant: Kubernetes 目前加上 taint 的節點還不到三個。
+          zh-Hans: Kubernetes 目前加上污点的节点还不到三个。
     hints:
     - en: Label the hall's six nodes, but not `admin-1`.
       zh-Hant: 只替機房的六個節點加標籤，不包括 `admin-1`。

@@ -92,7 +92,17 @@ spec:
         en: Rack 1 has booted kernel 6.8.0-50
         zh-Hant: 1 號機櫃已用核心 6.8.0-50 開機
         zh-Hans: 1 号机柜已用内核 6.8.0-50 开机
-      expr: servers().all(s, s.rack != 1 || (s.kernel == '6.8.0-50' && s.state != 'rebooting'))
+      parts:
+      - expr: servers().all(s, s.rack == 1 || s.kernel != '6.8.0-50')
+        unmet:
+          en: A server outside rack 1 has the new kernel too.
+          zh-Hant: 1 號機櫃之外也有伺服器裝了新核心。
+          zh-Hans: 1 号机柜之外也有服务器装了新内核。
+      - expr: servers().all(s, s.rack != 1 || (s.kernel == '6.8.0-50' && s.state != 'rebooting'))
+        unmet:
+          en: Not both servers of rack 1 have finished booting `6.8.0-50`.
+          zh-Hant: 1 號機櫃的兩台伺服器還沒有都用 `6.8.0-50` 開機完成。
+          zh-Hans: 1 号机柜的两台服务器还没有都用 `6.8.0-50` 开机完成。
     hints:
     - en: Move the Pods away before the reboot.
       zh-Hant: 重新開機之前，先把 Pod 搬走。
@@ -151,7 +161,17 @@ spec:
         en: Rack 1 is Ready and schedulable with 6.8.0-51
         zh-Hant: 1 號機櫃使用 6.8.0-51，Ready 且可排程
         zh-Hans: 1 号机柜使用 6.8.0-51，Ready 且可调度
-      expr: nodes('hall/rack=1').all(n, n.ready && n.schedulable && n.status.nodeInfo.kernelVersion == '6.8.0-51')
+      parts:
+      - expr: nodes('hall/rack=1').all(n, n.ready && n.status.nodeInfo.kernelVersion == '6.8.0-51')
+        unmet:
+          en: Not both nodes of rack 1 are Ready with `6.8.0-51`.
+          zh-Hant: 1 號機櫃的兩個節點還沒有都以 `6.8.0-51` 進入 Ready。
+          zh-Hans: 1 号机柜的两个节点还没有都以 `6.8.0-51` 进入 Ready。
+      - expr: nodes('hall/rack=1').all(n, n.schedulable)
+        unmet:
+          en: Rack 1 is still cordoned.
+          zh-Hant: 1 號機櫃仍處於 cordon 狀態。
+          zh-Hans: 1 号机柜仍处于 cordon 状态。
     hints:
     - en: "`dcim` has its own management network, so it still reaches these servers."
       zh-Hant: "`dcim` 走獨立的管理網路，所以還連得到這些伺服器。"
@@ -186,7 +206,24 @@ spec:
         en: Both budgets allow a disruption and keep a Pod
         zh-Hant: 兩個預算都允許中斷，也都仍有保護作用
         zh-Hans: 两个预算都允许中断，也都仍有保护作用
-      expr: poddisruptionbudgets('default').filter(b, b.status.disruptionsAllowed > 0 && b.status.desiredHealthy > 0).size() >= 2
+      parts:
+      - expr: >-
+          ['shop', 'billing'].all(app, poddisruptionbudgets('default').exists(b,
+          has(b.spec.selector.matchLabels) ? b.spec.selector.matchLabels.app == app : b.spec.selector.matchExpressions.exists(e, app in e.values)))
+        unmet:
+          en: "`shop` and `billing` must each keep a budget."
+          zh-Hant: "`shop` 和 `billing` 都必須保有自己的預算。"
+          zh-Hans: "`shop` 和 `billing` 都必须保有自己的预算。"
+      - expr: poddisruptionbudgets('default').all(b, b.status.desiredHealthy > 0)
+        unmet:
+          en: A budget would let a drain take its last Pod.
+          zh-Hant: 有預算會讓 drain 連最後一個 Pod 都驅逐。
+          zh-Hans: 有预算会让 drain 连最后一个 Pod 都驱逐。
+      - expr: poddisruptionbudgets('default').all(b, b.status.disruptionsAllowed > 0)
+        unmet:
+          en: A budget still allows no disruption.
+          zh-Hant: 仍有預算不允許任何中斷。
+          zh-Hans: 仍有预算不允许任何中断。
     hints:
     - en: Look at the column ALLOWED DISRUPTIONS.
       zh-Hant: 看看 ALLOWED DISRUPTIONS 這一欄。
@@ -200,14 +237,15 @@ spec:
   - say:
       en: |
         **Your task:** bring racks 2 and 3 to `6.8.0-51`. Drain, patch, wait until the servers are back, and uncordon.
+        As before, no server may go down with Pods on it, and `billing` keeps a Pod.
 
         In the hall view (`2`), `tab` leads to the kernel versions.
       zh-Hant: |
-        **任務**：把 2 號和 3 號機櫃更新到 `6.8.0-51`：drain、更新、等伺服器回來，再 uncordon。
+        **任務**：把 2 號和 3 號機櫃更新到 `6.8.0-51`：drain、更新、等伺服器回來，再 uncordon。和之前一樣，伺服器上還有 Pod 時不能停機，`billing` 也要一直有 Pod。
 
         在機房畫面（`2`）按 `tab` 可以切換到核心版本。
       zh-Hans: |
-        **任务**：把 2 号和 3 号机柜更新到 `6.8.0-51`：drain、更新、等服务器回来，再 uncordon。
+        **任务**：把 2 号和 3 号机柜更新到 `6.8.0-51`：drain、更新、等服务器回来，再 uncordon。和之前一样，服务器上还有 Pod 时不能停机，`billing` 也要一直有 Pod。
 
         在机房画面（`2`）按 `tab` 可以切换到内核版本。
     goal:
@@ -215,8 +253,24 @@ spec:
         en: All nodes are in service with 6.8.0-51
         zh-Hant: 所有節點都以 6.8.0-51 提供服務
         zh-Hans: 所有节点都以 6.8.0-51 提供服务
-      expr: nodes().filter(n, n.ready && n.schedulable && n.status.nodeInfo.kernelVersion == '6.8.0-51').size() == 6
-      always: hall().down.all(name, !pods('default').exists(p, p.node == name && p.ready))
+      parts:
+      - expr: nodes().filter(n, n.ready && n.status.nodeInfo.kernelVersion == '6.8.0-51').size() == 6
+        unmet:
+          en: Not all six nodes are Ready with `6.8.0-51`.
+          zh-Hant: 六個節點還沒有都以 `6.8.0-51` 進入 Ready。
+          zh-Hans: 六个节点还没有都以 `6.8.0-51` 进入 Ready。
+      - expr: nodes().all(n, n.schedulable)
+        unmet:
+          en: A node is still cordoned.
+          zh-Hant: 仍有節點處於 cordon 狀態。
+          zh-Hans: 仍有节点处于 cordon 状态。
+      always: >-
+        hall().down.all(name, !pods('default').exists(p, p.node == name && p.ready)) &&
+        get('Deployment', 'default', 'billing').spec.replicas > 0
+      broken:
+        en: A server went down with Pods on it, or `billing` was scaled to zero. Rewind to before that.
+        zh-Hant: 有伺服器在還有 Pod 時停機，或是 `billing` 被縮減為零。請倒轉到那之前。
+        zh-Hans: 有服务器在还有 Pod 时停机，或是 `billing` 被缩减为零。请倒回到那之前。
     hints:
     - en: After a good canary, a wave may be as large as your spare capacity allows.
       zh-Hant: 金絲雀沒問題之後，只要剩餘容量足夠，每一批可以更大。
@@ -277,6 +331,14 @@ spec:
       en: Without its budget, a drain takes the service down. Rewind with `{` and `r`, and give it a Pod to spare.
       zh-Hant: 沒有預算，drain 就會讓服務中斷。用 `{` 和 `r` 倒轉，多給它一個 Pod。
       zh-Hans: 没有预算，drain 就会让服务中断。用 `{` 和 `r` 倒回，多给它一个 Pod。
+  - name: stop-billing
+    run:
+    - kubectl scale deployment billing --replicas=0
+    detect: get('Deployment', 'default', 'billing').spec.replicas == 0
+    because:
+      en: That gets around the budget by causing the very outage it is there to prevent. Rewind with `{` and `r`.
+      zh-Hant: 這樣是繞過了預算，卻造成了預算本來要防止的停擺。請用 `{` 和 `r` 倒轉。
+      zh-Hans: 这样是绕过了预算，却造成了预算本来要防止的停摆。请用 `{` 和 `r` 倒回。
   debrief:
     en: |
       **A change made everywhere at once defeats every kind of redundancy.**

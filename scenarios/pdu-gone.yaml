@@ -106,7 +106,14 @@ spec:
         en: All four dead nodes have a NoExecute taint
         zh-Hant: 四個斷電的節點都有 NoExecute taint
         zh-Hans: 四个断电的节点都有 NoExecute 污点
-      expr: nodes('hall/pdu=2').all(n, has(n.spec.taints) && n.spec.taints.exists(t, t.effect == 'NoExecute'))
+      parts:
+      - expr: >-
+          nodes('hall/pdu=2').all(n, has(n.spec.taints) && n.spec.taints.exists(t,
+          t.key == 'node.kubernetes.io/unreachable' && t.effect == 'NoExecute'))
+        unmet:
+          en: Kubernetes has not tainted all four nodes yet. That takes about 90 seconds.
+          zh-Hant: Kubernetes 還沒有替四個節點都加上 taint。這大約需要 90 秒。
+          zh-Hans: Kubernetes 还没有替四个节点都加上污点。这大约需要 90 秒。
     hints:
     - en: There is nothing to fix yet.
       zh-Hant: 現在還不用修任何東西。
@@ -145,7 +152,18 @@ spec:
         en: No Pods are left on the dead nodes
         zh-Hant: 斷電的節點上不再有 Pod
         zh-Hans: 断电的节点上不再有 Pod
-      expr: "!pods('default').exists(p, p.node.startsWith('r3-') || p.node.startsWith('r4-'))"
+      parts:
+      - expr: nodes('hall/pdu=2').all(n, n.spec.taints.exists(t, t.key == 'node.kubernetes.io/out-of-service'))
+        unmet:
+          en: A dead node does not have the `out-of-service` taint.
+          zh-Hant: 仍有斷電的節點沒有 `out-of-service` taint。
+          zh-Hans: 仍有断电的节点没有 `out-of-service` 污点。
+      - expr: >-
+          !pods('default').exists(p, p.node.startsWith('r3-') || p.node.startsWith('r4-'))
+        unmet:
+          en: Pods are still assigned to the dead nodes. Removing them can take half a minute.
+          zh-Hant: 斷電的節點上仍有 Pod。移除它們可能需要半分鐘。
+          zh-Hans: 断电的节点上仍有 Pod。移除它们可能需要半分钟。
     hints:
     - en: A drain would wait for kubelets that can't answer.
       zh-Hant: drain 會一直等那些無法回應的 kubelet。
@@ -185,10 +203,28 @@ spec:
         en: checkout has six ready Pods, and reports has two
         zh-Hant: checkout 有六個就緒的 Pod，reports 有兩個
         zh-Hans: checkout 有六个就绪的 Pod，reports 有两个
-      expr: >-
-        'pdu-2' in hall().failed &&
-        pods('default', 'app=checkout').filter(p, p.ready && !p.deleting && p.requests.cpu >= 3000).size() >= 6 &&
-        pods('default', 'app=reports').filter(p, p.ready && !p.deleting).size() >= 2
+      parts:
+      - expr: >-
+          'pdu-2' in hall().failed
+        unmet:
+          en: pdu-2 has been repaired, but you have to manage without it. Break it again (`x`).
+          zh-Hant: pdu-2 被修好了，但你必須在沒有它的情況下完成。請再讓它故障（`x`）。
+          zh-Hans: pdu-2 被修好了，但你必须在没有它的情况下完成。请再让它故障（`x`）。
+      - expr: pods('default', 'app=checkout').filter(p, p.ready && !p.deleting).size() >= 6
+        unmet:
+          en: Fewer than six `checkout` Pods are ready.
+          zh-Hant: 就緒的 `checkout` Pod 不到六個。
+          zh-Hans: 就绪的 `checkout` Pod 不到六个。
+      - expr: pods('default', 'app=checkout').filter(p, p.ready && !p.deleting && p.requests.cpu >= 3000).size() >= 6
+        unmet:
+          en: The CPU request of `checkout` has been lowered.
+          zh-Hant: "`checkout` 的 CPU request 被調低了。"
+          zh-Hans: "`checkout` 的 CPU request 被调低了。"
+      - expr: pods('default', 'app=reports').filter(p, p.ready && !p.deleting).size() >= 2
+        unmet:
+          en: Fewer than two `reports` Pods are ready.
+          zh-Hant: 就緒的 `reports` Pod 不到兩個。
+          zh-Hans: 就绪的 `reports` Pod 不到两个。
       hold: 3s
     hints:
     - en: At the moment, the scheduler considers all these Pods equally important.

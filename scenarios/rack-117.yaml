@@ -71,6 +71,7 @@ spec:
   - say:
       en: |
         These are 4 of the hall's 200 racks, with 3 servers each instead of 25. The servers of a rack share one switch.
+        The servers of rack 115 are `r115-1` to `r115-3`, with the label `hall/rack=115`; `dcim` calls the rack `rack-115`.
 
         Some requests to `shop` time out (`9`), although nothing is down.
 
@@ -79,7 +80,7 @@ spec:
 
         **Your task:** find the faulty rack and take its nodes out of service. A new switch won't arrive until tomorrow.
       zh-Hant: |
-        這裡是機房 200 個機櫃中的 4 個，每櫃 3 台伺服器（原本是 25 台）。同一個機櫃的伺服器共用一台交換器。
+        這裡是機房 200 個機櫃中的 4 個，每櫃 3 台伺服器（原本是 25 台）。同一個機櫃的伺服器共用一台交換器。115 號機櫃的伺服器是 `r115-1` 到 `r115-3`，標籤是 `hall/rack=115`；`dcim` 則把這個機櫃叫做 `rack-115`。
 
         沒有任何東西停擺，送往 `shop` 的請求卻有一部分逾時（`9`）。
 
@@ -88,7 +89,7 @@ spec:
 
         **任務**：找出有問題的機櫃，讓它的節點退出服務。新的交換器明天才會到。
       zh-Hans: |
-        这里是机房 200 个机柜中的 4 个，每柜 3 台服务器（原本是 25 台）。同一个机柜的服务器共用一台交换机。
+        这里是机房 200 个机柜中的 4 个，每柜 3 台服务器（原本是 25 台）。同一个机柜的服务器共用一台交换机。115 号机柜的服务器是 `r115-1` 到 `r115-3`，标签是 `hall/rack=115`；`dcim` 则把这个机柜叫做 `rack-115`。
 
         没有任何东西停摆，送往 `shop` 的请求却有一部分超时（`9`）。
 
@@ -118,9 +119,30 @@ spec:
         en: The faulty rack is drained, and no requests are lost
         zh-Hant: 有問題的機櫃已清空，請求不再失敗
         zh-Hans: 有问题的机柜已清空，请求不再失败
-      expr: >-
-        nodes('hall/rack=116').all(n, !n.schedulable) && !pods('default').exists(p, p.node.startsWith('r116-')) &&
-        get('Deployment', 'default', 'shop').readyReplicas >= 4 && load('customers').lostSince(5) == 0
+      parts:
+      - expr: >-
+          nodes('hall/rack=116').all(n, !n.schedulable || (has(n.spec.taints) && n.spec.taints.exists(t,
+          t.effect != 'PreferNoSchedule')))
+        unmet:
+          en: New Pods can still be placed in the rack that loses packets.
+          zh-Hant: 新的 Pod 仍可能被放進會掉封包的機櫃。
+          zh-Hans: 新的 Pod 仍可能被放进会丢包的机柜。
+      - expr: >-
+          !pods('default').exists(p, p.node.startsWith('r116-'))
+        unmet:
+          en: A Pod still runs in the faulty rack.
+          zh-Hant: 有問題的機櫃裡仍有 Pod。
+          zh-Hans: 有问题的机柜里仍有 Pod。
+      - expr: get('Deployment', 'default', 'shop').readyReplicas >= 4
+        unmet:
+          en: "`shop` does not have its four ready Pods."
+          zh-Hant: "`shop` 就緒的 Pod 不到四個。"
+          zh-Hans: "`shop` 就绪的 Pod 不到四个。"
+      - expr: load('customers').lostSince(5) == 0
+        unmet:
+          en: Requests were lost in the last 5 seconds.
+          zh-Hant: 最近 5 秒內還有請求失敗。
+          zh-Hans: 最近 5 秒内还有请求失败。
     hints:
     - en: Compare the packet loss of the racks.
       zh-Hant: 比較各機櫃的封包遺失率。
@@ -162,9 +184,24 @@ spec:
         en: ledger is spread over three racks
         zh-Hant: ledger 分散在三個機櫃
         zh-Hans: ledger 分散在三个机柜
-      expr: >-
-        ['r115-', 'r116-', 'r117-', 'r118-'].filter(rack,
-        pods('default', 'app=ledger').exists(p, p.ready && !p.deleting && p.node.startsWith(rack))).size() >= 3
+      parts:
+      - expr: >-
+          (has(get('StatefulSet', 'default', 'ledger').spec.template.spec.topologySpreadConstraints) &&
+          get('StatefulSet', 'default', 'ledger').spec.template.spec.topologySpreadConstraints.exists(c,
+          c.topologyKey == 'hall/rack' && c.whenUnsatisfiable == 'DoNotSchedule')) ||
+          get('StatefulSet', 'default', 'ledger').spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution.exists(t,
+          t.topologyKey == 'hall/rack')
+        unmet:
+          en: Nothing in the StatefulSet forbids two members in one rack.
+          zh-Hant: StatefulSet 裡沒有任何規則禁止兩個成員放在同一個機櫃。
+          zh-Hans: StatefulSet 里没有任何规则禁止两个成员放在同一个机柜。
+      - expr: >-
+          ['r115-', 'r116-', 'r117-', 'r118-'].filter(rack, pods('default', 'app=ledger').exists(p, p.ready && !p.deleting &&
+          p.node.startsWith(rack))).size() >= 3
+        unmet:
+          en: The ready members are not in three racks yet. They are replaced one at a time.
+          zh-Hant: 就緒的成員還沒有分散到三個機櫃。它們會逐一被替換。
+          zh-Hans: 就绪的成员还没有分散到三个机柜。它们会逐一被替换。
       hold: 5s
     hints:
     - en: The scheduler knows about racks only through the node label `hall/rack`.
@@ -214,9 +251,22 @@ spec:
         en: Rack 117 is NotReady, and ledger keeps its majority
         zh-Hant: 117 號機櫃 NotReady，ledger 仍保有多數
         zh-Hans: 117 号机柜 NotReady，ledger 仍保有多数
-      expr: >-
-        nodes('hall/rack=117').all(n, !n.ready) &&
-        pods('default', 'app=ledger').filter(p, p.ready && !p.node.startsWith('r117-')).size() >= 2
+      parts:
+      - expr: nodes('hall/rack=117').all(n, n.schedulable)
+        unmet:
+          en: Rack 117 is cordoned, but a real failure gives no warning. Uncordon it.
+          zh-Hant: 117 號機櫃已被 cordon，但真正的故障不會事先通知。請先 uncordon。
+          zh-Hans: 117 号机柜已被 cordon，但真正的故障不会事先通知。请先 uncordon。
+      - expr: nodes('hall/rack=117').all(n, !n.ready)
+        unmet:
+          en: The nodes of rack 117 are still Ready. Kubernetes notices a silent node after about 50 seconds.
+          zh-Hant: 117 號機櫃的節點仍是 Ready。Kubernetes 大約 50 秒後才會發現節點失聯。
+          zh-Hans: 117 号机柜的节点仍是 Ready。Kubernetes 大约 50 秒后才会发现节点失联。
+      - expr: pods('default', 'app=ledger').filter(p, p.ready && !p.node.startsWith('r117-')).size() >= 2
+        unmet:
+          en: Fewer than two members of `ledger` are ready outside rack 117.
+          zh-Hant: 117 號機櫃之外，`ledger` 就緒的成員不到兩個。
+          zh-Hans: 117 号机柜之外，`ledger` 就绪的成员不到两个。
     hints:
     - en: The hall view (`2`) shows the failure at once.
       zh-Hant: 機房畫面（`2`）會立刻顯示故障。
