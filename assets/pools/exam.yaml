@@ -37,7 +37,27 @@ tasks:
     zh-Hans: 命名空间 `alder`。运行一个名为 `front` 的 Pod，使用镜像 `nginx:1.27`，并加上标签 `tier=edge`。
   goal:
     title: {en: Run a Pod, zh-Hant: 執行一個 Pod, zh-Hans: 运行一个 Pod}
-    expr: pods('alder', 'tier=edge').exists(p, p.name == 'front' && p.ready && p.spec.containers[0].image.endsWith('nginx:1.27'))
+    parts:
+    - expr: exists('Pod', 'alder', 'front')
+      unmet:
+        en: There is no Pod `front` in `alder`.
+        zh-Hant: "`alder` 裡沒有 Pod `front`。"
+        zh-Hans: "`alder` 里没有 Pod `front`。"
+    - expr: get('Pod', 'alder', 'front').spec.containers[0].image.endsWith('nginx:1.27')
+      unmet:
+        en: Its image is not `nginx:1.27`.
+        zh-Hant: 它的映像檔不是 `nginx:1.27`。
+        zh-Hans: 它的镜像不是 `nginx:1.27`。
+    - expr: get('Pod', 'alder', 'front').labels.tier == 'edge'
+      unmet:
+        en: The Pod does not have the label `tier=edge`.
+        zh-Hant: 這個 Pod 沒有標籤 `tier=edge`。
+        zh-Hans: 这个 Pod 没有标签 `tier=edge`。
+    - expr: get('Pod', 'alder', 'front').ready
+      unmet:
+        en: The Pod is not ready.
+        zh-Hant: 這個 Pod 沒有就緒。
+        zh-Hans: 这个 Pod 没有就绪。
     hold: 3s
   manifests: [{apiVersion: v1, kind: Namespace, metadata: {name: alder}}]
   solution: ['kubectl -n alder run front --image=nginx:1.27 --labels=tier=edge']
@@ -51,8 +71,37 @@ tasks:
     zh-Hans: 命名空间 `aspen`。创建 Deployment `web`：三个就绪的 `podlab/web:1` 副本，标签为 `app=web`，每个请求 50m CPU。
   goal:
     title: {en: Keep three Pods running, zh-Hant: 維持三個 Pod, zh-Hans: 维持三个 Pod}
-    expr: get('Deployment', 'aspen', 'web').availableReplicas == 3 && pods('aspen', 'app=web').all(p, p.deleting || p.ready && p.requests.cpu
-      == 50 && p.spec.containers[0].image.endsWith('podlab/web:1')) && pods('aspen', 'app=web').size() >= 3
+    parts:
+    - expr: exists('Deployment', 'aspen', 'web')
+      unmet:
+        en: There is no Deployment `web` in `aspen`.
+        zh-Hant: "`aspen` 裡沒有 Deployment `web`。"
+        zh-Hans: "`aspen` 里没有 Deployment `web`。"
+    - expr: get('Deployment', 'aspen', 'web').availableReplicas == 3
+      unmet:
+        en: The Deployment `web` does not have 3 available Pods.
+        zh-Hant: Deployment `web` 可用的 Pod 不是 3 個。
+        zh-Hans: Deployment `web` 可用的 Pod 不是 3 个。
+    - expr: get('Deployment', 'aspen', 'web').spec.template.metadata.labels.app == 'web'
+      unmet:
+        en: Its Pods do not have the label `app=web`.
+        zh-Hant: 它的 Pod 沒有標籤 `app=web`。
+        zh-Hans: 它的 Pod 没有标签 `app=web`。
+    - expr: pods('aspen', 'app=web').all(p, p.deleting || p.spec.containers[0].image.endsWith('podlab/web:1'))
+      unmet:
+        en: A Pod of `web` does not run `podlab/web:1`.
+        zh-Hant: "`web` 有 Pod 執行的不是 `podlab/web:1`。"
+        zh-Hans: "`web` 有 Pod 运行的不是 `podlab/web:1`。"
+    - expr: pods('aspen', 'app=web').all(p, p.deleting || p.requests.cpu == 50)
+      unmet:
+        en: A Pod of `web` does not request 50m of CPU.
+        zh-Hant: "`web` 有 Pod 要求的 CPU 不是 50m。"
+        zh-Hans: "`web` 有 Pod 要求的 CPU 不是 50m。"
+    - expr: pods('aspen', 'app=web').all(p, p.deleting || p.ready)
+      unmet:
+        en: A Pod of `web` is not ready.
+        zh-Hant: "`web` 有 Pod 沒有就緒。"
+        zh-Hans: "`web` 有 Pod 没有就绪。"
     hold: 3s
   manifests: [{apiVersion: v1, kind: Namespace, metadata: {name: aspen}}]
   solution:
@@ -68,8 +117,27 @@ tasks:
     zh-Hans: 命名空间 `beech`。设置 Deployment `web`，让它在更新期间所有副本都保持可用。然后更新到 `podlab/web:2`。
   goal:
     title: {en: Release a version, zh-Hant: 發布新版本, zh-Hans: 发布新版本}
-    expr: get('Deployment', 'beech', 'web').availableReplicas == 2 && pods('beech', 'app=web').all(p, p.deleting || p.ready && p.spec.containers[0].image.endsWith('web:2'))
-      && string(get('Deployment', 'beech', 'web').spec.strategy.rollingUpdate.maxUnavailable) in ['0', '0%', '25%']
+    parts:
+    - expr: string(get('Deployment', 'beech', 'web').spec.strategy.rollingUpdate.maxUnavailable) in ['0', '0%', '25%']
+      unmet:
+        en: The strategy still lets replicas be unavailable during a rollout.
+        zh-Hant: 更新策略仍允許副本在更新期間不可用。
+        zh-Hans: 更新策略仍允许副本在更新期间不可用。
+    - expr: pods('beech', 'app=web').all(p, p.deleting || p.spec.containers[0].image.endsWith('podlab/web:2'))
+      unmet:
+        en: A Pod of `web` does not run `podlab/web:2`.
+        zh-Hant: "`web` 有 Pod 執行的不是 `podlab/web:2`。"
+        zh-Hans: "`web` 有 Pod 运行的不是 `podlab/web:2`。"
+    - expr: get('Deployment', 'beech', 'web').availableReplicas == 2
+      unmet:
+        en: The Deployment `web` does not have 2 available Pods.
+        zh-Hant: Deployment `web` 可用的 Pod 不是 2 個。
+        zh-Hans: Deployment `web` 可用的 Pod 不是 2 个。
+    - expr: pods('beech', 'app=web').all(p, p.deleting || p.ready)
+      unmet:
+        en: A Pod of `web` is not ready.
+        zh-Hant: "`web` 有 Pod 沒有就緒。"
+        zh-Hans: "`web` 有 Pod 没有就绪。"
     hold: 3s
   manifests:
   - {apiVersion: v1, kind: Namespace, metadata: {name: beech}}
@@ -97,7 +165,22 @@ tasks:
       en: Undo a release
       zh-Hant: 撤回一次發布
       zh-Hans: 撤回一次发布
-    expr: get('Deployment', 'birch', 'web').availableReplicas == 1 && pods('birch', 'app=web').all(p, p.deleting || p.ready && p.spec.containers[0].image.endsWith('web:v2'))
+    parts:
+    - expr: pods('birch', 'app=web').all(p, p.deleting || p.spec.containers[0].image.endsWith('web:v2'))
+      unmet:
+        en: A Pod of `web` is not of the version that ran before.
+        zh-Hant: "`web` 有 Pod 不是先前的那個版本。"
+        zh-Hans: "`web` 有 Pod 不是先前的那个版本。"
+    - expr: get('Deployment', 'birch', 'web').availableReplicas >= 1
+      unmet:
+        en: The Deployment `web` has no available Pod.
+        zh-Hant: Deployment `web` 沒有可用的 Pod。
+        zh-Hans: Deployment `web` 没有可用的 Pod。
+    - expr: pods('birch', 'app=web').all(p, p.deleting || p.ready)
+      unmet:
+        en: A Pod of `web` is not ready.
+        zh-Hant: "`web` 有 Pod 沒有就緒。"
+        zh-Hans: "`web` 有 Pod 没有就绪。"
     hold: 3s
   timeline: [{at: 0s, run: ['kubectl -n birch set image deployment/web web=podlab/web:v4']}]
   manifests:
@@ -121,8 +204,22 @@ tasks:
     zh-Hans: 命名空间 `cedar`。Service `web` 目前把流量送到 Deployment `blue`。请改成全部送到有两个就绪副本的 `green`，并把 `blue` 缩减为零。
   goal:
     title: {en: Switch to green, zh-Hant: 切換到 green, zh-Hans: 切换到 green}
-    expr: get('Deployment', 'cedar', 'green').availableReplicas == 2 && pods('cedar', 'app=green').all(p, p.deleting || p.ready) && get('Deployment',
-      'cedar', 'blue').replicas == 0 && load('cedar').totalSince(5) > 0 && load('cedar').lostSince(5) == 0
+    parts:
+    - expr: get('Deployment', 'cedar', 'green').availableReplicas == 2
+      unmet:
+        en: The Deployment `green` does not have 2 available Pods.
+        zh-Hant: Deployment `green` 可用的 Pod 不是 2 個。
+        zh-Hans: Deployment `green` 可用的 Pod 不是 2 个。
+    - expr: get('Deployment', 'cedar', 'blue').replicas == 0
+      unmet:
+        en: "`blue` is not scaled to zero."
+        zh-Hant: "`blue` 沒有縮減為零。"
+        zh-Hans: "`blue` 没有缩减为零。"
+    - expr: load('cedar').totalSince(5) > 0 && load('cedar').lostSince(5) == 0
+      unmet:
+        en: Requests to `http://web.cedar` fail.
+        zh-Hant: 送往 `http://web.cedar` 的請求會失敗。
+        zh-Hans: 发往 `http://web.cedar` 的请求会失败。
     hold: 3s
   load: [{name: cedar, target: 'http://web.cedar', rate: 1}]
   manifests:
@@ -162,12 +259,32 @@ tasks:
       en: Run a batch
       zh-Hant: 執行批次工作
       zh-Hans: 运行批处理任务
-    expr: get('Job', 'cherry', 'report').status.succeeded == 3 && get('Job', 'cherry', 'report').spec.parallelism == 2
+    parts:
+    - expr: exists('Job', 'cherry', 'report')
+      unmet:
+        en: There is no Job `report` in `cherry`.
+        zh-Hant: "`cherry` 裡沒有 Job `report`。"
+        zh-Hans: "`cherry` 里没有 Job `report`。"
+    - expr: get('Job', 'cherry', 'report').spec.template.spec.containers[0].image.endsWith('busybox:1.37')
+      unmet:
+        en: Its image is not `busybox:1.37`.
+        zh-Hant: 它的映像檔不是 `busybox:1.37`。
+        zh-Hans: 它的镜像不是 `busybox:1.37`。
+    - expr: get('Job', 'cherry', 'report').spec.parallelism == 2
+      unmet:
+        en: The Job does not run two Pods at a time.
+        zh-Hant: 這個 Job 不是一次執行兩個 Pod。
+        zh-Hans: 这个 Job 不是一次运行两个 Pod。
+    - expr: get('Job', 'cherry', 'report').status.succeeded == 3
+      unmet:
+        en: The Job has not completed three times.
+        zh-Hant: 這個 Job 完成的次數不是三次。
+        zh-Hans: 这个 Job 完成的次数不是三次。
     hold: 3s
   manifests: [{apiVersion: v1, kind: Namespace, metadata: {name: cherry}}]
   solution:
-  - |
-    write cherry.yaml
+  - |-
+    kubectl apply -n cherry -f - <<EOF
     apiVersion: batch/v1
     kind: Job
     metadata: {name: report}
@@ -178,7 +295,7 @@ tasks:
         spec:
           restartPolicy: Never
           containers: [{name: report, image: "busybox:1.37", command: [date]}]
-  - kubectl apply -n cherry -f cherry.yaml
+    EOF
 
 - name: cron-job
   maps: [CKAD/application-design-build, KCNA/fundamentals]
@@ -189,8 +306,32 @@ tasks:
     zh-Hans: 命名空间 `elder`。创建 CronJob `backup`，每天 03:30 在 `busybox:1.37` 中运行 `date`。现在先以 Job `backup-test` 运行一次。
   goal:
     title: {en: Schedule a backup, zh-Hant: 定時備份, zh-Hans: 定时备份}
-    expr: get('CronJob', 'elder', 'backup').spec.schedule in ['30 3 * * *', '30 03 * * *'] && get('Job', 'elder', 'backup-test').status.succeeded
-      == 1
+    parts:
+    - expr: exists('CronJob', 'elder', 'backup')
+      unmet:
+        en: There is no CronJob `backup` in `elder`.
+        zh-Hant: "`elder` 裡沒有 CronJob `backup`。"
+        zh-Hans: "`elder` 里没有 CronJob `backup`。"
+    - expr: >-
+        get('CronJob', 'elder', 'backup').spec.schedule in ['30 3 * * *', '30 03 * * *'] &&
+        !get('CronJob', 'elder', 'backup').spec.suspend
+      unmet:
+        en: The CronJob does not run every day at 03:30.
+        zh-Hant: 這個 CronJob 不會在每天 03:30 執行。
+        zh-Hans: 这个 CronJob 不会在每天 03:30 运行。
+    - expr: >-
+        get('CronJob', 'elder', 'backup').spec.jobTemplate.spec.template.spec.containers.exists(c,
+        c.image.endsWith('busybox:1.37') && ((has(c.command) && c.command.exists(word, word.contains('date'))) ||
+        c.args.exists(word, word.contains('date'))))
+      unmet:
+        en: The CronJob does not run `date` in `busybox:1.37`.
+        zh-Hant: 這個 CronJob 沒有在 `busybox:1.37` 中執行 `date`。
+        zh-Hans: 这个 CronJob 没有在 `busybox:1.37` 中运行 `date`。
+    - expr: get('Job', 'elder', 'backup-test').status.succeeded == 1
+      unmet:
+        en: No Job `backup-test` has completed.
+        zh-Hant: 沒有已完成的 Job `backup-test`。
+        zh-Hans: 没有已完成的 Job `backup-test`。
     hold: 3s
   manifests: [{apiVersion: v1, kind: Namespace, metadata: {name: elder}}]
   solution:
@@ -210,12 +351,35 @@ tasks:
       en: Prepare a file
       zh-Hant: 預先準備檔案
       zh-Hans: 预先准备文件
-    expr: get('Pod', 'elm', 'site').spec.initContainers.size() > 0 && file('elm', 'site', 'web', '/work/state').contains('ready')
+    parts:
+    - expr: exists('Pod', 'elm', 'site')
+      unmet:
+        en: There is no Pod `site` in `elm`.
+        zh-Hant: "`elm` 裡沒有 Pod `site`。"
+        zh-Hans: "`elm` 里没有 Pod `site`。"
+    - expr: get('Pod', 'elm', 'site').spec.containers.exists(c, c.name == 'web' && c.image.endsWith('podlab/web:1'))
+      unmet:
+        en: The Pod has no container `web` with the image `podlab/web:1`.
+        zh-Hant: 這個 Pod 沒有使用映像檔 `podlab/web:1` 的容器 `web`。
+        zh-Hans: 这个 Pod 没有使用镜像 `podlab/web:1` 的容器 `web`。
+    - expr: >-
+        get('Pod', 'elm', 'site').spec.initContainers.exists(i, i.volumeMounts.exists(m,
+        get('Pod', 'elm', 'site').spec.containers.exists(c, c.volumeMounts.exists(n, n.name == m.name &&
+        n.mountPath.startsWith('/work')))))
+      unmet:
+        en: No init container shares the volume at `/work` with `web`.
+        zh-Hant: 沒有 init 容器和 `web` 共用 `/work` 的 volume。
+        zh-Hans: 没有 init 容器和 `web` 共用 `/work` 的 volume。
+    - expr: file('elm', 'site', 'web', '/work/state').contains('ready')
+      unmet:
+        en: "`web` does not find `ready` in `/work/state`."
+        zh-Hant: "`web` 在 `/work/state` 裡找不到 `ready`。"
+        zh-Hans: "`web` 在 `/work/state` 里找不到 `ready`。"
     hold: 3s
   manifests: [{apiVersion: v1, kind: Namespace, metadata: {name: elm}}]
   solution:
-  - |
-    write elm.yaml
+  - |-
+    kubectl apply -n elm -f - <<EOF
     apiVersion: v1
     kind: Pod
     metadata: {name: site}
@@ -230,7 +394,7 @@ tasks:
       - name: web
         image: podlab/web:1
         volumeMounts: [{name: work, mountPath: /work}]
-  - kubectl apply -n elm -f elm.yaml
+    EOF
 
 - name: autoscale
   maps: [CKA/workloads-scheduling, KCNA/cloud-native-architecture]
@@ -242,8 +406,32 @@ tasks:
     zh-Hans: 命名空间 `fir`。让 Deployment `web` 在二到五个副本之间自动扩缩，目标为 60% CPU。自动扩缩器必须算得出这个比例。
   goal:
     title: {en: Scale with the load, zh-Hant: 隨負載擴縮, zh-Hans: 随负载扩缩}
-    expr: list('HorizontalPodAutoscaler', 'fir').exists(h, h.spec.minReplicas == 2 && h.spec.maxReplicas == 5 && h.spec.metrics[0].resource.target.averageUtilization
-      == 60) && get('Deployment', 'fir', 'web').availableReplicas >= 2 && pods('fir', 'app=web').all(p, p.requests.cpu > 0)
+    parts:
+    - expr: >-
+        list('HorizontalPodAutoscaler', 'fir').exists(h, h.spec.scaleTargetRef.kind == 'Deployment' &&
+        h.spec.scaleTargetRef.name == 'web')
+      unmet:
+        en: No autoscaler targets the Deployment `web`.
+        zh-Hant: 沒有 autoscaler 以 Deployment `web` 為目標。
+        zh-Hans: 没有 autoscaler 以 Deployment `web` 为目标。
+    - expr: >-
+        list('HorizontalPodAutoscaler', 'fir').exists(h, h.spec.scaleTargetRef.kind == 'Deployment' &&
+        h.spec.scaleTargetRef.name == 'web' && h.spec.minReplicas == 2 && h.spec.maxReplicas == 5 && h.spec.metrics.exists(m,
+        m.resource.name == 'cpu' && m.resource.target.averageUtilization == 60))
+      unmet:
+        en: The autoscaler is not set to between two and five replicas at 60 % CPU.
+        zh-Hant: autoscaler 的設定不是兩到五個副本、CPU 60 %。
+        zh-Hans: autoscaler 的设置不是两到五个副本、CPU 60 %。
+    - expr: pods('fir', 'app=web').all(p, p.deleting || p.requests.cpu > 0)
+      unmet:
+        en: A Pod of `web` requests no CPU, so the autoscaler cannot compute a share.
+        zh-Hant: "`web` 有 Pod 沒有 CPU request，autoscaler 算不出使用率。"
+        zh-Hans: "`web` 有 Pod 没有 CPU request，autoscaler 算不出使用率。"
+    - expr: get('Deployment', 'fir', 'web').availableReplicas >= 2
+      unmet:
+        en: Fewer than two Pods of `web` are available.
+        zh-Hant: "`web` 可用的 Pod 不到兩個。"
+        zh-Hans: "`web` 可用的 Pod 不到两个。"
     hold: 3s
   manifests:
   - {apiVersion: v1, kind: Namespace, metadata: {name: fir}}
@@ -270,8 +458,27 @@ tasks:
       en: Use a reserved node
       zh-Hant: 使用保留節點
       zh-Hans: 使用保留节点
-    expr: get('Deployment', 'hazel', 'web').availableReplicas == 1 && pods('hazel', 'app=web').all(p, p.deleting || p.ready && p.node == 'gpu-1')
-      && get('Node', '', 'gpu-1').spec.taints.exists(t, t.key == 'pool')
+    parts:
+    - expr: get('Node', '', 'gpu-1').spec.taints.exists(t, t.key == 'pool' && t.effect == 'NoSchedule')
+      unmet:
+        en: The taint of `gpu-1` was changed.
+        zh-Hant: "`gpu-1` 的 taint 被改動了。"
+        zh-Hans: "`gpu-1` 的污点被改动了。"
+    - expr: pods('hazel', 'app=web').all(p, p.deleting || p.node == 'gpu-1')
+      unmet:
+        en: A Pod of `web` is not on `gpu-1`.
+        zh-Hant: "`web` 有 Pod 不在 `gpu-1` 上。"
+        zh-Hans: "`web` 有 Pod 不在 `gpu-1` 上。"
+    - expr: get('Deployment', 'hazel', 'web').availableReplicas >= 1
+      unmet:
+        en: The Deployment `web` has no available Pod.
+        zh-Hant: Deployment `web` 沒有可用的 Pod。
+        zh-Hans: Deployment `web` 没有可用的 Pod。
+    - expr: pods('hazel', 'app=web').all(p, p.deleting || p.ready)
+      unmet:
+        en: A Pod of `web` is not ready.
+        zh-Hant: "`web` 有 Pod 沒有就緒。"
+        zh-Hans: "`web` 有 Pod 没有就绪。"
     hold: 3s
   nodes: [{name: gpu, count: 1, labels: {pool: gpu}, taints: ['pool=gpu:NoSchedule']}]
   manifests:
@@ -295,8 +502,22 @@ tasks:
     zh-Hans: 命名空间 `holly`。Deployment `web` 没有可用的 Pod。请修好它，容器仍须保有内存请求。
   goal:
     title: {en: A Pod does not start, zh-Hant: Pod 無法啟動, zh-Hans: Pod 无法启动}
-    expr: get('Deployment', 'holly', 'web').availableReplicas == 1 && pods('holly', 'app=web').all(p, p.deleting || p.ready && p.requests.memory
-      > 0)
+    parts:
+    - expr: get('Deployment', 'holly', 'web').availableReplicas >= 1
+      unmet:
+        en: The Deployment `web` has no available Pod.
+        zh-Hant: Deployment `web` 沒有可用的 Pod。
+        zh-Hans: Deployment `web` 没有可用的 Pod。
+    - expr: pods('holly', 'app=web').all(p, p.deleting || p.ready)
+      unmet:
+        en: A Pod of `web` is not ready.
+        zh-Hant: "`web` 有 Pod 沒有就緒。"
+        zh-Hans: "`web` 有 Pod 没有就绪。"
+    - expr: pods('holly', 'app=web').all(p, p.deleting || p.requests.memory > 0)
+      unmet:
+        en: The container has no memory request any more.
+        zh-Hant: 容器不再有記憶體 request 了。
+        zh-Hans: 容器不再有内存 request 了。
     hold: 3s
   manifests:
   - {apiVersion: v1, kind: Namespace, metadata: {name: holly}}
@@ -324,8 +545,31 @@ tasks:
       en: A container keeps restarting
       zh-Hant: 容器不斷重啟
       zh-Hans: 容器不断重启
-    expr: get('Deployment', 'larch', 'web').availableReplicas == 1 && pods('larch', 'app=web').all(p, p.deleting || p.ready && p.spec.containers[0].env[0].value
-      == '100Mi' && amount(p.spec.containers[0].resources.limits.memory) <= amount('256Mi'))
+    parts:
+    - expr: >-
+        pods('larch', 'app=web').all(p, p.deleting || p.spec.containers[0].image.endsWith('podlab/web:1') &&
+        p.spec.containers[0].env.map(e, e.value) == ['100Mi'])
+      unmet:
+        en: The image or the environment was changed.
+        zh-Hant: 映像檔或環境變數被改動了。
+        zh-Hans: 镜像或环境变量被改动了。
+    - expr: >-
+        pods('larch', 'app=web').all(p, p.deleting ||
+        amount(p.spec.containers[0].resources.limits.memory) <= amount('256Mi'))
+      unmet:
+        en: The container has no memory limit of at most 256Mi.
+        zh-Hant: 容器沒有 256Mi 以下的記憶體上限。
+        zh-Hans: 容器没有 256Mi 以下的内存上限。
+    - expr: get('Deployment', 'larch', 'web').availableReplicas >= 1
+      unmet:
+        en: The Deployment `web` has no available Pod.
+        zh-Hant: Deployment `web` 沒有可用的 Pod。
+        zh-Hans: Deployment `web` 没有可用的 Pod。
+    - expr: pods('larch', 'app=web').all(p, p.deleting || p.ready)
+      unmet:
+        en: A Pod of `web` is not ready.
+        zh-Hant: "`web` 有 Pod 沒有就緒。"
+        zh-Hans: "`web` 有 Pod 没有就绪。"
     hold: 5s
   manifests:
   - {apiVersion: v1, kind: Namespace, metadata: {name: larch}}
@@ -357,7 +601,22 @@ tasks:
       en: Running, but never ready
       zh-Hant: 執行中卻從未就緒
       zh-Hans: 运行中却从未就绪
-    expr: get('Deployment', 'laurel', 'web').availableReplicas == 1 && pods('laurel', 'app=web').all(p, p.deleting || p.ready && has(p.spec.containers[0].readinessProbe.httpGet))
+    parts:
+    - expr: get('Deployment', 'laurel', 'web').availableReplicas >= 1
+      unmet:
+        en: The Deployment `web` has no available Pod.
+        zh-Hant: Deployment `web` 沒有可用的 Pod。
+        zh-Hans: Deployment `web` 没有可用的 Pod。
+    - expr: pods('laurel', 'app=web').all(p, p.deleting || p.ready)
+      unmet:
+        en: A Pod of `web` is not ready.
+        zh-Hant: "`web` 有 Pod 沒有就緒。"
+        zh-Hans: "`web` 有 Pod 没有就绪。"
+    - expr: pods('laurel', 'app=web').all(p, p.deleting || has(p.spec.containers[0].readinessProbe.httpGet))
+      unmet:
+        en: The container has no HTTP readiness probe any more.
+        zh-Hant: 容器不再有 HTTP 的 readiness probe 了。
+        zh-Hans: 容器不再有 HTTP 的 readiness probe 了。
     hold: 3s
   manifests:
   - {apiVersion: v1, kind: Namespace, metadata: {name: laurel}}
@@ -388,8 +647,30 @@ tasks:
     zh-Hans: 命名空间 `lime`。当端口 8080 的 `/healthz` 失败时，让 kubelet 重启 Deployment `web` 的容器。每五秒检查一次。
   goal:
     title: {en: Restart what hangs, zh-Hant: 卡住就重啟, zh-Hans: 卡住就重启}
-    expr: get('Deployment', 'lime', 'web').availableReplicas == 1 && pods('lime', 'app=web').all(p, p.deleting || p.ready && p.spec.containers[0].livenessProbe.httpGet.path
-      == '/healthz' && p.spec.containers[0].livenessProbe.httpGet.port == 8080 && p.spec.containers[0].livenessProbe.periodSeconds == 5)
+    parts:
+    - expr: >-
+        pods('lime', 'app=web').all(p, p.deleting || p.spec.containers[0].livenessProbe.httpGet.path == '/healthz' &&
+        (p.spec.containers[0].livenessProbe.httpGet.port == 8080 || p.spec.containers[0].ports.exists(port,
+        port.containerPort == 8080 && port.name == p.spec.containers[0].livenessProbe.httpGet.port)))
+      unmet:
+        en: A Pod of `web` has no liveness probe that asks `/healthz` on port 8080.
+        zh-Hant: "`web` 有 Pod 沒有檢查 8080 埠 `/healthz` 的 liveness probe。"
+        zh-Hans: "`web` 有 Pod 没有检查 8080 端口 `/healthz` 的 liveness probe。"
+    - expr: pods('lime', 'app=web').all(p, p.deleting || p.spec.containers[0].livenessProbe.periodSeconds == 5)
+      unmet:
+        en: The probe does not run every five seconds.
+        zh-Hant: probe 不是每五秒檢查一次。
+        zh-Hans: probe 不是每五秒检查一次。
+    - expr: get('Deployment', 'lime', 'web').availableReplicas >= 1
+      unmet:
+        en: The Deployment `web` has no available Pod.
+        zh-Hant: Deployment `web` 沒有可用的 Pod。
+        zh-Hans: Deployment `web` 没有可用的 Pod。
+    - expr: pods('lime', 'app=web').all(p, p.deleting || p.ready)
+      unmet:
+        en: A Pod of `web` is not ready.
+        zh-Hant: "`web` 有 Pod 沒有就緒。"
+        zh-Hans: "`web` 有 Pod 没有就绪。"
     hold: 3s
   manifests:
   - {apiVersion: v1, kind: Namespace, metadata: {name: lime}}
@@ -415,7 +696,17 @@ tasks:
       en: Find the failing Pod
       zh-Hant: 找出出錯的 Pod
       zh-Hans: 找出出错的 Pod
-    expr: pods('maple', 'broken=true').map(p, p.name) == ['queue-b']
+    parts:
+    - expr: pods('maple', 'broken=true').exists(p, p.name == 'queue-b')
+      unmet:
+        en: The Pod that logged the error does not have the label.
+        zh-Hant: 記錄了錯誤的那個 Pod 沒有這個標籤。
+        zh-Hans: 记录了错误的那个 Pod 没有这个标签。
+    - expr: pods('maple', 'broken=true').size() == 1
+      unmet:
+        en: Another Pod has the label too.
+        zh-Hant: 還有其他 Pod 也有這個標籤。
+        zh-Hans: 还有其他 Pod 也有这个标签。
     hold: 3s
   manifests:
   - {apiVersion: v1, kind: Namespace, metadata: {name: maple}}
@@ -457,8 +748,19 @@ tasks:
       en: A container is never created
       zh-Hant: 容器一直無法建立
       zh-Hans: 容器一直无法创建
-    expr: get('Deployment', 'myrtle', 'web').availableReplicas == 1 && pods('myrtle', 'app=web').all(p, p.deleting || p.ready && p.spec.containers[0].env[0].valueFrom.configMapKeyRef.key
-      == 'greeting') && get('Deployment', 'myrtle', 'web').metadata.generation == 1
+    parts:
+    - expr: >-
+        get('Deployment', 'myrtle', 'web').metadata.generation == 1 &&
+        get('Deployment', 'myrtle', 'web').spec.template.spec.containers[0].env[0].valueFrom.configMapKeyRef.key == 'greeting'
+      unmet:
+        en: The Deployment was changed.
+        zh-Hant: Deployment 被改動了。
+        zh-Hans: Deployment 被改动了。
+    - expr: get('Deployment', 'myrtle', 'web').availableReplicas >= 1
+      unmet:
+        en: The Deployment `web` has no available Pod.
+        zh-Hant: Deployment `web` 沒有可用的 Pod。
+        zh-Hans: Deployment `web` 没有可用的 Pod。
     hold: 3s
   manifests:
   - {apiVersion: v1, kind: Namespace, metadata: {name: myrtle}}
@@ -487,14 +789,40 @@ tasks:
     zh-Hans: 命名空间 `oak`。把密码 `s3cret` 存进 Secret `db`。创建 Pod `app`，让它的容器 `app`（镜像 `podlab/web:1`）在 `/etc/db/password` 读到一字不差的内容。
   goal:
     title: {en: Hand over a password, zh-Hant: 交付密碼, zh-Hans: 交付密码}
-    expr: exists('Secret', 'oak', 'db') && file('oak', 'app', 'app', '/etc/db/password') == 's3cret' && get('Pod', 'oak', 'app').spec.volumes.exists(v,
-      has(v.secret))
+    parts:
+    - expr: exists('Secret', 'oak', 'db')
+      unmet:
+        en: There is no Secret `db` in `oak`.
+        zh-Hant: "`oak` 裡沒有 Secret `db`。"
+        zh-Hans: "`oak` 里没有 Secret `db`。"
+    - expr: exists('Pod', 'oak', 'app')
+      unmet:
+        en: There is no Pod `app` in `oak`.
+        zh-Hant: "`oak` 裡沒有 Pod `app`。"
+        zh-Hans: "`oak` 里没有 Pod `app`。"
+    - expr: get('Pod', 'oak', 'app').spec.containers.exists(c, c.name == 'app' && c.image.endsWith('podlab/web:1'))
+      unmet:
+        en: The Pod has no container `app` with the image `podlab/web:1`.
+        zh-Hant: 這個 Pod 沒有使用映像檔 `podlab/web:1` 的容器 `app`。
+        zh-Hans: 这个 Pod 没有使用镜像 `podlab/web:1` 的容器 `app`。
+    - expr: >-
+        get('Pod', 'oak', 'app').spec.volumes.exists(v,
+        has(v.secret) ? v.secret.secretName == 'db' : v.projected.sources.exists(s, s.secret.name == 'db'))
+      unmet:
+        en: The Pod has no volume with the Secret `db`.
+        zh-Hant: 這個 Pod 沒有來自 Secret `db` 的 volume。
+        zh-Hans: 这个 Pod 没有来自 Secret `db` 的 volume。
+    - expr: file('oak', 'app', 'app', '/etc/db/password') == 's3cret'
+      unmet:
+        en: "`/etc/db/password` is missing, or is not exactly `s3cret`. A newline counts too."
+        zh-Hant: "`/etc/db/password` 不存在，或內容不完全是 `s3cret`。換行字元也算在內。"
+        zh-Hans: "`/etc/db/password` 不存在，或内容不完全是 `s3cret`。换行字符也算在内。"
     hold: 3s
   manifests: [{apiVersion: v1, kind: Namespace, metadata: {name: oak}}]
   solution:
   - kubectl -n oak create secret generic db --from-literal=password=s3cret
-  - |
-    write oak.yaml
+  - |-
+    kubectl apply -n oak -f - <<EOF
     apiVersion: v1
     kind: Pod
     metadata: {name: app}
@@ -504,7 +832,7 @@ tasks:
       - name: app
         image: podlab/web:1
         volumeMounts: [{name: db, mountPath: /etc/db}]
-  - kubectl apply -n oak -f oak.yaml
+    EOF
 
 - name: quota
   maps: [CKA/troubleshooting, CKAD/environment-configuration]
@@ -515,8 +843,22 @@ tasks:
     zh-Hans: 命名空间 `olive`。Deployment `web` 应该有三个 Pod，却只有一个。请让三个都就绪，不要修改命名空间的规则。
   goal:
     title: {en: Replicas are missing, zh-Hant: 副本不足, zh-Hans: 副本不足}
-    expr: get('Deployment', 'olive', 'web').availableReplicas == 3 && pods('olive', 'app=web').all(p, p.deleting || p.ready) && quota('olive',
-      'team').hard['requests.cpu'] == 300
+    parts:
+    - expr: quota('olive', 'team').hard['requests.cpu'] == 300
+      unmet:
+        en: The quota was changed or deleted.
+        zh-Hant: 配額被修改或刪除了。
+        zh-Hans: 配额被修改或删除了。
+    - expr: get('Deployment', 'olive', 'web').availableReplicas == 3
+      unmet:
+        en: The Deployment `web` does not have 3 available Pods.
+        zh-Hant: Deployment `web` 可用的 Pod 不是 3 個。
+        zh-Hans: Deployment `web` 可用的 Pod 不是 3 个。
+    - expr: pods('olive', 'app=web').all(p, p.deleting || p.ready)
+      unmet:
+        en: A Pod of `web` is not ready.
+        zh-Hant: "`web` 有 Pod 沒有就緒。"
+        zh-Hans: "`web` 有 Pod 没有就绪。"
     hold: 3s
   manifests:
   - {apiVersion: v1, kind: Namespace, metadata: {name: olive}}
@@ -545,9 +887,29 @@ tasks:
     zh-Hans: 命名空间 `pear`。让 Deployment `web` 的容器以用户 1000 运行，且根文件系统为只读。
   goal:
     title: {en: Drop root, zh-Hant: 不用 root, zh-Hans: 不用 root}
-    expr: 'get(''Deployment'', ''pear'', ''web'').availableReplicas == 1 && pods(''pear'', ''app=web'').all(p, p.deleting || p.ready && p.spec.containers[0].securityContext.readOnlyRootFilesystem
-      && (has(p.spec.containers[0].securityContext.runAsUser) ? p.spec.containers[0].securityContext.runAsUser : p.spec.securityContext.runAsUser)
-      == 1000)'
+    parts:
+    - expr: >-
+        pods('pear', 'app=web').all(p, p.deleting || (has(p.spec.containers[0].securityContext) &&
+        has(p.spec.containers[0].securityContext.runAsUser) ? p.spec.containers[0].securityContext.runAsUser : p.spec.securityContext.runAsUser) == 1000)
+      unmet:
+        en: A Pod of `web` does not run as user 1000.
+        zh-Hant: "`web` 有 Pod 不是以使用者 1000 執行。"
+        zh-Hans: "`web` 有 Pod 不是以用户 1000 运行。"
+    - expr: pods('pear', 'app=web').all(p, p.deleting || p.spec.containers[0].securityContext.readOnlyRootFilesystem)
+      unmet:
+        en: The root file system is writable.
+        zh-Hant: 根檔案系統是可寫入的。
+        zh-Hans: 根文件系统是可写入的。
+    - expr: get('Deployment', 'pear', 'web').availableReplicas >= 1
+      unmet:
+        en: The Deployment `web` has no available Pod.
+        zh-Hant: Deployment `web` 沒有可用的 Pod。
+        zh-Hans: Deployment `web` 没有可用的 Pod。
+    - expr: pods('pear', 'app=web').all(p, p.deleting || p.ready)
+      unmet:
+        en: A Pod of `web` is not ready.
+        zh-Hant: "`web` 有 Pod 沒有就緒。"
+        zh-Hans: "`web` 有 Pod 没有就绪。"
     hold: 3s
   manifests:
   - {apiVersion: v1, kind: Namespace, metadata: {name: pear}}
@@ -574,9 +936,37 @@ tasks:
       en: Grant read access
       zh-Hant: 授予讀取權限
       zh-Hans: 授予读取权限
-    expr: exists('ServiceAccount', 'pine', 'monitor') && can('system:serviceaccount:pine:monitor', 'list', 'pods', 'pine') && !can('system:serviceaccount:pine:monitor',
-      'delete', 'pods', 'pine') && !can('system:serviceaccount:pine:monitor', 'get', 'secrets', 'pine') && !can('system:serviceaccount:pine:monitor',
-      'list', 'pods', 'default')
+    parts:
+    - expr: exists('ServiceAccount', 'pine', 'monitor')
+      unmet:
+        en: There is no ServiceAccount `monitor` in `pine`.
+        zh-Hant: "`pine` 裡沒有 ServiceAccount `monitor`。"
+        zh-Hans: "`pine` 里没有 ServiceAccount `monitor`。"
+    - expr: can('system:serviceaccount:pine:monitor', 'list', 'pods', 'pine')
+      unmet:
+        en: "`monitor` may not list the Pods of `pine`."
+        zh-Hant: "`monitor` 不能列出 `pine` 的 Pod。"
+        zh-Hans: "`monitor` 不能列出 `pine` 的 Pod。"
+    - expr: >-
+        !['delete', 'deletecollection'].exists(verb, can('system:serviceaccount:pine:monitor', verb, 'pods', 'pine'))
+      unmet:
+        en: "`monitor` may delete Pods."
+        zh-Hant: "`monitor` 可以刪除 Pod。"
+        zh-Hans: "`monitor` 可以删除 Pod。"
+    - expr: >-
+        !['get', 'list', 'watch'].exists(verb, can('system:serviceaccount:pine:monitor', verb, 'secrets', 'pine'))
+      unmet:
+        en: "`monitor` may read Secrets. `list` and `watch` return their contents too."
+        zh-Hant: "`monitor` 可以讀取 Secret。`list` 和 `watch` 也會傳回它們的內容。"
+        zh-Hans: "`monitor` 可以读取 Secret。`list` 和 `watch` 也会返回它们的内容。"
+    - expr: >-
+        !['default', 'kube-system'].exists(other, ['get', 'list'].exists(verb,
+        can('system:serviceaccount:pine:monitor', verb, 'pods', other) ||
+        can('system:serviceaccount:pine:monitor', verb, 'secrets', other)))
+      unmet:
+        en: "`monitor` can see other namespaces."
+        zh-Hant: "`monitor` 看得到其他命名空間。"
+        zh-Hans: "`monitor` 看得到其他命名空间。"
     hold: 3s
   manifests: [{apiVersion: v1, kind: Namespace, metadata: {name: pine}}]
   solution:
@@ -597,8 +987,25 @@ tasks:
       en: Take back too much access
       zh-Hant: 收回過多的權限
       zh-Hans: 收回过多的权限
-    expr: can('system:serviceaccount:plum:ci', 'update', 'deployments', 'plum') && !can('system:serviceaccount:plum:ci', 'update', 'deployments',
-      'default') && !can('system:serviceaccount:plum:ci', 'get', 'secrets', 'kube-system')
+    parts:
+    - expr: exists('ServiceAccount', 'plum', 'ci')
+      unmet:
+        en: There is no ServiceAccount `ci` in `plum`.
+        zh-Hant: "`plum` 裡沒有 ServiceAccount `ci`。"
+        zh-Hans: "`plum` 里没有 ServiceAccount `ci`。"
+    - expr: >-
+        !['default', 'kube-system'].exists(other, can('system:serviceaccount:plum:ci', 'update', 'deployments', other) ||
+        can('system:serviceaccount:plum:ci', 'get', 'secrets', other) ||
+        can('system:serviceaccount:plum:ci', 'list', 'pods', other))
+      unmet:
+        en: "`ci` still has rights outside `plum`."
+        zh-Hant: "`ci` 在 `plum` 之外仍有權限。"
+        zh-Hans: "`ci` 在 `plum` 之外仍有权限。"
+    - expr: can('system:serviceaccount:plum:ci', 'update', 'deployments', 'plum')
+      unmet:
+        en: "`ci` may no longer update the Deployments of `plum`."
+        zh-Hant: "`ci` 不能再更新 `plum` 的 Deployment 了。"
+        zh-Hans: "`ci` 不能再更新 `plum` 的 Deployment 了。"
     hold: 3s
   manifests:
   - {apiVersion: v1, kind: Namespace, metadata: {name: plum}}
@@ -625,8 +1032,28 @@ tasks:
       en: Prepare a node for maintenance
       zh-Hant: 準備維護節點
       zh-Hans: 准备维护节点
-    expr: get('Deployment', 'poplar', 'web').availableReplicas == 2 && pods('poplar', 'app=web').all(p, p.deleting || p.ready && p.node != 'rack-1')
-      && !get('Node', '', 'rack-1').schedulable
+    parts:
+    - expr: >-
+        !get('Node', '', 'rack-1').schedulable
+      unmet:
+        en: "`rack-1` is not cordoned."
+        zh-Hant: "`rack-1` 沒有被 cordon。"
+        zh-Hans: "`rack-1` 没有被 cordon。"
+    - expr: pods('poplar', 'app=web').all(p, p.deleting || p.node != 'rack-1')
+      unmet:
+        en: A Pod of `web` is still on `rack-1`.
+        zh-Hant: "`rack-1` 上仍有 `web` 的 Pod。"
+        zh-Hans: "`rack-1` 上仍有 `web` 的 Pod。"
+    - expr: get('Deployment', 'poplar', 'web').availableReplicas == 2
+      unmet:
+        en: The Deployment `web` does not have 2 available Pods.
+        zh-Hant: Deployment `web` 可用的 Pod 不是 2 個。
+        zh-Hans: Deployment `web` 可用的 Pod 不是 2 个。
+    - expr: pods('poplar', 'app=web').all(p, p.deleting || p.ready)
+      unmet:
+        en: A Pod of `web` is not ready.
+        zh-Hant: "`web` 有 Pod 沒有就緒。"
+        zh-Hans: "`web` 有 Pod 没有就绪。"
     hold: 3s
   nodes: [{name: rack, count: 2, labels: {pool: rack}, taints: ['pool=rack:NoSchedule']}]
   manifests:
@@ -654,7 +1081,22 @@ tasks:
     zh-Hans: 命名空间 `rowan`。请确保 drain 一次可以移走 `web` 三个 Pod 中的一个，但绝不会是两个。
   goal:
     title: {en: Survive maintenance, zh-Hant: 撐過維護, zh-Hans: 撑过维护}
-    expr: list('PodDisruptionBudget', 'rowan').exists(b, b.status.currentHealthy == 3 && b.status.disruptionsAllowed == 1)
+    parts:
+    - expr: list('PodDisruptionBudget', 'rowan').exists(b, b.status.currentHealthy == 3)
+      unmet:
+        en: No PodDisruptionBudget covers three healthy Pods of `web`.
+        zh-Hant: 沒有 PodDisruptionBudget 涵蓋 `web` 的三個健康 Pod。
+        zh-Hans: 没有 PodDisruptionBudget 涵盖 `web` 的三个健康 Pod。
+    - expr: list('PodDisruptionBudget', 'rowan').filter(b, b.status.currentHealthy > 0).size() == 1
+      unmet:
+        en: Several budgets cover the Pods, so every eviction is refused.
+        zh-Hant: 有多個預算涵蓋這些 Pod，所以每次驅逐都會被拒絕。
+        zh-Hans: 有多个预算涵盖这些 Pod，所以每次驱逐都会被拒绝。
+    - expr: list('PodDisruptionBudget', 'rowan').exists(b, b.status.disruptionsAllowed == 1)
+      unmet:
+        en: The budget does not allow exactly one disruption.
+        zh-Hant: 預算允許的中斷次數不是剛好一次。
+        zh-Hans: 预算允许的中断次数不是刚好一次。
     hold: 3s
   manifests:
   - {apiVersion: v1, kind: Namespace, metadata: {name: rowan}}
@@ -679,7 +1121,17 @@ tasks:
       en: Give an application an address
       zh-Hant: 給應用程式一個位址
       zh-Hans: 给应用程序一个地址
-    expr: load('spruce').totalSince(5) > 0 && load('spruce').lostSince(5) == 0
+    parts:
+    - expr: exists('Service', 'spruce', 'web')
+      unmet:
+        en: There is no Service `web` in `spruce`.
+        zh-Hant: "`spruce` 裡沒有 Service `web`。"
+        zh-Hans: "`spruce` 里没有 Service `web`。"
+    - expr: load('spruce').totalSince(5) > 0 && load('spruce').lostSince(5) == 0
+      unmet:
+        en: Requests to `http://web.spruce` fail.
+        zh-Hant: 送往 `http://web.spruce` 的請求會失敗。
+        zh-Hans: 发往 `http://web.spruce` 的请求会失败。
     hold: 3s
   load: [{name: spruce, target: 'http://web.spruce', rate: 1}]
   manifests:
@@ -705,7 +1157,12 @@ tasks:
       en: A Service does not answer
       zh-Hant: Service 沒有回應
       zh-Hans: Service 没有响应
-    expr: load('teak').totalSince(5) > 0 && load('teak').lostSince(5) == 0
+    parts:
+    - expr: load('teak').totalSince(5) > 0 && load('teak').lostSince(5) == 0
+      unmet:
+        en: Requests to `http://web.teak` fail.
+        zh-Hant: 送往 `http://web.teak` 的請求會失敗。
+        zh-Hans: 发往 `http://web.teak` 的请求会失败。
     hold: 3s
   load: [{name: teak, target: 'http://web.teak', rate: 1}]
   manifests:
@@ -738,8 +1195,17 @@ tasks:
       en: Open a port on the nodes
       zh-Hant: 在節點上開連接埠
       zh-Hans: 在节点上开端口
-    expr: get('Service', 'walnut', 'web').spec.ports.exists(p, p.port == 80 && p.nodePort == 30080) && load('walnut').totalSince(5) > 0 && load('walnut').lostSince(5)
-      == 0
+    parts:
+    - expr: get('Service', 'walnut', 'web').spec.ports.exists(p, p.port == 80 && p.nodePort == 30080)
+      unmet:
+        en: Port 80 of the Service does not have the node port 30080.
+        zh-Hant: Service 的 80 埠沒有對應到節點的 30080 埠。
+        zh-Hans: Service 的 80 端口没有对应到节点的 30080 端口。
+    - expr: load('walnut').totalSince(5) > 0 && load('walnut').lostSince(5) == 0
+      unmet:
+        en: Requests to `http://web.walnut` fail.
+        zh-Hant: 送往 `http://web.walnut` 的請求會失敗。
+        zh-Hans: 发往 `http://web.walnut` 的请求会失败。
     hold: 3s
   load: [{name: walnut, target: 'http://web.walnut', rate: 1}]
   manifests:
@@ -769,8 +1235,22 @@ tasks:
       en: Let one client in
       zh-Hant: 只放行一個用戶端
       zh-Hans: 只放行一个客户端
-    expr: load('willow-api').totalSince(5) > 0 && load('willow-api').lostSince(5) == 0 && get('Pod', 'willow', 'guest').ready && load('willow-guest').totalSince(5)
-      > 0 && load('willow-guest').lostSince(5) == load('willow-guest').totalSince(5)
+    parts:
+    - expr: get('Pod', 'willow', 'api').ready && get('Pod', 'willow', 'guest').ready
+      unmet:
+        en: "`api` or `guest` is no longer running."
+        zh-Hant: "`api` 或 `guest` 不再執行了。"
+        zh-Hans: "`api` 或 `guest` 不再运行了。"
+    - expr: load('willow-guest').totalSince(5) > 0 && load('willow-guest').lostSince(5) == load('willow-guest').totalSince(5)
+      unmet:
+        en: "`guest` still reaches `web`."
+        zh-Hant: "`guest` 仍連得到 `web`。"
+        zh-Hans: "`guest` 仍连得到 `web`。"
+    - expr: load('willow-api').totalSince(5) > 0 && load('willow-api').lostSince(5) == 0
+      unmet:
+        en: "`api` does not reach `web`."
+        zh-Hant: "`api` 連不到 `web`。"
+        zh-Hans: "`api` 连不到 `web`。"
     hold: 3s
   load:
   - {name: willow-api, target: 'http://web.willow', rate: 1, namespace: willow, from: pod/api}
@@ -797,15 +1277,15 @@ tasks:
     metadata: {name: guest, namespace: willow, labels: {app: guest}}
     spec: {containers: [{name: guest, image: 'podlab/web:1'}]}
   solution:
-  - |
-    write willow.yaml
+  - |-
+    kubectl apply -n willow -f - <<EOF
     apiVersion: networking.k8s.io/v1
     kind: NetworkPolicy
     metadata: {name: web}
     spec:
       podSelector: {matchLabels: {app: web}}
       ingress: [{from: [{podSelector: {matchLabels: {app: api}}}]}]
-  - kubectl apply -n willow -f willow.yaml
+    EOF
 
 - name: claim
   maps: [CKA/storage, CKAD/application-design-build, KCNA/container-orchestration]
@@ -819,9 +1299,35 @@ tasks:
       en: Keep uploads
       zh-Hant: 保住上傳的檔案
       zh-Hans: 保住上传的文件
-    expr: get('Deployment', 'yew', 'web').availableReplicas == 1 && pods('yew', 'app=web').all(p, p.deleting || p.ready && p.spec.volumes.exists(v,
-      has(v.persistentVolumeClaim) && v.persistentVolumeClaim.claimName == 'uploads' && p.spec.containers[0].volumeMounts.exists(m, m.name ==
-      v.name && m.mountPath in ['/data', '/data/'])))
+    parts:
+    - expr: exists('PersistentVolumeClaim', 'yew', 'uploads')
+      unmet:
+        en: There is no PersistentVolumeClaim `uploads` in `yew`.
+        zh-Hant: "`yew` 裡沒有 PersistentVolumeClaim `uploads`。"
+        zh-Hans: "`yew` 里没有 PersistentVolumeClaim `uploads`。"
+    - expr: amount(get('PersistentVolumeClaim', 'yew', 'uploads').spec.resources.requests.storage) == amount('1Gi')
+      unmet:
+        en: The claim does not ask for 1Gi.
+        zh-Hant: 這個 claim 要求的不是 1Gi。
+        zh-Hans: 这个 claim 要求的不是 1Gi。
+    - expr: >-
+        pods('yew', 'app=web').all(p, p.deleting || p.spec.volumes.exists(v, has(v.persistentVolumeClaim) &&
+        v.persistentVolumeClaim.claimName == 'uploads' && p.spec.containers[0].volumeMounts.exists(m, m.name == v.name &&
+        m.mountPath in ['/data', '/data/'])))
+      unmet:
+        en: A Pod of `web` does not mount the claim at `/data`.
+        zh-Hant: "`web` 有 Pod 沒有把這個 claim 掛載在 `/data`。"
+        zh-Hans: "`web` 有 Pod 没有把这个 claim 挂载在 `/data`。"
+    - expr: get('Deployment', 'yew', 'web').availableReplicas >= 1
+      unmet:
+        en: The Deployment `web` has no available Pod.
+        zh-Hant: Deployment `web` 沒有可用的 Pod。
+        zh-Hans: Deployment `web` 没有可用的 Pod。
+    - expr: pods('yew', 'app=web').all(p, p.deleting || p.ready)
+      unmet:
+        en: A Pod of `web` is not ready.
+        zh-Hant: "`web` 有 Pod 沒有就緒。"
+        zh-Hans: "`web` 有 Pod 没有就绪。"
     hold: 3s
   manifests:
   - {apiVersion: v1, kind: Namespace, metadata: {name: yew}}
@@ -833,13 +1339,13 @@ tasks:
       selector: {matchLabels: {app: web}}
       template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: 'podlab/web:1'}]}}
   solution:
-  - |
-    write yew.yaml
+  - |-
+    kubectl apply -n yew -f - <<EOF
     apiVersion: v1
     kind: PersistentVolumeClaim
     metadata: {name: uploads}
     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
-  - kubectl apply -n yew -f yew.yaml
+    EOF
   - kubectl -n yew patch deployment web -p '{"spec":{"template":{"spec":{"volumes":[{"name":"data","persistentVolumeClaim":{"claimName":"uploads"}}],"containers":[{"name":"web","volumeMounts":[{"name":"data","mountPath":"/data"}]}]}}}}'
 
 - name: static-volume
@@ -855,8 +1361,24 @@ tasks:
       en: Bind a waiting claim
       zh-Hant: 綁定等待中的 PVC
       zh-Hans: 绑定等待中的 PVC
-    expr: get('PersistentVolumeClaim', 'zelkova', 'archive').volume == 'archive' && get('PersistentVolume', '', 'archive').spec.persistentVolumeReclaimPolicy
-      == 'Retain' && get('PersistentVolume', '', 'archive').spec.hostPath.path == '/srv/archive'
+    parts:
+    - expr: get('PersistentVolume', '', 'archive').spec.hostPath.path in ['/srv/archive', '/srv/archive/']
+      unmet:
+        en: There is no PersistentVolume `archive` on the host path `/srv/archive`.
+        zh-Hant: 沒有位於主機路徑 `/srv/archive` 的 PersistentVolume `archive`。
+        zh-Hans: 没有位于主机路径 `/srv/archive` 的 PersistentVolume `archive`。
+    - expr: >-
+        get('PersistentVolumeClaim', 'zelkova', 'archive').volume == 'archive' &&
+        get('PersistentVolumeClaim', 'zelkova', 'archive').phase == 'Bound'
+      unmet:
+        en: The claim is not bound to the volume. Class, access mode and size all have to fit.
+        zh-Hant: claim 沒有綁定到這個 volume。class、存取模式和容量都必須相符。
+        zh-Hans: claim 没有绑定到这个 volume。class、访问模式和容量都必须相符。
+    - expr: get('PersistentVolume', '', 'archive').spec.persistentVolumeReclaimPolicy == 'Retain'
+      unmet:
+        en: The data would not stay if the claim were deleted.
+        zh-Hant: claim 被刪除時，資料不會保留。
+        zh-Hans: claim 被删除时，数据不会保留。
     hold: 3s
   manifests:
   - {apiVersion: v1, kind: Namespace, metadata: {name: zelkova}}
@@ -865,8 +1387,8 @@ tasks:
     metadata: {name: archive, namespace: zelkova}
     spec: {storageClassName: manual, accessModes: [ReadWriteMany], resources: {requests: {storage: 5Gi}}}
   solution:
-  - |
-    write zelkova.yaml
+  - |-
+    kubectl apply -n zelkova -f - <<EOF
     apiVersion: v1
     kind: PersistentVolume
     metadata: {name: archive}
@@ -875,4 +1397,4 @@ tasks:
       accessModes: [ReadWriteMany]
       capacity: {storage: 5Gi}
       hostPath: {path: /srv/archive}
-  - kubectl apply -n zelkova -f zelkova.yaml
+    EOF
