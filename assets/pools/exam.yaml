@@ -1344,7 +1344,9 @@ tasks:
     apiVersion: v1
     kind: PersistentVolumeClaim
     metadata: {name: uploads}
-    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+    spec:
+      accessModes: [ReadWriteOnce]
+      resources: {requests: {storage: 1Gi}}
     EOF
   - kubectl -n yew patch deployment web -p '{"spec":{"template":{"spec":{"volumes":[{"name":"data","persistentVolumeClaim":{"claimName":"uploads"}}],"containers":[{"name":"web","volumeMounts":[{"name":"data","mountPath":"/data"}]}]}}}}'
 

@@ -14,7 +14,7 @@ base:
     zh-Hans: 现在可以用 `[` 回顾这一夜，用 `w` 问为什么。
   minutes: 30
   assessment: {kind: onCall, timeLimit: 30m, passMark: 100}
-  cluster: {controlPlanes: 1, nodes: [], addons: [default-storage-class]}
+  cluster: {controlPlanes: 1, nodes: [], network: {plugin: flannel}, addons: [default-storage-class]}
   settle: 45s
   manifests: []
   load: []
@@ -38,9 +38,15 @@ tasks:
       en: '${team}: requests fail'
       zh-Hant: ${team}：請求失敗
       zh-Hans: ${team}：请求失败
-    expr: load('${team}').totalSince(5) > 0 && load('${team}').lostSince(5) == 0
+    parts:
+    - expr: load('${team}').totalSince(5) > 0 && load('${team}').lostSince(5) == 0
+      unmet:
+        en: Requests have failed in the last 5 seconds.
+        zh-Hant: 最近 5 秒內還有請求失敗。
+        zh-Hans: 最近 5 秒内还有请求失败。
     hold: 10s
-  nodes: &nodes [{name: '${team}', count: 2, labels: {team: '${team}'}, allocatable: {cpu: '2', memory: 4Gi, pods: '4'}}]
+  # flannel's agent takes one of the five Pod slots.
+  nodes: &nodes [{name: '${team}', count: 2, labels: {team: '${team}'}, allocatable: {cpu: '2', memory: 4Gi, pods: '5'}}]
   load: &customers [{name: '${team}', target: 'http://web.${team}', rate: 20, oneByOne: 2, node: '${team}-1'}]
   manifests:
   - &namespace {apiVersion: v1, kind: Namespace, metadata: {name: '${team}'}}
@@ -285,9 +291,9 @@ tasks:
 - name: network-plugin
   review: [message-trace]
   cause:
-    en: The network plugin broke on both nodes. Running Pods kept their network; new ones got no sandbox.
-    zh-Hant: 兩個節點的網路外掛都壞了。執行中的 Pod 還保有網路，新的 Pod 卻建立不了沙箱。
-    zh-Hans: 两个节点的网络插件都坏了。运行中的 Pod 还保有网络，新的 Pod 却创建不了沙箱。
+    en: Both nodes lost flannel's `subnet.env`, so new Pods got no sandbox. Its agent writes that file when it starts.
+    zh-Hant: 兩個節點上 flannel 的 `subnet.env` 都不見了，所以新的 Pod 建立不了沙箱。flannel 的 agent 啟動時會寫入這個檔案。
+    zh-Hans: 两个节点上 flannel 的 `subnet.env` 都不见了，所以新的 Pod 创建不了沙箱。flannel 的 agent 启动时会写入这个文件。
   say: *page
   goal: *goal
   nodes: *nodes
@@ -300,7 +306,7 @@ tasks:
   - {at: 0s, fault: {kind: BreakNetworkPlugin, node: '${team}-1'}}
   - {at: 0s, fault: {kind: BreakNetworkPlugin, node: '${team}-2'}}
   - {at: 2s, run: ['kubectl -n ${team} delete pods -l app=web --wait=false']}
-  solution: ['fault MendNetworkPlugin ${team}-1', 'fault MendNetworkPlugin ${team}-2']
+  solution: ['kubectl -n kube-flannel delete pods -l app=flannel']
 
 - name: stale-proxy
   review: [nothing-answers]
@@ -319,7 +325,7 @@ tasks:
   timeline:
   - {at: 0s, fault: {kind: StopComponent, component: kube-proxy, node: '${team}-1'}}
   - {at: 2s, run: ['kubectl -n ${team} rollout restart deployment/web']}
-  solution: ['fault StartComponent kube-proxy ${team}-1']
+  solution: ['ssh ${team}-1 systemctl start kube-proxy']
 
 - name: rotated-secret
   review: [config]
@@ -415,13 +421,15 @@ tasks:
   - {at: 0s, run: ['kubectl -n ${team} delete pvc thumbnails --wait=false']}
   - {at: 3s, run: ['kubectl -n ${team} rollout restart deployment/web']}
   solution:
-  - |
-    write claim.yaml
+  - |-
+    kubectl -n ${team} apply -f - <<EOF
     apiVersion: v1
     kind: PersistentVolumeClaim
     metadata: {name: thumbnails}
-    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
-  - kubectl -n ${team} apply -f claim.yaml
+    spec:
+      accessModes: [ReadWriteOnce]
+      resources: {requests: {storage: 1Gi}}
+    EOF
 
 - name: foreign-webhook
   review: [webhook-lockout]
