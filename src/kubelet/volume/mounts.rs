@@ -13,9 +13,6 @@ use crate::container::environment::{self, Variables};
 use crate::shared::Scope;
 use crate::volume::manager::PodVolumes;
 
-/// The mode of directories that are created for a `subPath`. Source: `pkg/volume/util/subpath`.
-const SUB_PATH_MODE: u16 = 0o750;
-
 /// Makes the mounts of one instance of a container.
 pub(crate) struct Mounter<'a> {
     pub(crate) pod: &'a Pod,
@@ -124,14 +121,15 @@ fn expand_sub_path(expression: &str, env: &Variables) -> Result<String, String> 
     Ok(path)
 }
 
-/// Creates the directory of a `subPath` if it does not exist.
+/// Creates the directory of a `subPath` if it does not exist, with the mode of the volume. Source:
+/// `makeMounts` in `pkg/kubelet/kubelet_pods.go`.
 fn create_sub_path(source: &MountSource, sub_path: &str, scope: &mut Scope<'_, '_>) {
-    let folder = Node::Directory(Directory::with_mode(SUB_PATH_MODE));
     match source {
         MountSource::Volume(handle) => {
             let parts = path::parts("/", sub_path);
             let Some(volume) = scope.machine.volume(handle) else { return };
             let mut contents = volume.directory.clone();
+            let folder = sub_directory_of(&contents);
             if contents.get(&parts).is_none() && contents.put(&parts, folder).is_ok() {
                 scope.machine.update_volume(handle, contents);
             }
@@ -140,9 +138,20 @@ fn create_sub_path(source: &MountSource, sub_path: &str, scope: &mut Scope<'_, '
             let parts = path::parts(base, sub_path);
             let files = scope.machine.host_files_mut();
             if files.get(&parts).is_none() {
+                let folder = match files.get(&path::parts("/", base)) {
+                    Some(Node::Directory(volume)) => sub_directory_of(volume),
+                    _ => Node::Directory(Directory::default()),
+                };
                 // If the parent is a file, the directory cannot be created and the mount is empty.
                 _ = files.put(&parts, folder);
             }
         }
     }
+}
+
+/// The kernel gives it the group of a volume that has one by `fsGroup`.
+fn sub_directory_of(volume: &Directory) -> Node {
+    let mut folder = Directory::with_mode(volume.meta.mode);
+    folder.meta.group = volume.meta.group;
+    Node::Directory(folder)
 }

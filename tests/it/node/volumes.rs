@@ -54,6 +54,21 @@ fn files_of_a_config_map_follow_it_but_a_sub_path_does_not() {
 }
 
 #[test]
+fn a_new_sub_path_has_the_mode_of_its_volume() {
+    let mut world = World::new();
+    world.apply(
+        Kind::Pod,
+        json!({"metadata": {"name": "web"}, "spec": {
+        "securityContext": {"runAsUser": 1000, "runAsGroup": 1000},
+        "volumes": [{"name": "d", "emptyDir": {}}],
+        "containers": [{"name": "app", "image": "busybox:1.36", "command": ["sleep", "600"],
+            "volumeMounts": [{"name": "d", "mountPath": "/cache", "subPath": "cache"}]}]}}),
+    );
+    world.run_for(5);
+    assert_eq!(world.exec("web", &["touch", "/cache/page"]), Ok((String::new(), 0)));
+}
+
+#[test]
 fn a_volume_that_cannot_be_mounted_says_so() {
     let mut world = World::new();
     world.apply(Kind::Pod, json!({"metadata": {"name": "web"}, "spec": {
