@@ -273,6 +273,11 @@ spec:
           en: node-1 still has the old kubeadm, so `kubeadm upgrade node` has not upgraded the kubelet's configuration.
           zh-Hant: node-1 上仍是舊版 kubeadm，所以 `kubeadm upgrade node` 還沒有升級 kubelet 的設定。
           zh-Hans: node-1 上仍是旧版 kubeadm，所以 `kubeadm upgrade node` 还没有升级 kubelet 的配置。
+      - script: ssh node-1 'ls -d /etc/kubernetes/tmp/kubeadm-kubelet-config-*'
+        unmet:
+          en: "`kubeadm upgrade node` has not run on node-1, so the kubelet's configuration is still the old one."
+          zh-Hant: node-1 上還沒有執行 `kubeadm upgrade node`，所以 kubelet 的設定還是舊的。
+          zh-Hans: node-1 上还没有运行 `kubeadm upgrade node`，所以 kubelet 的配置还是旧的。
     hints:
     - en: Installing the package does not replace the running kubelet. Restarting it does.
       zh-Hant: 安裝套件不會換掉運作中的 kubelet，重新啟動才會。
@@ -324,6 +329,11 @@ spec:
           en: node-2 still has the old kubeadm, so `kubeadm upgrade node` has not upgraded the kubelet's configuration.
           zh-Hant: node-2 上仍是舊版 kubeadm，所以 `kubeadm upgrade node` 還沒有升級 kubelet 的設定。
           zh-Hans: node-2 上仍是旧版 kubeadm，所以 `kubeadm upgrade node` 还没有升级 kubelet 的配置。
+      - script: ssh node-2 'ls -d /etc/kubernetes/tmp/kubeadm-kubelet-config-*'
+        unmet:
+          en: "`kubeadm upgrade node` has not run on node-2, so the kubelet's configuration is still the old one."
+          zh-Hant: node-2 上還沒有執行 `kubeadm upgrade node`，所以 kubelet 的設定還是舊的。
+          zh-Hans: node-2 上还没有运行 `kubeadm upgrade node`，所以 kubelet 的配置还是旧的。
     hints:
     - en: "For each node: drain, install, `kubeadm upgrade node`, restart, uncordon."
       zh-Hant: 每個節點都一樣：排空、安裝、`kubeadm upgrade node`、重新啟動、uncordon。
@@ -394,6 +404,20 @@ spec:
       en: This node still runs Pods that the old kubelet started. Changing the minor version under running Pods is unsupported. Drain the node, then uncordon it.
       zh-Hant: 這個節點上還有舊 kubelet 啟動的 Pod。在 Pod 運作時更換次要版本並不受支援。請排空節點，再 uncordon。
       zh-Hans: 这个节点上还有旧 kubelet 启动的 Pod。在 Pod 运行时更换次要版本并不受支持。请排空节点，再 uncordon。
+  - name: only-the-packages
+    run:
+    - ssh master-1 apt-get install -y kubeadm=1.32.9-1.1
+    - ssh master-1 kubeadm upgrade apply v1.32.9 --yes
+    - kubectl drain node-1 --ignore-daemonsets
+    - ssh node-1 'apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1 && systemctl restart kubelet'
+    - kubectl uncordon node-1
+    detect: >-
+      get('Node', 'node-1').status.nodeInfo.kubeletVersion.startsWith('v1.32.') && get('Node', 'node-1').schedulable &&
+      script("ssh node-1 '! ls -d /etc/kubernetes/tmp/kubeadm-kubelet-config-*'")
+    because:
+      en: The new kubelet runs with the configuration of the old one. `kubeadm upgrade node` fetches the configuration that goes with the new version.
+      zh-Hant: 新的 kubelet 還在用舊版的設定。`kubeadm upgrade node` 會取得新版本對應的設定。
+      zh-Hans: 新的 kubelet 还在用旧版的配置。`kubeadm upgrade node` 会获取新版本对应的配置。
   - name: all-workers-at-once
     run:
     - kubectl cordon node-1

@@ -6,6 +6,7 @@
 
 use podlab_engine::SimDuration;
 use podlab_machine::data::host::{HostCall, HostReply};
+use podlab_model::time::timestamp;
 use podlab_model::version::Version;
 
 use super::policy::Upgrade;
@@ -13,6 +14,7 @@ use super::{Kubeadm, Options, certs, table};
 use crate::control_plane::node::ControlPlaneNode;
 use crate::control_plane::static_pods::{self, COMPONENTS};
 use crate::fault::ComponentName;
+use crate::host::KUBELET_CONFIGURATION;
 use crate::pki::{files, unix_seconds};
 
 /// `timeouts.upgradeManifests` of kubeadm's `UpgradeConfiguration`.
@@ -151,8 +153,29 @@ impl Kubeadm<'_> {
             // A worker has no static Pods to replace.
             None => None,
         };
-        let done = "[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!\n";
-        Ok(reply.unwrap_or_else(|| HostReply::done(done)))
+        match reply {
+            Some(reply) => Ok(reply),
+            None => Ok(HostReply::done(self.upgrade_kubelet_configuration()?)),
+        }
+    }
+
+    /// The versions that podlab has all read the same file, so only its backup is new. Source:
+    /// `WriteKubeletConfigFiles` in `cmd/kubeadm/app/phases/upgrade/postupgrade.go`.
+    fn upgrade_kubelet_configuration(&mut self) -> Result<String, String> {
+        let node = &mut self.nodes[self.node];
+        let text = node.read_file(KUBELET_CONFIGURATION).ok_or_else(|| {
+            format!(
+                "error backing up the kubelet config file: open {KUBELET_CONFIGURATION}: no such file or directory"
+            )
+        })?;
+
+        let time = timestamp(self.now).strftime("%Y-%m-%d-%H-%M-%S");
+        let backup = format!("/etc/kubernetes/tmp/kubeadm-kubelet-config-{time}/config.yaml");
+        node.write_file(&backup, &text, self.now);
+        Ok(format!(
+            "[upgrade] Backing up kubelet config file to {backup}\n\
+             [upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!\n"
+        ))
     }
 
     /// An upgrade renews the certificates of the machine, unless it is told to keep them.
