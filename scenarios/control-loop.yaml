@@ -84,7 +84,17 @@ spec:
         zh-Hans: 它只说“应该要怎样”。Deployment 控制器看到 5，就在 ReplicaSet 写上 5；ReplicaSet 控制器数到 2，就写三个 Pod；调度器和 kubelet 这时才有事做。大家都只看对象，谁也不调用谁。
     goal:
       title: {en: "five Pods of shop are ready", zh-Hant: "shop 有五個 Pod ready", zh-Hans: "shop 有五个 Pod 就绪"}
-      expr: get('Deployment', 'default', 'shop').replicas == 5 && get('Deployment', 'default', 'shop').readyReplicas == 5
+      parts:
+      - expr: get('Deployment', 'default', 'shop').replicas == 5
+        unmet:
+          en: The replica count of `shop` isn't five.
+          zh-Hant: "`shop` 的副本數不是五。"
+          zh-Hans: "`shop` 的副本数不是五。"
+      - expr: get('Deployment', 'default', 'shop').readyReplicas == 5
+        unmet:
+          en: The five Pods aren't all ready yet.
+          zh-Hant: 五個 Pod 還沒有全部就緒。
+          zh-Hans: 五个 Pod 还没有全部就绪。
     hints:
     - en: Press `;` to open the prompt. A Deployment's Pod count is called `replicas`.
       zh-Hant: 按 `;` 打開命令列。Deployment 的 Pod 數量叫做 `replicas`。
@@ -102,21 +112,21 @@ spec:
 
             kubectl delete pod shop-…
 
-        Wait 15 seconds and count the Pods again.
+        Leave the replica count at five. Wait 15 seconds and count the Pods again.
       zh-Hant: |
         現在讓 controller manager 停擺。按 `x`，選**停止元件** *kube-controller-manager*。
         然後刪掉 shop 的一個 Pod（按 tab 會列出名字，多打幾個字母再按 tab 就補完）：
 
             kubectl delete pod shop-…
 
-        等十幾秒，再數一次。
+        副本數維持五。等十幾秒，再數一次。
       zh-Hans: |
         现在让 controller manager 停摆。按 `x`，选**停止组件** *kube-controller-manager*。
         然后删掉 shop 的一个 Pod（按 tab 会列出名字，多打几个字母再按 tab 就补全）：
 
             kubectl delete pod shop-…
 
-        等十几秒，再数一次。
+        副本数维持五。等十几秒，再数一次。
     predict:
       ask:
         en: Everything else is running. What happens to the missing Pod?
@@ -140,10 +150,23 @@ spec:
         en: controller manager off, a Pod missing for 15 s
         zh-Hant: 沒有 controller manager，Pod 少了 15 秒都沒人補
         zh-Hans: 没有 controller manager，Pod 少了 15 秒都没人补
-      expr: >-
-        !components('kube-controller-manager').exists(c, c.up) &&
-        get('Deployment', 'default', 'shop').replicas == 5 &&
-        pods('default', 'app=shop').exists(p, p.ready) && pods('default', 'app=shop').size() < 5
+      parts:
+      - expr: >-
+          !components('kube-controller-manager').exists(c, c.up)
+        unmet:
+          en: The controller manager is running.
+          zh-Hant: controller manager 還在執行。
+          zh-Hans: controller manager 还在运行。
+      - expr: get('Deployment', 'default', 'shop').replicas == 5
+        unmet:
+          en: The replica count of `shop` isn't five.
+          zh-Hant: "`shop` 的副本數不是五。"
+          zh-Hans: "`shop` 的副本数不是五。"
+      - expr: pods('default', 'app=shop').size() < 5
+        unmet:
+          en: No Pod of `shop` is missing yet.
+          zh-Hant: "`shop` 的 Pod 還沒有少。"
+          zh-Hans: "`shop` 的 Pod 还没有少。"
       hold: 15s
     hints:
     - en: Press `x` for the fault menu and use the arrow keys to find the control plane components.
@@ -191,12 +214,34 @@ spec:
         en: five ReplicaSet Pods again, no request lost for 10 s
         zh-Hant: ReplicaSet 又有五個 Pod，10 秒沒有掉請求
         zh-Hans: ReplicaSet 又有五个 Pod，10 秒没有丢请求
-      expr: >-
-        components('kube-controller-manager').exists(c, c.up) &&
-        get('Deployment', 'default', 'shop').readyReplicas == 5 &&
-        pods('default', 'app=shop').filter(p, p.ready).size() == 5 &&
-        pods('default', 'app=shop').all(p, has(p.metadata.ownerReferences)) &&
-        load('customers').totalSince(10) > 50 && load('customers').lostSince(10) == 0
+      parts:
+      - expr: pods('default', 'app=shop').all(p, has(p.metadata.ownerReferences))
+        unmet:
+          en: A Pod of `shop` was created by hand.
+          zh-Hant: "`shop` 有一個 Pod 是手動建立的。"
+          zh-Hans: "`shop` 有一个 Pod 是手动创建的。"
+      - expr: components('kube-controller-manager').exists(c, c.up)
+        unmet:
+          en: Nothing is running that would replace the missing Pod.
+          zh-Hant: 負責補上 Pod 的元件沒有在執行。
+          zh-Hans: 负责补上 Pod 的组件没有在运行。
+      - expr: get('Deployment', 'default', 'shop').replicas == 5
+        unmet:
+          en: The replica count of `shop` isn't five.
+          zh-Hant: "`shop` 的副本數不是五。"
+          zh-Hans: "`shop` 的副本数不是五。"
+      - expr: >-
+          get('Deployment', 'default', 'shop').readyReplicas == 5 &&
+          pods('default', 'app=shop').filter(p, p.ready).size() == 5
+        unmet:
+          en: Five Pods aren't ready yet. A controller manager only acts once it is the leader.
+          zh-Hant: 還沒有五個就緒的 Pod。controller manager 要先當上 leader 才會動手。
+          zh-Hans: 还没有五个就绪的 Pod。controller manager 要先当上 leader 才会动手。
+      - expr: load('customers').totalSince(10) > 50 && load('customers').lostSince(10) == 0
+        unmet:
+          en: Requests failed in the last ten seconds.
+          zh-Hant: 最近十秒內有請求失敗。
+          zh-Hans: 最近十秒内有请求失败。
       hold: 5s
     hints:
     - en: The desired state is fine. Which component compares it with the actual state?
@@ -245,10 +290,9 @@ spec:
     detect: pods('default', 'app=shop').exists(p, !has(p.metadata.ownerReferences))
     because:
       en: >-
-        This Pod has no owner, so nothing would replace it. And without controllers it isn't added to the Service. Delete it and
-        start the controller manager.
-      zh-Hant: 這個 Pod 沒有擁有者，消失了不會補上。沒有控制器，它也不會被加進 Service。請刪掉它，再啟動 controller manager。
-      zh-Hans: 这个 Pod 没有所有者，消失了不会补上。没有控制器，它也不会被加进 Service。请删掉它，再启动 controller manager。
+        This Pod has no owner, so nothing would replace it. Delete it, and let the controller manager create the Pods.
+      zh-Hant: 這個 Pod 沒有擁有者，消失了不會補上。請刪掉它，讓 controller manager 來建立 Pod。
+      zh-Hans: 这个 Pod 没有所有者，消失了不会补上。请删掉它，让 controller manager 来创建 Pod。
   debrief:
     en: |
       **Observe, compare, act, repeat.** This is a control loop, or *reconciliation*. Each controller looks after one kind of

@@ -129,9 +129,29 @@ spec:
         en: "hello is running nginx"
         zh-Hant: "hello 正在運行 nginx"
         zh-Hans: "hello 正在运行 nginx"
-      expr: >-
-        get('Pod', 'default', 'hello').ready &&
-        get('Pod', 'default', 'hello').spec.containers.exists(c, c.image.contains('nginx'))
+      parts:
+      - expr: exists('Pod', 'default', 'hello')
+        unmet:
+          en: There is no Pod `hello` yet.
+          zh-Hant: 還沒有叫 `hello` 的 Pod。
+          zh-Hans: 还没有叫 `hello` 的 Pod。
+      - expr: get('Pod', 'default', 'hello').spec.containers.exists(c, c.image.contains('nginx'))
+        unmet:
+          en: "`hello` doesn't use the nginx image."
+          zh-Hant: "`hello` 用的不是 nginx 的映像檔。"
+          zh-Hans: "`hello` 用的不是 nginx 的镜像。"
+      - expr: get('Pod', 'default', 'hello').ready
+        unmet:
+          en: "`hello` isn't running yet. `kubectl get pods` shows its status."
+          zh-Hant: "`hello` 還沒跑起來。`kubectl get pods` 會顯示它的狀態。"
+          zh-Hans: "`hello` 还没跑起来。`kubectl get pods` 会显示它的状态。"
+      - expr: >-
+          get('Pod', 'default', 'hello').spec.containers.exists(c, !has(c.command) && !has(c.args)) ||
+          logs('default', 'hello').contains('start worker')
+        unmet:
+          en: "`hello` runs another command instead of the web server."
+          zh-Hant: "`hello` 跑的是別的指令，不是網頁伺服器。"
+          zh-Hans: "`hello` 跑的是别的命令，不是网页服务器。"
     hints:
     - en: "Press `;` to open the prompt. It suggests the next command, and the right arrow key accepts it."
       zh-Hant: "按 `;` 打開命令列。它會建議下一個指令，按右方向鍵就能採用。"
@@ -221,10 +241,33 @@ spec:
         en: "greeter says Good morning and completes"
         zh-Hant: "greeter 印出 Good morning 後結束"
         zh-Hans: "greeter 打印 Good morning 后结束"
-      expr: >-
-        get('Pod', 'default', 'greeter').phase == 'Succeeded' &&
-        ['Good morning', 'good morning', 'Good Morning'].exists(words, logs('default', 'greeter').contains(words)) &&
-        get('Pod', 'default', 'hello').ready
+      parts:
+      - expr: exists('Pod', 'default', 'greeter')
+        unmet:
+          en: There is no Pod `greeter` now.
+          zh-Hant: 現在沒有叫 `greeter` 的 Pod。
+          zh-Hans: 现在没有叫 `greeter` 的 Pod。
+      - expr: get('Pod', 'default', 'greeter').spec.restartPolicy != 'Always'
+        unmet:
+          en: "`greeter` still has the restart policy `Always`."
+          zh-Hant: "`greeter` 的重啟策略還是 `Always`。"
+          zh-Hans: "`greeter` 的重启策略还是 `Always`。"
+      - expr: get('Pod', 'default', 'greeter').phase == 'Succeeded'
+        unmet:
+          en: "`greeter` hasn't completed. `kubectl get pods` shows its status."
+          zh-Hant: "`greeter` 還沒有成功結束。`kubectl get pods` 會顯示它的狀態。"
+          zh-Hans: "`greeter` 还没有成功结束。`kubectl get pods` 会显示它的状态。"
+      - expr: >-
+          ['Good morning', 'good morning', 'Good Morning'].exists(words, logs('default', 'greeter').contains(words))
+        unmet:
+          en: "`greeter` didn't print Good morning."
+          zh-Hant: "`greeter` 沒有印出 Good morning。"
+          zh-Hans: "`greeter` 没有打印 Good morning。"
+      - expr: get('Pod', 'default', 'hello').ready
+        unmet:
+          en: "`hello` has to be running too."
+          zh-Hant: "`hello` 也必須在跑。"
+          zh-Hans: "`hello` 也必须在跑。"
       hold: 2s
     hints:
     - when: exists('Pod', 'default', 'hello')

@@ -160,9 +160,22 @@ spec:
         en: a controller has created the news Pods
         zh-Hant: news 有 Pod 了，由控制器寫的
         zh-Hans: news 有 Pod 了，由控制器写的
-      expr: >-
-        components('kube-controller-manager').exists(c, c.up) &&
-        pods('default', 'app=news').filter(p, has(p.metadata.ownerReferences)).size() >= 2
+      parts:
+      - expr: components('kube-controller-manager').exists(c, c.up)
+        unmet:
+          en: The component that should act next is still stopped.
+          zh-Hant: 下一個該動手的元件還是停著。
+          zh-Hans: 下一个该动手的组件还是停着。
+      - expr: get('Deployment', 'default', 'news').replicas >= 2
+        unmet:
+          en: The Deployment `news` has to ask for two Pods, as in `news.yaml`.
+          zh-Hant: Deployment `news` 必須像 `news.yaml` 那樣要求兩個 Pod。
+          zh-Hans: Deployment `news` 必须像 `news.yaml` 那样要求两个 Pod。
+      - expr: pods('default', 'app=news').filter(p, has(p.metadata.ownerReferences)).size() >= 2
+        unmet:
+          en: The two Pods don't exist yet. The component has to become leader first.
+          zh-Hant: 兩個 Pod 還沒出現。這個元件要先當上 leader。
+          zh-Hans: 两个 Pod 还没出现。这个组件要先当上 leader。
     hints:
     - en: Nothing has reacted to the Deployment. Which component watches Deployments?
       zh-Hant: 該看 Deployment 的人沒有看。是誰在看 Deployment？
@@ -181,7 +194,8 @@ spec:
             kubectl describe pod -l app=news --show-events
 
         (For several Pods, `describe` needs that flag to show events.) *Pending* with a `FailedScheduling` event means that no
-        node fits. *Pending* with no events means that nothing has tried to place the Pod. **Your task:** get them running.
+        node fits. *Pending* with no events means that nothing has tried to place the Pod. **Your task:** start the other
+        stopped component, so that they run.
       zh-Hant: |
         現在有兩個 Pod。可是沒有節點，也沒有任何事件：
 
@@ -189,7 +203,7 @@ spec:
             kubectl describe pod -l app=news --show-events
 
         （一次看好幾個 Pod 時，要加上這個旗標，`describe` 才會列出事件。）*Pending* 而且有 `FailedScheduling` 事件，代表有人看過，
-        但沒有位子。*Pending* 卻什麼事件都沒有，代表根本沒有人看。**任務**：讓它們有節點、跑起來。
+        但沒有位子。*Pending* 卻什麼事件都沒有，代表根本沒有人看。**任務**：啟動另一個停掉的元件，讓它們有節點、跑起來。
       zh-Hans: |
         现在有两个 Pod。可是没有节点，也没有任何事件：
 
@@ -197,7 +211,7 @@ spec:
             kubectl describe pod -l app=news --show-events
 
         （一次看好几个 Pod 时，要加上这个参数，`describe` 才会列出事件。）*Pending* 而且有 `FailedScheduling` 事件，代表有人看过，
-        但没有位置。*Pending* 却什么事件都没有，代表根本没有人看。**任务**：让它们有节点、跑起来。
+        但没有位置。*Pending* 却什么事件都没有，代表根本没有人看。**任务**：启动另一个停掉的组件，让它们有节点、跑起来。
     predict:
       ask:
         en: A Pod has been assigned to a node. What starts its containers?
@@ -221,9 +235,22 @@ spec:
         en: both news Pods are scheduled and running
         zh-Hant: news 的兩個 Pod 在跑，由排程器安排
         zh-Hans: news 的两个 Pod 在跑，由调度器安排
-      expr: >-
-        components('kube-scheduler').exists(c, c.up) &&
-        pods('default', 'app=news').filter(p, p.ready && has(p.metadata.ownerReferences)).size() >= 2
+      parts:
+      - expr: components('kube-scheduler').exists(c, c.up)
+        unmet:
+          en: The component that places Pods is still stopped.
+          zh-Hant: 負責安排 Pod 的元件還是停著。
+          zh-Hans: 负责安排 Pod 的组件还是停着。
+      - expr: pods('default', 'app=news').filter(p, p.node != '' && has(p.metadata.ownerReferences)).size() >= 2
+        unmet:
+          en: The two Pods don't have a node yet. The component has to become leader first.
+          zh-Hant: 兩個 Pod 還沒有節點。這個元件要先當上 leader。
+          zh-Hans: 两个 Pod 还没有节点。这个组件要先当上 leader。
+      - expr: pods('default', 'app=news').filter(p, p.ready && has(p.metadata.ownerReferences)).size() >= 2
+        unmet:
+          en: The Pods have a node, but aren't both running yet.
+          zh-Hant: Pod 有節點了，但還沒有都跑起來。
+          zh-Hans: Pod 有节点了，但还没有都跑起来。
     hints:
     - {en: "Which component chooses a node?", zh-Hant: "挑節點是誰的工作？", zh-Hans: "挑节点是谁的工作？"}
     - en: It's the other stopped component. Its name says what it does.
@@ -272,9 +299,18 @@ spec:
         en: API server off, no request lost for 10 s
         zh-Hant: 沒有 API server，10 秒內沒有請求失敗
         zh-Hans: 没有 API server，10 秒内没有请求失败
-      expr: >-
-        !components('kube-apiserver').exists(c, c.up) &&
-        load('customers').totalSince(10) > 50 && load('customers').lostSince(10) == 0
+      parts:
+      - expr: >-
+          !components('kube-apiserver').exists(c, c.up)
+        unmet:
+          en: The API server is still running.
+          zh-Hant: API server 還在執行。
+          zh-Hans: API server 还在运行。
+      - expr: load('customers').totalSince(10) > 50 && load('customers').lostSince(10) == 0
+        unmet:
+          en: Requests to `shop` failed in the last ten seconds.
+          zh-Hant: 最近十秒內有送往 `shop` 的請求失敗。
+          zh-Hans: 最近十秒内有送往 `shop` 的请求失败。
       hold: 10s
     hints:
     - en: The `x` menu also stops components. Use the arrow keys.

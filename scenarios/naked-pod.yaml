@@ -86,10 +86,23 @@ spec:
         en: lonely is gone, looked-after has two new Pods
         zh-Hant: lonely 不見了，looked-after 有兩個新 Pod
         zh-Hans: lonely 不见了，looked-after 有两个新 Pod
-      expr: >-
-        !exists('Pod', 'default', 'lonely') &&
-        get('Deployment', 'default', 'looked-after').readyReplicas == 2 &&
-        pods('default', 'app=looked-after').all(p, p.created > now() - since_arrival())
+      parts:
+      - expr: >-
+          !exists('Pod', 'default', 'lonely')
+        unmet:
+          en: "`lonely` is still there."
+          zh-Hant: "`lonely` 還在。"
+          zh-Hans: "`lonely` 还在。"
+      - expr: pods('default', 'app=looked-after').all(p, p.created >= step_began())
+        unmet:
+          en: An old Pod of `looked-after` is still there.
+          zh-Hant: "`looked-after` 還有舊的 Pod。"
+          zh-Hans: "`looked-after` 还有旧的 Pod。"
+      - expr: get('Deployment', 'default', 'looked-after').readyReplicas == 2
+        unmet:
+          en: "`looked-after` doesn't have two ready Pods."
+          zh-Hant: "`looked-after` 就緒的 Pod 不是兩個。"
+          zh-Hans: "`looked-after` 就绪的 Pod 不是两个。"
       hold: 2s
     hints:
     - en: Both commands are shown above. Press `;` to open the prompt.
@@ -156,11 +169,24 @@ spec:
         en: an orphan, and two looked-after Pods
         zh-Hant: 有孤兒，還有兩個 looked-after 的 Pod
         zh-Hans: 有孤儿，还有两个 looked-after 的 Pod
-      expr: >-
-        pods('default').exists(p, p.name.startsWith('looked-after') && has(p.metadata.generateName) &&
-          !has(p.metadata.ownerReferences) && p.ready && !p.deleting) &&
-        get('Deployment', 'default', 'looked-after').replicas == 2 &&
-        get('Deployment', 'default', 'looked-after').readyReplicas == 2
+      parts:
+      - expr: get('Deployment', 'default', 'looked-after').replicas == 2
+        unmet:
+          en: "`looked-after` has to stay at two replicas."
+          zh-Hant: "`looked-after` 的副本數必須維持兩個。"
+          zh-Hans: "`looked-after` 的副本数必须维持两个。"
+      - expr: >-
+          pods('default').exists(p, p.name.startsWith('looked-after') && has(p.metadata.generateName) &&
+          !has(p.metadata.ownerReferences) && p.ready && !p.deleting)
+        unmet:
+          en: No running Pod from `looked-after` has lost its owner yet.
+          zh-Hant: "`looked-after` 執行中的 Pod 還沒有一個失去擁有者。"
+          zh-Hans: "`looked-after` 运行中的 Pod 还没有一个失去所有者。"
+      - expr: get('Deployment', 'default', 'looked-after').readyReplicas == 2
+        unmet:
+          en: "`looked-after` doesn't have two ready Pods again yet."
+          zh-Hant: "`looked-after` 還沒有回到兩個就緒的 Pod。"
+          zh-Hans: "`looked-after` 还没有回到两个就绪的 Pod。"
       hold: 2s
     hints:
     - en: "`kubectl get pods --show-labels` shows the labels the ReplicaSet matches."

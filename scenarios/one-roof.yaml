@@ -99,27 +99,30 @@ spec:
             kubectl get pods
             kubectl get pod board -o wide
 
-        It shows **2/2** but only *one* IP. Request a page from `localhost` inside `writer`:
+        It shows **2/2** but only *one* IP. Inside `writer`, request a page from `localhost` and save it as `/tmp/page`:
 
-            kubectl exec board -c writer -- wget -qO- localhost
+            kubectl exec board -c writer -- wget -O /tmp/page localhost
+            kubectl exec board -c writer -- cat /tmp/page
       zh-Hant: |
         Pod `board` 有兩個容器：`web` 是 80 埠上的網頁伺服器，`writer` 只有 shell，沒有任何伺服器。
 
             kubectl get pods
             kubectl get pod board -o wide
 
-        上面寫 **2/2**，IP 卻只有*一個*。從 `writer` 裡面向 `localhost` 要一頁：
+        上面寫 **2/2**，IP 卻只有*一個*。從 `writer` 裡面向 `localhost` 要一頁，存成 `/tmp/page`：
 
-            kubectl exec board -c writer -- wget -qO- localhost
+            kubectl exec board -c writer -- wget -O /tmp/page localhost
+            kubectl exec board -c writer -- cat /tmp/page
       zh-Hans: |
         Pod `board` 有两个容器：`web` 是 80 端口上的网页服务器，`writer` 只有 shell，没有任何服务器。
 
             kubectl get pods
             kubectl get pod board -o wide
 
-        上面写 **2/2**，IP 却只有*一个*。从 `writer` 里面向 `localhost` 要一页：
+        上面写 **2/2**，IP 却只有*一个*。从 `writer` 里面向 `localhost` 要一页，存成 `/tmp/page`：
 
-            kubectl exec board -c writer -- wget -qO- localhost
+            kubectl exec board -c writer -- wget -O /tmp/page localhost
+            kubectl exec board -c writer -- cat /tmp/page
     predict:
       ask:
         en: Nothing in `writer` listens on port 80. What will answer?
@@ -139,17 +142,27 @@ spec:
         en: writer reaches web on localhost
         zh-Hant: writer 經由 localhost 問過 web
         zh-Hans: writer 经由 localhost 问过 web
-      expr: logs('default', 'board', 'web').contains('127.0.0.1 - - "GET /')
+      parts:
+      - expr: logs('default', 'board', 'web').contains('127.0.0.1 - - "GET /')
+        unmet:
+          en: "`web` hasn't had a request on `localhost` yet."
+          zh-Hant: "`web` 還沒有從 `localhost` 收到請求。"
+          zh-Hans: "`web` 还没有从 `localhost` 收到请求。"
+      - expr: file('default', 'board', 'writer', '/tmp/page').contains('<html')
+        unmet:
+          en: The container `writer` doesn't have the page in `/tmp/page`.
+          zh-Hant: 容器 `writer` 的 `/tmp/page` 裡沒有這一頁。
+          zh-Hans: 容器 `writer` 的 `/tmp/page` 里没有这一页。
     hints:
     - en: "`kubectl exec POD -c CONTAINER -- COMMAND` runs a command inside one container."
       zh-Hant: "`kubectl exec POD -c 容器 -- 指令` 在某個容器裡執行指令。"
       zh-Hans: "`kubectl exec POD -c 容器 -- 命令` 在某个容器里执行命令。"
-    - en: busybox has `wget`; `-qO-` prints the page.
-      zh-Hant: busybox 有 `wget`；`-qO-` 會把網頁印出來。
-      zh-Hans: busybox 有 `wget`；`-qO-` 会把网页打印出来。
-    - en: "Type: `kubectl exec board -c writer -- wget -qO- localhost`"
-      zh-Hant: 輸入：`kubectl exec board -c writer -- wget -qO- localhost`
-      zh-Hans: 输入：`kubectl exec board -c writer -- wget -qO- localhost`
+    - en: busybox has `wget`; `-O` names the file to save the page in.
+      zh-Hant: busybox 有 `wget`；`-O` 指定網頁要存到哪個檔案。
+      zh-Hans: busybox 有 `wget`；`-O` 指定网页要存到哪个文件。
+    - en: "Type: `kubectl exec board -c writer -- wget -O /tmp/page localhost`"
+      zh-Hant: 輸入：`kubectl exec board -c writer -- wget -O /tmp/page localhost`
+      zh-Hans: 输入：`kubectl exec board -c writer -- wget -O /tmp/page localhost`
   - say:
       en: |
         `writer` updates a news file every five seconds. `web` should serve it, but doesn't:
@@ -196,11 +209,32 @@ spec:
             kubectl apply -f board.yaml
     goal:
       title: {en: "web serves what writer writes", zh-Hant: "web 提供 writer 寫的東西", zh-Hans: "web 提供 writer 写的东西"}
-      expr: >-
-        pods('default', 'app=board').exists(p, p.ready && !p.deleting &&
-          file('default', p.name, 'web', '/usr/share/nginx/html/news.txt').contains('written at') &&
-          p.spec.containers.exists(c, c.name == 'writer') &&
-          p.spec.containers.exists(c, c.name == 'web' && has(c.volumeMounts) && c.volumeMounts.exists(m, m.name == 'news')))
+      parts:
+      - expr: >-
+          !get('Pod', 'default', 'board').deleting
+        unmet:
+          en: The Pod `board` hasn't been created again yet.
+          zh-Hant: Pod `board` 還沒有重新建立。
+          zh-Hans: Pod `board` 还没有重新创建。
+      - expr: >-
+          get('Pod', 'default', 'board').spec.containers.exists(web, web.name == 'web' &&
+          get('Pod', 'default', 'board').spec.containers.exists(writer, writer.name == 'writer' &&
+          web.volumeMounts.exists(m, m.mountPath.startsWith('/usr/share/nginx') &&
+          writer.volumeMounts.exists(n, n.name == m.name))))
+        unmet:
+          en: In the Pod `board`, `web` doesn't mount the volume of `writer` where nginx looks for files.
+          zh-Hant: 在 Pod `board` 裡，`web` 沒有把 `writer` 的 volume 掛載到 nginx 找檔案的地方。
+          zh-Hans: 在 Pod `board` 里，`web` 没有把 `writer` 的 volume 挂载到 nginx 找文件的地方。
+      - expr: get('Pod', 'default', 'board').ready
+        unmet:
+          en: The containers of `board` aren't both running yet.
+          zh-Hant: "`board` 的兩個容器還沒有都跑起來。"
+          zh-Hans: "`board` 的两个容器还没有都跑起来。"
+      - expr: file('default', 'board', 'web', '/usr/share/nginx/html/news.txt').contains('written at')
+        unmet:
+          en: "`web` doesn't have the news in `/usr/share/nginx/html/news.txt`."
+          zh-Hant: "`web` 的 `/usr/share/nginx/html/news.txt` 裡沒有消息。"
+          zh-Hans: "`web` 的 `/usr/share/nginx/html/news.txt` 里没有消息。"
     hints:
     - en: A Pod declares a volume once. Each container that needs it mounts it, at any path it likes.
       zh-Hant: volume 在 Pod 裡宣告一次，要用的容器各自掛，各掛各的路徑。
@@ -264,21 +298,21 @@ spec:
         zh-Hans: 一个网络只有一个 80 端口。内核对第二个说 `address already in use`，它就结束，kubelet 再启动它，间隔越来越长。清单里的 `containerPort` 管不了这件事，那只是写给人看的注释。
   - say:
       en: |
-        **Your task:** get both programs serving, with no restarts. The usual answer is two separate Pods. If they do belong
-        together, move one to another port: `till` reads its port from the variable `PORT`.
+        **Your task:** get both programs serving, with no restarts. The usual answer is two separate Pods, with the same two
+        images. If they do belong together, move one to another port: `till` reads its port from the variable `PORT`.
 
             nano market.yaml
             kubectl delete pod market
             kubectl apply -f market.yaml
       zh-Hant: |
-        **任務**：兩個程式都在服務，也都不再重啟。通常的答案是兩個 Pod。真的必須放在一起，
+        **任務**：兩個程式都在服務，也都不再重啟。通常的答案是兩個 Pod，映像檔不變。真的必須放在一起，
         就讓其中一個監聽別的埠：`till` 會照變數 `PORT` 說的去監聽。
 
             nano market.yaml
             kubectl delete pod market
             kubectl apply -f market.yaml
       zh-Hans: |
-        **任务**：两个程序都在服务，也都不再重启。通常的答案是两个 Pod。真的必须放在一起，
+        **任务**：两个程序都在服务，也都不再重启。通常的答案是两个 Pod，镜像不变。真的必须放在一起，
         就让其中一个监听别的端口：`till` 会照变量 `PORT` 说的去监听。
 
             nano market.yaml
@@ -289,11 +323,28 @@ spec:
         en: front and till both serve, no restarts
         zh-Hant: front 和 till 都在服務，沒有重啟
         zh-Hans: front 和 till 都在服务，没有重启
-      expr: >-
-        pods('default').exists(p, p.ready && !p.deleting && p.restarts == 0 && p.spec.containers.exists(c, c.name == 'till' && c.image == 'podlab/web:1')) &&
-        pods('default').exists(p, p.ready && !p.deleting && p.restarts == 0 && p.spec.containers.exists(c, c.name == 'front' && c.image == 'nginx:1.27')) &&
-        pods('default').filter(p, p.name != 'board').all(p, p.ready) &&
-        pods('default').all(p, p.spec.containers.all(c, !(c.name in ['front', 'till']) || !has(c.command)))
+      parts:
+      - expr: >-
+          pods('default').all(p, p.name == 'board' || p.restarts == 0 ||
+          !p.spec.containers.exists(c, c.image.contains('nginx') || c.image.contains('podlab/web')))
+        unmet:
+          en: A Pod still has restarts. `kubectl get pods` shows which.
+          zh-Hant: 還有 Pod 重啟過。`kubectl get pods` 會顯示是哪一個。
+          zh-Hans: 还有 Pod 重启过。`kubectl get pods` 会显示是哪一个。
+      - expr: >-
+          pods('default').exists(p, p.name != 'board' && p.ready && !p.deleting &&
+          p.spec.containers.exists(c, c.image.contains('nginx') && !has(c.command) && !has(c.args)))
+        unmet:
+          en: "`front` isn't serving: no ready Pod besides `board` runs nginx."
+          zh-Hant: "`front` 沒有在服務：除了 `board`，沒有就緒的 Pod 在跑 nginx。"
+          zh-Hans: "`front` 没有在服务：除了 `board`，没有就绪的 Pod 在跑 nginx。"
+      - expr: >-
+          pods('default').exists(p, p.ready && !p.deleting && p.spec.containers.exists(c, c.image.contains('podlab/web') &&
+          !has(c.command) && !has(c.args)))
+        unmet:
+          en: "`till` isn't serving: no ready Pod runs the program of `podlab/web:1`."
+          zh-Hant: "`till` 沒有在服務：沒有就緒的 Pod 在跑 `podlab/web:1` 的程式。"
+          zh-Hans: "`till` 没有在服务：没有就绪的 Pod 在跑 `podlab/web:1` 的程序。"
       hold: 15s
     hints:
     - en: Do `till` and `front` have to run on the same node, and start and stop together? If not, they can be two Pods.
@@ -312,7 +363,7 @@ spec:
   solutions:
   - name: another-port
     run:
-    - kubectl exec board -c writer -- wget -qO- localhost
+    - kubectl exec board -c writer -- wget -O /tmp/page localhost
     - &mount |-
       write board.yaml
       apiVersion: v1
@@ -347,13 +398,13 @@ spec:
     - kubectl apply -f market.yaml
   - name: two-pods
     run:
-    - kubectl exec board -c writer -- wget -qO- localhost
+    - kubectl exec board -c writer -- wget -O /tmp/page localhost
     - *mount
     - kubectl delete pod board
     - kubectl apply -f board.yaml
     - wait-goal 60s
     - kubectl delete pod market
-    - kubectl run front --image=nginx:1.27 --port=80
+    - kubectl run window --image=nginx
     - kubectl run till --image=podlab/web:1 --env=PORT=80 --port=80
   wrong:
   - name: only-the-note

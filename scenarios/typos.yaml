@@ -78,9 +78,19 @@ spec:
         en: two Pods of web run nginx:1.27
         zh-Hant: web 的兩個 Pod 都跑 nginx:1.27
         zh-Hans: web 的两个 Pod 都跑 nginx:1.27
-      expr: >-
-        pods('default', 'app=web').filter(p, p.ready && p.spec.containers[0].image == 'nginx:1.27').size() == 2 &&
-        get('Deployment', 'default', 'web').spec.template.spec.containers[0].image == 'nginx:1.27'
+      parts:
+      - expr: get('Deployment', 'default', 'web').spec.template.spec.containers[0].image.contains('nginx:1.27')
+        unmet:
+          en: The Deployment `web` doesn't ask for nginx 1.27.
+          zh-Hant: Deployment `web` 要的不是 nginx 1.27。
+          zh-Hans: Deployment `web` 要的不是 nginx 1.27。
+      - expr: >-
+          pods('default', 'app=web').filter(p, p.ready && has(p.metadata.ownerReferences) &&
+          p.spec.containers[0].image.contains('nginx:1.27')).size() >= 2
+        unmet:
+          en: "`web` doesn't have two ready Pods with that image yet."
+          zh-Hant: "`web` 還沒有兩個用這個映像檔的就緒 Pod。"
+          zh-Hans: "`web` 还没有两个用这个镜像的就绪 Pod。"
     hints:
     - en: Read the image name letter by letter.
       zh-Hant: 一個字母一個字母讀 image 的名字。
@@ -142,7 +152,7 @@ spec:
         zh-Hans: 两个都拒绝，一个一个来。YAML 把 8080 读成数字，而字段要字符串，所以得加引号；这一点没改好之前，其他的都不会看。改好之后，kubectl 要求的严格检查会拒绝 `replica`，因为没有这个字段；少了这道检查，它就会无声无息地消失。
   - say:
       en: |
-        **Your task:** run `api` with one Pod and the variable `PORT`. Fix the file and apply it,
+        **Your task:** run `api` with one Pod and the variable `PORT` set to 8080. Fix the file and apply it,
 
             nano api.yaml
             kubectl apply -f api.yaml
@@ -152,7 +162,7 @@ spec:
             kubectl create deployment api --image=podlab/web:1
             kubectl set env deployment/api PORT=8080
       zh-Hant: |
-        **任務**：`api` 跑起來，一個 Pod，有環境變數 `PORT`。可以改好檔案再套用，
+        **任務**：`api` 跑起來，一個 Pod，環境變數 `PORT` 是 8080。可以改好檔案再套用，
 
             nano api.yaml
             kubectl apply -f api.yaml
@@ -162,7 +172,7 @@ spec:
             kubectl create deployment api --image=podlab/web:1
             kubectl set env deployment/api PORT=8080
       zh-Hans: |
-        **任务**：`api` 跑起来，一个 Pod，有环境变量 `PORT`。可以改好文件再应用，
+        **任务**：`api` 跑起来，一个 Pod，环境变量 `PORT` 是 8080。可以改好文件再应用，
 
             nano api.yaml
             kubectl apply -f api.yaml
@@ -173,9 +183,26 @@ spec:
             kubectl set env deployment/api PORT=8080
     goal:
       title: {en: "api is running with PORT set", zh-Hant: "api 在跑，也知道 PORT", zh-Hans: "api 在跑，也知道 PORT"}
-      expr: >-
-        pods('default', 'app=api').exists(p, p.ready && p.spec.containers[0].env.exists(e, e.name == 'PORT' && e.value == '8080')) &&
-        get('Deployment', 'default', 'api').readyReplicas >= 1
+      parts:
+      - expr: exists('Deployment', 'default', 'api')
+        unmet:
+          en: There is no Deployment `api` yet.
+          zh-Hant: 還沒有叫 `api` 的 Deployment。
+          zh-Hans: 还没有叫 `api` 的 Deployment。
+      - expr: >-
+          get('Deployment', 'default', 'api').spec.template.spec.containers[0].env.exists(e, e.name == 'PORT' &&
+          (has(e.valueFrom) || e.value == '8080'))
+        unmet:
+          en: "`api` doesn't set the variable `PORT` to 8080."
+          zh-Hant: "`api` 沒有把變數 `PORT` 設成 8080。"
+          zh-Hans: "`api` 没有把变量 `PORT` 设成 8080。"
+      - expr: >-
+          pods('default').exists(p, p.name.startsWith('api-') && p.ready && has(p.metadata.ownerReferences) &&
+          p.spec.containers[0].env.exists(e, e.name == 'PORT' && (has(e.valueFrom) || e.value == '8080')))
+        unmet:
+          en: No Pod of `api` is running with the variable yet.
+          zh-Hant: "`api` 還沒有帶著這個變數在跑的 Pod。"
+          zh-Hans: "`api` 还没有带着这个变量在跑的 Pod。"
     hints:
     - en: "Fix two things: `replicas`, and quotes around 8080."
       zh-Hant: 兩個地方：`replicas`，還有 8080 的引號。
