@@ -98,11 +98,30 @@ spec:
         zh-Hant: 容器從來沒建立過，沒有東西可以重啟。kubelet 每次再試都會重新把設定湊起來。
         zh-Hans: 容器从来没创建过，没有东西可以重启。kubelet 每次再试都会重新把配置凑起来。
     goal:
-      title: {en: "shop runs with its password", zh-Hant: "shop 帶著密碼跑起來了", zh-Hans: "shop 带着密码跑起来了"}
-      expr: >-
-        has(get('Secret', 'default', 'bank').data.password) &&
-        pods('default', 'app=shop').exists(p, p.ready && !p.deleting &&
+      title:
+        en: shop runs with the password from the Secret
+        zh-Hant: shop 帶著 Secret 裡的密碼跑起來了
+        zh-Hans: shop 带着 Secret 里的密码跑起来了
+      parts:
+      - expr: has(get('Secret', 'default', 'bank').data.password)
+        unmet:
+          en: The Secret `bank` doesn't have the key that the warning names.
+          zh-Hant: Secret `bank` 沒有警告裡說的那個 key。
+          zh-Hans: Secret `bank` 没有警告里说的那个 key。
+      - expr: >-
+          get('Deployment', 'default', 'shop').spec.template.spec.containers[0].env.exists(e, e.name == 'BANK_PASSWORD' &&
+          has(e.valueFrom))
+        unmet:
+          en: "`shop` no longer takes `BANK_PASSWORD` from the Secret."
+          zh-Hant: "`shop` 的 `BANK_PASSWORD` 不再來自 Secret。"
+          zh-Hans: "`shop` 的 `BANK_PASSWORD` 不再来自 Secret。"
+      - expr: >-
+          pods('default', 'app=shop').exists(p, p.ready && !p.deleting &&
           p.spec.containers[0].env.exists(e, e.name == 'BANK_PASSWORD' && has(e.valueFrom)))
+        unmet:
+          en: "`shop` hasn't started yet."
+          zh-Hant: "`shop` 還沒有啟動。"
+          zh-Hans: "`shop` 还没有启动。"
     hints:
     - en: "`couldn't find key`: which object, which key?"
       zh-Hant: "`couldn't find key`：哪個物件，哪個 key？"
@@ -154,10 +173,29 @@ spec:
         en: the same container logs the new hours and the old greeting
         zh-Hant: 同一個容器說了新的時間、舊的招呼
         zh-Hans: 同一个容器说了新的时间、旧的招呼
-      expr: >-
-        pods('default', 'app=shop').exists(p, !p.deleting && p.restarts == 0 &&
-        logs('default', p.name).contains('good morning, open 9 to 22')) &&
-        get('ConfigMap', 'default', 'shop').data.GREETING == 'good evening'
+      parts:
+      - expr: get('ConfigMap', 'default', 'shop').data.GREETING == 'good evening'
+        unmet:
+          en: "`GREETING` in the ConfigMap isn't `good evening`."
+          zh-Hant: ConfigMap 裡的 `GREETING` 不是 `good evening`。
+          zh-Hans: ConfigMap 里的 `GREETING` 不是 `good evening`。
+      - expr: get('ConfigMap', 'default', 'shop').data['opening.txt'].contains('9 to 22')
+        unmet:
+          en: "`opening.txt` in the ConfigMap doesn't say `9 to 22`."
+          zh-Hant: ConfigMap 裡的 `opening.txt` 不是 `9 to 22`。
+          zh-Hans: ConfigMap 里的 `opening.txt` 不是 `9 to 22`。
+      - expr: pods('default', 'app=shop').exists(p, !p.deleting && logs('default', p.name).contains('good morning'))
+        unmet:
+          en: No Pod has the old greeting. Rewind to before the Pod was replaced.
+          zh-Hant: 沒有 Pod 還留著舊的招呼。請倒轉到 Pod 被換掉之前。
+          zh-Hans: 没有 Pod 还留着旧的招呼。请倒转到 Pod 被换掉之前。
+      - expr: >-
+          pods('default', 'app=shop').exists(p, !p.deleting &&
+          logs('default', p.name).contains('good morning, open 9 to 22'))
+        unmet:
+          en: The log hasn't shown the change yet. It can take a minute and a half.
+          zh-Hant: 日誌還沒有變化。可能要等一分半。
+          zh-Hans: 日志还没有变化。可能要等一分半。
     hints:
     - en: Patch the ConfigMap and wait. Leave the Pod alone.
       zh-Hant: 改 ConfigMap，讓時間過去。Pod 要保持原樣。
@@ -171,18 +209,35 @@ spec:
       zh-Hans: 输入：`kubectl patch configmap shop -p '{"data":{"GREETING":"good evening","opening.txt":"9 to 22\n"}}'`
   - say:
       en: |
-        **Your task:** make `shop` use the new greeting too. That takes a new container. The Deployment won't start one by itself,
-        because its template hasn't changed.
+        **Your task:** make `shop` use the new greeting from the ConfigMap too. That takes a new container. The Deployment won't
+        start one by itself, because its template hasn't changed.
       zh-Hant: |
-        **任務**：招呼也要換成新的。這需要容器重新開始，而 Deployment 不知道有什麼變了：它的範本一個字都沒改。
+        **任務**：招呼也要換成 ConfigMap 裡新的那個。這需要容器重新開始，而 Deployment 不知道有什麼變了：它的範本一個字都沒改。
       zh-Hans: |
-        **任务**：招呼也要换成新的。这需要容器重新开始，而 Deployment 不知道有什么变了：它的模板一个字都没改。
+        **任务**：招呼也要换成 ConfigMap 里新的那个。这需要容器重新开始，而 Deployment 不知道有什么变了：它的模板一个字都没改。
     goal:
       title: {en: "a new Pod says good evening", zh-Hant: "新的 Pod 說 good evening", zh-Hans: "新的 Pod 说 good evening"}
-      expr: >-
-        get('Deployment', 'default', 'shop').updatedReplicas == 1 && pods('default', 'app=shop').size() == 1 &&
-        pods('default', 'app=shop').exists(p, p.ready && !p.deleting && logs('default', p.name).contains('good evening, open 9 to 22')) &&
-        pods('default', 'app=shop').all(p, !p.spec.containers[0].env.exists(e, e.name == 'GREETING' && has(e.value)))
+      parts:
+      - expr: >-
+          !has(get('Deployment', 'default', 'shop').spec.template.spec.containers[0].env) ||
+          !get('Deployment', 'default', 'shop').spec.template.spec.containers[0].env.exists(e, e.name == 'GREETING' &&
+          has(e.value))
+        unmet:
+          en: "`GREETING` is now written in the Deployment. It has to come from the ConfigMap."
+          zh-Hant: "`GREETING` 現在直接寫在 Deployment 裡。它必須來自 ConfigMap。"
+          zh-Hans: "`GREETING` 现在直接写在 Deployment 里。它必须来自 ConfigMap。"
+      - expr: >-
+          pods('default', 'app=shop').exists(p, p.ready && !p.deleting &&
+          logs('default', p.name).contains('good evening, open 9 to 22'))
+        unmet:
+          en: No Pod of `shop` logs `good evening, open 9 to 22` yet.
+          zh-Hant: "`shop` 還沒有 Pod 印出 `good evening, open 9 to 22`。"
+          zh-Hans: "`shop` 还没有 Pod 打印 `good evening, open 9 to 22`。"
+      - expr: pods('default', 'app=shop').all(p, logs('default', p.name).contains('good evening'))
+        unmet:
+          en: Not every Pod of `shop` uses the new greeting yet.
+          zh-Hant: "`shop` 還有 Pod 沒有用新的招呼。"
+          zh-Hans: "`shop` 还有 Pod 没有用新的招呼。"
     hints:
     - en: How can you replace Pods without downtime?
       zh-Hant: 誰能換掉 Pod，又不中斷服務？

@@ -136,9 +136,21 @@ spec:
         直接设在 Deployment 上也可以。
     goal:
       title: {en: "api is connected to db and stays up", zh-Hant: "api 連上 db，沒有再當掉", zh-Hans: "api 连上 db，没有再崩溃"}
-      expr: >-
-        pods('default', 'app=api').exists(p, p.ready && !p.deleting &&
-        logs('default', p.name).contains('connected to db:'))
+      parts:
+      - expr: >-
+          pods('default', 'app=api').exists(p, !p.deleting && has(p.metadata.ownerReferences) &&
+          logs('default', p.name).contains('connected to'))
+        unmet:
+          en: "`api` hasn't connected yet. A container reads its variables only when it starts."
+          zh-Hant: "`api` 還沒連上。容器只在啟動時讀取變數。"
+          zh-Hans: "`api` 还没连上。容器只在启动时读取变量。"
+      - expr: >-
+          pods('default', 'app=api').exists(p, p.ready && !p.deleting && has(p.metadata.ownerReferences) &&
+          logs('default', p.name).contains('connected to db:'))
+        unmet:
+          en: No running Pod of `api` is connected to the host `db`.
+          zh-Hant: "`api` 沒有執行中的 Pod 連到主機 `db`。"
+          zh-Hans: "`api` 没有运行中的 Pod 连到主机 `db`。"
       hold: 30s
     hints:
     - en: Read the last line of `kubectl logs -l app=api --previous`.
@@ -162,9 +174,9 @@ spec:
         Codes above 125 come from the shell or the runtime: **126** is "not executable", **127** is "not found", **128 + n** is
         "killed by signal *n*".
 
-        **Your task:** give `report` a command that works. It should run `date` and stay up, for example in a loop. Use
-        `KUBE_EDITOR=nano kubectl edit deployment report`, or the patch in the last hint. (Without that variable, kubectl opens
-        `vi`.)
+        **Your task:** give `report` a command that works. It should run `date` and stay up for at least 15 seconds, for example
+        in a loop. Use `KUBE_EDITOR=nano kubectl edit deployment report`, or the patch in the last hint. (Without that variable,
+        kubectl opens `vi`.)
       zh-Hant: |
         再看 `report`。它的 exit code 不一樣：
 
@@ -173,7 +185,7 @@ spec:
 
         125 以上的號碼是 shell 或 runtime 給的：**126** 不能執行，**127** 沒有這個程式，**128 + n** 被訊號 *n* 結束。
 
-        **任務**：給 `report` 一個能用的指令：執行 `date` 並且不結束，例如用迴圈。用 `KUBE_EDITOR=nano kubectl edit deployment report`，
+        **任務**：給 `report` 一個能用的指令：執行 `date`，並且至少 15 秒不結束，例如用迴圈。用 `KUBE_EDITOR=nano kubectl edit deployment report`，
         或提示裡的 patch。（沒有這個變數，kubectl 會打開 `vi`。）
       zh-Hans: |
         再看 `report`。它的退出码不一样：
@@ -183,7 +195,7 @@ spec:
 
         125 以上的号码是 shell 或 runtime 给的：**126** 不能执行，**127** 没有这个程序，**128 + n** 被信号 *n* 结束。
 
-        **任务**：给 `report` 一个能用的命令：执行 `date` 并且不结束，例如用循环。用 `KUBE_EDITOR=nano kubectl edit deployment report`，
+        **任务**：给 `report` 一个能用的命令：执行 `date`，并且至少 15 秒不结束，例如用循环。用 `KUBE_EDITOR=nano kubectl edit deployment report`，
         或提示里的 patch。（没有这个变量，kubectl 会打开 `vi`。）
     predict:
       ask:
@@ -210,10 +222,34 @@ spec:
         en: report prints the date and stays up
         zh-Hant: report 印出日期並持續執行
         zh-Hans: report 打印出日期并持续运行
-      expr: >-
-        pods('default', 'app=report').exists(p, p.ready && p.restarts == 0 && !p.deleting && now() - p.created > 15) &&
-        pods('default', 'app=report').size() == 1 &&
-        pods('default', 'app=report').all(p, logs('default', p.name).contains(':'))
+      parts:
+      - expr: >-
+          get('Deployment', 'default', 'report').spec.template.spec.containers.exists(c, c.command.exists(word,
+          word.contains('date')) ||
+          c.args.exists(word, word.contains('date')))
+        unmet:
+          en: The command of `report` doesn't run `date`.
+          zh-Hant: "`report` 的指令沒有執行 `date`。"
+          zh-Hans: "`report` 的命令没有运行 `date`。"
+      - expr: >-
+          pods('default', 'app=report').exists(p, p.ready && !p.deleting && has(p.metadata.ownerReferences) &&
+          p.restarts == 0)
+        unmet:
+          en: "`report` has no Pod that runs without restarts."
+          zh-Hant: "`report` 沒有不重啟、持續在跑的 Pod。"
+          zh-Hans: "`report` 没有不重启、持续在跑的 Pod。"
+      - expr: pods('default', 'app=report').exists(p, p.ready && !p.deleting && p.restarts == 0 && now() - p.created > 15)
+        unmet:
+          en: The new Pod hasn't been up for 15 seconds yet.
+          zh-Hant: 新的 Pod 還沒有跑滿 15 秒。
+          zh-Hans: 新的 Pod 还没有跑满 15 秒。
+      - expr: >-
+          pods('default', 'app=report').exists(p, p.ready && !p.deleting &&
+          ['0', '1', '2'].exists(digit, logs('default', p.name).contains(digit)))
+        unmet:
+          en: The log of `report` shows no date.
+          zh-Hant: "`report` 的日誌裡沒有日期。"
+          zh-Hans: "`report` 的日志里没有日期。"
     hints:
     - en: "`command` is a list in the template: `sh`, `-c`, and the script that the shell runs."
       zh-Hant: 範本裡的 `command` 是一個清單：`sh`、`-c`，以及要 shell 執行的文字。

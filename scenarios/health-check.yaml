@@ -80,7 +80,8 @@ spec:
 
             wget -q -O /dev/null -T 1 http://db:5432/ready
 
-        In a few seconds, the database goes down for a minute of maintenance. Watch the Pods and the load (`9`):
+        In a few seconds, the database goes down for a minute of maintenance. Change nothing yet. Watch the Pods and the load
+        (`9`) until it is back:
 
             kubectl get pods -w
             kubectl events --types=Warning
@@ -89,7 +90,7 @@ spec:
 
             wget -q -O /dev/null -T 1 http://db:5432/ready
 
-        再過幾秒，資料庫要停機維護一分鐘。看著 Pod 和流量（`9`）：
+        再過幾秒，資料庫要停機維護一分鐘。先不要改任何東西，看著 Pod 和流量（`9`），直到它恢復：
 
             kubectl get pods -w
             kubectl events --types=Warning
@@ -98,7 +99,7 @@ spec:
 
             wget -q -O /dev/null -T 1 http://db:5432/ready
 
-        再过几秒，数据库要停机维护一分钟。看着 Pod 和流量（`9`）：
+        再过几秒，数据库要停机维护一分钟。先不要改任何东西，看着 Pod 和流量（`9`），直到它恢复：
 
             kubectl get pods -w
             kubectl events --types=Warning
@@ -129,9 +130,17 @@ spec:
         en: every shop Pod restarted, and requests were lost
         zh-Hant: 商店每個 Pod 都重啟過，也掉了請求
         zh-Hans: 商店每个 Pod 都重启过，也丢了请求
-      expr: >-
-        exits('default', 'app=shop').filter(e, !e.deleted).size() >= 4 && load('customers').lost > 0 &&
-        get('Deployment', 'default', 'db').availableReplicas == 1
+      parts:
+      - expr: exits('default', 'app=shop').filter(e, !e.deleted).size() >= 4 && load('customers').lost > 0
+        unmet:
+          en: The shop hasn't gone down yet. If you have already changed its probe, rewind to before that.
+          zh-Hant: 商店還沒有倒下。如果你已經改了它的探測，請倒轉到那之前。
+          zh-Hans: 商店还没有倒下。如果你已经改了它的探测，请倒转到那之前。
+      - expr: get('Deployment', 'default', 'db').availableReplicas >= 1
+        unmet:
+          en: The database isn't back yet.
+          zh-Hant: 資料庫還沒有恢復。
+          zh-Hans: 数据库还没有恢复。
     hints:
     - en: There is nothing to fix yet. Wait 90 seconds (`+` speeds up time).
       zh-Hant: 還不用修。等一分半（`+` 可以加快時間）。
@@ -152,8 +161,8 @@ spec:
 
             kubectl scale deployment db --replicas=0
 
-        No request may fail. Keep a liveness probe, so that a hung process is still caught. The shop serves `/healthz` (*I'm
-        alive*) and `/ready` (*I can take requests*) on port 8080.
+        No request may fail. Keep a liveness probe that asks the shop itself, so that a hung process is still caught. The shop
+        serves `/healthz` (*I'm alive*) and `/ready` (*I can take requests*) on port 8080.
       zh-Hant: |
         重啟並沒有讓資料庫回來，反而把商品目錄也帶走了。要是停機再久一點，資料庫恢復之後，back-off 還會讓商店再倒好幾分鐘。
 
@@ -161,7 +170,7 @@ spec:
 
             kubectl scale deployment db --replicas=0
 
-        一個請求都不掉。商店要留著**某個** liveness probe：卡死的行程還是要有人發現。
+        一個請求都不掉。要留著一個詢問商店本身的 liveness probe：卡死的行程還是要有人發現。
         它的程式在 8080 埠回應 `/healthz`（*我活著*）和 `/ready`（*可以收請求*）。
       zh-Hans: |
         重启并没有让数据库回来，反而把商品目录也带走了。要是停机再久一点，数据库恢复之后，back-off 还会让商店再倒好几分钟。
@@ -170,20 +179,45 @@ spec:
 
             kubectl scale deployment db --replicas=0
 
-        一个请求都不丢。商店要留着**某个** 存活探针：卡死的进程还是要有人发现。
+        一个请求都不丢。要留着一个询问商店本身的存活探针：卡死的进程还是要有人发现。
         它的程序在 8080 端口响应 `/healthz`（*我活着*）和 `/ready`（*可以收请求*）。
     goal:
       title:
         en: a minute without the database, no request lost
         zh-Hant: 一分鐘沒有資料庫，一個請求都沒掉
         zh-Hans: 一分钟没有数据库，一个请求都没丢
-      expr: >-
-        get('Deployment', 'default', 'db').replicas == 0 && pods('default', 'app=db').size() == 0 &&
-        pods('default', 'app=shop').size() == 4 &&
-        pods('default', 'app=shop').all(p, p.ready && !p.deleting && p.restarts == 0 && has(p.spec.containers[0].livenessProbe)) &&
-        load('customers').totalSince(60) > 250 && load('customers').lostSince(60) == 0 &&
-        pods('default', 'app=shop').all(p, p.spec.containers.all(c, has(c.livenessProbe) &&
-          (!has(c.livenessProbe.exec) || c.livenessProbe.exec.command.exists(word, word.contains('8080')))))
+      parts:
+      - expr: has(get('Deployment', 'default', 'shop').spec.template.spec.containers[0].livenessProbe)
+        unmet:
+          en: "`shop` has no liveness probe."
+          zh-Hant: "`shop` 沒有 liveness probe。"
+          zh-Hans: "`shop` 没有存活探针。"
+      - expr: >-
+          get('Deployment', 'default', 'shop').spec.template.spec.containers.all(c, has(c.livenessProbe) &&
+          (!has(c.livenessProbe.exec) ||
+          c.livenessProbe.exec.command.exists(word, ['localhost', '127.0.0.1', ':8080'].exists(own, word.contains(own)))))
+        unmet:
+          en: The liveness probe doesn't ask the shop in its own Pod.
+          zh-Hant: liveness probe 問的不是同一個 Pod 裡的商店。
+          zh-Hans: 存活探针问的不是同一个 Pod 里的商店。
+      - expr: >-
+          pods('default', 'app=shop').size() > 0 && pods('default', 'app=shop').all(p, p.ready && !p.deleting &&
+          p.spec.containers.all(c, has(c.livenessProbe) && (!has(c.livenessProbe.exec) ||
+          c.livenessProbe.exec.command.exists(word, ['localhost', '127.0.0.1', ':8080'].exists(own, word.contains(own))))))
+        unmet:
+          en: Not every Pod of `shop` is ready and has the new probe.
+          zh-Hant: "`shop` 還有 Pod 沒有就緒，或沒有新的探測。"
+          zh-Hans: "`shop` 还有 Pod 没有就绪，或没有新的探测。"
+      - expr: pods('default', 'app=db').size() == 0
+        unmet:
+          en: The database is still running.
+          zh-Hant: 資料庫還在跑。
+          zh-Hans: 数据库还在跑。
+      - expr: load('customers').totalSince(5) >= 15 && load('customers').lostSince(5) == 0
+        unmet:
+          en: Requests failed in the last five seconds.
+          zh-Hant: 最近五秒內有請求失敗。
+          zh-Hans: 最近五秒内有请求失败。
       hold: 60s
     hints:
     - en: Does restarting the shop fix the database? Liveness should only check what a restart can fix.

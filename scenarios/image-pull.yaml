@@ -85,7 +85,29 @@ spec:
         这里是 `default`。
     goal:
       title: {en: "vault runs its private image", zh-Hant: "vault 用私有 image 跑起來了", zh-Hans: "vault 用私有镜像跑起来了"}
-      expr: pods('default', 'app=vault').exists(p, p.ready && !p.deleting && p.spec.containers[0].image.contains('podlab/private'))
+      parts:
+      - expr: get('Deployment', 'default', 'vault').spec.template.spec.containers[0].image.contains('podlab/private')
+        unmet:
+          en: "`vault` has to keep its private image."
+          zh-Hant: "`vault` 必須繼續用私有的映像檔。"
+          zh-Hans: "`vault` 必须继续用私有的镜像。"
+      - expr: list('Secret', 'default').exists(s, s.type.startsWith('kubernetes.io/docker'))
+        unmet:
+          en: There is no *docker-registry* Secret yet.
+          zh-Hant: 還沒有 *docker-registry* 型的 Secret。
+          zh-Hans: 还没有 *docker-registry* 型的 Secret。
+      - expr: pods('default', 'app=vault').exists(p, !p.deleting && has(p.spec.imagePullSecrets))
+        unmet:
+          en: No Pod of `vault` has `imagePullSecrets`. A Pod only gets them when it is created.
+          zh-Hant: "`vault` 沒有 Pod 帶著 `imagePullSecrets`。Pod 只在建立時取得它。"
+          zh-Hans: "`vault` 没有 Pod 带着 `imagePullSecrets`。Pod 只在创建时获取它。"
+      - expr: >-
+          pods('default', 'app=vault').exists(p, p.ready && !p.deleting &&
+          p.spec.containers[0].image.contains('podlab/private'))
+        unmet:
+          en: "`vault` isn't running yet. If the pull still fails, check the Secret's name and the login."
+          zh-Hant: "`vault` 還沒跑起來。如果還是拉不到，請檢查 Secret 的名字和帳號密碼。"
+          zh-Hans: "`vault` 还没跑起来。如果还是拉不到，请检查 Secret 的名字和账号密码。"
     hints:
     - en: "`pull access denied … may require authorization` means that the kubelet didn't log in."
       zh-Hant: "`pull access denied … may require authorization`：kubelet 沒有登入。"
@@ -137,9 +159,19 @@ spec:
         en: the registries are down and web can't pull its image
         zh-Hant: 倉庫中斷，web 的新 Pod 在等 image
         zh-Hans: 仓库中断，web 的新 Pod 在等镜像
-      expr: >-
-        pods('default', 'app=web').exists(p, !p.ready && !p.deleting && (p.reason == 'ErrImagePull' || p.reason == 'ImagePullBackOff')) &&
-        pods('default', 'app=web').all(p, p.spec.containers[0].image == 'podlab/web:1')
+      parts:
+      - expr: pods('default', 'app=web').all(p, p.spec.containers[0].image == 'podlab/web:1')
+        unmet:
+          en: "`web` has to keep its image, `podlab/web:1`."
+          zh-Hant: "`web` 必須繼續用 `podlab/web:1`。"
+          zh-Hans: "`web` 必须继续用 `podlab/web:1`。"
+      - expr: >-
+          pods('default', 'app=web').exists(p, !p.ready && !p.deleting && (p.reason == 'ErrImagePull' ||
+          p.reason == 'ImagePullBackOff'))
+        unmet:
+          en: No Pod of `web` has failed to pull yet. That takes a new Pod, with `Always`, during the outage.
+          zh-Hant: "`web` 還沒有 Pod 拉取失敗。這需要在中斷期間，有一個用 `Always` 的新 Pod。"
+          zh-Hans: "`web` 还没有 Pod 拉取失败。这需要在中断期间，有一个用 `Always` 的新 Pod。"
     hints:
     - {en: "Cause the outage first, then delete the Pod.", zh-Hant: "先弄壞，再刪除。", zh-Hans: "先弄坏，再删除。"}
     - en: Press `x` for the fault menu and look for the registries.
@@ -157,9 +189,28 @@ spec:
         **任务**：在**仓库中断的期间**让 `web` 跑起来。节点上该有的都有。
     goal:
       title: {en: "web runs without the registry", zh-Hant: "沒有倉庫，web 也跑起來了", zh-Hans: "没有仓库，web 也跑起来了"}
-      expr: >-
-        pods('default', 'app=web').exists(p, p.ready && !p.deleting && p.spec.containers[0].imagePullPolicy != 'Always') &&
-        pods('default', 'app=web').all(p, p.deleting || p.ready)
+      parts:
+      - expr: get('Deployment', 'default', 'web').spec.template.spec.containers[0].imagePullPolicy != 'Always'
+        unmet:
+          en: "`web` still asks the registry on every start."
+          zh-Hant: "`web` 每次啟動還是會去問倉庫。"
+          zh-Hans: "`web` 每次启动还是会去问仓库。"
+      - expr: >-
+          pods('default', 'app=web').exists(p, p.ready && !p.deleting && p.spec.containers[0].imagePullPolicy != 'Always') &&
+          pods('default', 'app=web').all(p, p.deleting || p.ready)
+        unmet:
+          en: The new Pod of `web` isn't running yet.
+          zh-Hant: "`web` 的新 Pod 還沒跑起來。"
+          zh-Hans: "`web` 的新 Pod 还没跑起来。"
+      - script: |
+          # A new Pod that has to ask the registry must not start.
+          kubectl run pull-check --image=podlab/web:1 --image-pull-policy=Always
+          ! kubectl wait --for=condition=Ready pod/pull-check --timeout=3s
+        unmet:
+          en: The registries are up again. `web` has to run while they are down.
+          zh-Hant: 倉庫已經恢復了。`web` 必須在倉庫中斷時跑起來。
+          zh-Hans: 仓库已经恢复了。`web` 必须在仓库中断时跑起来。
+      hold: 4s
     hints:
     - en: Which pull policy uses the image that is already there?
       zh-Hant: 三種 policy 裡，哪種有現成的就夠？
@@ -238,13 +289,35 @@ spec:
     - kubectl delete pod -l app=vault
     - wait 15s
     detect: >-
-      exists('Secret', 'default', 'regcred') && !has(get('Deployment', 'default', 'vault').spec.template.spec.imagePullSecrets) &&
+      exists('Secret', 'default', 'regcred') &&
+      !has(get('Deployment', 'default', 'vault').spec.template.spec.imagePullSecrets) &&
+      !has(get('Deployment', 'default', 'vault').spec.template.spec.serviceAccountName) &&
       !has(get('ServiceAccount', 'default', 'default').imagePullSecrets) &&
       pods('default', 'app=vault').exists(p, p.created >= now() - since_arrival())
     because:
       en: The Secret exists, but neither the Pod template nor its ServiceAccount references it.
       zh-Hant: Secret 有了，但 Pod 範本和 ServiceAccount 都沒有引用它。
       zh-Hans: Secret 有了，但 Pod 模板和 ServiceAccount 都没有引用它。
+  - name: end-the-outage
+    run:
+    - kubectl create secret docker-registry regcred --docker-username=learner --docker-password=podlab
+    - kubectl patch deployment vault -p '{"spec":{"template":{"spec":{"imagePullSecrets":[{"name":"regcred"}]}}}}'
+    - wait-goal 60s
+    - fault RegistryDown
+    - kubectl delete pod -l app=web
+    - wait-goal 60s
+    - fault RegistryUp
+    - wait 20s
+    - >-
+      kubectl patch deployment web -p
+      '{"spec":{"template":{"spec":{"containers":[{"name":"web","imagePullPolicy":"IfNotPresent"}]}}}}'
+    detect: >-
+      pods('default', 'app=web').exists(p, p.ready && p.spec.containers[0].imagePullPolicy == 'Always' &&
+      events('default', 'Failed').exists(e, e.involvedObject.name == p.name))
+    because:
+      en: "`web` runs because the registry is back. In a real outage that isn't up to you. Take the registries down again."
+      zh-Hant: "`web` 能跑是因為倉庫恢復了。真正的中斷不是你說了算。請再讓倉庫中斷。"
+      zh-Hans: "`web` 能跑是因为仓库恢复了。真正的中断不是你说了算。请再让仓库中断。"
   debrief:
     en: |
       The message after `ErrImagePull` tells you the cause:

@@ -95,30 +95,44 @@ spec:
             kubectl delete job migrate
             kubectl create job migrate --image=busybox:1.36 -- sh -c 'DATABASE=shop; echo "migrating $DATABASE"; sleep 2'
 
-        **Your task:** get `migrate` to Complete.
+        **Your task:** get `migrate` to Complete. Its log must say which database it is `migrating`.
       zh-Hant: |
         log 說了缺什麼。Job 的範本不能改，所以要重建一個，帶上環境變數 `DATABASE`：
 
             kubectl delete job migrate
             kubectl create job migrate --image=busybox:1.36 -- sh -c 'DATABASE=shop; echo "migrating $DATABASE"; sleep 2'
 
-        **任務**：要有一個 Complete 的 Job `migrate`。
+        **任務**：要有一個 Complete 的 Job `migrate`，日誌裡要有 `migrating` 和資料庫的名字。
       zh-Hans: |
         日志说了缺什么。Job 的模板不能改，所以要重建一个，带上环境变量 `DATABASE`：
 
             kubectl delete job migrate
             kubectl create job migrate --image=busybox:1.36 -- sh -c 'DATABASE=shop; echo "migrating $DATABASE"; sleep 2'
 
-        **任务**：要有一个 Complete 的 Job `migrate`。
+        **任务**：要有一个 Complete 的 Job `migrate`，日志里要有 `migrating` 和数据库的名字。
     goal:
       title:
         en: migrate ran with DATABASE set
         zh-Hant: migrate 帶著 DATABASE 完成了
         zh-Hans: migrate 带着 DATABASE 完成了
-      expr: >-
-        get('Job', 'default', 'migrate').status.conditions.exists(c, c.type == 'Complete' && c.status == 'True') &&
-        pods('default', 'job-name=migrate').exists(p, p.phase == 'Succeeded' &&
+      parts:
+      - expr: exists('Job', 'default', 'migrate')
+        unmet:
+          en: There is no Job `migrate` now.
+          zh-Hant: 現在沒有叫 `migrate` 的 Job。
+          zh-Hans: 现在没有叫 `migrate` 的 Job。
+      - expr: get('Job', 'default', 'migrate').status.conditions.exists(c, c.type == 'Complete' && c.status == 'True')
+        unmet:
+          en: The Job `migrate` isn't Complete.
+          zh-Hant: Job `migrate` 不是 Complete。
+          zh-Hans: Job `migrate` 不是 Complete。
+      - expr: >-
+          pods('default', 'job-name=migrate').exists(p, p.phase == 'Succeeded' &&
           logs('default', p.name).contains('migrating ') && !logs('default', p.name).contains('migrating \n'))
+        unmet:
+          en: Its log doesn't say `migrating` and the name of a database.
+          zh-Hant: 它的日誌裡沒有 `migrating` 和資料庫的名字。
+          zh-Hans: 它的日志里没有 `migrating` 和数据库的名字。
     hints:
     - en: Read `kubectl logs job/migrate`. Exit code 3 comes from the script.
       zh-Hant: 問 Pod：`kubectl logs job/migrate`。exit code 3 是腳本自己給的。
@@ -138,7 +152,8 @@ spec:
 
         Two or three runs overlap, all writing the same report.
 
-        **Your task:** keep the CronJob going, but with only one `report` at a time. Look up your options:
+        **Your task:** keep the CronJob going, at least once an hour. Allow only one `report` at a time, however long it takes,
+        and give each time to finish. Look up your options:
 
             kubectl explain cronjob.spec.concurrencyPolicy
       zh-Hant: |
@@ -149,7 +164,7 @@ spec:
 
         它們重疊了，同時有兩三個，寫的是同一份報表。
 
-        **任務**：任何時候最多一個 `report`，而 CronJob 照常運作。查查有哪些選擇：
+        **任務**：CronJob 至少每小時跑一次。不管跑多久，同時最多一個 `report`，而且每個都來得及跑完。查查有哪些選擇：
 
             kubectl explain cronjob.spec.concurrencyPolicy
       zh-Hans: |
@@ -160,7 +175,7 @@ spec:
 
         它们重叠了，同时有两三个，写的是同一份报表。
 
-        **任务**：任何时候最多一个 `report`，而 CronJob 照常运行。查查有哪些选择：
+        **任务**：CronJob 至少每小时跑一次。不管跑多久，同时最多一个 `report`，而且每个都来得及跑完。查查有哪些选择：
 
             kubectl explain cronjob.spec.concurrencyPolicy
     goal:
@@ -168,10 +183,37 @@ spec:
         en: reports still run, one at a time
         zh-Hant: 同時只有一個 report，而且照常運作
         zh-Hans: 同时只有一个 report，而且照常运行
-      expr: >-
-        get('CronJob', 'default', 'report').spec.concurrencyPolicy != 'Allow' &&
-        !(has(get('CronJob', 'default', 'report').spec.suspend) && get('CronJob', 'default', 'report').spec.suspend) &&
-        pods('default', 'app=report').filter(p, p.phase == 'Running').size() == 1
+      parts:
+      - expr: >-
+          (!has(get('CronJob', 'default', 'report').spec.suspend) || !get('CronJob', 'default', 'report').spec.suspend) &&
+          (get('CronJob', 'default', 'report').spec.schedule.endsWith(' * * * *') ||
+          get('CronJob', 'default', 'report').spec.schedule == '@hourly')
+        unmet:
+          en: The CronJob `report` doesn't run at least once an hour.
+          zh-Hant: CronJob `report` 沒有至少每小時跑一次。
+          zh-Hans: CronJob `report` 没有至少每小时跑一次。
+      - expr: get('CronJob', 'default', 'report').spec.concurrencyPolicy != 'Allow'
+        unmet:
+          en: The CronJob still allows a report to start while another is running.
+          zh-Hant: CronJob 還是允許前一個沒跑完就開始下一個。
+          zh-Hans: CronJob 还是允许前一个没跑完就开始下一个。
+      - expr: >-
+          get('CronJob', 'default', 'report').spec.concurrencyPolicy == 'Forbid' ||
+          !['* ', '*/1 ', '*/2 '].exists(minutes, get('CronJob', 'default', 'report').spec.schedule.startsWith(minutes))
+        unmet:
+          en: With this policy and schedule, each report is stopped before it can finish.
+          zh-Hant: 照這個政策和時間表，每個 report 都來不及跑完就被停掉。
+          zh-Hans: 照这个策略和时间表，每个 report 都来不及跑完就被停掉。
+      - expr: pods('default', 'app=report').filter(p, p.phase == 'Running').size() <= 1
+        unmet:
+          en: Several reports are still running. Those that have started will finish.
+          zh-Hant: 還有好幾個 report 在跑。已經開始的會跑完。
+          zh-Hans: 还有好几个 report 在跑。已经开始的会跑完。
+      - expr: pods('default', 'app=report').exists(p, p.phase == 'Running')
+        unmet:
+          en: No report is running. Wait for the next one.
+          zh-Hant: 現在沒有 report 在跑。請等下一個。
+          zh-Hans: 现在没有 report 在跑。请等下一个。
       hold: 70s
     hints:
     - en: The policies are Allow, Forbid and Replace. Which one lets the current report finish?
@@ -201,7 +243,7 @@ spec:
     - kubectl create job migrate --image=busybox:1.36 -- sh -c 'DATABASE=shop; echo "migrating $DATABASE"; sleep 2'
     - wait 10s
     - >-
-      kubectl patch cronjob report -p '{"spec":{"concurrencyPolicy":"Forbid","schedule":"*/5 * * * *"}}'
+      kubectl patch cronjob report -p '{"spec":{"concurrencyPolicy":"Replace","schedule":"*/5 * * * *"}}'
     - wait-goal 500s
   wrong:
   - name: suspend

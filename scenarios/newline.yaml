@@ -115,9 +115,22 @@ spec:
         kubelet 大约一分钟内会自己把新内容带到文件里；反正一直在重启的容器，下一次启动就会读到。
     goal:
       title: {en: "app logs in with the right password", zh-Hant: "app 用正確的密碼登入了", zh-Hans: "app 用正确的密码登录了"}
-      expr: >-
-        get('Secret', 'default', 'db').data.password == 'dHVsaXA=' &&
-        pods('default', 'app=app').exists(p, p.ready && !p.deleting && logs('default', p.name).contains('logged in'))
+      parts:
+      - expr: has(get('Secret', 'default', 'db').data.password)
+        unmet:
+          en: There is no Secret `db` with the key `password`.
+          zh-Hant: 沒有帶著 key `password` 的 Secret `db`。
+          zh-Hans: 没有带着 key `password` 的 Secret `db`。
+      - expr: get('Secret', 'default', 'db').data.password == 'dHVsaXA='
+        unmet:
+          en: The password in the Secret `db` isn't exactly the five bytes of `tulip`.
+          zh-Hant: Secret `db` 裡的密碼不是剛好 `tulip` 這五個位元組。
+          zh-Hans: Secret `db` 里的密码不是刚好 `tulip` 这五个字节。
+      - expr: pods('default', 'app=app').exists(p, p.ready && !p.deleting && logs('default', p.name).contains('logged in'))
+        unmet:
+          en: The Secret is right, but `app` hasn't logged in with it yet.
+          zh-Hant: Secret 對了，但 `app` 還沒有用它登入。
+          zh-Hans: Secret 对了，但 `app` 还没有用它登录。
       hold: 3s
     hints:
     - en: Encode it without the newline, or let Kubernetes encode it.

@@ -135,12 +135,39 @@ spec:
         en: both Pods get 60 s to start; liveness is unchanged
         zh-Hant: 兩個 Pod 都有 60 秒可以啟動，liveness 不變
         zh-Hans: 两个 Pod 都有 60 秒可以启动，liveness 不变
-      expr: >-
-        pods('default', 'app=shop').filter(p, !p.deleting && p.ready && p.restarts == 0 && now() - p.created > 45 &&
-        p.spec.containers.all(c, has(c.livenessProbe) && has(c.startupProbe) &&
-            c.livenessProbe.failureThreshold * c.livenessProbe.periodSeconds <= 15 &&
-            c.startupProbe.failureThreshold * c.startupProbe.periodSeconds +
-              (has(c.startupProbe.initialDelaySeconds) ? c.startupProbe.initialDelaySeconds : 0) >= 60)).size() == 2
+      parts:
+      - expr: >-
+          get('Deployment', 'default', 'shop').spec.template.spec.containers.all(c, c.livenessProbe.httpGet.path == '/healthz' &&
+          c.livenessProbe.periodSeconds <= 5 && c.livenessProbe.failureThreshold <= 3 &&
+          (!has(c.livenessProbe.initialDelaySeconds) || c.livenessProbe.initialDelaySeconds == 0))
+        unmet:
+          en: The liveness probe has been changed. Put it back as it was.
+          zh-Hant: liveness probe 被改過了。請改回原樣。
+          zh-Hans: 存活探针被改过了。请改回原样。
+      - expr: has(get('Deployment', 'default', 'shop').spec.template.spec.containers[0].startupProbe)
+        unmet:
+          en: "`shop` has no startup probe."
+          zh-Hant: "`shop` 沒有 startup probe。"
+          zh-Hans: "`shop` 没有启动探针。"
+      - expr: >-
+          get('Deployment', 'default', 'shop').spec.template.spec.containers.all(c,
+          c.startupProbe.failureThreshold * c.startupProbe.periodSeconds + (has(c.startupProbe.initialDelaySeconds) ? c.startupProbe.initialDelaySeconds : 0) >= 60)
+        unmet:
+          en: The startup probe allows less than 60 seconds.
+          zh-Hant: startup probe 容許的時間不到 60 秒。
+          zh-Hans: 启动探针容许的时间不到 60 秒。
+      - expr: pods('default', 'app=shop').all(p, p.deleting || p.restarts == 0 || !has(p.spec.containers[0].startupProbe))
+        unmet:
+          en: A Pod was restarted in spite of its startup probe. Its events say why.
+          zh-Hant: 有 Pod 雖然有 startup probe 還是被重啟了。它的事件會說明原因。
+          zh-Hans: 有 Pod 虽然有启动探针还是被重启了。它的事件会说明原因。
+      - expr: >-
+          get('Deployment', 'default', 'shop').updatedReplicas >= 2 && pods('default', 'app=shop').filter(p, p.ready &&
+          !p.deleting && has(p.spec.containers[0].startupProbe) && now() - p.created > 45).size() >= 2
+        unmet:
+          en: Two new Pods haven't come up yet. Each needs about 45 seconds.
+          zh-Hant: 還沒有兩個新的 Pod 起來。每個大約要 45 秒。
+          zh-Hans: 还没有两个新的 Pod 起来。每个大约要 45 秒。
     hints:
     - en: "`kubectl explain pod.spec.containers.startupProbe` lists its fields. They are the same for every probe."
       zh-Hant: "`kubectl explain pod.spec.containers.startupProbe` 會列出欄位，跟 liveness probe 一樣。"
@@ -220,8 +247,8 @@ spec:
         A **readiness probe** asks: *can you take requests?* A Pod that isn't ready is not restarted. It just gets no traffic, and
         a rollout waits for it.
 
-        **Your task:** give `shop` a readiness probe on `/ready`. This starts another rollout, which must not lose a single
-        request.
+        **Your task:** give `shop` a readiness probe on `/ready`, and keep the other two. This starts another rollout, which
+        must not lose a single request.
 
             KUBE_EDITOR=nano kubectl edit deployment shop
 
@@ -229,7 +256,7 @@ spec:
       zh-Hant: |
         說得準確一點：*我可以收請求了嗎*？是 **readiness probe** 的問題。沒就緒的 Pod 不會被重啟，只是收不到請求，而更版會等它們。
 
-        **任務**：給 `shop` 加上 `/ready` 的 readiness probe。改了就會更版：從頭到尾，一個請求都不掉。
+        **任務**：給 `shop` 加上 `/ready` 的 readiness probe，另外兩個留著。改了就會更版：從頭到尾，一個請求都不掉。
 
             KUBE_EDITOR=nano kubectl edit deployment shop
 
@@ -237,7 +264,7 @@ spec:
       zh-Hans: |
         说得准确一点：*我可以收请求了吗*？是 **就绪探针** 的问题。没就绪的 Pod 不会被重启，只是收不到请求，而发布会等它们。
 
-        **任务**：给 `shop` 加上 `/ready` 的就绪探针。改了就会发布：从头到尾，一个请求都不丢。
+        **任务**：给 `shop` 加上 `/ready` 的就绪探针，另外两个留着。改了就会发布：从头到尾，一个请求都不丢。
 
             KUBE_EDITOR=nano kubectl edit deployment shop
 
@@ -247,11 +274,35 @@ spec:
         en: a readiness probe, and a rollout with no losses
         zh-Hant: 有 readiness probe，更版時沒有掉請求
         zh-Hans: 有就绪探针，发布时没有丢请求
-      expr: >-
-        pods('default', 'app=shop').size() == 2 && pods('default', 'app=shop').all(p, p.ready && !p.deleting && p.restarts == 0 &&
-        has(p.spec.containers[0].livenessProbe) && has(p.spec.containers[0].startupProbe) && has(p.spec.containers[0].readinessProbe) &&
-        p.spec.containers[0].readinessProbe.httpGet.path == '/ready' && now() - p.created < 160) &&
-        load('customers').totalSince(125) > 500 && load('customers').lostSince(125) == 0
+      parts:
+      - expr: >-
+          has(get('Deployment', 'default', 'shop').spec.template.spec.containers[0].livenessProbe) &&
+          has(get('Deployment', 'default', 'shop').spec.template.spec.containers[0].startupProbe)
+        unmet:
+          en: "`shop` has to keep its startup probe and its liveness probe."
+          zh-Hant: "`shop` 必須保留 startup probe 和 liveness probe。"
+          zh-Hans: "`shop` 必须保留启动探针和存活探针。"
+      - expr: >-
+          get('Deployment', 'default', 'shop').spec.template.spec.containers.all(c, c.readinessProbe.httpGet.path == '/ready' ||
+          c.readinessProbe.exec.command.exists(word, word.contains('/ready')))
+        unmet:
+          en: "`shop` has no readiness probe on `/ready`."
+          zh-Hant: "`shop` 沒有檢查 `/ready` 的 readiness probe。"
+          zh-Hans: "`shop` 没有检查 `/ready` 的就绪探针。"
+      - expr: >-
+          get('Deployment', 'default', 'shop').updatedReplicas >= 2 &&
+          pods('default', 'app=shop').size() == get('Deployment', 'default', 'shop').updatedReplicas &&
+          pods('default', 'app=shop').all(p, p.ready && !p.deleting && has(p.spec.containers[0].readinessProbe))
+        unmet:
+          en: The rollout hasn't ended with two ready Pods yet. Each needs a minute.
+          zh-Hant: 更版還沒有以兩個就緒的 Pod 結束。每個要一分鐘。
+          zh-Hans: 发布还没有以两个就绪的 Pod 结束。每个要一分钟。
+      # In the first 35 s of a new Pod, its predecessors may still be filling their caches.
+      - expr: pods('default', 'app=shop').all(p, load('customers').lostSince(int(now() - p.created) - 35) == 0)
+        unmet:
+          en: Requests were lost during this rollout. It takes another one without losses.
+          zh-Hant: 這次更版掉了請求。需要再來一次不掉請求的更版。
+          zh-Hans: 这次发布丢了请求。需要再来一次不丢请求的发布。
     hints:
     - en: Keep all three probes. Each checks something different.
       zh-Hant: 三種探測並列，各問各的問題。
@@ -324,6 +375,16 @@ spec:
         startup.
       zh-Hant: 現在啟動 40 秒沒問題了，但任何時候卡住兩分半鐘也都沒人管。startup probe 只在一開始有耐心。
       zh-Hans: 现在启动 40 秒没问题了，但任何时候卡住两分半钟也都没人管。启动探针只在一开始有耐心。
+  - name: liveness-that-waits
+    run:
+    - >-
+      kubectl patch deployment shop -p
+      '{"spec":{"template":{"spec":{"containers":[{"name":"shop","livenessProbe":{"initialDelaySeconds":60},"startupProbe":{"exec":{"command":["true"]},"failureThreshold":6}}]}}}}'
+    detect: get('Deployment', 'default', 'shop').spec.template.spec.containers[0].livenessProbe.initialDelaySeconds > 0
+    because:
+      en: "A fixed delay is a guess: a slower start is killed again, and after a faster one nothing is checked. Remove it, and let a startup probe ask the shop."
+      zh-Hant: 固定的延遲只是猜測：啟動慢一點又會被殺掉，快一點則有一段時間沒人檢查。請拿掉它，讓 startup probe 去問商店。
+      zh-Hans: 固定的延迟只是猜测：启动慢一点又会被杀掉，快一点则有一段时间没人检查。请拿掉它，让启动探针去问商店。
   debrief:
     en: |
       | probe | asks | if it fails |

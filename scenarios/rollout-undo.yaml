@@ -87,9 +87,19 @@ spec:
         zh-Hans: maxUnavailable 是 25%，向下取整，3 的 25% 就是 0。maxSurge 是 25%，向上取整，所以可以多一个。新的就绪了，旧的才会走。
     goal:
       title: {en: "shop runs nginx 1.27", zh-Hant: "shop 跑的是 nginx 1.27", zh-Hans: "shop 跑的是 nginx 1.27"}
-      expr: >-
-        pods('default', 'app=shop').size() == 3 &&
-        pods('default', 'app=shop').all(p, p.ready && p.spec.containers[0].image == 'nginx:1.27')
+      parts:
+      - expr: get('Deployment', 'default', 'shop').spec.template.spec.containers[0].image.contains('nginx:1.27')
+        unmet:
+          en: The Deployment `shop` doesn't ask for `nginx:1.27`.
+          zh-Hant: Deployment `shop` 要的不是 `nginx:1.27`。
+          zh-Hans: Deployment `shop` 要的不是 `nginx:1.27`。
+      - expr: >-
+          pods('default', 'app=shop').size() >= 3 && pods('default', 'app=shop').all(p, p.ready &&
+          p.spec.containers[0].image.contains('nginx:1.27'))
+        unmet:
+          en: The rollout hasn't ended with three ready Pods of 1.27 yet.
+          zh-Hant: 更版還沒有以三個就緒的 1.27 Pod 結束。
+          zh-Hans: 发布还没有以三个就绪的 1.27 Pod 结束。
     hints:
     - en: "`kubectl set image` changes the template of a Deployment."
       zh-Hant: "`kubectl set image` 會改 Deployment 的範本。"
@@ -149,13 +159,25 @@ spec:
         zh-Hans: "`ProgressDeadlineExceeded` 只是报告。要退还是要进，得有人决定；控制器会继续试，旧的 ReplicaSet 会继续服务。"
     goal:
       title:
-        en: the 1.72 rollout is reported as stuck
-        zh-Hant: 1.72 的更版卡住了，而且已經回報
-        zh-Hans: 1.72 的发布卡住了，而且已经报告
-      expr: >-
-        get('Deployment', 'default', 'shop').spec.template.spec.containers[0].image == 'nginx:1.72' &&
-        get('Deployment', 'default', 'shop').status.conditions.exists(c, c.type == 'Progressing' && c.status == 'False') &&
-        load('customers').lostSince(20) == 0
+        en: the 1.72 rollout is stuck, and the shop still serves
+        zh-Hant: 1.72 的更版卡住了，商店仍在服務
+        zh-Hans: 1.72 的发布卡住了，商店仍在服务
+      parts:
+      - expr: get('Deployment', 'default', 'shop').spec.template.spec.containers[0].image.contains('nginx:1.72')
+        unmet:
+          en: The Deployment `shop` doesn't ask for `nginx:1.72`.
+          zh-Hant: Deployment `shop` 要的不是 `nginx:1.72`。
+          zh-Hans: Deployment `shop` 要的不是 `nginx:1.72`。
+      - expr: get('Deployment', 'default', 'shop').status.conditions.exists(c, c.type == 'Progressing' && c.status == 'False')
+        unmet:
+          en: The rollout hasn't missed its deadline of 30 seconds yet.
+          zh-Hant: 更版還沒有超過 30 秒的期限。
+          zh-Hans: 发布还没有超过 30 秒的期限。
+      - expr: load('customers').lostSince(20) == 0
+        unmet:
+          en: The shop lost requests in the last 20 seconds.
+          zh-Hant: 商店最近 20 秒內掉了請求。
+          zh-Hans: 商店最近 20 秒内丢了请求。
     hints:
     - {en: "Break it on purpose: the tag is 1.72.", zh-Hant: "故意弄壞：tag 是 1.72。", zh-Hans: "故意弄坏：tag 是 1.72。"}
     - en: This Deployment's deadline is 30 s. `+` speeds up time and `-` slows it down.
@@ -170,29 +192,49 @@ spec:
 
             kubectl rollout history deployment/shop
 
-        **Your task:** finish the rollout on a version that works, while the shop keeps serving.
+        **Your task:** finish the rollout on a version that works, with three Pods. The shop must not go down at any time.
       zh-Hant: |
         一個新 Pod 拉不到 image，三個舊的在服務，沒有顧客掉過一個請求。現在退回去：
 
             kubectl rollout history deployment/shop
 
-        **任務**：更版在一個能用的版本上完成，而且商店持續服務。
+        **任務**：更版在一個能用的版本上完成，有三個 Pod，而且商店一刻都不能中斷。
       zh-Hans: |
         一个新 Pod 拉不到镜像，三个旧的在服务，没有顾客丢过一个请求。现在退回去：
 
             kubectl rollout history deployment/shop
 
-        **任务**：发布在一个能用的版本上完成，而且商店持续服务。
+        **任务**：发布在一个能用的版本上完成，有三个 Pod，而且商店一刻都不能中断。
     goal:
       title:
         en: three working Pods, no request lost for 20 s
         zh-Hant: 三個能用的 Pod，20 秒沒有掉請求
         zh-Hans: 三个能用的 Pod，20 秒没有丢请求
-      expr: >-
-        pods('default', 'app=shop').size() == 3 && pods('default', 'app=shop').all(p, p.ready) &&
-        get('Deployment', 'default', 'shop').spec.template.spec.containers[0].image != 'nginx:1.72' &&
-        get('Deployment', 'default', 'shop').updatedReplicas == 3 &&
-        load('customers').lostSince(20) == 0
+      parts:
+      - expr: >-
+          !get('Deployment', 'default', 'shop').spec.template.spec.containers[0].image.contains('nginx:1.72')
+        unmet:
+          en: The Deployment still asks for `nginx:1.72`.
+          zh-Hant: Deployment 要的還是 `nginx:1.72`。
+          zh-Hans: Deployment 要的还是 `nginx:1.72`。
+      - expr: >-
+          get('Deployment', 'default', 'shop').updatedReplicas >= 3 &&
+          pods('default', 'app=shop').size() == get('Deployment', 'default', 'shop').updatedReplicas &&
+          pods('default', 'app=shop').all(p, p.ready)
+        unmet:
+          en: The rollout hasn't ended with three ready Pods yet.
+          zh-Hant: 更版還沒有以三個就緒的 Pod 結束。
+          zh-Hans: 发布还没有以三个就绪的 Pod 结束。
+      - expr: load('customers').lostSince(20) == 0
+        unmet:
+          en: Requests were lost in the last 20 seconds.
+          zh-Hant: 最近 20 秒內掉了請求。
+          zh-Hans: 最近 20 秒内丢了请求。
+      always: pods('default', 'app=shop').exists(p, p.ready && !p.deleting) && load('customers').lostSince(3) < 20
+      broken:
+        en: The shop went down. Rewind to before that, and leave the working Pods running.
+        zh-Hant: 商店中斷了。請倒轉到那之前，讓能用的 Pod 繼續跑。
+        zh-Hans: 商店中断了。请倒转到那之前，让能用的 Pod 继续跑。
       hold: 3s
     hints:
     - en: Old revisions are kept as ReplicaSets. One command brings an earlier one back.
@@ -228,7 +270,9 @@ spec:
     - wait 45s
     - kubectl delete pods -l app=shop
     - wait 10s
-    detect: load('customers').lostSince(20) > 5
+    detect: >-
+      load('customers').lostSince(20) > 5 && get('Deployment', 'default', 'shop').replicas > 0 &&
+      get('Deployment', 'default', 'shop').spec.template.spec.containers[0].image == 'nginx:1.72'
     because:
       en: Only the old Pods were serving, so the shop was down until they were replaced. Deleting Pods doesn't fix the template.
       zh-Hant: 只有那些舊 Pod 在服務，所以補上之前商店是中斷的。刪 Pod 不會修好範本。
@@ -241,6 +285,8 @@ spec:
     - wait 45s
     - kubectl scale deployment shop --replicas=0
     - wait 10s
+    - kubectl rollout undo deployment/shop
+    - kubectl scale deployment shop --replicas=3
     detect: get('Deployment', 'default', 'shop').replicas == 0
     because:
       en: Scaling to zero is only safe when nobody uses the service. Here it fails ten requests a second.
