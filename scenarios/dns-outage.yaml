@@ -134,9 +134,19 @@ spec:
         **任务**：把商店救回来。先求快，漂亮的做法等一下再说。
     goal:
       title: {en: "no request is lost for fifteen seconds", zh-Hant: "連續十五秒沒有掉請求", zh-Hans: "连续十五秒没有丢请求"}
-      expr: >-
-        load('shoppers').totalSince(5) >= 60 && load('shoppers').lostSince(5) == 0 &&
-        load('bargain-hunters').totalSince(5) >= 60 && load('bargain-hunters').lostSince(5) == 0
+      parts:
+      - expr: pods('default', 'app=front').filter(p, p.ready).size() >= 2
+        unmet:
+          en: "Both Pods of `front` have to be running: the requests come from them."
+          zh-Hant: "`front` 的兩個 Pod 都必須在跑：請求是它們送出的。"
+          zh-Hans: "`front` 的两个 Pod 都必须在跑：请求是它们送出的。"
+      - expr: >-
+          load('shoppers').totalSince(5) >= 60 && load('shoppers').lostSince(5) == 0 &&
+          load('bargain-hunters').totalSince(5) >= 60 && load('bargain-hunters').lostSince(5) == 0
+        unmet:
+          en: The shop hasn't yet served every request for five seconds.
+          zh-Hant: 商店還沒有連續五秒回應每一個請求。
+          zh-Hans: 商店还没有连续五秒响应每一个请求。
       hold: 15s
     hints:
     - en: "`:dns` shows how far behind each DNS server is. What would help it keep up?"
@@ -192,31 +202,57 @@ spec:
         **Your task:** make the clients send fewer queries (`cat ndots.yaml`). Then prove that **one** CoreDNS with 10m of CPU is
         enough after all:
 
-            kubectl set resources deployment coredns -n kube-system --limits=cpu=10m,memory=170Mi
+            kubectl set resources deployment coredns -n kube-system --requests=cpu=10m,memory=50Mi --limits=cpu=10m,memory=170Mi
             kubectl scale deployment coredns -n kube-system --replicas=1
       zh-Hant: |
         **任務**：讓用戶端少問幾次（`cat ndots.yaml`），然後證明給大家看：平台組其實可以如願。**一台** CoreDNS，只給 10m 的 CPU，
         就要撐得住整家店。
 
-            kubectl set resources deployment coredns -n kube-system --limits=cpu=10m,memory=170Mi
+            kubectl set resources deployment coredns -n kube-system --requests=cpu=10m,memory=50Mi --limits=cpu=10m,memory=170Mi
             kubectl scale deployment coredns -n kube-system --replicas=1
       zh-Hans: |
         **任务**：让客户端少问几次（`cat ndots.yaml`），然后证明给大家看：平台组其实可以如愿。**一台** CoreDNS，只给 10m 的 CPU，
         就要撑得住整家店。
 
-            kubectl set resources deployment coredns -n kube-system --limits=cpu=10m,memory=170Mi
+            kubectl set resources deployment coredns -n kube-system --requests=cpu=10m,memory=50Mi --limits=cpu=10m,memory=170Mi
             kubectl scale deployment coredns -n kube-system --replicas=1
     goal:
       title:
         en: one small CoreDNS, no request lost
         zh-Hant: 只用一個小的 CoreDNS，沒有掉請求
         zh-Hans: 只用一个小的 CoreDNS，没有丢请求
-      expr: >-
-        pods('kube-system', 'k8s-app=kube-dns').filter(p, p.ready && !p.deleting).size() == 1 && pods('kube-system', 'k8s-app=kube-dns').size() == 1 &&
-        pods('kube-system', 'k8s-app=kube-dns').all(p, p.spec.containers.all(c, has(c.resources.limits.cpu) && milli(c.resources.limits.cpu) <= 10)) &&
-        load('shoppers').totalSince(5) >= 60 && load('shoppers').lostSince(5) == 0 &&
-        load('bargain-hunters').totalSince(5) >= 60 && load('bargain-hunters').lostSince(5) == 0 &&
-        pods('default', 'app=front').all(p, has(p.spec.dnsConfig))
+      parts:
+      - expr: pods('default', 'app=front').all(p, has(p.spec.dnsConfig))
+        unmet:
+          en: A Pod of `front` still has the default resolver settings.
+          zh-Hant: "`front` 還有 Pod 用預設的 DNS 設定。"
+          zh-Hans: "`front` 还有 Pod 用默认的 DNS 设置。"
+      - expr: pods('default', 'app=front').filter(p, p.ready).size() >= 2
+        unmet:
+          en: "Both Pods of `front` have to be running: the requests come from them."
+          zh-Hant: "`front` 的兩個 Pod 都必須在跑：請求是它們送出的。"
+          zh-Hans: "`front` 的两个 Pod 都必须在跑：请求是它们送出的。"
+      - expr: >-
+          pods('kube-system', 'k8s-app=kube-dns').all(p, p.spec.containers.all(c, has(c.resources.limits.cpu) &&
+          milli(c.resources.limits.cpu) <= 10))
+        unmet:
+          en: A CoreDNS Pod may still use more than 10m of CPU.
+          zh-Hant: 還有 CoreDNS 的 Pod 可以用超過 10m 的 CPU。
+          zh-Hans: 还有 CoreDNS 的 Pod 可以用超过 10m 的 CPU。
+      - expr: >-
+          pods('kube-system', 'k8s-app=kube-dns').size() == 1 && pods('kube-system', 'k8s-app=kube-dns').all(p, p.ready &&
+          !p.deleting)
+        unmet:
+          en: There has to be exactly one CoreDNS Pod, and it has to be ready.
+          zh-Hant: CoreDNS 的 Pod 必須剛好一個，而且已經就緒。
+          zh-Hans: CoreDNS 的 Pod 必须刚好一个，而且已经就绪。
+      - expr: >-
+          load('shoppers').totalSince(5) >= 60 && load('shoppers').lostSince(5) == 0 &&
+          load('bargain-hunters').totalSince(5) >= 60 && load('bargain-hunters').lostSince(5) == 0
+        unmet:
+          en: The shop hasn't yet served every request for five seconds.
+          zh-Hant: 商店還沒有連續五秒回應每一個請求。
+          zh-Hans: 商店还没有连续五秒响应每一个请求。
       hold: 15s
     hints:
     - en: A Pod's `dnsConfig` changes its `/etc/resolv.conf`. The file is a patch for the StatefulSet.

@@ -164,7 +164,17 @@ spec:
         **任务**：不要再有超时。
     goal:
       title: {en: "no request times out for thirty seconds", zh-Hant: "連續三十秒沒有請求逾時", zh-Hans: "连续三十秒没有请求超时"}
-      expr: load('shoppers').totalSince(5) >= 40 && load('shoppers').lostSince(5) == 0
+      parts:
+      - expr: load('shoppers').totalSince(5) >= 40
+        unmet:
+          en: Too few requests are being sent. They come from `front-0`, which has to be running.
+          zh-Hant: 送出的請求太少。請求來自 `front-0`，它必須在跑。
+          zh-Hans: 送出的请求太少。请求来自 `front-0`，它必须在跑。
+      - expr: load('shoppers').lostSince(5) == 0
+        unmet:
+          en: A request failed in the last five seconds.
+          zh-Hant: 最近五秒內有請求失敗。
+          zh-Hans: 最近五秒内有请求失败。
       hold: 30s
     hints:
     - en: "`node-local-dns` wants 0 Pods. A DaemonSet only runs on nodes that match its selector."

@@ -81,7 +81,12 @@ spec:
         zh-Hans: Service 只在**建立连接**的那一刻挑一次 Pod。之后走这条连接的请求全到同一个 Pod，不会再挑。
     goal:
       title: {en: "four Pods are ready", zh-Hant: "四個 Pod 就緒", zh-Hans: "四个 Pod 就绪"}
-      expr: pods('default', 'app=quotes').filter(p, p.ready && !p.deleting).size() >= 4
+      parts:
+      - expr: pods('default', 'app=quotes').filter(p, p.ready && !p.deleting).size() >= 4
+        unmet:
+          en: "`quotes` doesn't have four ready Pods yet."
+          zh-Hant: "`quotes` 還沒有四個就緒的 Pod。"
+          zh-Hans: "`quotes` 还没有四个就绪的 Pod。"
     hints:
     - {en: "A Deployment has a replica count.", zh-Hant: "Deployment 有副本數。", zh-Hans: "Deployment 有副本数。"}
     - {en: "`kubectl scale` changes it.", zh-Hant: "用 `kubectl scale` 改。", zh-Hans: "用 `kubectl scale` 改。"}
@@ -99,7 +104,7 @@ spec:
         work this way.) The server can close them now and then: see `keepalive_requests` in nginx, `max_requests_per_connection`
         in Envoy, `MAX_CONNECTION_AGE` in gRPC. `quotes` reads the variable `REQUESTS_PER_CONNECTION`.
 
-        **Your task:** stop the 503s.
+        **Your task:** stop the 503s by spreading the requests over the Pods.
       zh-Hant: |
         四個 Pod、四個 endpoint，503 卻一個也沒少。等個十五秒，看看是誰在忙：
 
@@ -109,7 +114,7 @@ spec:
         那 24 條連線是只有一個 Pod 的時候開的，一直沒斷。（gRPC 和 HTTP/2 天生就是這樣，
         開了 keep-alive 的 HTTP 也是。）伺服器可以定期關閉連線：nginx 叫 `keepalive_requests`，Envoy 叫 `max_requests_per_connection`，gRPC 叫 `MAX_CONNECTION_AGE`。`quotes` 看的是環境變數 `REQUESTS_PER_CONNECTION`。
 
-        **任務**：不要再有人被拒絕。
+        **任務**：把請求分散到各個 Pod，不要再有人被拒絕。
       zh-Hans: |
         四个 Pod、四个 endpoint，503 却一个也没少。等个十五秒，看看是谁在忙：
 
@@ -119,12 +124,20 @@ spec:
         那 24 条连接是只有一个 Pod 的时候开的，一直没断。（gRPC 和 HTTP/2 天生就是这样，
         开了 keep-alive 的 HTTP 也是。）服务器可以定期关闭连接：nginx 叫 `keepalive_requests`，Envoy 叫 `max_requests_per_connection`，gRPC 叫 `MAX_CONNECTION_AGE`。`quotes` 看的是环境变量 `REQUESTS_PER_CONNECTION`。
 
-        **任务**：不要再有人被拒绝。
+        **任务**：把请求分散到各个 Pod，不要再有人被拒绝。
     goal:
       title: {en: "no request fails for fifteen seconds", zh-Hant: "連續十五秒沒有人被拒絕", zh-Hans: "连续十五秒没有人被拒绝"}
-      expr: >-
-        load('brokers').totalSince(5) >= 80 && load('brokers').lostSince(5) == 0 &&
-        pods('default', 'app=quotes').filter(p, p.ready && logs('default', p.name).contains('/price')).size() >= 2
+      parts:
+      - expr: pods('default', 'app=quotes').filter(p, p.ready && logs('default', p.name).contains('/price')).size() >= 2
+        unmet:
+          en: The requests aren't spread over several Pods yet.
+          zh-Hant: 請求還沒有分散到多個 Pod。
+          zh-Hans: 请求还没有分散到多个 Pod。
+      - expr: load('brokers').totalSince(5) >= 80 && load('brokers').lostSince(5) == 0
+        unmet:
+          en: Requests failed in the last five seconds.
+          zh-Hant: 最近五秒內有請求失敗。
+          zh-Hans: 最近五秒内有请求失败。
       hold: 15s
     hints:
     - en: Only new connections are balanced, so clients have to reconnect.
@@ -155,10 +168,24 @@ spec:
         en: six Pods, and the new ones get requests
         zh-Hant: 六個 Pod，新來的也有事做
         zh-Hans: 六个 Pod，新来的也有事做
-      expr: >-
-        pods('default', 'app=quotes').filter(p, p.ready && !p.deleting).size() >= 6 &&
-        pods('default', 'app=quotes').all(p, logs('default', p.name).contains('/price')) &&
-        pods('default', 'app=quotes').exists(old, pods('default', 'app=quotes').exists(young, young.created - old.created >= 15))
+      parts:
+      - expr: pods('default', 'app=quotes').filter(p, p.ready && !p.deleting).size() >= 6
+        unmet:
+          en: "`quotes` doesn't have six ready Pods yet."
+          zh-Hant: "`quotes` 還沒有六個就緒的 Pod。"
+          zh-Hans: "`quotes` 还没有六个就绪的 Pod。"
+      - expr: >-
+          pods('default', 'app=quotes').exists(old, pods('default', 'app=quotes').exists(young,
+          young.created - old.created >= 15))
+        unmet:
+          en: All the Pods started together. Go back to four, and add two at least 15 seconds later.
+          zh-Hant: 所有 Pod 是一起啟動的。請縮回四個，至少過 15 秒再加兩個。
+          zh-Hans: 所有 Pod 是一起启动的。请缩回四个，至少过 15 秒再加两个。
+      - expr: pods('default', 'app=quotes').all(p, logs('default', p.name).contains('/price'))
+        unmet:
+          en: A Pod hasn't had a request yet. It only gets one when a client reconnects.
+          zh-Hant: 有 Pod 還沒收到請求。要有用戶端重新連線，它才收得到。
+          zh-Hans: 有 Pod 还没收到请求。要有客户端重新连接，它才收得到。
     hints:
     - en: Change only the replica count. Leave the existing Pods alone.
       zh-Hant: 只改數量。原本那幾個維持原樣。

@@ -152,21 +152,34 @@ spec:
       en: |
         Blocked packets are dropped, not refused, so clients **wait until they time out**. That is the typical sign of a policy.
 
-        **Your task:** let `api` reach the database, but keep the spy out. `nano db.yaml`, then apply it again.
+        **Your task:** let `api` reach the database, but keep the spy out. Leave `guests` as it is. `nano db.yaml`, then apply
+        it again.
       zh-Hant: |
         被擋的封包是被丟棄，不是被拒絕，所以用戶端會**一直等到逾時**；從外面看，政策就是這個樣子。
 
-        **任務**：讓 `api` 連得到資料庫，spy 連不到。`nano db.yaml`，再套用一次。
+        **任務**：讓 `api` 連得到資料庫，spy 連不到。不要動 `guests`。`nano db.yaml`，再套用一次。
       zh-Hans: |
         被挡的数据包是被丢弃，不是被拒绝，所以客户端会**一直等到超时**；从外面看，策略就是这个样子。
 
-        **任务**：让 `api` 连得到数据库，spy 连不到。`nano db.yaml`，再应用一次。
+        **任务**：让 `api` 连得到数据库，spy 连不到。不要动 `guests`。`nano db.yaml`，再应用一次。
     goal:
       title: {en: "orders arrive, the spy is kept out", zh-Hant: "訂單進得來，spy 進不來", zh-Hans: "订单进得来，spy 进不来"}
-      expr: >-
-        load('orders').totalSince(5) >= 20 && load('orders').lostSince(5) == 0 &&
-        load('spy').lostSince(5) >= 5 &&
-        get('Pod', 'guests', 'stranger').ready && load('spy').denied > 0
+      parts:
+      - expr: get('Pod', 'guests', 'stranger').ready
+        unmet:
+          en: The Pod `stranger` in `guests` has to keep running. Rewind if you deleted it.
+          zh-Hant: "`guests` 裡的 Pod `stranger` 必須繼續跑。如果刪掉了，請倒轉。"
+          zh-Hans: "`guests` 里的 Pod `stranger` 必须继续跑。如果删掉了，请倒转。"
+      - expr: load('orders').totalSince(5) >= 20 && load('orders').lostSince(5) == 0
+        unmet:
+          en: "*orders* failed in the last five seconds."
+          zh-Hant: "*orders* 最近五秒內有請求失敗。"
+          zh-Hans: "*orders* 最近五秒内有请求失败。"
+      - expr: load('spy').lostSince(5) >= 5 && load('spy').denied > 0
+        unmet:
+          en: No policy has kept the *spy* out for five seconds yet.
+          zh-Hant: 還沒有政策連續五秒擋下 *spy*。
+          zh-Hans: 还没有策略连续五秒挡下 *spy*。
       hold: 3s
     hints:
     - en: Which label does the Pod `api` have? `kubectl get pods --show-labels`
@@ -228,33 +241,53 @@ spec:
             kubectl exec api -- nslookup db.default.svc.cluster.local
             kubectl exec api -- wget -qO- -T 2 http://$(kubectl get service db -o jsonpath='{.spec.clusterIP}'):5432
 
-        **Your task:** let orders through, with leak and spy still blocked. Policies add up: traffic is allowed if any of them
-        allows it.
+        **Your task:** let orders through, with leak and spy still blocked, and `guests` left as it is. Policies add up: traffic
+        is allowed if any of them allows it.
       zh-Hant: |
         把自己鎖在外面，最常見的就是這樣。名稱查不到，位址卻通：
 
             kubectl exec api -- nslookup db.default.svc.cluster.local
             kubectl exec api -- wget -qO- -T 2 http://$(kubectl get service db -o jsonpath='{.spec.clusterIP}'):5432
 
-        **任務**：訂單進得來，leak 堵住，spy 仍在外面。政策是相加的：任何一條允許，就是允許。
+        **任務**：訂單進得來，leak 堵住，spy 仍在外面，不要動 `guests`。政策是相加的：任何一條允許，就是允許。
       zh-Hans: |
         把自己锁在外面，最常见的就是这样。名称查不到，地址却通：
 
             kubectl exec api -- nslookup db.default.svc.cluster.local
             kubectl exec api -- wget -qO- -T 2 http://$(kubectl get service db -o jsonpath='{.spec.clusterIP}'):5432
 
-        **任务**：订单进得来，leak 堵住，spy 仍在外面。策略是相加的：任何一条允许，就是允许。
+        **任务**：订单进得来，leak 堵住，spy 仍在外面，不要动 `guests`。策略是相加的：任何一条允许，就是允许。
     goal:
       title:
         en: orders arrive, leak and spy are blocked
         zh-Hant: 訂單通，leak 和 spy 都不通
         zh-Hans: 订单通，leak 和 spy 都不通
-      expr: >-
-        load('orders').totalSince(5) >= 20 && load('orders').lostSince(5) == 0 &&
-        load('spy').lostSince(5) >= 5 &&
-        load('leak').lostSince(5) >= 5 &&
-        get('Pod', 'guests', 'stranger').ready &&
-        list('EndpointSlice', 'guests').exists(s, has(s.endpoints) && s.endpoints.size() > 0)
+      parts:
+      - expr: get('Pod', 'guests', 'stranger').ready
+        unmet:
+          en: The Pod `stranger` in `guests` has to keep running. Rewind if you deleted it.
+          zh-Hant: "`guests` 裡的 Pod `stranger` 必須繼續跑。如果刪掉了，請倒轉。"
+          zh-Hans: "`guests` 里的 Pod `stranger` 必须继续跑。如果删掉了，请倒转。"
+      - expr: list('EndpointSlice', 'guests').exists(s, has(s.endpoints) && s.endpoints.size() > 0)
+        unmet:
+          en: The Service `drop-box` in `guests` has to stay as it was.
+          zh-Hant: "`guests` 裡的 Service `drop-box` 必須維持原樣。"
+          zh-Hans: "`guests` 里的 Service `drop-box` 必须维持原样。"
+      - expr: load('orders').totalSince(5) >= 20 && load('orders').lostSince(5) == 0
+        unmet:
+          en: "*orders* failed in the last five seconds."
+          zh-Hant: "*orders* 最近五秒內有請求失敗。"
+          zh-Hans: "*orders* 最近五秒内有请求失败。"
+      - expr: load('spy').lostSince(5) >= 5 && load('spy').denied > 0
+        unmet:
+          en: No policy has kept the *spy* out for five seconds yet.
+          zh-Hant: 還沒有政策連續五秒擋下 *spy*。
+          zh-Hans: 还没有策略连续五秒挡下 *spy*。
+      - expr: load('leak').lostSince(5) >= 5 && load('leak').denied > 0
+        unmet:
+          en: No policy has stopped the *leak* for five seconds yet.
+          zh-Hant: 還沒有政策連續五秒擋下 *leak*。
+          zh-Hans: 还没有策略连续五秒挡下 *leak*。
       hold: 5s
     hints:
     - en: Which Pods serve DNS, and on which port? `kubectl get pods -n kube-system --show-labels`
@@ -278,6 +311,17 @@ spec:
     - wait 5s
     - kubectl apply -f dns.yaml
     - wait-goal 60s
+  - name: any-name-server
+    run:
+    - kubectl apply -f db.yaml
+    - sed -i s/nobody-yet/api/ db.yaml
+    - kubectl apply -f db.yaml
+    - wait-goal 60s
+    - kubectl apply -f api.yaml
+    - >-
+      kubectl patch networkpolicy api --type=json -p
+      '[{"op":"add","path":"/spec/egress/-","value":{"ports":[{"port":53,"protocol":"UDP"},{"port":53}]}}]'
+    - wait-goal 60s
   wrong:
   - name: open-again
     run:
@@ -292,8 +336,7 @@ spec:
     - >-
       kubectl patch networkpolicy api -p '{"spec":{"egress":[{}]}}'
     - wait 10s
-    detect: >-
-      exists('NetworkPolicy', 'default', 'api') && get('NetworkPolicy', 'default', 'api').spec.egress.exists(e, !has(e.to))
+    detect: get('NetworkPolicy', 'default', 'api').spec.egress.exists(e, !has(e.to) && !has(e.ports))
     because:
       en: "`egress: [{}]` allows all outgoing traffic. The orders are back, but so is the leak. Allow only what was missing: DNS."
       zh-Hant: "`egress: [{}]` 等於對誰都全部放行：訂單回來了，leak 也回來了。只要補上少掉的那一樣：問 DNS。"

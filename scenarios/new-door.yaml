@@ -184,8 +184,21 @@ spec:
         zh-Hant: Gateway 指名一個 GatewayClass，class 再指名控制器。還沒有叫 `traefik` 的 class，所以沒有控制器接手。（StorageClass 不存在的 PersistentVolumeClaim 也是這樣乾等。）
         zh-Hans: Gateway 指定一个 GatewayClass，class 再指定控制器。还没有叫 `traefik` 的 class，所以没有控制器接手。（StorageClass 不存在的 PersistentVolumeClaim 也是这样干等。）
     goal:
-      title: {en: "the readers are served", zh-Hant: "讀者看得到首頁", zh-Hans: "读者看得到首页"}
-      expr: load('readers').totalSince(5) >= 40 && load('readers').lostSince(5) == 0
+      title:
+        en: shop serves the readers
+        zh-Hant: shop 在服務讀者
+        zh-Hans: shop 在服务读者
+      parts:
+      - expr: pods('default', 'app=shop').exists(p, logs('default', p.name).contains('GET /'))
+        unmet:
+          en: No request has reached `shop` yet. That takes a Gateway with a controller, and a route.
+          zh-Hant: 還沒有請求到達 `shop`。這需要一個有控制器的 Gateway，和一條路由。
+          zh-Hans: 还没有请求到达 `shop`。这需要一个有控制器的 Gateway，和一条路由。
+      - expr: load('readers').totalSince(5) >= 40 && load('readers').lostSince(5) == 0
+        unmet:
+          en: Requests of *readers* failed in the last five seconds.
+          zh-Hant: "*readers* 最近五秒內有請求失敗。"
+          zh-Hans: "*readers* 最近五秒内有请求失败。"
       hold: 3s
     hints:
     - en: First the class, then the route. `kubectl get gatewayclasses` shows what is missing.
@@ -224,10 +237,26 @@ spec:
 
         **任务**：让 `cart` 的路由接得进来。`default` 和 `cart` 这两个命名空间都有标签 `door=shop`。
     goal:
-      title: {en: "requests for /cart reach cart", zh-Hant: "購物車由 cart 回答", zh-Hans: "购物车由 cart 回答"}
-      expr: >-
-        pods('cart', 'app=cart').exists(p, p.ready && logs('cart', p.name).contains('GET /cart')) &&
-        load('buyers').totalSince(5) >= 20 && load('buyers').lostSince(5) == 0 && load('readers').lostSince(5) == 0
+      title:
+        en: /cart reaches cart, and the readers are still served
+        zh-Hant: /cart 到達 cart，讀者也照常有回應
+        zh-Hans: /cart 到达 cart，读者也照常有响应
+      parts:
+      - expr: pods('cart', 'app=cart').exists(p, p.ready && logs('cart', p.name).contains('GET /cart'))
+        unmet:
+          en: No request for `/cart` has reached the Pod of `cart` yet.
+          zh-Hant: 還沒有 `/cart` 的請求到達 `cart` 的 Pod。
+          zh-Hans: 还没有 `/cart` 的请求到达 `cart` 的 Pod。
+      - expr: load('buyers').totalSince(5) >= 20 && load('buyers').lostSince(5) == 0
+        unmet:
+          en: Requests of *buyers* failed in the last five seconds.
+          zh-Hant: "*buyers* 最近五秒內有請求失敗。"
+          zh-Hans: "*buyers* 最近五秒内有请求失败。"
+      - expr: load('readers').totalSince(5) >= 40 && load('readers').lostSince(5) == 0
+        unmet:
+          en: Requests of *readers* failed in the last five seconds.
+          zh-Hant: "*readers* 最近五秒內有請求失敗。"
+          zh-Hans: "*readers* 最近五秒内有请求失败。"
     hints:
     - en: A listener has `allowedRoutes`. `kubectl explain gateway.spec.listeners.allowedRoutes`
       zh-Hant: listener 有 `allowedRoutes`。`kubectl explain gateway.spec.listeners.allowedRoutes`
@@ -257,12 +286,29 @@ spec:
         **任务**：分给它十分之一的读者。`backendRefs` 的每一项都有 `weight`。
     goal:
       title:
-        en: shop-next gets requests, and none is lost
-        zh-Hant: shop-next 收到請求，也沒有掉請求
-        zh-Hans: shop-next 收到请求，也没有丢请求
-      expr: >-
-        pods('default', 'app=shop-next').exists(p, logs('default', p.name).contains('GET /')) &&
-        load('readers').totalSince(5) >= 40 && load('readers').lostSince(5) == 0
+        en: shop-next gets a tenth, and no request is lost
+        zh-Hant: shop-next 分到十分之一，也沒有掉請求
+        zh-Hans: shop-next 分到十分之一，也没有丢请求
+      parts:
+      - expr: pods('default', 'app=shop-next').exists(p, logs('default', p.name).contains('GET /'))
+        unmet:
+          en: "`shop-next` hasn't had a request yet."
+          zh-Hant: "`shop-next` 還沒有收到請求。"
+          zh-Hans: "`shop-next` 还没有收到请求。"
+      - script: |
+          kubectl get httproutes -o json | jq -e '
+            def weight: map(.weight // 1) | add // 0;
+            [.items[].spec.rules[] | .backendRefs // [] | select(weight > 0) |
+              (map(select(.name == "shop-next")) | weight) / weight] | any(. >= 0.09 and . <= 0.11)'
+        unmet:
+          en: The weights don't give `shop-next` a tenth. Its share is its weight divided by the sum of all.
+          zh-Hant: 這些權重沒有分給 `shop-next` 十分之一。它的比例是自己的權重除以總和。
+          zh-Hans: 这些权重没有分给 `shop-next` 十分之一。它的比例是自己的权重除以总和。
+      - expr: load('readers').totalSince(5) >= 40 && load('readers').lostSince(5) == 0
+        unmet:
+          en: Requests of *readers* failed in the last five seconds.
+          zh-Hant: "*readers* 最近五秒內有請求失敗。"
+          zh-Hans: "*readers* 最近五秒内有请求失败。"
       hold: 10s
     hints:
     - en: "`KUBE_EDITOR=nano kubectl edit httproute shop`: a rule can have several `backendRefs`."
@@ -298,6 +344,23 @@ spec:
       en: The Ingress is stored, but there is no controller for its class any more. Here, Traefik only watches Gateways.
       zh-Hant: Ingress 存進去了，但沒有人在看：那個 class 的控制器已經不在了。這裡的 Traefik 只處理 Gateway。
       zh-Hans: Ingress 存进去了，但没有人在看：那个 class 的控制器已经不在了。这里的 Traefik 只处理 Gateway。
+  - name: no-weights
+    run:
+    - answer 2
+    - kubectl apply -f class.yaml -f shop.yaml
+    - wait-goal 60s
+    - >-
+      kubectl patch gateway door --type=merge -p
+      '{"spec":{"listeners":[{"name":"web","port":80,"protocol":"HTTP","allowedRoutes":{"namespaces":{"from":"All"}}}]}}'
+    - wait-goal 60s
+    - >-
+      kubectl patch httproute shop --type=merge -p
+      '{"spec":{"rules":[{"backendRefs":[{"name":"shop","port":80},{"name":"shop-next","port":80}]}]}}'
+    detect: script('kubectl get httproute shop -o jsonpath={..backendRefs[*].weight} | grep -qx "1 1"')
+    because:
+      en: Every `weight` is 1 unless you set it, so half of the readers now get the new version.
+      zh-Hant: 沒有設定的 `weight` 都是 1，所以現在有一半的讀者拿到新版本。
+      zh-Hans: 没有设置的 `weight` 都是 1，所以现在有一半的读者拿到新版本。
   debrief:
     en: |
       Read the **conditions** of each kind:

@@ -97,27 +97,38 @@ spec:
             kubectl describe service shop
             kubectl get pods --show-labels
 
-        **Your task:** make the Service select the two `shop` Pods. (`:wiring` shows each Service with the Pods it selects.)
+        **Your task:** make the Service select the two Pods of the Deployment `shop`. (`:wiring` shows each Service with the
+        Pods it selects.)
       zh-Hant: |
         馬上 `refused`：這也是一種回應，可見網路是通的。**selector** 誰也找不到的 Service 就是這樣拒絕的：
 
             kubectl describe service shop
             kubectl get pods --show-labels
 
-        **任務**：讓 Service 找到 `shop` 的兩個 Pod。（`:wiring` 會把每個 Service 和它找到的 Pod 放在一起看。）
+        **任務**：讓 Service 找到 Deployment `shop` 的兩個 Pod。（`:wiring` 會把每個 Service 和它找到的 Pod 放在一起看。）
       zh-Hans: |
         马上 `refused`：这也是一种响应，可见网络是通的。**选择器** 谁也找不到的 Service 就是这样拒绝的：
 
             kubectl describe service shop
             kubectl get pods --show-labels
 
-        **任务**：让 Service 找到 `shop` 的两个 Pod。（`:wiring` 会把每个 Service 和它找到的 Pod 放在一起看。）
+        **任务**：让 Service 找到 Deployment `shop` 的两个 Pod。（`:wiring` 会把每个 Service 和它找到的 Pod 放在一起看。）
     goal:
       title: {en: "the Service has two endpoints", zh-Hant: "Service 有兩個 endpoint", zh-Hans: "Service 有两个 endpoint"}
-      expr: >-
-        list('EndpointSlice', 'default', 'kubernetes.io/service-name=shop').exists(s, has(s.endpoints) && s.endpoints.size() == 2) &&
-        pods('default').filter(p, p.ready && has(p.metadata.ownerReferences)).size() == 2 &&
-        pods('default').filter(p, !p.deleting).size() == 3
+      parts:
+      - expr: list('EndpointSlice', 'default', 'kubernetes.io/service-name=shop').exists(s, s.endpoints.size() > 0)
+        unmet:
+          en: The Service `shop` has no endpoints.
+          zh-Hant: Service `shop` 沒有 endpoint。
+          zh-Hans: Service `shop` 没有 endpoint。
+      - expr: >-
+          list('EndpointSlice', 'default', 'kubernetes.io/service-name=shop').exists(s, s.endpoints.size() >= 2 &&
+          s.endpoints.all(e, pods('default').exists(p, p.name == e.targetRef.name && p.name.startsWith('shop-') &&
+          has(p.metadata.ownerReferences))))
+        unmet:
+          en: The Service doesn't select the two Pods of the Deployment `shop`, and only those.
+          zh-Hant: Service 選到的不是 Deployment `shop` 的那兩個 Pod。
+          zh-Hans: Service 选到的不是 Deployment `shop` 的那两个 Pod。
     hints:
     - en: Compare the Service's selector with the Pods' labels.
       zh-Hant: 一個字一個字比：Service 的 selector，和 Pod 的標籤。
@@ -138,26 +149,36 @@ spec:
             kubectl get endpointslices
             kubectl exec deploy/shop -- wget -qO- http://127.0.0.1:8080
 
-        **Your task:** make the Service forward to the port that `shop` listens on.
+        **Your task:** make the Service forward its port 80 to the port that `shop` listens on.
       zh-Hant: |
         有兩個 endpoint 了，還是 `refused`。這次拒絕的是 **Pod**。看看 endpoint 用的埠，再看看程式在哪個埠監聽：
 
             kubectl get endpointslices
             kubectl exec deploy/shop -- wget -qO- http://127.0.0.1:8080
 
-        **任務**：讓 Service 通到 `shop` 在監聽的那個埠。
+        **任務**：讓 Service 的 80 埠通到 `shop` 在監聽的那個埠。
       zh-Hans: |
         有两个 endpoint 了，还是 `refused`。这次拒绝的是 **Pod**。看看 endpoint 用的端口，再看看程序在哪个端口监听：
 
             kubectl get endpointslices
             kubectl exec deploy/shop -- wget -qO- http://127.0.0.1:8080
 
-        **任务**：让 Service 通到 `shop` 在监听的那个端口。
+        **任务**：让 Service 的 80 端口通到 `shop` 在监听的那个端口。
     goal:
       title: {en: "the endpoints use port 8080", zh-Hant: "endpoint 通到 8080 埠", zh-Hans: "endpoint 通到 8080 端口"}
-      expr: >-
-        list('EndpointSlice', 'default', 'kubernetes.io/service-name=shop').exists(s, has(s.endpoints) && s.endpoints.size() >= 2 &&
-        has(s.ports) && s.ports.exists(p, p.port == 8080)) && get('Service', 'default', 'shop').spec.ports.exists(p, p.port == 80)
+      parts:
+      - expr: get('Service', 'default', 'shop').spec.ports.exists(p, p.port == 80)
+        unmet:
+          en: The Service `shop` has to keep port 80, which the clients call.
+          zh-Hant: Service `shop` 必須保留用戶端連的 80 埠。
+          zh-Hans: Service `shop` 必须保留客户端连的 80 端口。
+      - expr: >-
+          list('EndpointSlice', 'default', 'kubernetes.io/service-name=shop').exists(s, s.endpoints.size() > 0 &&
+          s.ports.exists(p, p.port == 8080))
+        unmet:
+          en: The Service has no endpoints with port 8080.
+          zh-Hant: Service 沒有用 8080 埠的 endpoint。
+          zh-Hans: Service 没有用 8080 端口的 endpoint。
     hints:
     - en: A Service has two ports. Clients call `port`, and the Pods listen on `targetPort`.
       zh-Hant: Service 有兩個埠：用戶端連的 `port`，和 Pod 在監聽的 `targetPort`。
@@ -180,7 +201,7 @@ spec:
 
             kubectl set env deployment/shop --list
 
-        **Your task:** make the requests succeed.
+        **Your task:** make the Pods of `shop` answer the requests.
       zh-Hant: |
         標籤對了，埠對了，又是 `refused`。可是一分鐘前在 Pod 裡面送同樣的請求，明明有回應！兩邊都問問看：
 
@@ -191,7 +212,7 @@ spec:
 
             kubectl set env deployment/shop --list
 
-        **任務**：讓訪客進來。
+        **任務**：讓 `shop` 的 Pod 回應訪客的請求。
       zh-Hans: |
         标签对了，端口对了，又是 `refused`。可是一分钟前在 Pod 里面送同样的请求，明明有响应！两边都问问看：
 
@@ -202,10 +223,23 @@ spec:
 
             kubectl set env deployment/shop --list
 
-        **任务**：让访客进来。
+        **任务**：让 `shop` 的 Pod 响应访客的请求。
     goal:
       title: {en: "no request is lost for ten seconds", zh-Hant: "連續十秒沒有掉請求", zh-Hans: "连续十秒没有丢请求"}
-      expr: load('visitors').totalSince(5) >= 40 && load('visitors').lostSince(5) == 0
+      parts:
+      - expr: >-
+          list('EndpointSlice', 'default', 'kubernetes.io/service-name=shop').exists(s, s.endpoints.size() >= 2 &&
+          s.endpoints.all(e, pods('default').exists(p, p.name == e.targetRef.name && p.name.startsWith('shop-') &&
+          has(p.metadata.ownerReferences))))
+        unmet:
+          en: The Service doesn't select the two Pods of the Deployment `shop`, and only those.
+          zh-Hant: Service 選到的不是 Deployment `shop` 的那兩個 Pod。
+          zh-Hans: Service 选到的不是 Deployment `shop` 的那两个 Pod。
+      - expr: load('visitors').totalSince(5) >= 40 && load('visitors').lostSince(5) == 0
+        unmet:
+          en: Requests failed in the last five seconds.
+          zh-Hant: 最近五秒內有請求失敗。
+          zh-Hans: 最近五秒内有请求失败。
       hold: 10s
     hints:
     - en: "`127.0.0.1` can only be reached from inside the Pod."

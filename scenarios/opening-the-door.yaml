@@ -102,7 +102,19 @@ spec:
         zh-Hans: "每个节点都有每个 Service 的规则。只有设成 `externalTrafficPolicy: Local`，节点才只用自己的 Pod。"
     goal:
       title: {en: "neighbour is served", zh-Hant: "neighbour 的請求成功了", zh-Hans: "neighbour 的请求成功了"}
-      expr: load('neighbour').totalSince(5) >= 20 && load('neighbour').lostSince(5) == 0
+      parts:
+      - expr: >-
+          list('Service', 'default').exists(s, s.spec.selector['app'] == 'shop' &&
+          s.spec.ports.exists(p, p.nodePort == 30080))
+        unmet:
+          en: The node port 30080 doesn't lead to `shop`.
+          zh-Hant: 節點的 30080 埠沒有通到 `shop`。
+          zh-Hans: 节点的 30080 端口没有通到 `shop`。
+      - expr: load('neighbour').totalSince(5) >= 20 && load('neighbour').lostSince(5) == 0
+        unmet:
+          en: Requests of *neighbour* failed in the last five seconds.
+          zh-Hant: "*neighbour* 最近五秒內有請求失敗。"
+          zh-Hans: "*neighbour* 最近五秒内有请求失败。"
       hold: 3s
     hints:
     - en: A Service has a `type`, and each of its ports may have a `nodePort`.
@@ -124,7 +136,7 @@ spec:
 
         It is `<pending>`. Kubernetes doesn't assign external addresses itself. Here MetalLB does, but it has no address pool.
 
-        **Your task:** give it one. `cat pool.yaml`, then apply it.
+        **Your task:** give it one, so that the controller gets `192.168.10.240`. `cat pool.yaml`, then apply it.
       zh-Hant: |
         沒有人記得住 `10.0.1.1:30080`，那台節點一關，就連不上了。要有自己的位址，
         得靠 **LoadBalancer**。Ingress 控制器已經要了一個：
@@ -133,7 +145,7 @@ spec:
 
         `<pending>`。叢集自己沒有位址，得有人給。這裡負責給的是 MetalLB，但沒有人告訴它可以給哪些。
 
-        **任務**：給它一些位址。先 `cat pool.yaml`，再套用。
+        **任務**：給它一些位址，讓控制器拿到 `192.168.10.240`。先 `cat pool.yaml`，再套用。
       zh-Hans: |
         没有人记得住 `10.0.1.1:30080`，那台节点一关，就连不上了。要有自己的地址，
         得靠 **LoadBalancer**。Ingress 控制器已经要了一个：
@@ -142,11 +154,22 @@ spec:
 
         `<pending>`。集群自己没有地址，得有人给。这里负责给的是 MetalLB，但没有人告诉它可以给哪些。
 
-        **任务**：给它一些地址。先 `cat pool.yaml`，再应用。
+        **任务**：给它一些地址，让控制器拿到 `192.168.10.240`。先 `cat pool.yaml`，再应用。
     goal:
       title: {en: "the Ingress controller has an address", zh-Hant: "Ingress 控制器有位址了", zh-Hans: "Ingress 控制器有地址了"}
-      expr: >-
-        get('Service', 'ingress-nginx', 'ingress-nginx-controller').status.loadBalancer.ingress.exists(i, i.ip == '192.168.10.240')
+      parts:
+      - expr: get('Service', 'ingress-nginx', 'ingress-nginx-controller').status.loadBalancer.ingress.size() > 0
+        unmet:
+          en: The address of the Ingress controller is still `<pending>`.
+          zh-Hant: Ingress 控制器的位址還是 `<pending>`。
+          zh-Hans: Ingress 控制器的地址还是 `<pending>`。
+      - expr: >-
+          get('Service', 'ingress-nginx', 'ingress-nginx-controller').status.loadBalancer.ingress.exists(i,
+          i.ip == '192.168.10.240')
+        unmet:
+          en: The controller got another address than `192.168.10.240`. Rewind, and apply `pool.yaml` as it is.
+          zh-Hant: 控制器拿到的不是 `192.168.10.240`。請倒轉，照原樣套用 `pool.yaml`。
+          zh-Hans: 控制器拿到的不是 `192.168.10.240`。请倒转，照原样应用 `pool.yaml`。
     hints:
     - en: "`pool.yaml` is a custom resource. Apply it like any other manifest."
       zh-Hant: "`pool.yaml` 是自訂資源，套用的方法跟別的一樣。"
@@ -187,9 +210,39 @@ spec:
         en: readers are served, and cart has a rule
         zh-Hant: readers 的請求成功，cart 也有規則
         zh-Hans: readers 的请求成功，cart 也有规则
-      expr: >-
-        load('readers').totalSince(5) >= 40 && load('readers').lostSince(5) == 0 &&
-        list('Ingress', 'default').exists(i, i.spec.rules.exists(r, r.http.paths.exists(p, p.backend.service.name == 'cart')))
+      parts:
+      - expr: list('Ingress', 'default').size() > 0
+        unmet:
+          en: There is no Ingress in the namespace `default` yet.
+          zh-Hant: 命名空間 `default` 裡還沒有 Ingress。
+          zh-Hans: 命名空间 `default` 里还没有 Ingress。
+      - expr: >-
+          list('Ingress', 'default').exists(i, i.spec.ingressClassName == 'nginx' ||
+          i.annotations['kubernetes.io/ingress.class'] == 'nginx')
+        unmet:
+          en: No Ingress has the class `nginx`.
+          zh-Hant: 沒有 Ingress 的 class 是 `nginx`。
+          zh-Hans: 没有 Ingress 的 class 是 `nginx`。
+      - expr: >-
+          list('Ingress', 'default').exists(i, i.spec.rules.exists(r, (!has(r.host) || r.host == 'shop.example') &&
+          r.http.paths.exists(p, p.path == '/' && p.backend.service.name == 'shop'))) ||
+          list('Ingress', 'default').exists(i, i.spec.defaultBackend.service.name == 'shop')
+        unmet:
+          en: No rule sends `shop.example/` to the Service `shop`.
+          zh-Hant: 沒有規則把 `shop.example/` 送到 Service `shop`。
+          zh-Hans: 没有规则把 `shop.example/` 送到 Service `shop`。
+      - expr: >-
+          list('Ingress', 'default').exists(i, i.spec.rules.exists(r, (!has(r.host) || r.host == 'shop.example') &&
+          r.http.paths.exists(p, p.path.startsWith('/cart') && p.backend.service.name == 'cart')))
+        unmet:
+          en: No rule sends `shop.example/cart` to the Service `cart`.
+          zh-Hant: 沒有規則把 `shop.example/cart` 送到 Service `cart`。
+          zh-Hans: 没有规则把 `shop.example/cart` 送到 Service `cart`。
+      - expr: load('readers').totalSince(5) >= 40 && load('readers').lostSince(5) == 0
+        unmet:
+          en: Requests of *readers* failed in the last five seconds.
+          zh-Hant: "*readers* 最近五秒內有請求失敗。"
+          zh-Hans: "*readers* 最近五秒内有请求失败。"
       hold: 3s
     hints:
     - en: "`kubectl create ingress --help` has examples: a rule is `host/path=service:port`."
@@ -244,9 +297,22 @@ spec:
         en: cart serves buyers, shop serves readers
         zh-Hant: buyers 由 cart 回應，readers 由 shop 回應
         zh-Hans: buyers 由 cart 响应，readers 由 shop 响应
-      expr: >-
-        load('buyers').totalSince(5) >= 20 && load('buyers').lostSince(5) == 0 && load('readers').lostSince(5) == 0 &&
-        pods('default', 'app=cart').exists(p, logs('default', p.name).contains('GET /cart'))
+      parts:
+      - expr: load('buyers').totalSince(5) >= 20 && load('buyers').lostSince(5) == 0
+        unmet:
+          en: Requests of *buyers* failed in the last five seconds.
+          zh-Hant: "*buyers* 最近五秒內有請求失敗。"
+          zh-Hans: "*buyers* 最近五秒内有请求失败。"
+      - expr: pods('default', 'app=cart').exists(p, logs('default', p.name).contains('GET /cart'))
+        unmet:
+          en: "*buyers* get an answer, but not from the Pod of `cart`."
+          zh-Hant: "*buyers* 有回應，但不是來自 `cart` 的 Pod。"
+          zh-Hans: "*buyers* 有响应，但不是来自 `cart` 的 Pod。"
+      - expr: load('readers').totalSince(5) >= 40 && load('readers').lostSince(5) == 0
+        unmet:
+          en: Requests of *readers* failed in the last five seconds.
+          zh-Hant: "*readers* 最近五秒內有請求失敗。"
+          zh-Hans: "*readers* 最近五秒内有请求失败。"
       hold: 3s
     hints:
     - en: Which port does the Pod listen on, and which does the Service forward to?

@@ -93,10 +93,17 @@ spec:
         en: the old Pods are gone and three new ones are ready
         zh-Hant: 舊的 Pod 走了，三個新的就緒
         zh-Hans: 旧的 Pod 走了，三个新的就绪
-      expr: >-
-        exits('default', 'app=web').filter(e, e.deleted).size() >= 3 &&
-        pods('default', 'app=web').all(p, p.created >= now() - since_arrival() - 1) &&
-        pods('default', 'app=web').filter(p, p.ready && !p.deleting).size() == 3
+      parts:
+      - expr: pods('default', 'app=web').all(p, p.created >= step_began())
+        unmet:
+          en: An old Pod of `web` is still there.
+          zh-Hant: "`web` 還有舊的 Pod。"
+          zh-Hans: "`web` 还有旧的 Pod。"
+      - expr: pods('default', 'app=web').filter(p, p.ready && !p.deleting).size() >= 3
+        unmet:
+          en: Three new Pods aren't ready yet.
+          zh-Hant: 還沒有三個就緒的新 Pod。
+          zh-Hans: 还没有三个就绪的新 Pod。
     hints:
     - en: You can delete Pods by name or by label.
       zh-Hant: Pod 可以用名字或標籤來刪。
@@ -129,7 +136,35 @@ spec:
         en: shop loses no request for ten seconds
         zh-Hant: 連續十秒，shop 沒有掉任何請求
         zh-Hans: 连续十秒，shop 没有丢任何请求
-      expr: load('shop').totalSince(5) >= 50 && load('shop').lostSince(5) == 0
+      parts:
+      - expr: exists('Service', 'default', 'web')
+        unmet:
+          en: There is no Service `web` yet.
+          zh-Hant: 還沒有叫 `web` 的 Service。
+          zh-Hans: 还没有叫 `web` 的 Service。
+      - expr: get('Service', 'default', 'web').spec.ports.exists(p, p.port == 80)
+        unmet:
+          en: The Service doesn't have port 80, which shop calls.
+          zh-Hant: Service 沒有 shop 連的 80 埠。
+          zh-Hans: Service 没有 shop 连的 80 端口。
+      - expr: >-
+          has(get('Service', 'default', 'web').spec.selector) && pods('default', 'app=web').size() > 0 &&
+          pods('default', 'app=web').all(p, get('Service', 'default', 'web').spec.selector.all(key,
+          p.labels[key] == get('Service', 'default', 'web').spec.selector[key]))
+        unmet:
+          en: The Service doesn't select the Pods of `web` by their labels.
+          zh-Hant: Service 沒有用標籤選到 `web` 的 Pod。
+          zh-Hans: Service 没有用标签选到 `web` 的 Pod。
+      - expr: list('EndpointSlice', 'default', 'kubernetes.io/service-name=web').exists(s, s.ports.exists(p, p.port == 8080))
+        unmet:
+          en: The Service doesn't forward to port 8080.
+          zh-Hant: Service 沒有轉到 8080 埠。
+          zh-Hans: Service 没有转到 8080 端口。
+      - expr: load('shop').totalSince(5) >= 50 && load('shop').lostSince(5) == 0
+        unmet:
+          en: Requests of shop failed in the last five seconds.
+          zh-Hant: shop 最近五秒內有請求失敗。
+          zh-Hans: shop 最近五秒内有请求失败。
       hold: 10s
     hints:
     - en: "`kubectl expose` creates a Service for a Deployment and copies its selector."
@@ -204,12 +239,24 @@ spec:
         en: a rollout replaced every Pod, and shop is served
         zh-Hant: 滾動更新換掉了所有 Pod，shop 的請求正常
         zh-Hans: 滚动更新换掉了所有 Pod，shop 的请求正常
-      expr: >-
-        get('Deployment', 'default', 'web').updatedReplicas == 3 &&
-        pods('default', 'app=web').size() == 3 && pods('default', 'app=web').all(p, p.ready && !p.deleting &&
-          p.created > get('Service', 'default', 'web').created) &&
-        load('shop').totalSince(5) >= 50 && load('shop').lostSince(5) == 0 &&
-        list('ReplicaSet', 'default', 'app=web').exists(r, r.readyReplicas == 3 && r.created >= step_began())
+      parts:
+      - expr: list('ReplicaSet', 'default', 'app=web').exists(r, r.replicas > 0 && r.created >= step_began())
+        unmet:
+          en: No rollout of `web` has begun in this step.
+          zh-Hant: 這一步還沒有開始 `web` 的更版。
+          zh-Hans: 这一步还没有开始 `web` 的发布。
+      - expr: >-
+          list('ReplicaSet', 'default', 'app=web').exists(r, r.readyReplicas == pods('default', 'app=web').size() &&
+          r.readyReplicas >= 3 && r.created >= step_began())
+        unmet:
+          en: The rollout hasn't ended with three ready Pods yet.
+          zh-Hant: 更版還沒有以三個就緒的 Pod 結束。
+          zh-Hans: 发布还没有以三个就绪的 Pod 结束。
+      - expr: load('shop').totalSince(5) >= 50 && load('shop').lostSince(5) == 0
+        unmet:
+          en: Requests of shop failed in the last five seconds.
+          zh-Hant: shop 最近五秒內有請求失敗。
+          zh-Hans: shop 最近五秒内有请求失败。
       hold: 5s
     hints:
     - en: A Deployment replaces its Pods one by one when its template changes.

@@ -132,10 +132,26 @@ spec:
         en: "via-haproxy loses nothing in a rollout"
         zh-Hant: "更新期間 via-haproxy 沒掉請求"
         zh-Hans: "更新期间 via-haproxy 没丢请求"
-      expr: >-
-        pods('default', 'app=shop').size() > 0 && pods('default', 'app=shop').all(p, p.ready && !p.deleting &&
-        now() - p.created >= 8 && now() - p.created < 30 &&
-        load('via-haproxy').lostSince(int(now() - p.created)) == 0)
+      parts:
+      - expr: load('via-haproxy').ok > 0
+        unmet:
+          en: "`via-haproxy` hasn't had an answer from `shop` yet."
+          zh-Hant: "`via-haproxy` 還沒有收到 `shop` 的回應。"
+          zh-Hans: "`via-haproxy` 还没有收到 `shop` 的响应。"
+      - expr: >-
+          pods('default', 'app=shop').exists(p, now() - p.created < 30 &&
+          load('via-haproxy').lostSince(int(now() - p.created)) == 0)
+        unmet:
+          en: There is no recent rollout of `shop` in which `via-haproxy` lost nothing.
+          zh-Hant: 最近沒有一次 `shop` 的更版是 `via-haproxy` 不掉請求的。
+          zh-Hans: 最近没有一次 `shop` 的发布是 `via-haproxy` 不丢请求的。
+      - expr: >-
+          pods('default', 'app=shop').all(p, p.ready && !p.deleting && now() - p.created >= 8 && now() - p.created < 30 &&
+          load('via-haproxy').lostSince(int(now() - p.created)) == 0)
+        unmet:
+          en: Not every Pod of `shop` is new, ready and eight seconds old yet.
+          zh-Hant: "`shop` 的 Pod 還沒有全部換新、就緒並跑滿八秒。"
+          zh-Hans: "`shop` 的 Pod 还没有全部换新、就绪并跑满八秒。"
     hints:
     - en: "Only a rollout that starts after the Ingress works counts."
       zh-Hant: "Ingress 生效之後才開始的更新才算數。"
@@ -177,10 +193,22 @@ spec:
         en: "every kube-proxy runs in a faster mode"
         zh-Hant: "每個 kube-proxy 都改用較快的模式"
         zh-Hans: "每个 kube-proxy 都改用更快的模式"
-      expr: >-
-        pods('kube-system', 'k8s-app=kube-proxy').size() == nodes().size() &&
-        pods('kube-system', 'k8s-app=kube-proxy').all(p, p.ready && !p.deleting &&
-        ['nftables', 'ipvs'].exists(mode, logs('kube-system', p.name).contains('Using ' + mode)))
+      parts:
+      - expr: >-
+          pods('kube-system', 'k8s-app=kube-proxy').exists(p, ['nftables', 'ipvs'].exists(mode,
+          logs('kube-system', p.name).contains('Using ' + mode)))
+        unmet:
+          en: No kube-proxy has started in the mode `nftables` or `ipvs` yet.
+          zh-Hant: 還沒有 kube-proxy 以 `nftables` 或 `ipvs` 模式啟動。
+          zh-Hans: 还没有 kube-proxy 以 `nftables` 或 `ipvs` 模式启动。
+      - expr: >-
+          pods('kube-system', 'k8s-app=kube-proxy').size() == nodes().size() &&
+          pods('kube-system', 'k8s-app=kube-proxy').all(p, p.ready && !p.deleting &&
+          ['nftables', 'ipvs'].exists(mode, logs('kube-system', p.name).contains('Using ' + mode)))
+        unmet:
+          en: Not every node has a ready kube-proxy in that mode yet.
+          zh-Hant: 還有節點沒有以這個模式就緒的 kube-proxy。
+          zh-Hans: 还有节点没有以这个模式就绪的 kube-proxy。
     hints:
     - en: "`:network` shows the mode in use. An empty `mode` means iptables."
       zh-Hant: "`:network` 會顯示目前的模式。`mode` 留空就是 iptables。"
@@ -209,11 +237,23 @@ spec:
         en: "via-service loses nothing in a rollout"
         zh-Hant: "更新期間 via-service 沒掉請求"
         zh-Hans: "更新期间 via-service 没丢请求"
-      expr: >-
-        pods('default', 'app=shop').size() > 0 && pods('default', 'app=shop').all(p, p.ready && !p.deleting &&
-        now() - p.created >= 8 && now() - p.created < 30 &&
-        load('via-service').lostSince(int(now() - p.created)) == 0 &&
-        pods('kube-system', 'k8s-app=kube-proxy').all(k, k.created <= p.created))
+      parts:
+      - expr: >-
+          pods('default', 'app=shop').exists(p, now() - p.created < 30 &&
+          load('via-service').lostSince(int(now() - p.created)) == 0 &&
+          pods('kube-system', 'k8s-app=kube-proxy').all(k, k.created <= p.created))
+        unmet:
+          en: There is no recent rollout of `shop` in which `via-service` lost nothing.
+          zh-Hant: 最近沒有一次 `shop` 的更版是 `via-service` 不掉請求的。
+          zh-Hans: 最近没有一次 `shop` 的发布是 `via-service` 不丢请求的。
+      - expr: >-
+          pods('default', 'app=shop').all(p, p.ready && !p.deleting && now() - p.created >= 8 && now() - p.created < 30 &&
+          load('via-service').lostSince(int(now() - p.created)) == 0 &&
+          pods('kube-system', 'k8s-app=kube-proxy').all(k, k.created <= p.created))
+        unmet:
+          en: Not every Pod of `shop` is new, ready and eight seconds old yet.
+          zh-Hant: "`shop` 的 Pod 還沒有全部換新、就緒並跑滿八秒。"
+          zh-Hans: "`shop` 的 Pod 还没有全部换新、就绪并跑满八秒。"
     hints:
     - en: "There is nothing to fix in this step. Run the command and watch."
       zh-Hant: "這一步不用修任何東西，執行指令並觀察就好。"
