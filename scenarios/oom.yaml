@@ -103,11 +103,35 @@ spec:
         en: worker runs for 45 s, with a request and a limit
         zh-Hant: worker 跑滿 45 秒，有 request 也有 limit
         zh-Hans: worker 跑满 45 秒，有 request 也有 limit
-      expr: >-
-        pods('default', 'app=worker').exists(p, p.ready && p.restarts == 0 && now() - p.created > 45 &&
-        has(p.spec.containers[0].resources.limits.memory) &&
-        amount(p.spec.containers[0].resources.limits.memory) <= amount('512Mi') &&
-        amount(p.spec.containers[0].resources.requests.memory) >= amount('200Mi'))
+      parts:
+      - expr: pods('default', 'app=worker').size() > 0
+        unmet:
+          en: "`worker` has no Pod."
+          zh-Hant: "`worker` 沒有 Pod。"
+          zh-Hans: "`worker` 没有 Pod。"
+      - expr: >-
+          pods('default', 'app=worker').exists(p, !p.deleting &&
+          amount(p.spec.containers[0].resources.limits.memory) <= amount('512Mi'))
+        unmet:
+          en: "`worker` needs a memory limit of at most 512Mi."
+          zh-Hant: "`worker` 需要一個最多 512Mi 的記憶體 limit。"
+          zh-Hans: "`worker` 需要一个最多 512Mi 的内存 limit。"
+      - expr: >-
+          pods('default', 'app=worker').exists(p, !p.deleting &&
+          amount(p.spec.containers[0].resources.limits.memory) <= amount('512Mi') &&
+          amount(p.spec.containers[0].resources.requests.memory) >= amount('200Mi'))
+        unmet:
+          en: "`worker` requests less memory than the 200Mi it needs at its peak."
+          zh-Hant: "`worker` 的記憶體 request 少於尖峰要用的 200Mi。"
+          zh-Hans: "`worker` 的内存 request 少于峰值要用的 200Mi。"
+      - expr: >-
+          pods('default', 'app=worker').exists(p, p.ready && p.restarts == 0 && now() - p.created > 45 &&
+          amount(p.spec.containers[0].resources.limits.memory) <= amount('512Mi') &&
+          amount(p.spec.containers[0].resources.requests.memory) >= amount('200Mi'))
+        unmet:
+          en: The new Pod hasn't run for 45 seconds without a restart.
+          zh-Hant: 新的 Pod 還沒有不重啟地跑滿 45 秒。
+          zh-Hans: 新的 Pod 还没有不重启地跑满 45 秒。
     hints:
     - en: Compare its peak memory use with its limit.
       zh-Hant: 比較兩個數字：它會長到多大，limit 是多少。

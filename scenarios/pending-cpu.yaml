@@ -123,11 +123,29 @@ spec:
         en: web runs, and so do three Pods of reports
         zh-Hant: web 在跑，reports 的三個 Pod 也在跑
         zh-Hans: web 在跑，reports 的三个 Pod 也在跑
-      expr: >-
-        get('Deployment', 'default', 'reports').replicas == 3 &&
-        get('Deployment', 'default', 'reports').availableReplicas == 3 &&
-        get('Deployment', 'default', 'reports').updatedReplicas == 3 &&
-        pods('default', 'app=web').exists(p, p.ready && has(p.metadata.ownerReferences) && p.node.startsWith('node-'))
+      parts:
+      - expr: get('Deployment', 'default', 'reports').replicas >= 3
+        unmet:
+          en: "`reports` has to keep its three Pods."
+          zh-Hant: "`reports` 必須保留三個 Pod。"
+          zh-Hans: "`reports` 必须保留三个 Pod。"
+      - expr: pods('default', 'app=web').exists(p, p.node != '' && has(p.metadata.ownerReferences))
+        unmet:
+          en: No Pod of the Deployment `web` has a node yet.
+          zh-Hant: Deployment `web` 還沒有 Pod 分到節點。
+          zh-Hans: Deployment `web` 还没有 Pod 分到节点。
+      - expr: pods('default', 'app=web').exists(p, p.ready && has(p.metadata.ownerReferences))
+        unmet:
+          en: "`web` has a node, but isn't running yet."
+          zh-Hant: "`web` 有節點了，但還沒跑起來。"
+          zh-Hans: "`web` 有节点了，但还没跑起来。"
+      - expr: >-
+          get('Deployment', 'default', 'reports').availableReplicas >= 3 &&
+          get('Deployment', 'default', 'reports').updatedReplicas >= 3
+        unmet:
+          en: "`reports` doesn't have three running, up-to-date Pods."
+          zh-Hant: "`reports` 沒有三個執行中而且是最新版的 Pod。"
+          zh-Hans: "`reports` 没有三个运行中而且是最新版的 Pod。"
       hold: 3s
     hints:
     - en: Compare two numbers, what `web` requests and what a `reports` Pod leaves of a node's 2 CPUs.
@@ -148,6 +166,9 @@ spec:
   - name: right-size-reports
     run:
     - kubectl set resources deployment reports --requests=cpu=250m
+  - name: use-the-control-plane
+    run:
+    - kubectl taint node master-1 node-role.kubernetes.io/control-plane-
   wrong:
   - name: more-replicas
     run:

@@ -78,15 +78,15 @@ spec:
         `spare-1` was cordoned for maintenance days ago (*SchedulingDisabled*). `ssd-1` has a **taint**: `team=db:NoSchedule`
         keeps out Pods that don't tolerate it.
 
-        **Your task:** run `db` on a node with an SSD. `ssd-1` is reserved for the database team and must keep its taint. There
-        are several ways to do it. To open the manifest:
+        **Your task:** run `db` on a node with an SSD, and keep it from landing on any other. `ssd-1` is reserved for the
+        database team and must keep its taint. There are several ways to do it. To open the manifest:
 
             KUBE_EDITOR=nano kubectl edit deployment db
       zh-Hant: |
         `spare-1` 幾天前因為維護關起來了（*SchedulingDisabled*）。`ssd-1` 有個 **taint**：`team=db:NoSchedule`，
         不容忍它的都進不去。
 
-        **任務**：讓 `db` 跑在有 SSD 的節點上。`ssd-1` 的 taint 要留著：那台是為資料庫團隊買的。做法不只一種。
+        **任務**：讓 `db` 跑在有 SSD 的節點上，而且不會落到別的節點。`ssd-1` 的 taint 要留著：那台是為資料庫團隊買的。做法不只一種。
         整份 manifest 用這個打開：
 
             KUBE_EDITOR=nano kubectl edit deployment db
@@ -94,7 +94,7 @@ spec:
         `spare-1` 几天前因为维护关起来了（*SchedulingDisabled*）。`ssd-1` 有个 **污点**：`team=db:NoSchedule`，
         不容忍它的都进不去。
 
-        **任务**：让 `db` 跑在有 SSD 的节点上。`ssd-1` 的污点要留着：那台是为数据库团队买的。做法不只一种。整份清单用这个打开：
+        **任务**：让 `db` 跑在有 SSD 的节点上，而且不会落到别的节点。`ssd-1` 的污点要留着：那台是为数据库团队买的。做法不只一种。整份清单用这个打开：
 
             KUBE_EDITOR=nano kubectl edit deployment db
     goal:
@@ -102,11 +102,32 @@ spec:
         en: db runs on an SSD, and ssd-1 keeps its taint
         zh-Hant: db 跑在 SSD 上，ssd-1 的 taint 還在
         zh-Hans: db 跑在 SSD 上，ssd-1 的污点还在
-      expr: >-
-        pods('default', 'app=db').exists(p, p.ready && (p.node == 'ssd-1' || p.node == 'spare-1')) &&
-        get('Node', 'ssd-1').spec.taints.exists(t, t.key == 'team' && t.effect == 'NoSchedule') &&
-        get('Deployment', 'default', 'db').updatedReplicas == 1 &&
-        pods('default', 'app=db').all(p, has(p.spec.nodeSelector) || has(p.spec.affinity))
+      parts:
+      - expr: get('Node', 'ssd-1').spec.taints.exists(t, t.key == 'team' && t.effect == 'NoSchedule')
+        unmet:
+          en: "`ssd-1` has lost its taint `team=db:NoSchedule`."
+          zh-Hant: "`ssd-1` 的 taint `team=db:NoSchedule` 不見了。"
+          zh-Hans: "`ssd-1` 的污点 `team=db:NoSchedule` 不见了。"
+      - expr: >-
+          has(get('Deployment', 'default', 'db').spec.template.spec.nodeSelector) ||
+          has(get('Deployment', 'default', 'db').spec.template.spec.affinity) ||
+          has(get('Deployment', 'default', 'db').spec.template.spec.nodeName)
+        unmet:
+          en: Nothing keeps `db` off a node without an SSD.
+          zh-Hant: 沒有東西阻止 `db` 落到沒有 SSD 的節點。
+          zh-Hans: 没有东西阻止 `db` 落到没有 SSD 的节点。
+      - expr: pods('default', 'app=db').exists(p, p.node == 'ssd-1' || p.node == 'spare-1')
+        unmet:
+          en: "`db` isn't on `ssd-1` or `spare-1`, the nodes with an SSD."
+          zh-Hant: "`db` 不在有 SSD 的 `ssd-1` 或 `spare-1` 上。"
+          zh-Hans: "`db` 不在有 SSD 的 `ssd-1` 或 `spare-1` 上。"
+      - expr: >-
+          get('Deployment', 'default', 'db').updatedReplicas >= 1 && pods('default', 'app=db').all(p, p.deleting ||
+          p.ready && (p.node == 'ssd-1' || p.node == 'spare-1'))
+        unmet:
+          en: Not every Pod of `db` is running there yet.
+          zh-Hant: "`db` 還有 Pod 沒有在那裡跑起來。"
+          zh-Hans: "`db` 还有 Pod 没有在那里跑起来。"
       hold: 2s
     hints:
     - en: There are two problems. The selector has the wrong key, and each SSD node is cordoned or tainted.
@@ -152,7 +173,11 @@ spec:
     - >-
       kubectl patch deployment db --type=json -p '[{"op":"remove","path":"/spec/template/spec/nodeSelector"}]'
     - wait 10s
-    detect: pods('default', 'app=db').exists(p, p.node == 'plain-1' || !(has(p.spec.nodeSelector) || has(p.spec.affinity)))
+    detect: >-
+      pods('default', 'app=db').exists(p, p.node == 'plain-1') ||
+      !(has(get('Deployment', 'default', 'db').spec.template.spec.nodeSelector) ||
+      has(get('Deployment', 'default', 'db').spec.template.spec.affinity) ||
+      has(get('Deployment', 'default', 'db').spec.template.spec.nodeName))
     because:
       en: Now `db` can land on a node without an SSD. The selector was there for a reason.
       zh-Hant: 現在 `db` 可能跑到沒有 SSD 的節點上。那個 selector 是有原因的。
