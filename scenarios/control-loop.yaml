@@ -162,7 +162,7 @@ spec:
           en: The replica count of `shop` isn't five.
           zh-Hant: "`shop` 的副本數不是五。"
           zh-Hans: "`shop` 的副本数不是五。"
-      - expr: pods('default', 'app=shop').size() < 5
+      - expr: pods('default', 'app=shop').filter(p, !p.deleting).size() < 5
         unmet:
           en: No Pod of `shop` is missing yet.
           zh-Hant: "`shop` 的 Pod 還沒有少。"

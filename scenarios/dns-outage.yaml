@@ -160,7 +160,7 @@ spec:
       zh-Hans: 输入：`kubectl set resources deployment coredns -n kube-system --limits=cpu=500m,memory=170Mi`
   - say:
       en: |
-        The shop is back. But why does one page need **eight** DNS queries? Look at the queries (`:dns`, or the log) and at the
+        The shop is back. But why does one page need **eight** DNS queries? Look at the queries (`:dns`) and at the
         resolver settings of `front`:
 
             kubectl exec front-0 -- cat /etc/resolv.conf
@@ -168,13 +168,13 @@ spec:
         With `ndots:5`, a name with fewer than five dots is first tried with each `search` domain appended.
         `stock.default.svc.cluster.local` has four.
       zh-Hant: |
-        救回來了。但為什麼一頁要查詢**八次**？看看都在問什麼（`:dns` 或日誌），再看 `front` 的 resolver：
+        救回來了。但為什麼一頁要查詢**八次**？看看都在問什麼（`:dns`），再看 `front` 的 resolver：
 
             kubectl exec front-0 -- cat /etc/resolv.conf
 
         `ndots:5`：名稱少於五個點，就先把 `search` 的每一項接在後面試一遍。`stock.default.svc.cluster.local` 只有四個點。
       zh-Hans: |
-        救回来了。但为什么一页要查询**八次**？看看都在问什么（`:dns` 或日志），再看 `front` 的 resolver：
+        救回来了。但为什么一页要查询**八次**？看看都在问什么（`:dns`），再看 `front` 的 resolver：
 
             kubectl exec front-0 -- cat /etc/resolv.conf
 

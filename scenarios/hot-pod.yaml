@@ -95,7 +95,7 @@ spec:
       zh-Hans: 输入：`kubectl scale deployment quotes --replicas=4`
   - say:
       en: |
-        Four Pods, four endpoints, and just as many 503s. Wait 15 seconds, then see which Pods are busy:
+        Four Pods, four endpoints, and just as many 503s. Wait half a minute, then see which Pods are busy:
 
             kubectl top pods
             kubectl get endpointslices
@@ -106,7 +106,7 @@ spec:
 
         **Your task:** stop the 503s by spreading the requests over the Pods.
       zh-Hant: |
-        四個 Pod、四個 endpoint，503 卻一個也沒少。等個十五秒，看看是誰在忙：
+        四個 Pod、四個 endpoint，503 卻一個也沒少。等個半分鐘，看看是誰在忙：
 
             kubectl top pods
             kubectl get endpointslices
@@ -116,7 +116,7 @@ spec:
 
         **任務**：把請求分散到各個 Pod，不要再有人被拒絕。
       zh-Hans: |
-        四个 Pod、四个 endpoint，503 却一个也没少。等个十五秒，看看是谁在忙：
+        四个 Pod、四个 endpoint，503 却一个也没少。等个半分钟，看看是谁在忙：
 
             kubectl top pods
             kubectl get endpointslices

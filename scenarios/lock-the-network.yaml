@@ -268,7 +268,7 @@ spec:
           en: The Pod `stranger` in `guests` has to keep running. Rewind if you deleted it.
           zh-Hant: "`guests` 裡的 Pod `stranger` 必須繼續跑。如果刪掉了，請倒轉。"
           zh-Hans: "`guests` 里的 Pod `stranger` 必须继续跑。如果删掉了，请倒转。"
-      - expr: list('EndpointSlice', 'guests').exists(s, has(s.endpoints) && s.endpoints.size() > 0)
+      - expr: list('EndpointSlice', 'guests').exists(s, s.endpoints.size() > 0 && s.ports.exists(p, p.port == 8080))
         unmet:
           en: The Service `drop-box` in `guests` has to stay as it was.
           zh-Hant: "`guests` 裡的 Service `drop-box` 必須維持原樣。"

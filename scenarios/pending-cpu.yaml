@@ -191,7 +191,8 @@ spec:
       **A request is a reservation.** The scheduler counts requests, not usage. Their total must fit in the node's *allocatable*.
 
       `FailedScheduling` counts nodes by reason. Three had `Insufficient cpu`, and the control plane node has a taint that `web`
-      doesn't tolerate. Preemption couldn't help: no Pod has a lower priority.
+      doesn't tolerate. Preemption couldn't help: no Pod has a lower priority. Removing the taint makes room too, but then any
+      Pod can crowd out the control plane.
 
       Look again: the **scheduler view** shows the result for each node, and **why** on the Pod shows what request would have fit.
       Rewind and try the other fix: lower the request of `reports`.
@@ -200,6 +201,7 @@ spec:
 
       `FailedScheduling` 裡的數字是每個原因各有幾個節點：三個是 `Insufficient cpu`，另一個是控制平面節點，
       它有 `web` 不容忍的 taint。搶占也沒有用：沒有 Pod 的優先權比 `web` 低。
+      拿掉那個 taint 也能騰出位子，但這樣任何 Pod 都能跟控制平面搶資源。
 
       再看一次：**排程器畫面**列出每個節點的結果；在 Pod 上問**為什麼**，會說它要小到多少才放得下。倒轉時間，試試另一條路：
       讓 `reports` 只要它需要的量。
@@ -208,6 +210,7 @@ spec:
 
       `FailedScheduling` 里的数字是每个原因各有几个节点：三个是 `Insufficient cpu`，另一个是控制平面节点，
       它有 `web` 不容忍的污点。抢占也没有用：没有 Pod 的优先级比 `web` 低。
+      去掉那个污点也能腾出位置，但这样任何 Pod 都能跟控制平面抢资源。
 
       再看一次：**调度器画面**列出每个节点的结果；在 Pod 上问**为什么**，会说它要小到多少才放得下。倒回时间，试试另一条路：
       让 `reports` 只要它需要的量。
