@@ -88,7 +88,7 @@ spec:
         zh-Hans: 大约 50 秒没有心跳，节点才被判定失联。上面的 Pod 还会再容忍 300 秒才被驱逐，那之后才会创建新的。
   - say:
       en: |
-        **Your task:** spread the Pods over all three nodes, while the shop keeps serving.
+        **Your task:** spread the three Pods over all three nodes, while the shop keeps serving.
 
         This rule says that *Pod counts may differ by at most one between nodes*:
 
@@ -99,8 +99,8 @@ spec:
               labelSelector: {matchLabels: {app: shop}}
               matchLabelKeys: [pod-template-hash]
 
-        With `KUBE_EDITOR=nano kubectl edit deployment shop`, add it to the Pod spec and remove the affinity. The last line spreads each version
-        separately. Without it, the old Pods would count during a rollout.
+        With `KUBE_EDITOR=nano kubectl edit deployment shop`, add it to the Pod spec and remove the affinity. The last line
+        spreads each version separately. Without it, the old Pods would count during a rollout.
       zh-Hant: |
         **任務**：把三個 Pod 分散到三個節點，商店要持續服務。
 
@@ -134,12 +134,41 @@ spec:
         en: a rule puts one Pod on each node
         zh-Hant: 有規則讓每個節點各有一個 Pod
         zh-Hans: 有规则让每个节点各有一个 Pod
-      expr: >-
-        ['node-1', 'node-2', 'node-3'].all(n, pods('default', 'app=shop').exists(p, p.ready && p.node == n)) &&
-        get('Deployment', 'default', 'shop').replicas == 3 && pods('default', 'app=shop').size() == 3 &&
-        load('customers').lostSince(20) == 0 &&
-        pods('default', 'app=shop').all(p, has(p.spec.topologySpreadConstraints) ||
-          (has(p.spec.affinity) && has(p.spec.affinity.podAntiAffinity)))
+      parts:
+      - expr: load('customers').lostSince(now() - step_began()) <= 15
+        unmet:
+          en: The shop stopped serving during this step. Rewind (`[`, then `r`) to before that.
+          zh-Hant: 商店在這一步中斷過。請倒轉（先按 `[`，再按 `r`）到那之前。
+          zh-Hans: 商店在这一步中断过。请倒回（先按 `[`，再按 `r`）到那之前。
+      - expr: >-
+          [get('Deployment', 'default', 'shop').spec.template.spec].exists(s, (has(s.topologySpreadConstraints) &&
+            s.topologySpreadConstraints.exists(c, c.topologyKey == 'kubernetes.io/hostname' && c.maxSkew == 1 &&
+            has(c.labelSelector) && (has(c.labelSelector.matchExpressions) || c.labelSelector.matchLabels.app == 'shop'))) ||
+            (has(s.affinity) && has(s.affinity.podAntiAffinity)))
+        unmet:
+          en: The template has no rule that keeps the `app=shop` Pods on different nodes.
+          zh-Hant: 範本裡沒有規則讓 `app=shop` 的 Pod 分到不同的節點。
+          zh-Hans: 模板里没有规则让 `app=shop` 的 Pod 分到不同的节点。
+      - expr: get('Deployment', 'default', 'shop').replicas == 3
+        unmet:
+          en: "`shop` no longer has three replicas."
+          zh-Hant: "`shop` 的副本數不再是三個。"
+          zh-Hans: "`shop` 的副本数不再是三个。"
+      - expr: >-
+          get('Deployment', 'default', 'shop').updatedReplicas == 3 &&
+          pods('default', 'app=shop').size() == 3 &&
+          pods('default', 'app=shop').all(p, has(p.spec.topologySpreadConstraints) || (has(p.spec.affinity) &&
+            has(p.spec.affinity.podAntiAffinity)))
+        unmet:
+          en: The rollout has not replaced all the old Pods yet.
+          zh-Hant: 舊的 Pod 還沒有全部換掉。
+          zh-Hans: 旧的 Pod 还没有全部换掉。
+      - expr: >-
+          ['node-1', 'node-2', 'node-3'].all(n, pods('default', 'app=shop').exists(p, p.ready && p.node == n))
+        unmet:
+          en: Not every node has a ready `shop` Pod.
+          zh-Hant: 還有節點上沒有就緒的 `shop` Pod。
+          zh-Hans: 还有节点上没有就绪的 `shop` Pod。
       hold: 3s
     hints:
     - en: The affinity forces the Pods together. You can't spread them until you remove it.
@@ -157,29 +186,46 @@ spec:
       zh-Hans: 在编辑器里删掉 `affinity:` 那一段，换成 `topologySpreadConstraints:`，保存。或输入：`kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"affinity":null,"topologySpreadConstraints":[{"maxSkew":1,"topologyKey":"kubernetes.io/hostname","whenUnsatisfiable":"DoNotSchedule","labelSelector":{"matchLabels":{"app":"shop"}},"matchLabelKeys":["pod-template-hash"]}]}}}}'`
   - say:
       en: |
-        Now test it. In the fault menu (`x`), choose **power off** for **node-1** and watch the load (`9`). Then check:
+        Now test it. Press `x`, type `node-1`, and choose **power off** for that node. Watch the load (`9`), then check:
 
             kubectl get nodes
             kubectl get pods -o wide
 
-        **Your task:** see the shop recover. Some requests fail at first, but then it keeps serving.
+        **Your task:** see the shop recover. Some requests fail at first. Wait until none has failed for 20 seconds.
       zh-Hant: |
-        現在讓它發生。在故障選單（`x`）選 **node-1** 的**關閉電源**，看著流量畫面（`9`）。然後看看：
+        現在讓它發生。按 `x`，輸入 `node-1`，選這個節點的**關閉電源**，看著流量畫面（`9`）。然後看看：
 
             kubectl get nodes
             kubectl get pods -o wide
 
-        **任務**：撐過去。跟著節點一起死的請求救不回來，但之後商店要一直開著。
+        **任務**：撐過去。跟著節點一起死的請求救不回來，但之後要連續 20 秒沒有請求失敗。
       zh-Hans: |
-        现在让它发生。在故障菜单（`x`）选 **node-1** 的**关闭电源**，看着流量画面（`9`）。然后看看：
+        现在让它发生。按 `x`，输入 `node-1`，选这个节点的**关闭电源**，看着流量画面（`9`）。然后看看：
 
             kubectl get nodes
             kubectl get pods -o wide
 
-        **任务**：撑过去。跟着节点一起死的请求救不回来，但之后商店要一直开着。
+        **任务**：撑过去。跟着节点一起死的请求救不回来，但之后要连续 20 秒没有请求失败。
     goal:
       title: {en: "node-1 is down, the shop is up", zh-Hant: "node-1 沒了，商店還開著", zh-Hans: "node-1 没了，商店还开着"}
-      expr: "!get('Node', 'node-1').ready && load('customers').totalSince(20) > 100 && load('customers').lostSince(20) == 0"
+      parts:
+      - expr: >-
+          !get('Node', 'node-1').ready || components('kubelet').exists(c, c.node == 'node-1' && !c.up)
+        unmet:
+          en: node-1 is still running.
+          zh-Hant: node-1 還開著。
+          zh-Hans: node-1 还开着。
+      - expr: >-
+          !get('Node', 'node-1').ready
+        unmet:
+          en: The cluster has not noticed yet that node-1 is down. That takes about 50 seconds.
+          zh-Hant: 叢集還沒發現 node-1 停了。這大約要 50 秒。
+          zh-Hans: 集群还没发现 node-1 停了。这大约要 50 秒。
+      - expr: load('customers').totalSince(20) > 100 && load('customers').lostSince(20) == 0
+        unmet:
+          en: Requests have failed in the last 20 seconds.
+          zh-Hant: 最近 20 秒內還有請求失敗。
+          zh-Hans: 最近 20 秒内还有请求失败。
       hold: 3s
     hints:
     - en: "`x` opens the fault menu. Type a few letters to filter it."
@@ -228,6 +274,19 @@ spec:
       en: The scheduler may spread them now, but nothing requires it to. The next rollout could put them together again. Add a rule.
       zh-Hant: 排程器現在也許會把它們分散，但沒有任何保證，下次更版可能又擠在一起。請加上規則。
       zh-Hans: 调度器现在也许会把它们分散，但没有任何保证，下次发布可能又挤在一起。请加上规则。
+  - name: close-and-reopen
+    run:
+    - kubectl scale deployment shop --replicas=0
+    - wait 5s
+    - >-
+      kubectl patch deployment shop -p '{"spec":{"replicas":3,"template":{"spec":{"affinity":null,"topologySpreadConstraints":[{"maxSkew":1,"topologyKey":"kubernetes.io/hostname","whenUnsatisfiable":"DoNotSchedule","labelSelector":{"matchLabels":{"app":"shop"}}}]}}}}'
+    detect: get('Deployment', 'default', 'shop').replicas == 0
+    because:
+      en: >-
+        Without Pods, the shop is closed. There is no need for that: a changed template replaces them one at a time. Rewind
+        (`[`, then `r`).
+      zh-Hant: 沒有 Pod，商店就關門了。不必這樣：修改範本，Pod 就會一個一個換掉。請倒轉（先按 `[`，再按 `r`）。
+      zh-Hans: 没有 Pod，商店就关门了。不必这样：修改模板，Pod 就会一个一个换掉。请倒回（先按 `[`，再按 `r`）。
   debrief:
     en: |
       **Replicas only give you redundancy** in different failure domains: nodes, racks or zones. The scheduler tries to spread

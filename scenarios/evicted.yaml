@@ -194,7 +194,7 @@ spec:
         An evicted Pod stays in the list, as `0/1`. STATUS only shows how its program exited (*Completed*). `describe` shows that
         the Pod *Failed*, and why. Its Deployment creates a new one, and the cycle repeats.
 
-        **Your task:** keep every Pod ready for two minutes, with no evictions or OOM kills. `reports` must get its 600 MiB.
+        **Your task:** keep every Pod ready for two minutes, with no evictions or OOM kills. `reports` must request its 600 MiB.
         Everything fits if the Pods request what they use. (After memory pressure, a node turns new Pods away for a minute. `+`
         speeds up time.)
       zh-Hant: |
@@ -206,7 +206,7 @@ spec:
         被驅逐的 Pod 會留在清單裡當紀錄，寫著 `0/1`。STATUS 只說它的程式怎麼結束（*Completed*）；Pod 本身是 *Failed*，
         原因寫在它的 `describe` 裡。Deployment 會建立一個新的，然後又從頭來過。
 
-        **任務**：連續兩分鐘大家都 ready，沒有 Pod 被驅逐、沒有 Pod 被殺掉，而且 `reports` 拿得到它要的 600 MiB。
+        **任務**：連續兩分鐘大家都 ready，沒有 Pod 被驅逐、沒有 Pod 被殺掉，而且 `reports` 的 request 要有它使用的 600 MiB。
         只要每個 Pod 的 request 都符合用量，這個叢集放得下全部。（記憶體不夠過的節點，要再等一分鐘才收新的 Pod；
         按 `+` 可以加快時間。）
       zh-Hans: |
@@ -218,7 +218,7 @@ spec:
         被驱逐的 Pod 会留在列表里当记录，写着 `0/1`。STATUS 只说它的程序怎么结束（*Completed*）；Pod 本身是 *Failed*，
         原因写在它的 `describe` 里。Deployment 会创建一个新的，然后又从头来过。
 
-        **任务**：连续两分钟大家都就绪，没有 Pod 被驱逐、没有 Pod 被杀掉，而且 `reports` 拿得到它要的 600 MiB。
+        **任务**：连续两分钟大家都就绪，没有 Pod 被驱逐、没有 Pod 被杀掉，而且 `reports` 的 request 要有它使用的 600 MiB。
         只要每个 Pod 的 request 都符合用量，这个集群放得下全部。（内存不够过的节点，要再等一分钟才收新的 Pod；
         按 `+` 可以加快时间。）
     goal:
@@ -226,14 +226,37 @@ spec:
         en: reports requests enough; two minutes without evictions
         zh-Hant: reports 的 request 足夠，兩分鐘沒有驅逐
         zh-Hans: reports 的 request 足够，两分钟没有驱逐
-      expr: >-
-        pods('default', 'app=db').exists(p, p.ready) &&
-        pods('default', 'app=shop').filter(p, p.ready).size() == 2 &&
-        pods('default', 'app=thumbs').filter(p, p.ready).size() == 2 &&
-        pods('default', 'app=reports').exists(p, p.ready && p.restarts == 0 &&
-          p.spec.containers.exists(c, c.image == 'podlab/memory-hog:1' && c.env.exists(e, e.name == 'TO' && e.value == '600Mi'))) &&
-        pods('default').filter(p, p.phase != 'Failed').all(p, p.ready) &&
-        pods('default', 'app=reports').exists(p, p.ready && p.requests.memory >= milli('600Mi'))
+      parts:
+      - expr: >-
+          get('Deployment', 'default', 'reports').spec.template.spec.containers.exists(c, c.image == 'podlab/memory-hog:1' &&
+            c.env.exists(e, e.name == 'TO' && e.value == '600Mi'))
+        unmet:
+          en: "`reports` was changed, so that it no longer uses its 600 MiB."
+          zh-Hant: "`reports` 被改過，不再使用它的 600 MiB。"
+          zh-Hans: "`reports` 被改过，不再使用它的 600 MiB。"
+      - expr: pods('default', 'app=reports').exists(p, p.phase != 'Failed' && p.requests.memory >= milli('600Mi'))
+        unmet:
+          en: No Pod of `reports` requests the 600 MiB that it uses.
+          zh-Hant: "`reports` 沒有 Pod 的 request 達到它使用的 600 MiB。"
+          zh-Hans: "`reports` 没有 Pod 的 request 达到它使用的 600 MiB。"
+      - expr: pods('default', 'app=reports').exists(p, p.ready && p.restarts == 0 && p.requests.memory >= milli('600Mi'))
+        unmet:
+          en: The new Pod of `reports` is not ready, or has been killed before.
+          zh-Hant: "`reports` 的新 Pod 還沒就緒，或是被殺掉過。"
+          zh-Hans: "`reports` 的新 Pod 还没就绪，或是被杀掉过。"
+      - expr: >-
+          pods('default', 'app=db').exists(p, p.ready) &&
+          pods('default', 'app=shop').filter(p, p.ready).size() >= 2 &&
+          pods('default', 'app=thumbs').filter(p, p.ready).size() >= 2
+        unmet:
+          en: "`db` needs one ready Pod, and `shop` and `thumbs` need two each."
+          zh-Hant: "`db` 要有一個就緒的 Pod，`shop` 和 `thumbs` 各要兩個。"
+          zh-Hans: "`db` 要有一个就绪的 Pod，`shop` 和 `thumbs` 各要两个。"
+      - expr: pods('default').filter(p, p.phase != 'Failed').all(p, p.ready)
+        unmet:
+          en: A Pod in the namespace `default` is not ready.
+          zh-Hant: namespace `default` 裡有 Pod 還沒就緒。
+          zh-Hans: 命名空间 `default` 里有 Pod 还没就绪。
       hold: 2m
     hints:
     - en: "A request does two things: the scheduler finds room for it, and the kubelet spares Pods that stay within it."
@@ -299,9 +322,32 @@ spec:
         en: uploads stores its twentieth part within 50Mi
         zh-Hant: uploads 存到第二十份，沒超過 50Mi
         zh-Hans: uploads 存到第二十份，没超过 50Mi
-      expr: >-
-        pods('media', 'app=uploads').exists(p, p.ready && !p.deleting && logs('media', p.name).contains('part 20 stored') &&
-          p.spec.volumes.exists(v, v.name == 'scratch' && has(v.emptyDir) && has(v.emptyDir.sizeLimit) && v.emptyDir.sizeLimit == '50Mi'))
+      parts:
+      - expr: pods('media', 'app=uploads').exists(p, p.ready && !p.deleting)
+        unmet:
+          en: "`uploads` has no ready Pod."
+          zh-Hant: "`uploads` 沒有就緒的 Pod。"
+          zh-Hans: "`uploads` 没有就绪的 Pod。"
+      - expr: >-
+          pods('media', 'app=uploads').filter(p, p.ready && !p.deleting).all(p, p.spec.volumes.exists(v,
+            v.name == 'scratch' && has(v.emptyDir) && has(v.emptyDir.sizeLimit) &&
+            amount(v.emptyDir.sizeLimit) <= amount('50Mi')))
+        unmet:
+          en: The volume `scratch` is no longer an emptyDir of at most 50Mi.
+          zh-Hant: "`scratch` 不再是上限 50Mi 以內的 emptyDir。"
+          zh-Hans: "`scratch` 不再是上限 50Mi 以内的 emptyDir。"
+      - expr: >-
+          pods('media', 'app=uploads').filter(p, p.ready && !p.deleting).all(p,
+            p.spec.containers[0].command.exists(word, word.contains('of=/scratch/')))
+        unmet:
+          en: The program no longer stores its parts in `/scratch`.
+          zh-Hant: 程式不再把資料存進 `/scratch`。
+          zh-Hans: 程序不再把数据存进 `/scratch`。
+      - expr: pods('media', 'app=uploads').exists(p, p.ready && !p.deleting && logs('media', p.name).contains('part 20 stored'))
+        unmet:
+          en: The present Pod has not stored its twentieth part. That takes a minute without an eviction.
+          zh-Hant: 目前的 Pod 還沒存到第二十份。這需要一分鐘不被驅逐。
+          zh-Hans: 目前的 Pod 还没存到第二十份。这需要一分钟不被驱逐。
     hints:
     - en: Each part is 5 MiB and the limit is 50 MiB. How many fit?
       zh-Hant: 一份 5 MiB，總共 50 MiB。同時最多能留幾份？

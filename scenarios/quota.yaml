@@ -128,12 +128,27 @@ spec:
         en: two Pods of web, two of batch, and a quota
         zh-Hant: web 兩個、batch 兩個，配額還在
         zh-Hans: web 两个、batch 两个，配额还在
-      expr: >-
-        'requests.cpu' in quota('team', 'team-quota').hard &&
-        get('Deployment', 'team', 'web').replicas == 2 &&
-        get('Deployment', 'team', 'web').readyReplicas == 2 &&
-        get('Deployment', 'team', 'batch').replicas == 2 &&
-        get('Deployment', 'team', 'batch').readyReplicas == 2
+      parts:
+      - expr: resourcequotas('team').exists(q, 'requests.cpu' in q.hard && q.used['requests.cpu'] > 0)
+        unmet:
+          en: No quota limits the `requests.cpu` of the team's Pods.
+          zh-Hant: 沒有配額在限制團隊 Pod 的 `requests.cpu`。
+          zh-Hans: 没有配额在限制团队 Pod 的 `requests.cpu`。
+      - expr: get('Deployment', 'team', 'web').replicas == 2 && get('Deployment', 'team', 'batch').replicas == 2
+        unmet:
+          en: "`web` and `batch` must each have two replicas."
+          zh-Hant: "`web` 和 `batch` 都必須是兩個副本。"
+          zh-Hans: "`web` 和 `batch` 都必须是两个副本。"
+      - expr: get('Deployment', 'team', 'web').readyReplicas == 2
+        unmet:
+          en: "`web` does not have two ready Pods."
+          zh-Hant: "`web` 還沒有兩個就緒的 Pod。"
+          zh-Hans: "`web` 还没有两个就绪的 Pod。"
+      - expr: get('Deployment', 'team', 'batch').readyReplicas == 2
+        unmet:
+          en: "`batch` does not have two ready Pods."
+          zh-Hant: "`batch` 還沒有兩個就緒的 Pod。"
+          zh-Hans: "`batch` 还没有两个就绪的 Pod。"
       hold: 2s
     hints:
     - en: Add up the requests of `batch` and of two `web` Pods. Which line of the quota do they exceed?

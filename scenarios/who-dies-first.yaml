@@ -112,7 +112,17 @@ spec:
         en: a priority class metrics, value 1000
         zh-Hant: 有 PriorityClass metrics，值是 1000
         zh-Hans: 有 PriorityClass metrics，值是 1000
-      expr: get('PriorityClass', 'metrics').value == 1000
+      parts:
+      - expr: exists('PriorityClass', 'metrics')
+        unmet:
+          en: There is no priority class `metrics`.
+          zh-Hant: 還沒有 PriorityClass `metrics`。
+          zh-Hans: 还没有 PriorityClass `metrics`。
+      - expr: get('PriorityClass', 'metrics').value == 1000
+        unmet:
+          en: The value of `metrics` is not 1000. A value cannot be changed, so delete the class first.
+          zh-Hant: "`metrics` 的值不是 1000。這個值不能修改，要先刪掉它。"
+          zh-Hans: "`metrics` 的值不是 1000。这个值不能修改，要先删掉它。"
     hints:
     - en: You only need to create the priority class for now.
       zh-Hant: 現在只需要建立 PriorityClass。
@@ -125,9 +135,9 @@ spec:
       zh-Hans: 输入：`kubectl create priorityclass metrics --value=1000`
   - say:
       en: |
-        **Your task:** run both `metrics` Pods (900m each, class `metrics`) without disrupting `shop`. `thumbnails` can wait. So
-        *first* give `shop` a class above 1000. Changing its template starts a rollout in a full cluster, and its new Pods may
-        preempt `thumbnails` to make room.
+        **Your task:** run both `metrics` Pods (900m each, class `metrics`) without an outage of `shop`. `thumbnails` keeps
+        its two replicas, but they can wait. So *first* give `shop` a class above 1000. Changing its template starts a rollout
+        in a full cluster, and its new Pods may preempt `thumbnails` to make room.
 
         When `shop` is safe, let the metrics team in:
 
@@ -135,7 +145,7 @@ spec:
             kubectl set resources deployment metrics --requests=cpu=900m
             kubectl patch deployment metrics -p '{"spec":{"template":{"spec":{"priorityClassName":"metrics"}}}}'
       zh-Hant: |
-        **任務**：`metrics` 的兩個 Pod（各 900m，class 是 `metrics`）要跑起來，`shop` 不能少 Pod 也不能掉請求，`thumbnails` 就等以後。
+        **任務**：`metrics` 的兩個 Pod（各 900m，class 是 `metrics`）要跑起來，`shop` 不能中斷，`thumbnails` 保留兩個副本，但可以等。
         所以要在新來的到之前，*先*給 `shop` 一個高於 1000 的 class。注意：改 `shop` 的範本就是在滿的叢集裡更版，
         新的 Pod 有資格的話會搶占 `thumbnails`。
 
@@ -145,7 +155,7 @@ spec:
             kubectl set resources deployment metrics --requests=cpu=900m
             kubectl patch deployment metrics -p '{"spec":{"template":{"spec":{"priorityClassName":"metrics"}}}}'
       zh-Hans: |
-        **任务**：`metrics` 的两个 Pod（各 900m，class 是 `metrics`）要跑起来，`shop` 不能少 Pod 也不能丢请求，`thumbnails` 就等以后。
+        **任务**：`metrics` 的两个 Pod（各 900m，class 是 `metrics`）要跑起来，`shop` 不能中断，`thumbnails` 保留两个副本，但可以等。
         所以要在新来的到之前，*先*给 `shop` 一个高于 1000 的 class。注意：改 `shop` 的模板就是在满的集群里发布，
         新的 Pod 有资格的话会抢占 `thumbnails`。
 
@@ -159,11 +169,32 @@ spec:
         en: metrics and shop run, thumbnails waits
         zh-Hant: metrics 和 shop 在跑，thumbnails 在等
         zh-Hans: metrics 和 shop 在跑，thumbnails 在等
-      expr: >-
-        pods('default', 'app=metrics').filter(p, p.ready && p.spec.priority == 1000 && p.requests.cpu >= 900).size() == 2 &&
-        pods('default', 'app=shop').filter(p, p.ready && p.spec.priority > 1000).size() == 2 &&
-        load('customers').lostSince(30) == 0 &&
-        get('Deployment', 'default', 'thumbnails').replicas == 2
+      parts:
+      - expr: load('customers').lostSince(now() - step_began()) <= 15
+        unmet:
+          en: The shop stopped serving during this step. Rewind (`[`, then `r`) to before that.
+          zh-Hant: 商店在這一步中斷過。請倒轉（先按 `[`，再按 `r`）到那之前。
+          zh-Hans: 商店在这一步中断过。请倒回（先按 `[`，再按 `r`）到那之前。
+      - expr: pods('default', 'app=shop').filter(p, p.ready && p.spec.priority > 1000).size() >= 2
+        unmet:
+          en: "`shop` does not have two ready Pods with a priority above 1000."
+          zh-Hant: "`shop` 還沒有兩個 priority 高於 1000 的就緒 Pod。"
+          zh-Hans: "`shop` 还没有两个优先级高于 1000 的就绪 Pod。"
+      - expr: pods('default', 'app=metrics').exists(p, p.spec.priority == 1000 && p.requests.cpu >= 900)
+        unmet:
+          en: No Pod labelled `app=metrics` has the class `metrics` and requests 900m.
+          zh-Hant: 沒有標籤為 `app=metrics` 的 Pod 同時使用 class `metrics` 並要求 900m。
+          zh-Hans: 没有标签为 `app=metrics` 的 Pod 同时使用 class `metrics` 并要求 900m。
+      - expr: pods('default', 'app=metrics').filter(p, p.ready && p.spec.priority == 1000 && p.requests.cpu >= 900).size() == 2
+        unmet:
+          en: "`metrics` does not have exactly two such Pods ready."
+          zh-Hant: "`metrics` 這樣的就緒 Pod 還不是正好兩個。"
+          zh-Hans: "`metrics` 这样的就绪 Pod 还不是正好两个。"
+      - expr: get('Deployment', 'default', 'thumbnails').replicas >= 2
+        unmet:
+          en: "`thumbnails` must keep its two replicas, even if they have to wait."
+          zh-Hant: "`thumbnails` 必須保留兩個副本，就算它們得等。"
+          zh-Hans: "`thumbnails` 必须保留两个副本，就算它们得等。"
       hold: 3s
     hints:
     - en: Create a class with `kubectl create priorityclass`. Then set `priorityClassName` in the Deployment's Pod template.
