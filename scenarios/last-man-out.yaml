@@ -101,9 +101,23 @@ spec:
         en: the report is written, but the Pod keeps running
         zh-Hant: 報表寫完了，Pod 卻沒結束
         zh-Hans: 报表写完了，Pod 却没结束
-      expr: >-
-        pods('default', 'job-name=report').exists(p, p.phase == 'Running' && now() - p.created > 20 &&
-        logs('default', p.name, 'report').contains('report: done'))
+      parts:
+      - expr: exists('Job', 'default', 'report')
+        unmet:
+          en: There is no Job `report`.
+          zh-Hant: 還沒有 Job `report`。
+          zh-Hans: 还没有 Job `report`。
+      - expr: >-
+          pods('default', 'job-name=report').exists(p, logs('default', p.name, 'report').contains('report: done'))
+        unmet:
+          en: The report has not been written yet.
+          zh-Hant: 報告還沒寫完。
+          zh-Hans: 报告还没写完。
+      - expr: pods('default', 'job-name=report').exists(p, now() - p.created > 20)
+        unmet:
+          en: The report is written. Watch the Pod a little longer.
+          zh-Hant: 報告寫完了。再觀察這個 Pod 一下。
+          zh-Hans: 报告写完了。再观察这个 Pod 一下。
     hints:
     - {en: "Apply the file and wait (`+`).", zh-Hant: "套用檔案，等一下（`+`）。", zh-Hans: "应用文件，等一下（`+`）。"}
     - {en: "Give it twenty seconds, to be sure.", zh-Hant: "要二十秒才能確定。", zh-Hans: "要二十秒才能确定。"}
@@ -115,7 +129,8 @@ spec:
         The fix is a native **sidecar**: a container under `initContainers` with `restartPolicy: Always`. It starts first and runs
         alongside the others. When they have exited, the kubelet stops it.
 
-        **Your task:** make the Job `report` complete by itself, with shipper as a sidecar that logs its "bye" last. You can't
+        **Your task:** make the Job `report` complete by itself, with shipper as a sidecar that logs
+        `shipped 3 pages, bye` last. You can't
         change a Job's Pod template, so delete the Job and apply it again:
 
             nano report.yaml
@@ -125,7 +140,7 @@ spec:
         Kubernetes 有了原生 **sidecar** 之後就有解了：放在 `initContainers` 底下、`restartPolicy: Always` 的容器。
         它比其他容器先啟動，陪著一起跑，不算在結束條件裡，其他容器都結束後才被停止。
 
-        **任務**：Job `report` 自己完成，shipper 作為 sidecar 最後結束，並印出 bye。Job 的 Pod 範本不能改，
+        **任務**：Job `report` 自己完成，shipper 作為 sidecar 最後結束，並印出 `shipped 3 pages, bye`。Job 的 Pod 範本不能改，
         所以刪掉 Job 再套用一次：
 
             nano report.yaml
@@ -135,7 +150,7 @@ spec:
         Kubernetes 有了原生 **sidecar** 之后就有解了：放在 `initContainers` 底下、`restartPolicy: Always` 的容器。
         它比其他容器先启动，陪着一起跑，不算在结束条件里，其他容器都结束后才被停止。
 
-        **任务**：Job `report` 自己完成，shipper 作为 sidecar 最后结束，并打印出 bye。Job 的 Pod 模板不能改，
+        **任务**：Job `report` 自己完成，shipper 作为 sidecar 最后结束，并打印出 `shipped 3 pages, bye`。Job 的 Pod 模板不能改，
         所以删掉 Job 再应用一次：
 
             nano report.yaml
@@ -146,10 +161,31 @@ spec:
         en: report is complete, and shipper exited last
         zh-Hant: report 完成，shipper 最後結束
         zh-Hans: report 完成，shipper 最后结束
-      expr: >-
-        get('Job', 'default', 'report').status.succeeded == 1 &&
-        get('Job', 'default', 'report').spec.template.spec.initContainers.exists(c, c.name == 'shipper' && c.restartPolicy == 'Always') &&
-        pods('default', 'job-name=report').exists(p, p.phase == 'Succeeded' && logs('default', p.name, 'shipper').contains('shipped 3 pages, bye'))
+      parts:
+      - expr: exists('Job', 'default', 'report')
+        unmet:
+          en: There is no Job `report`.
+          zh-Hant: 還沒有 Job `report`。
+          zh-Hans: 还没有 Job `report`。
+      - expr: >-
+          get('Job', 'default', 'report').spec.template.spec.initContainers.exists(c, c.name == 'shipper' &&
+            c.restartPolicy == 'Always')
+        unmet:
+          en: In the Job `report`, `shipper` is not a sidecar.
+          zh-Hant: 在 Job `report` 裡，`shipper` 不是 sidecar。
+          zh-Hans: 在 Job `report` 里，`shipper` 不是 sidecar。
+      - expr: get('Job', 'default', 'report').status.succeeded == 1
+        unmet:
+          en: The Job is not complete.
+          zh-Hant: Job 還沒完成。
+          zh-Hans: Job 还没完成。
+      - expr: >-
+          pods('default', 'job-name=report').exists(p, p.phase == 'Succeeded' &&
+            logs('default', p.name, 'shipper').contains('shipped 3 pages, bye'))
+        unmet:
+          en: The log of `shipper` does not say `shipped 3 pages, bye`.
+          zh-Hant: "`shipper` 的日誌裡沒有 `shipped 3 pages, bye`。"
+          zh-Hans: "`shipper` 的日志里没有 `shipped 3 pages, bye`。"
     hints:
     - en: One container has to move to another list in the template.
       zh-Hant: 有一個容器要搬到範本的另一個清單。

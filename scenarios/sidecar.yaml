@@ -87,7 +87,8 @@ spec:
   - say:
       en: |
         `agent` is a Pod with two containers. **app** collects data, and **proxy** carries all its outgoing traffic. On SIGTERM,
-        app takes two seconds to pack its last batch, then sends it through the proxy at `localhost:9000`.
+        app takes two seconds to pack its last batch, then sends it through the proxy at `localhost:9000`. If that fails, it
+        exits with code 7.
 
         Delete the Pod and watch (ctrl+c stops watching):
 
@@ -95,7 +96,7 @@ spec:
             kubectl get pods -l app=agent -w
       zh-Hant: |
         `agent` 是一個 Pod、兩個容器：**app** 收集資料，**proxy** 負責轉送它對外的流量。
-        收到 SIGTERM 時，app 會花兩秒把最後一批包好，透過 `localhost:9000` 的 proxy 交出去。
+        收到 SIGTERM 時，app 會花兩秒把最後一批包好，透過 `localhost:9000` 的 proxy 交出去。交不出去就以 7 結束。
 
         刪掉 Pod，看著它（ctrl+c 結束）：
 
@@ -103,7 +104,7 @@ spec:
             kubectl get pods -l app=agent -w
       zh-Hans: |
         `agent` 是一个 Pod、两个容器：**app** 收集数据，**proxy** 负责转发它对外的流量。
-        收到 SIGTERM 时，app 会花两秒把最后一批包好，通过 `localhost:9000` 的 proxy 交出去。
+        收到 SIGTERM 时，app 会花两秒把最后一批包好，通过 `localhost:9000` 的 proxy 交出去。交不出去就以 7 结束。
 
         删掉 Pod，看着它（ctrl+c 结束）：
 
@@ -143,7 +144,7 @@ spec:
 
             kubectl explain pod.spec.initContainers.restartPolicy
 
-        **Your task:** when the Pod is deleted, app should deliver its last batch and exit with **0**.
+        **Your task:** when the Pod is deleted, app should deliver its last batch and exit with **0**. Leave its script as it is.
 
             nano agent.yaml
             kubectl apply -f agent.yaml
@@ -155,7 +156,7 @@ spec:
 
             kubectl explain pod.spec.initContainers.restartPolicy
 
-        **任務**：agent 的 Pod 被刪除時，最後一批要交得出去：app 以 **0** 結束。
+        **任務**：agent 的 Pod 被刪除時，最後一批要交得出去：app 以 **0** 結束。不要修改它的腳本。
 
             nano agent.yaml
             kubectl apply -f agent.yaml
@@ -167,7 +168,7 @@ spec:
 
             kubectl explain pod.spec.initContainers.restartPolicy
 
-        **任务**：agent 的 Pod 被删除时，最后一批要交得出去：app 以 **0** 结束。
+        **任务**：agent 的 Pod 被删除时，最后一批要交得出去：app 以 **0** 结束。不要修改它的脚本。
 
             nano agent.yaml
             kubectl apply -f agent.yaml
@@ -178,10 +179,23 @@ spec:
         en: "the last batch is delivered: app exits with 0"
         zh-Hant: 最後一批交出去了：app 以 0 結束
         zh-Hans: 最后一批交出去了：app 以 0 结束
-      expr: >-
-        exits('default', 'app=agent').exists(e, e.deleted && e.container == 'app' && e.code == 0) &&
-        get('Deployment', 'default', 'agent').spec.template.spec.containers.exists(c, c.name == 'app' &&
-          c.command.exists(script, script.contains('localhost:9000/batch') && script.contains('exit 7')))
+      parts:
+      - expr: >-
+          get('Deployment', 'default', 'agent').spec.template.spec.containers.exists(c, c.name == 'app' &&
+            c.command.exists(script, script.contains('localhost:9000/batch') && script.contains('exit 7')))
+        unmet:
+          en: The script of `app` must still send its last batch to `localhost:9000`, and exit with 7 if that fails.
+          zh-Hant: "`app` 的腳本仍然要把最後一批送到 `localhost:9000`，失敗時以 7 結束。"
+          zh-Hans: "`app` 的脚本仍然要把最后一批送到 `localhost:9000`，失败时以 7 结束。"
+      - expr: >-
+          exits('default', 'app=agent').exists(e, e.deleted && e.container == 'app' && e.code == 0 && e.seconds >= 2 &&
+            replicasets('default', 'app=agent').exists(r, e.pod.startsWith(r.name) &&
+            r.spec.template.spec.containers.exists(c, c.name == 'app' &&
+            c.command.exists(script, script.contains('localhost:9000/batch') && script.contains('exit 7')))))
+        unmet:
+          en: No deleted Pod has packed and delivered its last batch yet. After a fix, delete the new Pod too.
+          zh-Hant: 還沒有被刪除的 Pod 包好並交出最後一批。修正之後，新的 Pod 也要刪一次。
+          zh-Hans: 还没有被删除的 Pod 包好并交出最后一批。修正之后，新的 Pod 也要删一次。
     hints:
     - en: The proxy must outlive app. The kubelet only guarantees that for sidecars.
       zh-Hant: proxy 要活得比 app 久。kubelet 只替 sidecar 做這件事。

@@ -113,7 +113,17 @@ spec:
         en: the Pod was deleted and its container is gone
         zh-Hant: Pod 被刪除，容器也沒了
         zh-Hans: Pod 被删除，容器也没了
-      expr: exits('default', 'app=worker').exists(e, e.deleted && e.code == 137)
+      parts:
+      - expr: pods('default', 'app=worker').exists(p, p.deleting) || exits('default', 'app=worker').exists(e, e.deleted)
+        unmet:
+          en: The worker's Pod has not been deleted.
+          zh-Hant: worker 的 Pod 還沒被刪除。
+          zh-Hans: worker 的 Pod 还没被删除。
+      - expr: exits('default', 'app=worker').exists(e, e.deleted)
+        unmet:
+          en: The container of the deleted Pod is still running.
+          zh-Hant: 被刪除的 Pod，容器還在跑。
+          zh-Hans: 被删除的 Pod，容器还在跑。
     hints:
     - en: Nothing to fix yet. Delete the Pod and wait.
       zh-Hant: 現在還不用修。刪掉 Pod，等。
@@ -126,11 +136,11 @@ spec:
       zh-Hans: 输入：`kubectl delete pod -l app=worker`
   - say:
       en: |
-        Exit code **137** is 128 + 9: killed. The last log line was *job … begins*, and that job is lost. (`t` shows these 30
-        seconds in detail.)
+        Press `t` to see those 30 seconds (`esc` brings you back). They end with exit code **137**, which is 128 + 9: killed.
+        The last log line was *job … begins*, and that job is lost.
 
-        **Your task:** make the worker exit with code **0** within 5 seconds of SIGTERM. It's good practice to log what happens to
-        the current job, too. Edit the script:
+        **Your task:** on SIGTERM, the worker should log a line about its unfinished job, and exit with code **0** within
+        5 seconds. Edit the script:
 
             KUBE_EDITOR=nano kubectl edit configmap worker-script
 
@@ -139,9 +149,10 @@ spec:
 
         You need `trap 'commands' TERM`. Note that a shell only runs a trap after the foreground command has finished.
       zh-Hant: |
-        Exit code **137** = 128 + 9：被殺掉的。它最後一行是 *job … begins*，那件工作丟了。（按 `t` 可以逐步看這三十秒。）
+        按 `t` 看看這三十秒（按 `esc` 返回）。最後的 exit code 是 **137** = 128 + 9：被殺掉的。
+        它最後一行是 *job … begins*，那件工作丟了。
 
-        **任務**：worker 收到 SIGTERM 後 5 秒內結束，exit code 是 **0**。最好也在日誌裡交代手上的工作怎麼了。修改腳本：
+        **任務**：worker 收到 SIGTERM 後 5 秒內結束，exit code 是 **0**。結束前要在日誌裡交代手上的工作怎麼了。修改腳本：
 
             KUBE_EDITOR=nano kubectl edit configmap worker-script
 
@@ -150,9 +161,10 @@ spec:
 
         你會用到 `trap '指令' TERM`。注意一點：前景的指令結束之後，shell 才會執行 trap。
       zh-Hans: |
-        退出码 **137** = 128 + 9：被杀掉的。它最后一行是 *job … begins*，那件工作丢了。（按 `t` 可以逐步看这三十秒。）
+        按 `t` 看看这三十秒（按 `esc` 返回）。最后的退出码是 **137** = 128 + 9：被杀掉的。
+        它最后一行是 *job … begins*，那件工作丢了。
 
-        **任务**：worker 收到 SIGTERM 后 5 秒内结束，退出码是 **0**。最好也在日志里交代手上的工作怎么了。修改脚本：
+        **任务**：worker 收到 SIGTERM 后 5 秒内结束，退出码是 **0**。结束前要在日志里交代手上的工作怎么了。修改脚本：
 
             KUBE_EDITOR=nano kubectl edit configmap worker-script
 
@@ -162,12 +174,28 @@ spec:
         你会用到 `trap '命令' TERM`。注意一点：前台的命令结束之后，shell 才会执行 trap。
     goal:
       title:
-        en: a deleted worker exits with 0 within 5 seconds
-        zh-Hant: 被刪除的 worker 在 5 秒內以 0 結束
-        zh-Hans: 被删除的 worker 在 5 秒内以 0 结束
-      expr: >-
-        exits('default', 'app=worker').exists(e, e.deleted && e.code == 0 && e.seconds <= 5) &&
-        pods('default', 'app=worker').exists(p, p.ready && !p.deleting && logs('default', p.name).contains('job'))
+        en: a deleted worker logs its job and exits with 0 within 5 seconds
+        zh-Hant: 被刪除的 worker 留下日誌，5 秒內以 0 結束
+        zh-Hans: 被删除的 worker 留下日志，5 秒内以 0 结束
+      parts:
+      - expr: exits('default', 'app=worker').exists(e, e.deleted && e.code == 0)
+        unmet:
+          en: No deleted worker has exited with 0 yet. Only a Pod that started after your change runs the new script.
+          zh-Hant: 還沒有被刪除的 worker 以 0 結束。修改之後才啟動的 Pod 才會跑新的腳本。
+          zh-Hans: 还没有被删除的 worker 以 0 结束。修改之后才启动的 Pod 才会跑新的脚本。
+      - expr: exits('default', 'app=worker').exists(e, e.deleted && e.code == 0 && e.seconds <= 5)
+        unmet:
+          en: The worker exited with 0, but more than 5 seconds after SIGTERM.
+          zh-Hant: worker 以 0 結束了，但離 SIGTERM 超過 5 秒。
+          zh-Hans: worker 以 0 结束了，但离 SIGTERM 超过 5 秒。
+      # The log goes with the Pod, so this holds only between the exit and the Pod's removal.
+      - expr: >-
+          pods('default', 'app=worker').exists(p, exits('default', p.name).exists(e, e.deleted && e.code == 0 &&
+            e.seconds <= 5) && logs('default', p.name).contains('begins') && !logs('default', p.name).endsWith('begins\n'))
+        unmet:
+          en: The worker exited in time, but logged nothing after *job … begins*.
+          zh-Hant: worker 及時結束了，但沒有在 *job … begins* 之後留下任何日誌。
+          zh-Hans: worker 及时结束了，但没有在 *job … begins* 之后留下任何日志。
     hints:
     - en: "There are two problems: the shell has no trap, and it is waiting for `sleep` in the foreground."
       zh-Hant: 有兩件事讓 shell 沒有反應：沒有 trap，而且它在等前景的 `sleep`。

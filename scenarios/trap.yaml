@@ -225,10 +225,22 @@ spec:
         zh-Hans: ledger-0：bash 有 trap，却在等前台的子进程；子进程没收到信号，所以一直等到 SIGKILL。by-exec-0：exec 取代了 shell，函数和 trap 也跟着消失；账本收到信号也关好了，但没有人释放锁。by-sh-c-0：PID 1 是一个没有 trap 的 `sh`，信号到那里就没了。
     goal:
       title: {en: "all three were deleted and are gone", zh-Hant: "三個都刪了，也都走了", zh-Hans: "三个都删了，也都走了"}
-      expr: >-
-        exits('default', 'app=ledger').exists(e, e.deleted && e.code == 137) &&
-        exits('default', 'app=by-exec').exists(e, e.deleted && e.code == 0) &&
-        exits('default', 'app=by-sh-c').exists(e, e.deleted && e.code == 137)
+      parts:
+      - expr: exits('default', 'app=by-exec').exists(e, e.deleted)
+        unmet:
+          en: "`by-exec-0` has not been deleted, or is still stopping."
+          zh-Hant: "`by-exec-0` 還沒被刪除，或是還在停止中。"
+          zh-Hans: "`by-exec-0` 还没被删除，或是还在停止中。"
+      - expr: exits('default', 'app=ledger').exists(e, e.deleted)
+        unmet:
+          en: "`ledger-0` has not been deleted, or is still stopping."
+          zh-Hant: "`ledger-0` 還沒被刪除，或是還在停止中。"
+          zh-Hans: "`ledger-0` 还没被删除，或是还在停止中。"
+      - expr: exits('default', 'app=by-sh-c').exists(e, e.deleted)
+        unmet:
+          en: "`by-sh-c-0` has not been deleted, or is still stopping."
+          zh-Hant: "`by-sh-c-0` 還沒被刪除，或是還在停止中。"
+          zh-Hans: "`by-sh-c-0` 还没被删除，或是还在停止中。"
     hints:
     - en: Nothing to fix yet. Delete them and see how long each one takes.
       zh-Hant: 還不用修。刪掉，看看各要多久。
@@ -286,9 +298,31 @@ spec:
         en: the book is closed, the lock is free, exit code 0
         zh-Hant: 帳本關好，鎖已釋放，exit code 0
         zh-Hans: 账本关好，锁已释放，退出码 0
-      expr: >-
-        exits('default', 'app=ledger').exists(e, e.deleted && e.code == 0 && e.seconds <= 10) &&
-        file('default', 'ledger-0', 'ledger', '/data/book').endsWith('closed\nlock free\nopen\n')
+      parts:
+      - expr: exits('default', 'app=ledger').exists(e, e.deleted && e.code == 0 && e.seconds <= 10)
+        unmet:
+          en: >-
+            No deleted `ledger-0` has exited with 0 within 10 seconds. Only a Pod that started after your change runs the new
+            script.
+          zh-Hant: 還沒有被刪除的 `ledger-0` 在 10 秒內以 0 結束。修改之後才啟動的 Pod 才會跑新的腳本。
+          zh-Hans: 还没有被删除的 `ledger-0` 在 10 秒内以 0 结束。修改之后才启动的 Pod 才会跑新的脚本。
+      - expr: file('default', 'ledger-0', 'ledger', '/data/book').endsWith('open\n')
+        unmet:
+          en: The next `ledger-0` has not opened the book yet.
+          zh-Hant: 下一個 `ledger-0` 還沒打開帳本。
+          zh-Hans: 下一个 `ledger-0` 还没打开账本。
+      - expr: >-
+          exits('default', 'app=ledger').exists(e, e.deleted && e.code == 0 && e.seconds >= 3 && e.seconds <= 10) &&
+          ['free', 'left behind'].exists(lock, file('default', 'ledger-0', 'ledger', '/data/book').endsWith('closed\nlock ' + lock + '\nopen\n'))
+        unmet:
+          en: In the last shutdown, the ledger did not get its three seconds to close the book.
+          zh-Hant: 上一次停止時，ledger 沒有得到關帳本所需的三秒。
+          zh-Hans: 上一次停止时，ledger 没有得到关账本所需的三秒。
+      - expr: file('default', 'ledger-0', 'ledger', '/data/book').endsWith('closed\nlock free\nopen\n')
+        unmet:
+          en: The last shutdown closed the book, but left the lock behind.
+          zh-Hant: 上一次停止時帳本關好了，但鎖沒有釋放。
+          zh-Hans: 上一次停止时账本关好了，但锁没有释放。
     hints:
     - en: >-
         A shell only runs traps between commands, but a signal interrupts `wait`. Use `bash /app/ledger.sh & child=$!` and
