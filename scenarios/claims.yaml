@@ -134,9 +134,28 @@ spec:
         en: "notes runs with a bound claim"
         zh-Hant: "notes 執行中，PVC 已綁定"
         zh-Hans: "notes 正在运行，PVC 已绑定"
-      expr: >-
-        pods('default', 'app=notes').exists(p, p.ready && p.spec.volumes.exists(v,
-        has(v.persistentVolumeClaim) && v.persistentVolumeClaim.claimName != 'archive'))
+      parts:
+      - expr: >-
+          get('Deployment', 'default', 'notes').spec.template.spec.volumes.exists(v, has(v.persistentVolumeClaim) &&
+            v.persistentVolumeClaim.claimName != 'archive')
+        unmet:
+          en: "`notes` does not use a claim of its own."
+          zh-Hant: "`notes` 沒有使用自己的 PVC。"
+          zh-Hans: "`notes` 没有使用自己的 PVC。"
+      - expr: >-
+          get('Deployment', 'default', 'notes').spec.template.spec.volumes.exists(v, has(v.persistentVolumeClaim) &&
+            get('PersistentVolumeClaim', 'default', v.persistentVolumeClaim.claimName).phase == 'Bound')
+        unmet:
+          en: The claim of `notes` is not bound.
+          zh-Hant: "`notes` 的 PVC 還沒綁定。"
+          zh-Hans: "`notes` 的 PVC 还没绑定。"
+      - expr: >-
+          pods('default', 'app=notes').exists(p, p.ready && p.spec.volumes.exists(v, has(v.persistentVolumeClaim) &&
+            v.persistentVolumeClaim.claimName != 'archive'))
+        unmet:
+          en: The claim is bound, but no Pod of `notes` is ready with it yet.
+          zh-Hant: PVC 已綁定，但 `notes` 還沒有使用它的 Pod 就緒。
+          zh-Hans: PVC 已绑定，但 `notes` 还没有使用它的 Pod 就绪。
     hints:
     - en: "Read the events at the end of `kubectl describe pvc notes`."
       zh-Hant: "看看 `kubectl describe pvc notes` 最後的事件。"
@@ -228,8 +247,19 @@ spec:
         en: "the claim is gone and its volume remains"
         zh-Hant: "PVC 已刪除，PV 還在"
         zh-Hans: "PVC 已删除，PV 还在"
-      expr: >-
-        !exists('PersistentVolumeClaim', 'default', 'archive') && exists('PersistentVolume', 'archive')
+      parts:
+      - expr: >-
+          !get('PersistentVolume', 'archive').deleting
+        unmet:
+          en: The volume `archive` has been deleted. Rewind (`[`, then `r`) to before that.
+          zh-Hant: PV `archive` 被刪除了。請倒轉（先按 `[`，再按 `r`）到那之前。
+          zh-Hans: PV `archive` 被删除了。请倒回（先按 `[`，再按 `r`）到那之前。
+      - expr: >-
+          !exists('PersistentVolumeClaim', 'default', 'archive')
+        unmet:
+          en: The claim `archive` still exists.
+          zh-Hant: PVC `archive` 還在。
+          zh-Hans: PVC `archive` 还在。
       hold: 2s
     hints:
     - en: "The policy `Delete` destroys the volume and its disk along with the claim."
@@ -271,8 +301,24 @@ spec:
         en: "reader can read the contracts"
         zh-Hant: "reader 讀得到合約"
         zh-Hans: "reader 能读到合同"
-      expr: >-
-        file('legal', 'reader', 'app', '/data/contracts.txt').contains('signed in 2019')
+      parts:
+      - expr: exists('Pod', 'legal', 'reader')
+        unmet:
+          en: There is no Pod `reader` in `legal`.
+          zh-Hant: "`legal` 裡沒有 Pod `reader`。"
+          zh-Hans: "`legal` 里没有 Pod `reader`。"
+      - expr: >-
+          persistentvolumeclaims('legal').exists(c, c.phase == 'Bound' &&
+            get('PersistentVolume', c.volume).spec.csi.volumeHandle == 'archive')
+        unmet:
+          en: No claim in `legal` is bound to the volume `archive`.
+          zh-Hant: "`legal` 裡沒有 PVC 綁定到 PV `archive`。"
+          zh-Hans: "`legal` 里没有 PVC 绑定到 PV `archive`。"
+      - expr: file('legal', 'reader', 'app', '/data/contracts.txt').contains('signed in 2019')
+        unmet:
+          en: "`reader` cannot read the contracts in `/data` yet."
+          zh-Hant: "`reader` 還讀不到 `/data` 裡的合約。"
+          zh-Hans: "`reader` 还读不到 `/data` 里的合同。"
     hints:
     - en: "The volume still refers to its old claim, so that nobody gets the data by accident."
       zh-Hant: "PV 還指著舊的 PVC，免得別人意外拿到資料。"
@@ -334,11 +380,13 @@ spec:
     - wait 1s
     - kubectl delete pvc archive
     detect: >-
-      !exists('PersistentVolume', 'archive')
+      !exists('PersistentVolume', 'archive') && persistentvolumeclaims('legal').size() == 0
     because:
-      en: "The volume is gone, and with the policy `Delete` so is its disk. A real cluster has no undo; here you can use `:restart`."
-      zh-Hant: "PV 不見了；回收原則是 `Delete` 時，磁碟也一起消失。真正的叢集無法復原，這裡可以用 `:restart` 重來。"
-      zh-Hans: "PV 没有了；回收策略是 `Delete` 时，磁盘也一起消失。真实集群无法撤销，这里可以用 `:restart` 重来。"
+      en: >-
+        The volume is gone, and with the policy `Delete` so is its disk. A real cluster has no undo. Here you can rewind: press
+        `[` until you are before the deletion, then `r`.
+      zh-Hant: "PV 不見了；回收原則是 `Delete` 時，磁碟也一起消失。真正的叢集無法復原，這裡可以倒轉：按 `[` 回到刪除之前，再按 `r`。"
+      zh-Hans: "PV 没有了；回收策略是 `Delete` 时，磁盘也一起消失。真实集群无法撤销，这里可以倒回：按 `[` 回到删除之前，再按 `r`。"
   debrief:
     en: |
       The events of a Pending claim tell you which case you have:

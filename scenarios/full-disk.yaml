@@ -100,12 +100,32 @@ spec:
         **任务：**让它把订单存到磁盘上，但不能以 root 运行。
     goal:
       title:
-        en: "user 1000 saves orders on the disk"
-        zh-Hant: "使用者 1000 能把訂單存到磁碟"
-        zh-Hans: "用户 1000 能把订单存到磁盘"
-      expr: >-
-        pods('default', 'app=orders').exists(p, p.ready && !p.deleting &&
-        p.spec.volumes.exists(v, has(v.persistentVolumeClaim)) && logs('default', p.name, 'app').contains('saved by user 1000'))
+        en: "orders are saved on the disk, and not by root"
+        zh-Hant: "不用 root 也能把訂單存到磁碟"
+        zh-Hans: "不用 root 也能把订单存到磁盘"
+      parts:
+      - expr: >-
+          pods('default', 'app=orders').exists(p, p.ready && !p.deleting && p.spec.volumes.exists(v,
+            has(v.persistentVolumeClaim)))
+        unmet:
+          en: No Pod of `orders` is ready with the claim.
+          zh-Hant: "`orders` 沒有使用 PVC 的 Pod 就緒。"
+          zh-Hans: "`orders` 没有使用 PVC 的 Pod 就绪。"
+      - expr: >-
+          pods('default', 'app=orders').exists(p, p.ready && !p.deleting &&
+            logs('default', p.name, 'app').contains('saved by user'))
+        unmet:
+          en: "`orders` has not saved an order yet."
+          zh-Hant: "`orders` 還沒存下任何訂單。"
+          zh-Hans: "`orders` 还没存下任何订单。"
+      - expr: >-
+          pods('default', 'app=orders').exists(p, p.ready && !p.deleting &&
+            logs('default', p.name, 'app').contains('saved by user') &&
+            !logs('default', p.name, 'app').contains('saved by user 0'))
+        unmet:
+          en: "`orders` runs as root."
+          zh-Hant: "`orders` 是以 root 身分在跑。"
+          zh-Hans: "`orders` 是以 root 身份在跑。"
     hints:
     - en: "A new file system belongs to root, and only root may write to it."
       zh-Hant: "新的檔案系統屬於 root，只有 root 能寫入。"
@@ -197,9 +217,22 @@ spec:
         en: "the file system has grown to 2Gi"
         zh-Hant: "檔案系統已擴充到 2Gi"
         zh-Hans: "文件系统已扩容到 2Gi"
-      expr: >-
-        pods('default', 'app=orders').exists(p, p.ready && !p.deleting &&
-        amount(get('PersistentVolumeClaim', 'default', 'orders').status.capacity.storage) >= amount('2Gi'))
+      parts:
+      - expr: amount(get('PersistentVolumeClaim', 'default', 'orders').spec.resources.requests.storage) >= amount('2Gi')
+        unmet:
+          en: The claim `orders` asks for less than 2Gi.
+          zh-Hant: PVC `orders` 要求的容量不到 2Gi。
+          zh-Hans: PVC `orders` 要求的容量不到 2Gi。
+      - expr: amount(get('PersistentVolumeClaim', 'default', 'orders').status.capacity.storage) >= amount('2Gi')
+        unmet:
+          en: The claim asks for more, but its file system has not grown yet.
+          zh-Hant: PVC 已經要求更多容量，但檔案系統還沒變大。
+          zh-Hans: PVC 已经要求更多容量，但文件系统还没变大。
+      - expr: pods('default', 'app=orders').exists(p, p.ready && !p.deleting)
+        unmet:
+          en: "`orders` has no ready Pod."
+          zh-Hant: "`orders` 沒有就緒的 Pod。"
+          zh-Hans: "`orders` 没有就绪的 Pod。"
     hints:
     - en: "The size you want goes into `spec.resources.requests.storage` of the claim."
       zh-Hant: "想要的大小要寫在 PVC 的 `spec.resources.requests.storage`。"
@@ -232,10 +265,22 @@ spec:
         en: "the import is complete and orders are saved"
         zh-Hant: "匯入完成，訂單也存得進去"
         zh-Hans: "导入完成，订单也能保存"
-      expr: >-
-        pods('default', 'app=orders').exists(p, p.ready && !p.deleting &&
-        file('default', p.name, 'app', '/data/imported') != '' &&
-        written('default', p.name, 'app', '/data/orders') > written('default', p.name, 'app', '/data/imported'))
+      parts:
+      - expr: >-
+          pods('default', 'app=orders').exists(p, p.ready && !p.deleting &&
+            written('default', p.name, 'app', '/data/history') >= step_began() &&
+            file('default', p.name, 'app', '/data/imported') != '')
+        unmet:
+          en: The import has not run to its end since the disk grew.
+          zh-Hant: 磁碟變大之後，匯入還沒有完整跑過一次。
+          zh-Hans: 磁盘变大之后，导入还没有完整跑过一次。
+      - expr: >-
+          pods('default', 'app=orders').exists(p, p.ready && !p.deleting &&
+            written('default', p.name, 'app', '/data/orders') > written('default', p.name, 'app', '/data/imported'))
+        unmet:
+          en: No order has been saved since the import.
+          zh-Hant: 匯入之後還沒有存下訂單。
+          zh-Hans: 导入之后还没有存下订单。
     hints:
     - en: "There is nothing to fix in this step. Run the command and watch."
       zh-Hant: "這一步不用修任何東西，執行指令並觀察就好。"

@@ -98,9 +98,17 @@ spec:
         en: there is a photo in /tmp and one in /data
         zh-Hant: /tmp 和 /data 各有一張照片
         zh-Hans: /tmp 和 /data 各有一张照片
-      expr: >-
-        pods('default', 'app=uploads').exists(p,
-          file('default', p.name, 'app', '/data/photo') != '' && file('default', p.name, 'app', '/tmp/photo') != '')
+      parts:
+      - expr: pods('default', 'app=uploads').exists(p, written('default', p.name, 'app', '/tmp/photo') > 0)
+        unmet:
+          en: The container has no file `/tmp/photo`.
+          zh-Hant: 容器裡沒有檔案 `/tmp/photo`。
+          zh-Hans: 容器里没有文件 `/tmp/photo`。
+      - expr: pods('default', 'app=uploads').exists(p, written('default', p.name, 'app', '/data/photo') > 0)
+        unmet:
+          en: The container has no file `/data/photo`.
+          zh-Hant: 容器裡沒有檔案 `/data/photo`。
+          zh-Hans: 容器里没有文件 `/data/photo`。
     hints:
     - en: "`kubectl exec` runs a command inside a container."
       zh-Hant: "`kubectl exec` 在容器裡執行指令。"
@@ -149,7 +157,12 @@ spec:
         zh-Hans: 新的容器从镜像里的文件重新开始。emptyDir 属于 Pod，而 Pod 还是同一个。
     goal:
       title: {en: "the container was restarted", zh-Hant: "容器重新啟動了", zh-Hans: "容器重新启动了"}
-      expr: pods('default', 'app=uploads').exists(p, p.restarts >= 1 && p.ready)
+      parts:
+      - expr: pods('default', 'app=uploads').exists(p, p.restarts >= 1 && p.ready)
+        unmet:
+          en: The container has not been restarted inside its Pod yet.
+          zh-Hant: 容器還沒有在原來的 Pod 裡重新啟動。
+          zh-Hans: 容器还没有在原来的 Pod 里重新启动。
     hints:
     - en: A container's main process has PID 1.
       zh-Hant: 在容器裡，第一個行程的 PID 是 1。
@@ -190,9 +203,17 @@ spec:
         zh-Hans: emptyDir 和它的 Pod 一起创建、一起删除。
     goal:
       title: {en: "a replacement Pod is ready", zh-Hant: "換了另一個 Pod，也就緒了", zh-Hans: "换了另一个 Pod，也就绪了"}
-      expr: >-
-        exits('default', 'app=uploads').exists(e, e.deleted) &&
-        pods('default', 'app=uploads').exists(p, p.ready && !p.deleting && p.restarts == 0)
+      parts:
+      - expr: exits('default', 'app=uploads').exists(e, e.deleted)
+        unmet:
+          en: The old Pod has not been deleted, or is still stopping.
+          zh-Hant: 舊的 Pod 還沒被刪除，或是還在停止中。
+          zh-Hans: 旧的 Pod 还没被删除，或是还在停止中。
+      - expr: pods('default', 'app=uploads').exists(p, p.ready && !p.deleting && p.restarts == 0)
+        unmet:
+          en: No new Pod is ready yet.
+          zh-Hant: 還沒有新的 Pod 就緒。
+          zh-Hans: 还没有新的 Pod 就绪。
     hints:
     - en: The Deployment replaces any Pod you delete.
       zh-Hant: 走一個 Pod，Deployment 就補一個新的。
@@ -246,12 +267,41 @@ spec:
         en: a photo on a PersistentVolume outlived its Pod
         zh-Hant: PersistentVolume 上，照片活得比 Pod 久
         zh-Hans: PersistentVolume 上，照片活得比 Pod 久
-      expr: >-
-        get('PersistentVolumeClaim', 'default', 'uploads').phase == 'Bound' &&
-        pods('default', 'app=uploads').exists(p, p.ready && !p.deleting &&
-          p.spec.volumes.exists(v, has(v.persistentVolumeClaim)) &&
-          file('default', p.name, 'app', '/data/photo') != '' &&
-          written('default', p.name, 'app', '/data/photo') <= p.created)
+      parts:
+      - expr: persistentvolumeclaims('default').size() > 0
+        unmet:
+          en: There is no claim.
+          zh-Hant: 還沒有 PVC。
+          zh-Hans: 还没有 PVC。
+      - expr: >-
+          [get('Deployment', 'default', 'uploads').spec.template.spec].exists(s, s.volumes.exists(v,
+            has(v.persistentVolumeClaim) && s.containers[0].volumeMounts.exists(m, m.name == v.name &&
+            m.mountPath in ['/data', '/data/'])))
+        unmet:
+          en: The Deployment does not mount a claim at `/data`.
+          zh-Hant: Deployment 沒有把 PVC 掛載到 `/data`。
+          zh-Hans: Deployment 没有把 PVC 挂载到 `/data`。
+      - expr: >-
+          pods('default', 'app=uploads').exists(p, p.ready && !p.deleting && p.spec.volumes.exists(v,
+            has(v.persistentVolumeClaim)))
+        unmet:
+          en: No Pod with the claim is ready yet.
+          zh-Hant: 還沒有使用 PVC 的 Pod 就緒。
+          zh-Hans: 还没有使用 PVC 的 Pod 就绪。
+      - expr: >-
+          pods('default', 'app=uploads').exists(p, p.ready && !p.deleting &&
+            written('default', p.name, 'app', '/data/photo') > 0)
+        unmet:
+          en: There is no `/data/photo` on the new volume.
+          zh-Hant: 新的 PV 上沒有 `/data/photo`。
+          zh-Hans: 新的 PV 上没有 `/data/photo`。
+      - expr: >-
+          pods('default', 'app=uploads').exists(p, p.ready && !p.deleting && p.spec.volumes.exists(v,
+            has(v.persistentVolumeClaim)) && written('default', p.name, 'app', '/data/photo') <= p.created)
+        unmet:
+          en: The Pod that wrote the photo is still running.
+          zh-Hant: 寫入照片的那個 Pod 還在跑。
+          zh-Hans: 写入照片的那个 Pod 还在跑。
     hints:
     - en: Create the claim, mount it in the Deployment, and write the photo. Then delete the Pod.
       zh-Hant: 依序三件事：PVC、掛上它的 Deployment、上傳。最後刪掉 Pod。

@@ -207,8 +207,13 @@ spec:
         en: "checked after a container restart"
         zh-Hant: "容器重啟後檢查過了"
         zh-Hans: "容器重启后已检查"
-      expr: >-
-        file('default', 'box-0', 'app', '/tmp/report').contains('lost: container')
+      parts:
+      - expr: >-
+          file('default', 'box-0', 'app', '/tmp/report').contains('lost: container')
+        unmet:
+          en: "`/app/check` has not run in a restarted container yet."
+          zh-Hant: 還沒有在重啟後的容器裡執行 `/app/check`。
+          zh-Hans: 还没有在重启后的容器里执行 `/app/check`。
     hints:
     - en: "The goal is reached when the check has run in the new container."
       zh-Hant: "在新的容器裡執行過檢查，目標才算達成。"
@@ -257,8 +262,13 @@ spec:
         en: "checked in a new Pod"
         zh-Hant: "在新的 Pod 裡檢查過了"
         zh-Hans: "已在新 Pod 里检查"
-      expr: >-
-        file('default', 'box-0', 'app', '/tmp/report').contains('lost: container emptyDir memory')
+      parts:
+      - expr: >-
+          file('default', 'box-0', 'app', '/tmp/report').contains('lost: container emptyDir memory')
+        unmet:
+          en: "`/app/check` has not run in a new Pod yet."
+          zh-Hant: 還沒有在新的 Pod 裡執行 `/app/check`。
+          zh-Hans: 还没有在新的 Pod 里执行 `/app/check`。
     hints:
     - en: "The goal is reached when the check has run in the new container."
       zh-Hant: "在新的容器裡執行過檢查，目標才算達成。"
@@ -271,18 +281,19 @@ spec:
       zh-Hans: "输入 `kubectl delete pod box-0`，再输入 `kubectl exec box-0 -- sh /app/check`"
   - say:
       en: |
-        Press `x` and **power off** `node-3`. Mark it as out of service, so that its Pod and disks may move. That takes about 90
+        Press `x`, type `node-3`, and choose **power off** for that node.
+        Mark it as out of service, so that its Pod and disks may move. That takes about 90
         seconds (`+` speeds time up); then check:
 
             kubectl taint node node-3 node.kubernetes.io/out-of-service:NoExecute
             kubectl exec box-0 -- sh /app/check
       zh-Hant: |
-        按 `x`，對 `node-3` **關閉電源**。把它標示為停止服務，Pod 和磁碟才能移走。這大約要 90 秒（按 `+` 加快時間），之後再檢查：
+        按 `x`，輸入 `node-3`，選這個節點的**關閉電源**。把它標示為停止服務，Pod 和磁碟才能移走。這大約要 90 秒（按 `+` 加快時間），之後再檢查：
 
             kubectl taint node node-3 node.kubernetes.io/out-of-service:NoExecute
             kubectl exec box-0 -- sh /app/check
       zh-Hans: |
-        按 `x`，对 `node-3` **关闭电源**。把它标记为停止服务，Pod 和磁盘才能迁走。这大约要 90 秒（按 `+` 加快时间），之后再检查：
+        按 `x`，输入 `node-3`，选这个节点的**关闭电源**。把它标记为停止服务，Pod 和磁盘才能迁走。这大约要 90 秒（按 `+` 加快时间），之后再检查：
 
             kubectl taint node node-3 node.kubernetes.io/out-of-service:NoExecute
             kubectl exec box-0 -- sh /app/check
@@ -308,8 +319,18 @@ spec:
         en: "checked on another node"
         zh-Hant: "在另一個節點上檢查過了"
         zh-Hans: "已在另一个节点上检查"
-      expr: >-
-        file('default', 'box-0', 'app', '/tmp/report').contains('lost: container emptyDir memory hostPath')
+      parts:
+      - expr: get('Pod', 'default', 'box-0').ready && get('Pod', 'default', 'box-0').node != 'node-3'
+        unmet:
+          en: "`box-0` is not running on another node yet."
+          zh-Hant: "`box-0` 還沒有在另一個節點上跑起來。"
+          zh-Hans: "`box-0` 还没有在另一个节点上跑起来。"
+      - expr: >-
+          file('default', 'box-0', 'app', '/tmp/report').contains('lost: container emptyDir memory hostPath')
+        unmet:
+          en: "`/app/check` has not run on the new node yet."
+          zh-Hant: 還沒有在新的節點上執行 `/app/check`。
+          zh-Hans: 还没有在新的节点上执行 `/app/check`。
     hints:
     - en: "`:storage` shows the disks moving to the new node."
       zh-Hant: "在 `:storage` 可以看到磁碟移到新的節點。"
@@ -376,8 +397,27 @@ spec:
         en: "both Pods of gallery see the photos"
         zh-Hant: "gallery 的兩個 Pod 都看得到照片"
         zh-Hans: "gallery 的两个 Pod 都能看到照片"
-      expr: >-
-        pods('default', 'app=gallery').filter(p, p.ready && file('default', p.name, 'app', '/data/cat.jpg') == 'a cat').size() >= 2
+      parts:
+      - expr: >-
+          get('Deployment', 'default', 'gallery').spec.template.spec.volumes.exists(v, has(v.nfs) ||
+            (has(v.persistentVolumeClaim) &&
+            has(get('PersistentVolume', get('PersistentVolumeClaim', 'default', v.persistentVolumeClaim.claimName).volume).spec.nfs)))
+        unmet:
+          en: "`gallery` has no working volume from the file server."
+          zh-Hant: "`gallery` 還沒有來自檔案伺服器、可以用的 volume。"
+          zh-Hans: "`gallery` 还没有来自文件服务器、可以用的卷。"
+      - expr: pods('default', 'app=gallery').filter(p, p.ready).size() >= 2
+        unmet:
+          en: "`gallery` does not have two ready Pods."
+          zh-Hant: "`gallery` 還沒有兩個就緒的 Pod。"
+          zh-Hans: "`gallery` 还没有两个就绪的 Pod。"
+      - expr: >-
+          pods('default', 'app=gallery').filter(p, p.ready &&
+            file('default', p.name, 'app', '/data/cat.jpg') == 'a cat').size() >= 2
+        unmet:
+          en: The Pods run, but the photos are not in their `/data`.
+          zh-Hant: Pod 在跑，但它們的 `/data` 裡沒有照片。
+          zh-Hans: Pod 在跑，但它们的 `/data` 里没有照片。
     hints:
     - en: "Only one of the types you tried lets several nodes write at once."
       zh-Hant: "剛才試過的類型裡，只有一種能讓多個節點同時寫入。"
