@@ -137,12 +137,30 @@ spec:
         en: green gets a quarter, no request lost for 15 s
         zh-Hant: 四分之一看到 green，15 秒沒有掉請求
         zh-Hans: 四分之一看到 green，15 秒没有丢请求
-      expr: >-
-        pods('default', 'color=green').exists(p, p.ready && logs('default', p.name).contains('"GET /" 200')) &&
-        pods('default', 'color=green').filter(p, p.ready).size() == 1 &&
-        pods('default', 'color=blue').filter(p, p.ready).size() == 3 &&
-        !('color' in get('Service', 'default', 'shop').spec.selector) &&
-        load('customers').totalSince(15) > 100 && load('customers').lostSince(15) == 0
+      parts:
+      - expr: >-
+          !('color' in get('Service', 'default', 'shop').spec.selector)
+        unmet:
+          en: The Service still selects only one color.
+          zh-Hant: Service 還是只選一種顏色。
+          zh-Hans: Service 还是只选一种颜色。
+      - expr: >-
+          pods('default', 'color=blue').filter(p, p.ready).size() == 3 * pods('default', 'color=green').filter(p,
+            p.ready).size()
+        unmet:
+          en: Green does not have a quarter of the ready web Pods.
+          zh-Hant: 就緒的 web Pod 裡，green 佔的不是四分之一。
+          zh-Hans: 就绪的 web Pod 里，green 占的不是四分之一。
+      - expr: load('customers').totalSince(15) > 100 && load('customers').lostSince(15) == 0
+        unmet:
+          en: Requests have failed in the last 15 seconds.
+          zh-Hant: 最近 15 秒內還有請求失敗。
+          zh-Hans: 最近 15 秒内还有请求失败。
+      - expr: pods('default', 'color=green').exists(p, p.ready && logs('default', p.name).contains('"GET /" 200'))
+        unmet:
+          en: Green has not answered a customer yet.
+          zh-Hant: green 還沒有回應過顧客。
+          zh-Hans: green 还没有响应过顾客。
       hold: 5s
     hints:
     - en: Which labels do the four web Pods share that set them apart from the two workers?
@@ -201,12 +219,32 @@ spec:
         en: three green Pods serve, blue stands by, no losses for 15 s
         zh-Hant: 三個 green 服務所有顧客，blue 待命，15 秒沒有掉請求
         zh-Hans: 三个 green 服务所有顾客，blue 待命，15 秒没有丢请求
-      expr: >-
-        'color' in get('Service', 'default', 'shop').spec.selector &&
-        get('Service', 'default', 'shop').spec.selector.color == 'green' &&
-        pods('default', 'color=green').filter(p, p.ready && logs('default', p.name).contains('"GET /" 200')).size() >= 3 &&
-        pods('default', 'color=blue').filter(p, p.ready).size() == 3 &&
-        load('customers').totalSince(15) > 100 && load('customers').lostSince(15) == 0
+      parts:
+      - expr: pods('default', 'color=green').filter(p, p.ready && p.spec.containers[0].image == 'podlab/web:2').size() >= 3
+        unmet:
+          en: Fewer than three green Pods of the new version are ready.
+          zh-Hant: 新版的 green Pod 就緒的不到三個。
+          zh-Hans: 新版的 green Pod 就绪的不到三个。
+      - expr: get('Service', 'default', 'shop').spec.selector.color == 'green'
+        unmet:
+          en: The Service does not select green alone.
+          zh-Hant: Service 還不是只選 green。
+          zh-Hans: Service 还不是只选 green。
+      - expr: pods('default', 'color=blue').filter(p, p.ready).size() >= 3
+        unmet:
+          en: Fewer than three blue Pods stand by.
+          zh-Hant: 待命的 blue Pod 不到三個。
+          zh-Hans: 待命的 blue Pod 不到三个。
+      - expr: load('customers').totalSince(15) > 100 && load('customers').lostSince(15) == 0
+        unmet:
+          en: Requests have failed in the last 15 seconds.
+          zh-Hant: 最近 15 秒內還有請求失敗。
+          zh-Hans: 最近 15 秒内还有请求失败。
+      - expr: pods('default', 'color=green').filter(p, p.ready && logs('default', p.name).contains('"GET /" 200')).size() >= 3
+        unmet:
+          en: Not all three green Pods have answered a customer yet.
+          zh-Hant: 三個 green Pod 還沒有都回應過顧客。
+          zh-Hans: 三个 green Pod 还没有都响应过顾客。
       hold: 15s
     hints:
     - {en: "First the Pods, then the traffic.", zh-Hant: "先有 Pod，再切流量。", zh-Hans: "先有 Pod，再切流量。"}

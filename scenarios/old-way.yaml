@@ -119,11 +119,28 @@ spec:
         en: a rolling update took old to version 2
         zh-Hant: old 以滾動更新升到了第 2 版
         zh-Hans: old 以滚动更新升到了第 2 版
-      expr: >-
-        pods('default', 'way=old').filter(p, p.ready && p.spec.containers.exists(c, c.image == 'podlab/web:2')).size() == 3 &&
-        pods('default', 'way=old').size() == 3 && replicationcontrollers('default').size() == 1 &&
-        load('old-customers').totalSince(20) > 50 && load('old-customers').lostSince(20) == 0 &&
-        pods('default', 'way=old').all(p, 'deployment' in p.labels)
+      parts:
+      - expr: >-
+          pods('default', 'way=old').filter(p, p.ready && p.spec.containers.exists(c, c.image == 'podlab/web:2')).size() == 3
+        unmet:
+          en: "`old` does not have three ready Pods of version 2."
+          zh-Hant: "`old` 還沒有三個第 2 版的就緒 Pod。"
+          zh-Hans: "`old` 还没有三个第 2 版的就绪 Pod。"
+      - expr: pods('default', 'way=old').size() == 3 && replicationcontrollers('default').size() == 1
+        unmet:
+          en: "The update has not finished: an old Pod or a second controller is left."
+          zh-Hant: 更新還沒結束：還剩下舊的 Pod 或第二個 ReplicationController。
+          zh-Hans: 更新还没结束：还剩下旧的 Pod 或第二个 ReplicationController。
+      - expr: pods('default', 'way=old').all(p, 'deployment' in p.labels)
+        unmet:
+          en: These Pods did not come from `kubectl rolling-update`. Rewind (`[`, then `r`) to try it.
+          zh-Hant: 這些 Pod 不是 `kubectl rolling-update` 換上的。請倒轉（先按 `[`，再按 `r`）再試。
+          zh-Hans: 这些 Pod 不是 `kubectl rolling-update` 换上的。请倒回（先按 `[`，再按 `r`）再试。
+      always: load('old-customers').lostSince(since_arrival()) == 0
+      broken:
+        en: "`old` lost requests. Rewind (`[`, then `r`) to before that."
+        zh-Hant: "`old` 掉了請求。請倒轉（先按 `[`，再按 `r`）到那之前。"
+        zh-Hans: "`old` 丢了请求。请倒回（先按 `[`，再按 `r`）到那之前。"
     hints:
     - en: The full command is shown above. While it runs, `:rc` shows the two replica counts.
       zh-Hant: 完整的指令在上面。它在跑的時候，`:rc` 看得到兩邊的副本數。
@@ -168,11 +185,25 @@ spec:
         en: new is at version 2, no request lost
         zh-Hant: new 到了第 2 版，沒有掉請求
         zh-Hans: new 到了第 2 版，没有丢请求
-      expr: >-
-        get('Deployment', 'default', 'new').spec.template.spec.containers.exists(c, c.image == 'podlab/web:2') &&
-        get('Deployment', 'default', 'new').updatedReplicas == 3 && get('Deployment', 'default', 'new').availableReplicas == 3 &&
-        pods('default', 'way=new').size() == 3 &&
-        load('new-customers').totalSince(10) > 25 && load('new-customers').lostSince(10) == 0
+      parts:
+      - expr: get('Deployment', 'default', 'new').spec.template.spec.containers.exists(c, c.image == 'podlab/web:2')
+        unmet:
+          en: The Deployment `new` does not name the image `podlab/web:2`.
+          zh-Hant: Deployment `new` 的映像檔不是 `podlab/web:2`。
+          zh-Hans: Deployment `new` 的镜像不是 `podlab/web:2`。
+      - expr: >-
+          get('Deployment', 'default', 'new').updatedReplicas == 3 &&
+          get('Deployment', 'default', 'new').availableReplicas == 3 &&
+          pods('default', 'way=new').size() == 3
+        unmet:
+          en: "`new` is not down to three ready Pods of version 2 yet."
+          zh-Hant: "`new` 還沒有只剩三個第 2 版的就緒 Pod。"
+          zh-Hans: "`new` 还没有只剩三个第 2 版的就绪 Pod。"
+      always: load('new-customers').lostSince(since_arrival()) == 0
+      broken:
+        en: "`new` lost requests. Rewind (`[`, then `r`) to before that."
+        zh-Hant: "`new` 掉了請求。請倒轉（先按 `[`，再按 `r`）到那之前。"
+        zh-Hans: "`new` 丢了请求。请倒回（先按 `[`，再按 `r`）到那之前。"
     hints:
     - en: A new image is a new template, and a new template is a new version.
       zh-Hant: 換 image 就是換 template，換 template 就是新版本。
@@ -193,7 +224,7 @@ spec:
 
         Neither shop loses a request, because old Pods stay until new ones are ready. But both upgrades are stuck.
 
-        **Your task:** roll both back to version 2, with no version 9 Pods left.
+        **Your task:** roll both back to version 2, with no version 9 Pods left and still no request lost.
       zh-Hant: |
         第 9 版已經公告了，卻根本不存在。看看兩種辦法各怎麼面對。老辦法等到你給的時間就放棄：
 
@@ -203,7 +234,7 @@ spec:
 
         兩間店都沒有掉請求：新的沒 ready，誰也不會讓舊的先走。但兩邊都停在半路。
 
-        **任務**：把兩邊都退回第 2 版，第 9 版一點都不留。
+        **任務**：把兩邊都退回第 2 版，第 9 版一點都不留，而且還是不掉請求。
       zh-Hans: |
         第 9 版已经公告了，却根本不存在。看看两种办法各怎么面对。老办法等到你给的时间就放弃：
 
@@ -213,7 +244,7 @@ spec:
 
         两家店都没有丢请求：新的没就绪，谁也不会让旧的先走。但两边都停在半路。
 
-        **任务**：把两边都退回第 2 版，第 9 版一点都不留。
+        **任务**：把两边都退回第 2 版，第 9 版一点都不留，而且还是不丢请求。
     predict:
       ask:
         en: How does the Deployment know what version 2 was?
@@ -241,13 +272,37 @@ spec:
         en: both tried version 9 and are back at 2
         zh-Hant: 兩邊都試過第 9 版，也都退回第 2 版
         zh-Hans: 两边都试过第 9 版，也都退回第 2 版
-      expr: >-
-        events('default').exists(e, e.about.startsWith('pod/old') && e.message.contains('podlab/web:9')) &&
-        events('default').exists(e, e.about.startsWith('pod/new') && e.message.contains('podlab/web:9')) &&
-        pods('default').all(p, p.spec.containers.all(c, c.image == 'podlab/web:2')) &&
-        replicationcontrollers('default').size() == 1 &&
-        pods('default', 'way=old').filter(p, p.ready).size() == 3 && pods('default', 'way=new').filter(p, p.ready).size() == 3 &&
-        load('old-customers').lostSince(20) == 0 && load('new-customers').lostSince(20) == 0
+      parts:
+      - expr: events('default').exists(e, e.about.startsWith('pod/old') && e.message.contains('podlab/web:9'))
+        unmet:
+          en: "`old` has not tried version 9."
+          zh-Hant: "`old` 還沒試過第 9 版。"
+          zh-Hans: "`old` 还没试过第 9 版。"
+      - expr: events('default').exists(e, e.about.startsWith('pod/new') && e.message.contains('podlab/web:9'))
+        unmet:
+          en: "`new` has not tried version 9."
+          zh-Hant: "`new` 還沒試過第 9 版。"
+          zh-Hans: "`new` 还没试过第 9 版。"
+      - expr: >-
+          replicationcontrollers('default').size() == 1 &&
+          pods('default', 'way=old').all(p, p.spec.containers.all(c, c.image == 'podlab/web:2')) &&
+          pods('default', 'way=old').filter(p, p.ready).size() == 3
+        unmet:
+          en: "`old` is not back to one controller with three ready Pods of version 2."
+          zh-Hant: "`old` 還沒回到一個 ReplicationController、三個第 2 版的就緒 Pod。"
+          zh-Hans: "`old` 还没回到一个 ReplicationController、三个第 2 版的就绪 Pod。"
+      - expr: >-
+          pods('default', 'way=new').all(p, p.spec.containers.all(c, c.image == 'podlab/web:2')) &&
+          pods('default', 'way=new').filter(p, p.ready).size() == 3
+        unmet:
+          en: "`new` is not back to just three ready Pods of version 2."
+          zh-Hant: "`new` 還沒回到只有三個第 2 版的就緒 Pod。"
+          zh-Hans: "`new` 还没回到只有三个第 2 版的就绪 Pod。"
+      always: load('old-customers').lostSince(since_arrival()) == 0 && load('new-customers').lostSince(since_arrival()) == 0
+      broken:
+        en: A shop lost requests. Rewind (`[`, then `r`) to before that.
+        zh-Hant: 有商店掉了請求。請倒轉（先按 `[`，再按 `r`）到那之前。
+        zh-Hans: 有商店丢了请求。请倒回（先按 `[`，再按 `r`）到那之前。
       hold: 5s
     hints:
     - en: One rolls back with a flag of `rolling-update`, the other with a `rollout` subcommand.

@@ -117,14 +117,35 @@ spec:
         en: release 2 on three nodes, without downtime
         zh-Hant: 第 2 版跑在三個節點，服務不中斷
         zh-Hans: 第 2 版跑在三个节点，服务不中断
-      expr: >-
-        pods('default', 'app=shop').filter(p, p.ready && p.annotations['release'] == '2').size() == 3 &&
-        pods('default', 'app=shop').size() == 3 &&
-        ['node-1', 'node-2', 'node-3'].all(n, pods('default', 'app=shop').exists(p, p.node == n)) &&
-        get('Deployment', 'default', 'shop').spec.replicas == 3 &&
-        has(get('Deployment', 'default', 'shop').spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution) &&
-        load('customers').lostSince(30) == 0 &&
-        !(string(get('Deployment', 'default', 'shop').spec.strategy.rollingUpdate.maxUnavailable) in ['3', '100%'])
+      parts:
+      - expr: >-
+          has(get('Deployment', 'default', 'shop').spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution)
+        unmet:
+          en: The template no longer requires one Pod per node.
+          zh-Hant: 範本不再強制每個節點只放一個 Pod。
+          zh-Hans: 模板不再强制每个节点只放一个 Pod。
+      - expr: get('Deployment', 'default', 'shop').spec.replicas == 3
+        unmet:
+          en: "`shop` no longer has three replicas."
+          zh-Hant: "`shop` 的副本數不再是三個。"
+          zh-Hans: "`shop` 的副本数不再是三个。"
+      - expr: >-
+          ['node-1', 'node-2', 'node-3'].all(n, pods('default', 'app=shop').exists(p, p.node == n && p.ready &&
+            p.annotations['release'] == '2'))
+        unmet:
+          en: Not every node has a ready Pod of release 2.
+          zh-Hant: 還有節點上沒有第 2 版的就緒 Pod。
+          zh-Hans: 还有节点上没有第 2 版的就绪 Pod。
+      - expr: pods('default', 'app=shop').size() == 3
+        unmet:
+          en: A fourth Pod of `shop` is still there.
+          zh-Hant: "`shop` 還有第四個 Pod。"
+          zh-Hans: "`shop` 还有第四个 Pod。"
+      always: load('customers').lostSince(since_arrival()) == 0
+      broken:
+        en: Customers lost requests. Rewind (`[`, then `r`) to before that.
+        zh-Hant: 顧客的請求掉了。請倒轉（先按 `[`，再按 `r`）到那之前。
+        zh-Hans: 顾客的请求丢了。请倒回（先按 `[`，再按 `r`）到那之前。
       hold: 3s
     hints:
     - en: Either an old Pod has to stop first, or you need room for a fourth.
