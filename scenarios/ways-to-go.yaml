@@ -175,11 +175,23 @@ spec:
         en: files restarts without losing a download
         zh-Hant: 重啟 files，沒有掉下載
         zh-Hans: 重启 files，没有丢下载
-      expr: >-
-        exits('default', 'app=files').filter(e, e.deleted).size() >= 4 &&
-        pods('default', 'app=files').size() == 2 &&
-        pods('default', 'app=files').all(p, p.ready && !p.deleting && now() - p.created > 35 && now() - p.created < 75) &&
-        load('downloads').totalSince(75) > 200 && load('downloads').lostSince(75) == 0
+      parts:
+      - expr: pods('default', 'app=files').exists(p, p.created >= step_began())
+        unmet:
+          en: "`files` has not been restarted."
+          zh-Hant: "`files` 還沒有重啟。"
+          zh-Hans: "`files` 还没有重启。"
+      - expr: pods('default', 'app=files').all(p, p.ready && !p.deleting && p.created >= step_began())
+        unmet:
+          en: Not every Pod of `files` has been replaced yet.
+          zh-Hant: "`files` 的 Pod 還沒有全部換掉。"
+          zh-Hans: "`files` 的 Pod 还没有全部换掉。"
+      - expr: pods('default', 'app=files').all(p, load('downloads').lostSince(now() - p.created) == 0)
+        unmet:
+          en: Downloads were lost since the last restart began. A fix only helps the Pods that already have it.
+          zh-Hant: 上一次重啟開始後有下載中斷。修正只對已經帶著它的 Pod 有效。
+          zh-Hans: 上一次重启开始后有下载中断。修正只对已经带着它的 Pod 有效。
+      hold: 3s
     hints:
     - en: TERM cuts off running downloads. Which signal lets nginx finish them?
       zh-Hant: 下載到一半，TERM 太快了。nginx 收到哪個訊號才會等下載完成？
@@ -238,7 +250,17 @@ spec:
         en: orders exits with 143 within 10 seconds
         zh-Hant: orders 在 10 秒內以 143 結束
         zh-Hans: orders 在 10 秒内以 143 结束
-      expr: exits('default', 'app=orders').exists(e, e.deleted && e.code == 143 && e.seconds >= 3 && e.seconds <= 10)
+      parts:
+      - expr: exits('default', 'app=orders').exists(e, e.deleted && e.code == 143 && e.seconds <= 10)
+        unmet:
+          en: No deleted `orders` Pod has exited with 143 within 10 seconds. After a fix, delete the new Pod too.
+          zh-Hant: 還沒有被刪除的 `orders` Pod 在 10 秒內以 143 結束。修正之後，新的 Pod 也要刪一次。
+          zh-Hans: 还没有被删除的 `orders` Pod 在 10 秒内以 143 结束。修正之后，新的 Pod 也要删一次。
+      - expr: exits('default', 'app=orders').exists(e, e.deleted && e.code == 143 && e.seconds >= 3 && e.seconds <= 10)
+        unmet:
+          en: The container exited before java had its four seconds to save the orders.
+          zh-Hant: java 還沒得到儲存訂單所需的四秒，容器就結束了。
+          zh-Hans: java 还没得到保存订单所需的四秒，容器就结束了。
     hints:
     - en: What is PID 1, the shell or java? `kubectl exec deploy/orders -- ps`.
       zh-Hant: PID 1 是誰，shell 還是 java？`kubectl exec deploy/orders -- ps`。
@@ -301,14 +323,24 @@ spec:
         en: a deleted encoder finishes and exits with 0
         zh-Hant: 被刪除的 encoder 做完才結束，exit code 0
         zh-Hans: 被删除的 encoder 做完才结束，退出码 0
-      expr: >-
-        exits('default', 'app=encoder').exists(e, e.deleted && e.code == 0 &&
-          list('ReplicaSet', 'default', 'app=encoder').exists(r, e.pod.startsWith(r.name) &&
+      parts:
+      - expr: replicasets('default', 'app=encoder').exists(r, r.spec.template.spec.terminationGracePeriodSeconds >= 45)
+        unmet:
+          en: A deleted encoder does not get the 45 seconds that a film can take.
+          zh-Hant: 被刪除的 encoder 得不到一部影片所需的 45 秒。
+          zh-Hans: 被删除的 encoder 得不到一部影片所需的 45 秒。
+      - expr: >-
+          exits('default', 'app=encoder').exists(e, e.deleted && e.code == 0 &&
+            replicasets('default', 'app=encoder').exists(r, e.pod.startsWith(r.name) &&
             r.spec.template.spec.terminationGracePeriodSeconds >= 45))
+        unmet:
+          en: No encoder with the new setting has been deleted and exited with 0 yet.
+          zh-Hant: 還沒有帶著新設定的 encoder 被刪除並以 0 結束。
+          zh-Hans: 还没有带着新设置的 encoder 被删除并以 0 结束。
     hints:
-    - en: "Exit code 137 after 10 seconds: time was up."
-      zh-Hant: 10 秒後 exit code 137：時間到了。
-      zh-Hans: 10 秒后退出码 137：时间到了。
+    - en: "Delete the Pod and press `t`. Exit code 137 after 10 seconds means that time was up."
+      zh-Hant: 刪除 Pod 後按 `t`。10 秒後 exit code 137，表示時間到了。
+      zh-Hans: 删除 Pod 后按 `t`。10 秒后退出码 137，表示时间到了。
     - en: The grace period must cover the longest job. Set `terminationGracePeriodSeconds` in the template.
       zh-Hant: 寬限期要涵蓋最長的一件工作：範本裡的 `terminationGracePeriodSeconds`。
       zh-Hans: 宽限期要涵盖最长的一件工作：模板里的 `terminationGracePeriodSeconds`。
@@ -371,7 +403,10 @@ spec:
     - wait 90s
     - kubectl rollout restart deployment files
     - wait 60s
-    detect: get('Deployment', 'default', 'files').spec.template.spec.containers.exists(c, has(c.lifecycle.preStop) && has(c.lifecycle.preStop.sleep) && c.lifecycle.preStop.sleep.seconds > 10)
+    detect: >-
+      get('Deployment', 'default', 'files').spec.template.spec.containers.exists(c, !has(c.lifecycle.stopSignal) &&
+        has(c.lifecycle.preStop) && has(c.lifecycle.preStop.sleep) && c.lifecycle.preStop.sleep.seconds > 10 &&
+        c.lifecycle.preStop.sleep.seconds <= 18)
     because:
       en: >-
         No new requests arrive during the sleep, so short downloads finish. But TERM still cuts off any that outlast it. Send QUIT

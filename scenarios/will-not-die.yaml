@@ -99,9 +99,19 @@ spec:
         en: demo is Terminating, and only cloud-disk is left
         zh-Hant: demo 停在 Terminating，只剩 cloud-disk
         zh-Hans: demo 停在 Terminating，只剩 cloud-disk
-      expr: >-
-        get('Namespace', '', 'demo').status.phase == 'Terminating' && get('ConfigMap', 'demo', 'cloud-disk').deleting &&
-        !exists('ConfigMap', 'demo', 'notes')
+      parts:
+      - expr: >-
+          !namespaces().exists(n, n.name == 'demo' && !n.deleting)
+        unmet:
+          en: The namespace `demo` has not been deleted.
+          zh-Hant: namespace `demo` 還沒被刪除。
+          zh-Hans: 命名空间 `demo` 还没被删除。
+      - expr: >-
+          !exists('ConfigMap', 'demo', 'notes')
+        unmet:
+          en: The cluster is still deleting what is in `demo`.
+          zh-Hant: 叢集還在刪除 `demo` 裡的東西。
+          zh-Hans: 集群还在删除 `demo` 里的东西。
       hold: 5s
     hints:
     - {en: "Delete the namespace and look at it.", zh-Hant: "刪掉 namespace，看看它。", zh-Hans: "删掉命名空间，看看它。"}
@@ -129,7 +139,19 @@ spec:
         **任务**：让命名空间 `demo` 消失。
     goal:
       title: {en: "demo is gone", zh-Hant: "demo 消失了", zh-Hans: "demo 消失了"}
-      expr: "!exists('Namespace', '', 'demo')"
+      parts:
+      - expr: >-
+          !exists('ConfigMap', 'demo', 'cloud-disk')
+        unmet:
+          en: "`demo` still holds the ConfigMap `cloud-disk`."
+          zh-Hant: "`demo` 裡還有 ConfigMap `cloud-disk`。"
+          zh-Hans: "`demo` 里还有 ConfigMap `cloud-disk`。"
+      - expr: >-
+          !exists('Namespace', '', 'demo')
+        unmet:
+          en: "`cloud-disk` is gone, but the namespace still exists."
+          zh-Hant: "`cloud-disk` 不見了，但 namespace 還在。"
+          zh-Hans: "`cloud-disk` 不见了，但命名空间还在。"
     hints:
     - en: The namespace is waiting for an object inside it.
       zh-Hant: 卡住的不是 namespace，是裡面的東西。
@@ -143,17 +165,17 @@ spec:
       zh-Hans: 输入：`kubectl patch configmap cloud-disk -n demo --type=merge -p '{"metadata":{"finalizers":null}}'`
   - say:
       en: |
-        Next case. `db-0` runs on node-2. Power off that node (`x`, **power off**, node-2), then delete the Pod:
+        Next case. `db-0` runs on node-2. Press `x`, type `node-2`, and choose **power off** for that node. Then delete the Pod:
 
             kubectl delete pod db-0 --wait=false
             kubectl get pods -w
       zh-Hant: |
-        第二個案例。`db-0` 在 node-2 上跑。把那個節點的電源關掉（`x`，**關閉電源**，node-2），再刪 Pod：
+        第二個案例。`db-0` 在 node-2 上跑。按 `x`，輸入 `node-2`，選這個節點的**關閉電源**，再刪 Pod：
 
             kubectl delete pod db-0 --wait=false
             kubectl get pods -w
       zh-Hans: |
-        第二个案例。`db-0` 在 node-2 上跑。把那个节点的电源关掉（`x`，**关闭电源**，node-2），再删 Pod：
+        第二个案例。`db-0` 在 node-2 上跑。按 `x`，输入 `node-2`，选这个节点的**关闭电源**，再删 Pod：
 
             kubectl delete pod db-0 --wait=false
             kubectl get pods -w
@@ -182,7 +204,17 @@ spec:
         en: node-2 is off, and db-0 is stuck in Terminating
         zh-Hant: node-2 關機，db-0 超過寬限期還在 Terminating
         zh-Hans: node-2 关机，db-0 超过宽限期还在 Terminating
-      expr: get('Pod', 'default', 'db-0').deleting && components('kubelet').exists(c, c.node == 'node-2' && !c.up)
+      parts:
+      - expr: components('kubelet').exists(c, c.node == 'node-2' && !c.up)
+        unmet:
+          en: node-2 is still running.
+          zh-Hant: node-2 還開著。
+          zh-Hans: node-2 还开着。
+      - expr: get('Pod', 'default', 'db-0').deleting
+        unmet:
+          en: "`db-0` is not Terminating. Its Pod has to be on node-2 when you delete it, without force."
+          zh-Hant: "`db-0` 不在 Terminating。刪除時它必須在 node-2 上，而且不能強制刪除。"
+          zh-Hans: "`db-0` 不在 Terminating。删除时它必须在 node-2 上，而且不能强制删除。"
       hold: 15s
     hints:
     - {en: "Power off first, then delete the Pod.", zh-Hant: "先斷電，再刪 Pod。", zh-Hans: "先断电，再删 Pod。"}
@@ -214,9 +246,23 @@ spec:
         en: a new db-0, with node-2 still off
         zh-Hant: 有新的 db-0，node-2 仍然關機
         zh-Hans: 有新的 db-0，node-2 仍然关机
-      expr: >-
-        get('Pod', 'default', 'db-0').created >= now() - since_arrival() && !get('Pod', 'default', 'db-0').deleting &&
-        components('kubelet').exists(c, c.node == 'node-2' && !c.up)
+      parts:
+      - expr: components('kubelet').exists(c, c.node == 'node-2' && !c.up)
+        unmet:
+          en: node-2 is running again. It has to stay off.
+          zh-Hant: node-2 又開著了。它必須保持關機。
+          zh-Hans: node-2 又开着了。它必须保持关机。
+      - expr: >-
+          !pods('default', 'app=db').exists(p, p.deleting)
+        unmet:
+          en: The old `db-0` is still Terminating.
+          zh-Hant: 舊的 `db-0` 還在 Terminating。
+          zh-Hans: 旧的 `db-0` 还在 Terminating。
+      - expr: exists('Pod', 'default', 'db-0')
+        unmet:
+          en: There is no new `db-0`.
+          zh-Hant: 還沒有新的 `db-0`。
+          zh-Hans: 还没有新的 `db-0`。
       hold: 2s
     hints:
     - en: Both are only safe if you know that the node is off.

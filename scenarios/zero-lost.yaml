@@ -109,9 +109,17 @@ spec:
         en: every Pod was replaced, and requests were lost
         zh-Hant: 所有 Pod 都換過，也掉了請求
         zh-Hans: 所有 Pod 都换过，也丢了请求
-      expr: >-
-        load('customers').lostSince(30) > 0 && since_arrival() > 5 && get('Deployment', 'default', 'checkout').updatedReplicas == 3 &&
-        pods('default', 'app=checkout').filter(p, p.ready && !p.deleting && p.created >= now() - since_arrival()).size() == 3
+      parts:
+      - expr: pods('default', 'app=checkout').filter(p, p.ready && !p.deleting && p.created >= step_began()).size() >= 3
+        unmet:
+          en: Not all three Pods have been replaced yet.
+          zh-Hant: 三個 Pod 還沒有全部換掉。
+          zh-Hans: 三个 Pod 还没有全部换掉。
+      - expr: load('customers').lostSince(since_arrival()) > 0
+        unmet:
+          en: No request has been lost so far.
+          zh-Hant: 到目前為止還沒有掉請求。
+          zh-Hans: 到目前为止还没有丢请求。
     hints:
     - {en: "Nothing to fix yet. Restart and watch.", zh-Hant: "還不用修：重啟，然後看。", zh-Hans: "还不用修：重启，然后看。"}
     - en: The load view is `9`. `-` slows time down.
@@ -155,12 +163,37 @@ spec:
         en: a rollout without a single lost request
         zh-Hant: 一次更版，一個請求都沒掉
         zh-Hans: 一次发布，一个请求都没丢
-      expr: >-
-        get('Deployment', 'default', 'checkout').updatedReplicas == 3 && pods('default', 'app=checkout').size() == 3 &&
-        pods('default', 'app=checkout').all(p, p.ready && !p.deleting && has(p.spec.containers[0].readinessProbe) &&
-        now() - p.created > 10 && now() - p.created < 45 && has(p.metadata.annotations)) &&
-        exits('default', 'app=checkout').filter(e, e.deleted).size() >= 6 &&
-        load('customers').totalSince(45) > 800 && load('customers').lostSince(45) == 0
+      parts:
+      - expr: get('Service', 'default', 'checkout').spec.selector.app == 'checkout'
+        unmet:
+          en: The Service no longer sends the customers to `checkout`.
+          zh-Hant: Service 不再把顧客送到 `checkout`。
+          zh-Hans: Service 不再把顾客送到 `checkout`。
+      - expr: pods('default', 'app=checkout').exists(p, p.created > step_began())
+        unmet:
+          en: No rollout has begun in this step.
+          zh-Hant: 這一步還沒有開始更版。
+          zh-Hans: 这一步还没有开始发布。
+      - expr: >-
+          get('Deployment', 'default', 'checkout').updatedReplicas == pods('default', 'app=checkout').size() &&
+          pods('default', 'app=checkout').all(p, p.ready && !p.deleting && p.created > step_began())
+        unmet:
+          en: Not every Pod has been replaced yet.
+          zh-Hant: Pod 還沒有全部換掉。
+          zh-Hans: Pod 还没有全部换掉。
+      - expr: pods('default', 'app=checkout').all(p, load('customers').lostSince(now() - p.created) == 0)
+        unmet:
+          en: Requests were lost since the last rollout began. A fix only helps the Pods that already have it.
+          zh-Hant: 上一次更版開始後掉了請求。修正只對已經帶著它的 Pod 有效。
+          zh-Hans: 上一次发布开始后丢了请求。修正只对已经带着它的 Pod 有效。
+      - expr: >-
+          pods('default', 'app=checkout').all(p, p.spec.containers.exists(c, has(c.readinessProbe) || has(c.startupProbe) ||
+            (has(c.lifecycle) && has(c.lifecycle.postStart))))
+        unmet:
+          en: "Nothing was lost, but only by luck: a new Pod can still get requests before it listens."
+          zh-Hant: 沒有掉請求，但只是運氣好：新的 Pod 還是可能在開始監聽之前就收到請求。
+          zh-Hans: 没有丢请求，但只是运气好：新的 Pod 还是可能在开始监听之前就收到请求。
+      hold: 10s
     hints:
     - en: "*When* are requests lost: as a new Pod starts, or as an old one stops? And how: refused or reset?"
       zh-Hant: 看看請求是*什麼時候*掉的：新的 Pod 起來時，還是舊的結束時？又是怎麼掉的：refused 還是 reset？
@@ -168,10 +201,9 @@ spec:
     - when: get('Deployment', 'default', 'checkout').spec.template.spec.containers.exists(c, has(c.readinessProbe) && has(c.lifecycle) && has(c.env))
       say:
         en: >-
-          All three fixes are in. But that change replaced Pods that didn't have them yet. Restart once more, and wait for 45
-          seconds without a loss.
-        zh-Hant: 三項修正都在了。改的時候換掉的是還沒修正的 Pod，所以再重啟一次，等到 45 秒內都沒有掉。
-        zh-Hans: 三项修正都在了。改的时候换掉的是还没修正的 Pod，所以再重启一次，等到 45 秒内都没有丢。
+          All three fixes are in. But that change replaced Pods that didn't have them yet. Restart once more.
+        zh-Hant: 三項修正都在了。改的時候換掉的是還沒修正的 Pod，所以再重啟一次。
+        zh-Hans: 三项修正都在了。改的时候换掉的是还没修正的 Pod，所以再重启一次。
       otherwise:
         en: >-
           `readinessProbe`, `lifecycle.preStop.sleep.seconds`, and the variable `DRAIN` all go in the template's container
