@@ -102,9 +102,24 @@ spec:
         en: "ledger runs with its data"
         zh-Hant: "ledger 帶著資料執行中"
         zh-Hans: "ledger 带着数据运行"
-      expr: >-
-        pods('default', 'app=ledger').exists(p, p.ready && !p.deleting &&
-        file('default', p.name, 'app', '/data/ledger.txt').contains('balance'))
+      parts:
+      - expr: pods('default', 'app=ledger').exists(p, p.node != '' && !p.deleting)
+        unmet:
+          en: No Pod of `ledger` has been given a node.
+          zh-Hant: "`ledger` 還沒有 Pod 分配到節點。"
+          zh-Hans: "`ledger` 还没有 Pod 分配到节点。"
+      - expr: pods('default', 'app=ledger').exists(p, p.ready && !p.deleting)
+        unmet:
+          en: The Pod has a node, but is not ready yet.
+          zh-Hant: Pod 有節點了，但還沒就緒。
+          zh-Hans: Pod 有节点了，但还没就绪。
+      - expr: >-
+          pods('default', 'app=ledger').exists(p, p.ready && !p.deleting &&
+            file('default', p.name, 'app', '/data/ledger.txt').contains('balance'))
+        unmet:
+          en: "`ledger` runs, but its data is not in `/data`."
+          zh-Hant: "`ledger` 在跑，但 `/data` 裡沒有它的資料。"
+          zh-Hans: "`ledger` 在跑，但 `/data` 里没有它的数据。"
     hints:
     - en: "A cloud disk exists in one zone. Which zone does the Pod ask for?"
       zh-Hant: "雲端磁碟只存在於一個可用區。Pod 要求的是哪一區？"
@@ -188,12 +203,27 @@ spec:
         en: "version 2 runs, and rollouts can finish"
         zh-Hant: "第 2 版執行中，更新不再卡住"
         zh-Hans: "第 2 版在运行，更新不再卡住"
-      expr: >-
-        pods('default', 'app=ledger').exists(p, p.ready && !p.deleting &&
-        file('default', p.name, 'app', '/data/ledger.txt').contains('balance') && p.spec.containers[0].image == 'podlab/web:2') &&
-        deployments('default').exists(d, d.name == 'ledger' && (d.spec.strategy.type == 'Recreate' ||
-        string(d.spec.strategy.rollingUpdate.maxSurge) in ['0', '0%'] ||
-        string(d.spec.strategy.rollingUpdate.maxUnavailable) in ['1', '100%']))
+      parts:
+      - expr: >-
+          [get('Deployment', 'default', 'ledger').spec.strategy].exists(s, s.type == 'Recreate' ||
+            string(s.rollingUpdate.maxSurge) in ['0', '0%'] || string(s.rollingUpdate.maxUnavailable) == '100%' ||
+            (string(s.rollingUpdate.maxUnavailable) != '0' && !string(s.rollingUpdate.maxUnavailable).endsWith('%')))
+        unmet:
+          en: With this strategy, the old Pod still waits for the new one.
+          zh-Hant: 照這個 strategy，舊的 Pod 還是會等新的 Pod。
+          zh-Hans: 照这个 strategy，旧的 Pod 还是会等新的 Pod。
+      - expr: pods('default', 'app=ledger').exists(p, p.ready && !p.deleting && p.spec.containers[0].image == 'podlab/web:2')
+        unmet:
+          en: No Pod of version 2 is ready yet.
+          zh-Hant: 還沒有第 2 版的 Pod 就緒。
+          zh-Hans: 还没有第 2 版的 Pod 就绪。
+      - expr: >-
+          pods('default', 'app=ledger').exists(p, p.ready && !p.deleting && p.spec.containers[0].image == 'podlab/web:2' &&
+            file('default', p.name, 'app', '/data/ledger.txt').contains('balance'))
+        unmet:
+          en: "`ledger` runs, but its data is not in `/data`."
+          zh-Hant: "`ledger` 在跑，但 `/data` 裡沒有它的資料。"
+          zh-Hans: "`ledger` 在跑，但 `/data` 里没有它的数据。"
     hints:
     - en: "The old Pod has to stop before the new one can start."
       zh-Hant: "舊 Pod 必須先停止，新 Pod 才能啟動。"
@@ -210,26 +240,45 @@ spec:
 
             kubectl get pods -o wide
 
-        Press `x`, choose **power off**, and pick that node. The cluster needs almost a minute to notice; `+` speeds time up.
+        Press `x`, type the name of that node, and choose **power off** in the line that shows this name.
+        The cluster needs almost a minute to notice; `+` speeds time up.
       zh-Hant: |
         現在機器要故障了。先找出 `ledger` 所在的節點：
 
             kubectl get pods -o wide
 
-        按 `x`，選**關閉電源**，再選那個節點。叢集要將近一分鐘才會發現；按 `+` 可以加快時間。
+        按 `x`，輸入那個節點的名稱，再選寫著這個名稱的那一行**關閉電源**。叢集要將近一分鐘才會發現；按 `+` 可以加快時間。
       zh-Hans: |
         现在机器要宕机了。先找出 `ledger` 所在的节点：
 
             kubectl get pods -o wide
 
-        按 `x`，选**关闭电源**，再选那个节点。集群要将近一分钟才会发现；按 `+` 可以加快时间。
+        按 `x`，输入那个节点的名称，再选写着这个名称的那一行**关闭电源**。集群要将近一分钟才会发现；按 `+` 可以加快时间。
     goal:
       title:
         en: "the node with the disk is NotReady"
         zh-Hant: "磁碟所在的節點變成 NotReady"
         zh-Hans: "磁盘所在的节点变成 NotReady"
-      expr: >-
-        pods('default', 'app=ledger').exists(p, p.node != '' && !get('Node', p.node).ready)
+      parts:
+      - expr: >-
+          nodes('topology.kubernetes.io/zone=zone-a').all(n, pods('default', 'app=ledger').exists(p, p.node == n.name) ||
+            components('kubelet').exists(c, c.node == n.name && c.up))
+        unmet:
+          en: A node of `zone-a` is off on which `ledger` does not run. Power it on again.
+          zh-Hant: "`zone-a` 裡關掉的節點上並沒有 `ledger`。請重新開啟它的電源。"
+          zh-Hans: "`zone-a` 里关掉的节点上并没有 `ledger`。请重新开启它的电源。"
+      - expr: >-
+          pods('default', 'app=ledger').exists(p, p.node != '' && (!get('Node', p.node).ready ||
+            components('kubelet').exists(c, c.node == p.node && !c.up)))
+        unmet:
+          en: The node on which `ledger` runs is still on.
+          zh-Hant: "`ledger` 所在的節點還開著。"
+          zh-Hans: "`ledger` 所在的节点还开着。"
+      - expr: pods('default', 'app=ledger').exists(p, p.node != '' && !get('Node', p.node).ready)
+        unmet:
+          en: The node is off, but the cluster has not noticed yet.
+          zh-Hant: 節點已經關機，但叢集還沒發現。
+          zh-Hans: 节点已经关机，但集群还没发现。
     hints:
     - en: "The last column of `:storage` shows the node too."
       zh-Hant: "`:storage` 的最後一欄也看得到節點。"
@@ -237,9 +286,9 @@ spec:
     - en: "Leave the prompt with Esc before you press `x`."
       zh-Hant: "先按 Esc 離開命令列，再按 `x`。"
       zh-Hans: "先按 Esc 退出命令行，再按 `x`。"
-    - en: "Press `x`, power off the node (normally `a-2`), and wait."
-      zh-Hant: "按 `x`，關閉該節點（通常是 `a-2`）的電源，然後等待。"
-      zh-Hans: "按 `x`，关闭该节点（通常是 `a-2`）的电源，然后等待。"
+    - en: "Press `x`, type the node's name (normally `a-2`), choose **power off**, and wait."
+      zh-Hant: "按 `x`，輸入節點的名稱（通常是 `a-2`），選**關閉電源**，然後等待。"
+      zh-Hans: "按 `x`，输入节点的名称（通常是 `a-2`），选**关闭电源**，然后等待。"
   - say:
       en: |
         Kubernetes cannot tell a dead node from one that is cut off and still writing, so it leaves the disk attached. Waiting
@@ -266,10 +315,24 @@ spec:
         en: "ledger runs on the surviving node"
         zh-Hant: "ledger 在倖存的節點上執行"
         zh-Hans: "ledger 在幸存的节点上运行"
-      expr: >-
-        pods('default', 'app=ledger').exists(p, p.ready && !p.deleting &&
-        file('default', p.name, 'app', '/data/ledger.txt').contains('balance') && get('Node', p.node).ready) &&
-        nodes('topology.kubernetes.io/zone=zone-a').filter(n, n.ready).size() == 1
+      parts:
+      - expr: nodes('topology.kubernetes.io/zone=zone-a').filter(n, n.ready).size() == 1
+        unmet:
+          en: One node of `zone-a` has to stay off, and the other has to be Ready.
+          zh-Hant: "`zone-a` 的節點必須一個保持關機，另一個是 Ready。"
+          zh-Hans: "`zone-a` 的节点必须一个保持关机，另一个是 Ready。"
+      - expr: pods('default', 'app=ledger').exists(p, p.node != '' && !p.deleting && get('Node', p.node).ready)
+        unmet:
+          en: "`ledger` has no Pod on the surviving node."
+          zh-Hant: "`ledger` 在倖存的節點上還沒有 Pod。"
+          zh-Hans: "`ledger` 在幸存的节点上还没有 Pod。"
+      - expr: >-
+          pods('default', 'app=ledger').exists(p, p.ready && !p.deleting && get('Node', p.node).ready &&
+            file('default', p.name, 'app', '/data/ledger.txt').contains('balance'))
+        unmet:
+          en: The new Pod is not running with the disk yet.
+          zh-Hant: 新的 Pod 還沒有帶著磁碟跑起來。
+          zh-Hans: 新的 Pod 还没有带着磁盘跑起来。
     hints:
     - en: "Two things must happen: the old Pod must go, and the disk must be detached. The taint does both."
       zh-Hant: "要做到兩件事：移除舊 Pod，以及卸離磁碟。這個污點兩件都會做。"

@@ -131,9 +131,22 @@ spec:
         en: "a file was written and its Pod replaced"
         zh-Hant: "檔案已寫入，Pod 也換新了"
         zh-Hans: "文件已写入，Pod 也已重建"
-      expr: >-
-        get('Pod', 'default', 'db-1').ready && file('default', 'db-1', 'app', '/data/user') != '' &&
-        written('default', 'db-1', 'app', '/data/user') <= get('Pod', 'default', 'db-1').created
+      parts:
+      - expr: get('Pod', 'default', 'db-1').ready
+        unmet:
+          en: "`db-1` is not ready."
+          zh-Hant: "`db-1` 還沒就緒。"
+          zh-Hans: "`db-1` 还没就绪。"
+      - expr: written('default', 'db-1', 'app', '/data/user') > 0
+        unmet:
+          en: "`db-1` has no file `/data/user`."
+          zh-Hant: "`db-1` 裡沒有檔案 `/data/user`。"
+          zh-Hans: "`db-1` 里没有文件 `/data/user`。"
+      - expr: written('default', 'db-1', 'app', '/data/user') <= get('Pod', 'default', 'db-1').created
+        unmet:
+          en: "`db-1` is still the Pod that wrote the file."
+          zh-Hant: "`db-1` 還是寫入檔案的那個 Pod。"
+          zh-Hans: "`db-1` 还是写入文件的那个 Pod。"
     hints:
     - en: "The order matters: write first, then delete."
       zh-Hant: "順序很重要：先寫入，再刪除。"
@@ -170,8 +183,30 @@ spec:
         en: "writer reaches db-0.db"
         zh-Hant: "writer 連得到 db-0.db"
         zh-Hans: "writer 能访问 db-0.db"
-      expr: >-
-        load('writer').totalSince(3) > 0 && load('writer').lostSince(3) == 0
+      parts:
+      - expr: exists('Service', 'default', 'db')
+        unmet:
+          en: There is no Service `db`.
+          zh-Hant: 還沒有 Service `db`。
+          zh-Hans: 还没有 Service `db`。
+      - expr: get('Service', 'default', 'db').spec.clusterIP == 'None'
+        unmet:
+          en: The Service `db` is not headless. That cannot be changed, so delete it first.
+          zh-Hant: Service `db` 不是 headless。這一點不能修改，要先刪掉它。
+          zh-Hans: Service `db` 不是 headless。这一点不能修改，要先删掉它。
+      - expr: >-
+          get('Service', 'default', 'db').spec.selector.size() > 0 &&
+          get('Service', 'default', 'db').spec.selector.all(key, pods('default', 'app=db').exists(p, key in p.labels &&
+            p.labels[key] == get('Service', 'default', 'db').spec.selector[key]))
+        unmet:
+          en: The Service does not select the `app=db` Pods.
+          zh-Hant: Service 沒有選到 `app=db` 的 Pod。
+          zh-Hans: Service 没有选到 `app=db` 的 Pod。
+      - expr: load('writer').totalSince(3) > 0 && load('writer').lostSince(3) == 0
+        unmet:
+          en: The requests of `writer` still fail. DNS remembers a missing name for a while.
+          zh-Hant: "`writer` 的請求還是失敗。DNS 會把查不到的名稱記住一陣子。"
+          zh-Hans: "`writer` 的请求还是失败。DNS 会把查不到的名称记住一阵子。"
     hints:
     - en: "The command sets the selector `app=NAME` for you."
       zh-Hant: "這個指令會自動設定選擇器 `app=名稱`。"
@@ -265,11 +300,36 @@ spec:
         en: "three Pods are ready and db-1 has its file"
         zh-Hant: "三個 Pod 就緒，db-1 的檔案還在"
         zh-Hans: "三个 Pod 就绪，db-1 的文件还在"
-      expr: >-
-        pods('default', 'app=db').filter(p, p.ready && !p.deleting).size() == 3 &&
-        file('default', 'db-1', 'app', '/data/user') != '' &&
-        pods('default', 'app=db').all(p,
-        p.spec.containers[0].image == get('StatefulSet', 'default', 'db').spec.template.spec.containers[0].image)
+      parts:
+      - expr: >-
+          persistentvolumeclaims('default').filter(c, c.name.startsWith('data-db-') && !c.deleting &&
+            c.created < step_began()).size() >= 3
+        unmet:
+          en: A claim of `db` has been deleted, and its data goes with it. Rewind (`[`, then `r`) to before that.
+          zh-Hant: "`db` 有 PVC 被刪除了，資料也會跟著消失。請倒轉（先按 `[`，再按 `r`）到那之前。"
+          zh-Hans: "`db` 有 PVC 被删除了，数据也会跟着消失。请倒回（先按 `[`，再按 `r`）到那之前。"
+      - expr: get('StatefulSet', 'default', 'db').spec.template.spec.containers[0].image != 'podlab/web:22'
+        unmet:
+          en: The StatefulSet still names the bad image.
+          zh-Hant: StatefulSet 寫的還是錯誤的映像檔。
+          zh-Hans: StatefulSet 写的还是错误的镜像。
+      - expr: >-
+          pods('default', 'app=db').all(p,
+            p.spec.containers[0].image == get('StatefulSet', 'default', 'db').spec.template.spec.containers[0].image)
+        unmet:
+          en: A Pod still has another image than its StatefulSet.
+          zh-Hant: 還有 Pod 的映像檔和 StatefulSet 的不一樣。
+          zh-Hans: 还有 Pod 的镜像和 StatefulSet 的不一样。
+      - expr: pods('default', 'app=db').filter(p, p.ready && !p.deleting).size() >= 3
+        unmet:
+          en: Fewer than three Pods are ready.
+          zh-Hant: 就緒的 Pod 不到三個。
+          zh-Hans: 就绪的 Pod 不到三个。
+      - expr: written('default', 'db-1', 'app', '/data/user') > 0
+        unmet:
+          en: "`db-1` no longer has its file `/data/user`."
+          zh-Hant: "`db-1` 的檔案 `/data/user` 不見了。"
+          zh-Hans: "`db-1` 的文件 `/data/user` 不见了。"
     hints:
     - en: "The controller replaces a Pod only while all Pods are ready, and `db-2` never will be."
       zh-Hant: "控制器要等所有 Pod 就緒才會汰換 Pod，但 `db-2` 永遠不會就緒。"
@@ -359,6 +419,16 @@ spec:
       en: "The disk was not the problem. The claim is now Terminating, and its data will be destroyed as soon as its Pod is gone."
       zh-Hant: "問題不在磁碟。這個 PVC 現在是 Terminating，Pod 一消失，資料就會被銷毀。"
       zh-Hans: "问题不在磁盘。这个 PVC 现在是 Terminating，Pod 一消失，数据就会被销毁。"
+  - name: a-service-with-an-address
+    run:
+    - kubectl create service clusterip db --tcp=8080
+    detect: get('Service', 'default', 'db').spec.clusterIP != 'None'
+    because:
+      en: >-
+        This Service has an address of its own, which spreads requests over all replicas. Kubernetes promises a name for each
+        Pod only with a headless Service.
+      zh-Hant: 這個 Service 有自己的 IP，會把請求分給所有副本。只有 headless Service，Kubernetes 才保證每個 Pod 都有名稱。
+      zh-Hans: 这个 Service 有自己的 IP，会把请求分给所有副本。只有 headless Service，Kubernetes 才保证每个 Pod 都有名称。
   debrief:
     en: |
       A StatefulSet gives each Pod three things that outlive it: a **name** (`db-1`), a **claim** (`data-db-1`) and, with a
