@@ -116,9 +116,18 @@ spec:
         en: node-1 is cordoned, and the budget allows no eviction
         zh-Hant: node-1 已 cordon，預算一個都不准驅逐
         zh-Hans: node-1 已 cordon，预算一个都不准驱逐
-      expr: >-
-        nodes().exists(n, n.name == 'node-1' && !n.schedulable) &&
-        get('PodDisruptionBudget', 'default', 'shop').status.disruptionsAllowed == 0
+      parts:
+      - expr: >-
+          !get('Node', 'node-1').schedulable
+        unmet:
+          en: node-1 is not cordoned.
+          zh-Hant: node-1 還沒有 cordon。
+          zh-Hans: node-1 还没有 cordon。
+      - expr: get('PodDisruptionBudget', 'default', 'shop').status.disruptionsAllowed == 0
+        unmet:
+          en: The budget `shop` is gone or allows an eviction. For this step, leave it and the replicas as they were.
+          zh-Hant: 預算 `shop` 不見了，或是已經允許驅逐。這一步請讓它和副本數維持原樣。
+          zh-Hans: 预算 `shop` 不见了，或是已经允许驱逐。这一步请让它和副本数维持原样。
       hold: 5s
     hints:
     - en: DaemonSet Pods would come straight back, so drain makes you confirm skipping them.
@@ -145,14 +154,40 @@ spec:
         en: node-1 is drained within the budget, no request lost
         zh-Hant: 在預算之內清空 node-1，沒有掉請求
         zh-Hans: 在预算之内清空 node-1，没有丢请求
-      expr: >-
-        nodes().exists(n, n.name == 'node-1' && !n.schedulable) &&
-        pods('default', 'app=shop').all(p, p.node != 'node-1') &&
-        pods('default', 'app=shop').filter(p, p.ready && !p.deleting).size() >= 3 &&
-        exists('PodDisruptionBudget', 'default', 'shop') &&
-        get('PodDisruptionBudget', 'default', 'shop').status.desiredHealthy >= 2 &&
-        load('customers').lostSince(90) == 0 &&
-        get('PodDisruptionBudget', 'default', 'shop').status.disruptionsAllowed >= 1
+      parts:
+      - expr: >-
+          poddisruptionbudgets('default').exists(b, b.status.desiredHealthy >= 2 && (has(b.spec.selector.matchExpressions) ||
+            b.spec.selector.matchLabels.app == 'shop'))
+        unmet:
+          en: No budget protects at least two `shop` Pods.
+          zh-Hant: 沒有預算在保護至少兩個 `shop` Pod。
+          zh-Hans: 没有预算在保护至少两个 `shop` Pod。
+      - expr: pods('default', 'app=shop').all(p, p.node != 'node-1')
+        unmet:
+          en: A `shop` Pod is still on node-1.
+          zh-Hant: node-1 上還有 `shop` 的 Pod。
+          zh-Hans: node-1 上还有 `shop` 的 Pod。
+      - expr: >-
+          !get('Node', 'node-1').schedulable
+        unmet:
+          en: node-1 is not cordoned.
+          zh-Hant: node-1 還沒有 cordon。
+          zh-Hans: node-1 还没有 cordon。
+      - expr: pods('default', 'app=shop').filter(p, p.ready && !p.deleting).size() >= 3
+        unmet:
+          en: Fewer than three `shop` Pods are ready.
+          zh-Hant: "`shop` 就緒的 Pod 不到三個。"
+          zh-Hans: "`shop` 就绪的 Pod 不到三个。"
+      - expr: poddisruptionbudgets('default').all(b, b.status.disruptionsAllowed >= 1)
+        unmet:
+          en: The budget allows no eviction, so the next drain would get stuck too.
+          zh-Hant: 預算不允許任何驅逐，下一次 drain 還是會卡住。
+          zh-Hans: 预算不允许任何驱逐，下一次 drain 还是会卡住。
+      always: load('customers').lostSince(since_arrival()) == 0
+      broken:
+        en: Customers lost requests. Rewind (`[`, then `r`) to before that.
+        zh-Hant: 顧客的請求掉了。請倒轉（先按 `[`，再按 `r`）到那之前。
+        zh-Hans: 顾客的请求丢了。请倒回（先按 `[`，再按 `r`）到那之前。
       hold: 5s
     hints:
     - en: Either the budget requires one Pod fewer, or the shop runs one more.
@@ -182,11 +217,22 @@ spec:
         节点重新开放之后会一直空着，直到有东西需要放。
     goal:
       title: {en: "node-1 is serving again", zh-Hant: "node-1 開放，又在服務了", zh-Hans: "node-1 开放，又在服务了"}
-      expr: >-
-        nodes().exists(n, n.name == 'node-1' && n.schedulable) &&
-        pods('default', 'app=shop').exists(p, p.ready && !p.deleting && p.node == 'node-1') &&
-        pods('default', 'app=shop').filter(p, p.ready && !p.deleting).size() >= 3 &&
-        load('customers').lostSince(90) == 0
+      parts:
+      - expr: get('Node', 'node-1').schedulable
+        unmet:
+          en: node-1 is still cordoned.
+          zh-Hant: node-1 還在 cordon 狀態。
+          zh-Hans: node-1 还在 cordon 状态。
+      - expr: pods('default', 'app=shop').exists(p, p.ready && !p.deleting && p.node == 'node-1')
+        unmet:
+          en: node-1 has no ready `shop` Pod.
+          zh-Hant: node-1 上沒有就緒的 `shop` Pod。
+          zh-Hans: node-1 上没有就绪的 `shop` Pod。
+      always: load('customers').lostSince(since_arrival()) == 0
+      broken:
+        en: Customers lost requests. Rewind (`[`, then `r`) to before that.
+        zh-Hant: 顧客的請求掉了。請倒轉（先按 `[`，再按 `r`）到那之前。
+        zh-Hans: 顾客的请求丢了。请倒回（先按 `[`，再按 `r`）到那之前。
       hold: 5s
     hints:
     - en: "`kubectl get nodes`: `SchedulingDisabled` won't go away by itself."
@@ -223,6 +269,17 @@ spec:
     - kubectl uncordon node-1
     - kubectl rollout restart deployment shop
     - wait-goal 90s
+  - name: a-new-budget
+    run:
+    - kubectl cordon node-1
+    - wait-goal 10s
+    - kubectl create pdb one-at-a-time --selector=app=shop --max-unavailable=1
+    - kubectl delete pdb shop
+    - kubectl drain node-1 --ignore-daemonsets
+    - wait-goal 30s
+    - kubectl uncordon node-1
+    - kubectl scale deployment shop --replicas=4
+    - wait-goal 30s
   wrong:
   - name: delete-the-budget
     run:
@@ -232,7 +289,7 @@ spec:
     - kubectl delete pdb shop
     - kubectl drain node-1 --ignore-daemonsets --timeout=60s
     - wait 10s
-    detect: "!exists('PodDisruptionBudget', 'default', 'shop')"
+    detect: poddisruptionbudgets('default').size() == 0
     because:
       en: Your drain works now, but so would someone else's drain of two nodes at once. Loosen a tight budget instead of deleting it.
       zh-Hant: drain 過了。接下來別人同時清空兩個節點也會過，而他不知道你的商店。預算太緊就改，不是拿掉。

@@ -372,10 +372,33 @@ spec:
         en: both namespaces survive a sync
         zh-Hant: 兩個 namespace 活過 agent 的一輪
         zh-Hans: 两个命名空间活过 agent 的一轮
-      expr: >-
-        ['db', 'shop'].all(n, namespaces().exists(s, s.name == n && !s.deleting && s.created > now() - since_arrival() + 5 && s.created < now() - 61)) &&
-        configmaps('gitops').exists(c, c.name == 'sync-30' || (c.name.startsWith('sync-') && c.created > now() - 61)) &&
-        get('ClusterRole', 'gitops-agent').rules.all(r, !('*' in r.resources || 'namespaces' in r.resources) || !('*' in r.verbs || 'delete' in r.verbs))
+      parts:
+      - expr: >-
+          !can('system:serviceaccount:gitops:agent', 'delete', 'namespaces')
+        unmet:
+          en: The agent may still delete namespaces.
+          zh-Hant: agent 還是可以刪除 namespace。
+          zh-Hans: agent 还是可以删除命名空间。
+      - expr: >-
+          exists('ServiceAccount', 'gitops', 'agent') &&
+          ['get', 'create', 'patch'].all(verb, can('system:serviceaccount:gitops:agent', verb, 'deployments', 'shop'))
+        unmet:
+          en: "The agent can no longer deploy: it must be able to get, create and patch Deployments."
+          zh-Hant: agent 不能部署了：它必須能 get、create 和 patch Deployment。
+          zh-Hans: agent 不能部署了：它必须能 get、create 和 patch Deployment。
+      - expr: >-
+          ['db', 'shop'].all(n, namespaces().exists(s, s.name == n && !s.deleting &&
+            s.created > now() - since_arrival() + 5))
+        unmet:
+          en: The namespaces `db` and `shop` have not both been recreated.
+          zh-Hant: namespace `db` 和 `shop` 還沒有都重新建立。
+          zh-Hans: 命名空间 `db` 和 `shop` 还没有都重新创建。
+      - expr: >-
+          ['db', 'shop'].all(n, namespaces().exists(s, s.name == n && s.created < now() - 61))
+        unmet:
+          en: The namespaces are back. They have to last for a minute, which is one sync.
+          zh-Hant: namespace 回來了。它們要撐過一分鐘，也就是 agent 的一輪。
+          zh-Hans: 命名空间回来了。它们要撑过一分钟，也就是 agent 的一轮。
     hints:
     - en: The agent runs as a ServiceAccount. Look at the role it is bound to.
       zh-Hant: 是誰刪的？一個 ServiceAccount。它能做什麼？看看它綁的 role。
@@ -455,9 +478,23 @@ spec:
         en: the database is back, with the old orders
         zh-Hant: 資料庫回來了，舊訂單也在
         zh-Hans: 数据库回来了，旧订单也在
-      expr: >-
-        pods('db', 'app=db').exists(p, p.ready && !p.deleting && file('db', p.name, 'db', '/data/orders').contains('4711')) &&
-        get('PersistentVolumeClaim', 'db', 'orders').volume == 'orders-disk'
+      parts:
+      - expr: exists('PersistentVolumeClaim', 'db', 'orders')
+        unmet:
+          en: There is no claim `orders` in `db`.
+          zh-Hant: "`db` 裡沒有 PVC `orders`。"
+          zh-Hans: "`db` 里没有 PVC `orders`。"
+      - expr: get('PersistentVolumeClaim', 'db', 'orders').volume == 'orders-disk'
+        unmet:
+          en: The claim `orders` is not bound to the old volume, `orders-disk`.
+          zh-Hant: PVC `orders` 沒有綁定到原來的 PV `orders-disk`。
+          zh-Hans: PVC `orders` 没有绑定到原来的 PV `orders-disk`。
+      - expr: >-
+          pods('db', 'app=db').exists(p, p.ready && !p.deleting && file('db', p.name, 'db', '/data/orders').contains('4711'))
+        unmet:
+          en: No Pod of `db` is ready with the old orders in `/data/orders`.
+          zh-Hant: "`db` 還沒有就緒、而且 `/data/orders` 裡有舊訂單的 Pod。"
+          zh-Hans: "`db` 还没有就绪、而且 `/data/orders` 里有旧订单的 Pod。"
       hold: 2s
     hints:
     - en: "`kubectl get pv orders-disk -o yaml`: look for `claimRef`."
@@ -508,11 +545,34 @@ spec:
         en: the shop serves through a sync with no losses
         zh-Hant: 顧客一整輪都能正常使用，沒有掉請求
         zh-Hans: 顾客一整轮都能正常使用，没有丢请求
-      expr: >-
-        load('customers').totalSince(10) > 20 && load('customers').lostSince(10) == 0 &&
-        pods('shop', 'app=shop').filter(p, p.ready && !p.deleting).size() == 2 &&
-        pods('db', 'app=db').exists(p, p.ready && file('db', p.name, 'db', '/data/orders').contains('4711')) &&
-        configmaps('gitops').exists(c, c.name == 'sync-30' || (c.name.startsWith('sync-') && c.created > now() - 61))
+      parts:
+      - expr: pods('shop', 'app=shop').exists(p, p.ready && !p.deleting)
+        unmet:
+          en: The shop has no ready Pod.
+          zh-Hant: 商店沒有就緒的 Pod。
+          zh-Hans: 商店没有就绪的 Pod。
+      - expr: get('Secret', 'shop', 'bank').data.token == 'czNjcjN0'
+        unmet:
+          en: The shop runs, but not with its real token for the bank. A made-up one would fail at the first payment.
+          zh-Hant: 商店在跑，但用的不是銀行真正的 token。亂填的 token 在第一筆付款就會失敗。
+          zh-Hans: 商店在跑，但用的不是银行真正的 token。乱填的 token 在第一笔付款就会失败。
+      - expr: pods('db', 'app=db').exists(p, p.ready && file('db', p.name, 'db', '/data/orders').contains('4711'))
+        unmet:
+          en: No Pod of `db` is ready with the old orders in `/data/orders`.
+          zh-Hant: "`db` 還沒有就緒、而且 `/data/orders` 裡有舊訂單的 Pod。"
+          zh-Hans: "`db` 还没有就绪、而且 `/data/orders` 里有旧订单的 Pod。"
+      - expr: >-
+          exists('ServiceAccount', 'gitops', 'agent') &&
+          can('system:serviceaccount:gitops:agent', 'patch', 'deployments', 'shop')
+        unmet:
+          en: The agent can no longer deploy, so there is no sync to survive.
+          zh-Hant: agent 不能部署了，也就沒有下一輪可以撐過。
+          zh-Hans: agent 不能部署了，也就没有下一轮可以撑过。
+      - expr: load('customers').totalSince(10) > 20 && load('customers').lostSince(10) == 0
+        unmet:
+          en: Requests have failed in the last 10 seconds.
+          zh-Hant: 最近 10 秒內還有請求失敗。
+          zh-Hans: 最近 10 秒内还有请求失败。
       hold: 65s
     hints:
     - en: "`kubectl describe pod -n shop -l app=shop` says what is missing."
@@ -562,7 +622,9 @@ spec:
     - wait 10s
     - kubectl delete clusterrolebinding gitops-agent
     - wait 10s
-    detect: "!exists('ClusterRoleBinding', '', 'gitops-agent') || !exists('ServiceAccount', 'gitops', 'agent')"
+    detect: >-
+      !can('system:serviceaccount:gitops:agent', 'patch', 'deployments', 'shop') ||
+      !exists('ServiceAccount', 'gitops', 'agent')
     because:
       en: >-
         That stops the deletions, but also every team's deployments, including the fix for the template. Remove only `delete`.

@@ -134,10 +134,19 @@ spec:
         跑 metrics-server 的人要么说“这样就可以”（`--kubelet-insecure-tls`），要么给 kubelet 正式的证书。
     goal:
       title: {en: "the metrics API answers", zh-Hant: "metrics API 有回應", zh-Hans: "metrics API 有响应"}
-      expr: >-
-        exists('APIService', '', 'v1beta1.metrics.k8s.io') &&
-        get('APIService', '', 'v1beta1.metrics.k8s.io').status.conditions.exists(c, c.type == 'Available' && c.status == 'True') &&
-        pods('kube-system', 'k8s-app=metrics-server').exists(p, p.ready && p.created > now() - since_arrival())
+      parts:
+      - expr: pods('kube-system', 'k8s-app=metrics-server').exists(p, p.ready && p.created > now() - since_arrival())
+        unmet:
+          en: metrics-server has no ready Pod.
+          zh-Hant: metrics-server 沒有就緒的 Pod。
+          zh-Hans: metrics-server 没有就绪的 Pod。
+      - expr: >-
+          get('APIService', '', 'v1beta1.metrics.k8s.io').status.conditions.exists(c, c.type == 'Available' &&
+            c.status == 'True')
+        unmet:
+          en: The APIService `v1beta1.metrics.k8s.io` is not available.
+          zh-Hant: APIService `v1beta1.metrics.k8s.io` 還不能用。
+          zh-Hans: APIService `v1beta1.metrics.k8s.io` 还不能用。
     hints:
     - en: The APIService points to a Service with no endpoints. Its Pod is running but not ready. The log says why.
       zh-Hant: APIService 指向一個沒有 endpoint 的 Service。背後的 Pod 在跑，但不 ready。它的日誌說了原因。
@@ -176,13 +185,36 @@ spec:
         两个容器都要留着，log-shipper 是给审计用的。
     goal:
       title: {en: "the autoscaler scales up the shop", zh-Hant: "自動擴縮自己動起來", zh-Hans: "自动扩缩容自己动起来"}
-      expr: >-
-        exists('HorizontalPodAutoscaler', 'default', 'shop') &&
-        get('HorizontalPodAutoscaler', 'default', 'shop').status.conditions.exists(c, c.type == 'ScalingActive' && c.status == 'True') &&
-        get('HorizontalPodAutoscaler', 'default', 'shop').spec.metrics.exists(m, m.type == 'Resource' || m.type == 'ContainerResource') &&
-        get('Deployment', 'default', 'shop').spec.template.spec.containers.exists(c, c.name == 'log-shipper') &&
-        events('default', 'SuccessfulRescale').size() > 0 &&
-        pods('default', 'app=shop').filter(p, p.ready).size() >= 3
+      parts:
+      - expr: >-
+          get('Deployment', 'default', 'shop').spec.template.spec.containers.exists(c, c.name == 'log-shipper') ||
+          get('Deployment', 'default', 'shop').spec.template.spec.initContainers.exists(c, c.name == 'log-shipper' &&
+            c.restartPolicy == 'Always')
+        unmet:
+          en: The shop no longer has its container `log-shipper`.
+          zh-Hant: 商店少了容器 `log-shipper`。
+          zh-Hans: 商店少了容器 `log-shipper`。
+      - expr: >-
+          horizontalpodautoscalers('default').exists(h, h.status.conditions.exists(c, c.type == 'ScalingActive' &&
+            c.status == 'True'))
+        unmet:
+          en: No autoscaler can compute a size for the shop yet.
+          zh-Hant: 自動擴縮還算不出商店該有的大小。
+          zh-Hans: 自动扩缩容还算不出商店该有的大小。
+      - expr: >-
+          events('default', 'SuccessfulRescale').size() > 0 &&
+          horizontalpodautoscalers('default').exists(h, h.status.desiredReplicas > h.spec.minReplicas)
+        unmet:
+          en: The autoscaler works, but the load has not made it scale above its minimum. Compare the usage with its target.
+          zh-Hant: 自動擴縮能運作了，但負載還沒讓它超過最小副本數。比較一下用量和目標。
+          zh-Hans: 自动扩缩容能工作了，但负载还没让它超过最小副本数。比较一下用量和目标。
+      - expr: >-
+          horizontalpodautoscalers('default').exists(h, pods('default', 'app=shop').filter(p, p.ready &&
+            !p.deleting).size() >= h.status.desiredReplicas)
+        unmet:
+          en: The Pods that the autoscaler added are not all ready yet.
+          zh-Hant: 自動擴縮加上的 Pod 還沒有全部就緒。
+          zh-Hans: 自动扩缩容加上的 Pod 还没有全部就绪。
       hold: 2s
     hints:
     - en: Utilization is a percentage of the request. Whose request?
@@ -205,9 +237,9 @@ spec:
         还有一件事。他们的部署流程应用的清单一直写着 `replicas: 1`。
     predict:
       ask:
-        en: The shop has four Pods now. What happens at the next `kubectl apply`?
-        zh-Hant: 商店現在有四個 Pod。下一次 `kubectl apply` 會怎樣？
-        zh-Hans: 商店现在有四个 Pod。下一次 `kubectl apply` 会怎样？
+        en: Say the shop has four Pods. What happens at the next `kubectl apply`?
+        zh-Hant: 假設商店有四個 Pod。下一次 `kubectl apply` 會怎樣？
+        zh-Hans: 假设商店有四个 Pod。下一次 `kubectl apply` 会怎样？
       options:
       - {en: "Nothing, the autoscaler owns the number", zh-Hant: "沒事，數量歸自動擴縮管", zh-Hans: "没事，数量归自动扩缩容管"}
       - en: The shop drops to one Pod, then is scaled up again

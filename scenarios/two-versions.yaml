@@ -229,23 +229,36 @@ spec:
         en: both columns, version 1 serves, no request lost
         zh-Hant: 兩個欄位都在，第 1 版照常，沒有掉請求
         zh-Hans: 两个字段都在，第 1 版照常，没有丢请求
-      expr: >-
-        file('default', 'db', 'db', '/db/name/index.html') != '' && file('default', 'db', 'db', '/db/full_name/index.html') != '' &&
-        load('customers').totalSince(5) > 20 && load('customers').lostSince(10) == 0
+      parts:
+      - expr: file('default', 'db', 'db', '/db/name/index.html') != ''
+        unmet:
+          en: The column `name` is gone, and version 1 needs it.
+          zh-Hant: 欄位 `name` 不見了，第 1 版還需要它。
+          zh-Hans: 字段 `name` 不见了，第 1 版还需要它。
+      - expr: file('default', 'db', 'db', '/db/full_name/index.html') != ''
+        unmet:
+          en: There is no column `full_name` with the data.
+          zh-Hant: 還沒有帶著資料的欄位 `full_name`。
+          zh-Hans: 还没有带着数据的字段 `full_name`。
+      - expr: load('customers').totalSince(5) > 20 && load('customers').lostSince(10) == 0
+        unmet:
+          en: Requests have failed in the last 10 seconds.
+          zh-Hant: 最近 10 秒內還有請求失敗。
+          zh-Hans: 最近 10 秒内还有请求失败。
       hold: 2s
     hints:
     - en: Here, a migration is a Job. `kubectl get jobs` shows whether it has finished.
       zh-Hant: 這裡的 migration 是一個 Job。`kubectl get jobs` 看得到做完了沒。
       zh-Hans: 这里的 migration 是一个 Job。`kubectl get jobs` 看得到做完了没。
-    - when: file('default', 'db', 'db', '/db/name/index.html') == ''
+    - when: file('default', 'db', 'db', '/db/name/index.html') != ''
       say:
-        en: The old column is gone. `kubectl exec db -- cp -r /db/full_name /db/name` brings it back. Or rewind.
-        zh-Hant: 舊欄位不見了。`kubectl exec db -- cp -r /db/full_name /db/name` 可以救回來，或者倒轉。
-        zh-Hans: 旧字段不见了。`kubectl exec db -- cp -r /db/full_name /db/name` 可以救回来，或者倒回。
-      otherwise:
         en: Use the file that only adds something.
         zh-Hant: 用那個只加東西、不拿東西的檔案。
         zh-Hans: 用那个只加东西、不拿东西的文件。
+      otherwise:
+        en: The old column is gone. `kubectl exec db -- cp -r /db/full_name /db/name` brings it back. Or rewind.
+        zh-Hant: 舊欄位不見了。`kubectl exec db -- cp -r /db/full_name /db/name` 可以救回來，或者倒轉。
+        zh-Hans: 旧字段不见了。`kubectl exec db -- cp -r /db/full_name /db/name` 可以救回来，或者倒回。
     - en: "Type: `kubectl apply -f expand.yaml`"
       zh-Hant: 輸入：`kubectl apply -f expand.yaml`
       zh-Hans: 输入：`kubectl apply -f expand.yaml`
@@ -283,11 +296,24 @@ spec:
         en: all four Pods run version 2, no request lost
         zh-Hant: 四個第 2 版、沒有第 1 版，沒有掉請求
         zh-Hans: 四个第 2 版、没有第 1 版，没有丢请求
-      expr: >-
-        pods('default', 'app=orders').filter(p, p.ready && p.spec.containers.exists(c, c.image == 'bakery/orders:2')).size() == 4 &&
-        pods('default', 'app=orders').size() == 4 &&
-        file('default', 'db', 'db', '/db/name/index.html') != '' &&
-        load('customers').totalSince(5) > 20 && load('customers').lostSince(20) == 0
+      parts:
+      - expr: load('customers').lostSince(now() - step_began()) == 0
+        unmet:
+          en: Requests were lost in this step. Rewind (`[`, then `r`) to before that.
+          zh-Hant: 這一步掉了請求。請倒轉（先按 `[`，再按 `r`）到那之前。
+          zh-Hans: 这一步丢了请求。请倒回（先按 `[`，再按 `r`）到那之前。
+      - expr: >-
+          pods('default', 'app=orders').filter(p, p.ready && p.spec.containers.exists(c,
+            c.image == 'bakery/orders:2')).size() == 4
+        unmet:
+          en: "`orders` does not have four ready Pods of version 2."
+          zh-Hant: "`orders` 還沒有四個第 2 版的就緒 Pod。"
+          zh-Hans: "`orders` 还没有四个第 2 版的就绪 Pod。"
+      - expr: pods('default', 'app=orders').all(p, p.spec.containers.exists(c, c.image == 'bakery/orders:2'))
+        unmet:
+          en: A Pod of version 1 is still there.
+          zh-Hant: 還有第 1 版的 Pod。
+          zh-Hans: 还有第 1 版的 Pod。
       hold: 2s
     hints:
     - {en: "Change the image, as in any rollout.", zh-Hant: "跟任何一次更版一樣換 image。", zh-Hans: "跟任何一次发布一样换镜像。"}
@@ -333,11 +359,22 @@ spec:
         en: only the new column, version 2 serves, no request lost
         zh-Hant: 只剩新欄位，第 2 版在服務，沒有掉請求
         zh-Hans: 只剩新字段，第 2 版在服务，没有丢请求
-      expr: >-
-        file('default', 'db', 'db', '/db/full_name/index.html') != '' &&
-        pods('default', 'job-name=contract').exists(p, p.phase == 'Succeeded') &&
-        pods('default', 'app=orders').filter(p, p.ready && p.spec.containers.exists(c, c.image == 'bakery/orders:2')).size() == 4 &&
-        load('customers').totalSince(10) > 50 && load('customers').lostSince(20) == 0
+      parts:
+      - expr: load('customers').lostSince(now() - step_began()) == 0
+        unmet:
+          en: Requests were lost in this step. Rewind (`[`, then `r`) to before that.
+          zh-Hant: 這一步掉了請求。請倒轉（先按 `[`，再按 `r`）到那之前。
+          zh-Hans: 这一步丢了请求。请倒回（先按 `[`，再按 `r`）到那之前。
+      - script: kubectl exec db -- test ! -e /db/name
+        unmet:
+          en: The database still has the column `name`.
+          zh-Hant: 資料庫裡還有欄位 `name`。
+          zh-Hans: 数据库里还有字段 `name`。
+      - expr: pods('default', 'app=orders').exists(p, p.ready && p.spec.containers.exists(c, c.image == 'bakery/orders:2'))
+        unmet:
+          en: No Pod of version 2 is ready.
+          zh-Hant: 沒有第 2 版的 Pod 就緒。
+          zh-Hans: 没有第 2 版的 Pod 就绪。
       hold: 10s
     hints:
     - en: There is one more file to apply.
@@ -360,6 +397,15 @@ spec:
     - wait-goal 90s
     - kubectl apply -f contract.yaml
     - wait 30s
+  - name: without-jobs
+    run:
+    - wait 5s
+    - kubectl exec db -- cp -r /db/name /db/full_name
+    - wait-goal 30s
+    - kubectl set image deployment/orders orders=bakery/orders:2
+    - wait-goal 90s
+    - kubectl exec db -- rm -r /db/name
+    - wait-goal 30s
   wrong:
   - name: rename
     run:

@@ -111,12 +111,25 @@ spec:
         zh-Hans: 大约 50 秒后，节点才算死了（`node-monitor-grace-period`）；这时它的 Pod 会离开 Service。之后每个 Pod 还会容忍 `unreachable` 这个污点 300 秒，等节点回来；过了才会补新的。
     goal:
       title:
-        en: node-1 is dead, and shop has three ready Pods elsewhere
-        zh-Hant: node-1 死了，shop 在別處有三個 ready 的 Pod
-        zh-Hans: node-1 死了，shop 在别处有三个就绪的 Pod
-      expr: >-
-        nodes().exists(n, n.name == 'node-1' && !n.ready) &&
-        pods('default', 'app=shop').filter(p, p.ready && !p.deleting && p.node != 'node-1').size() == 3
+        en: the Pods of node-1 are evicted, and shop has three ready elsewhere
+        zh-Hant: node-1 的 Pod 已被驅逐，shop 在別處有三個 ready 的 Pod
+        zh-Hans: node-1 的 Pod 已被驱逐，shop 在别处有三个就绪的 Pod
+      parts:
+      - expr: nodes().exists(n, n.name == 'node-1' && !n.ready)
+        unmet:
+          en: The cluster still takes node-1 to be Ready.
+          zh-Hant: 叢集還認為 node-1 是 Ready。
+          zh-Hans: 集群还认为 node-1 是 Ready。
+      - expr: pods('default').all(p, p.node != 'node-1' || p.deleting)
+        unmet:
+          en: node-1 is NotReady, but its Pods have not all been evicted yet.
+          zh-Hant: node-1 已經是 NotReady，但上面的 Pod 還沒有全部被驅逐。
+          zh-Hans: node-1 已经是 NotReady，但上面的 Pod 还没有全部被驱逐。
+      - expr: pods('default', 'app=shop').filter(p, p.ready && !p.deleting && p.node != 'node-1').size() >= 3
+        unmet:
+          en: "`shop` has fewer than three ready Pods on the other nodes."
+          zh-Hant: "`shop` 在其他節點上就緒的 Pod 不到三個。"
+          zh-Hans: "`shop` 在其他节点上就绪的 Pod 不到三个。"
     hints:
     - en: Nothing to fix. Just wait; `+` speeds up time.
       zh-Hant: 不用修：等。`+` 可以加快時間。
@@ -180,10 +193,23 @@ spec:
         en: db-0 runs elsewhere, with node-1 still off
         zh-Hant: node-1 仍然關機，db-0 在別的節點上跑
         zh-Hans: node-1 仍然关机，db-0 在别的节点上跑
-      expr: >-
-        pods('default', 'app=db').exists(p, p.name == 'db-0' && p.ready && !p.deleting && p.node != 'node-1') &&
-        get('StatefulSet', 'default', 'db').spec.replicas == 1 &&
-        !components('kubelet').exists(c, c.node == 'node-1' && c.up)
+      parts:
+      - expr: >-
+          !pods('default', 'app=db').exists(p, p.name == 'db-0' && p.node == 'node-1')
+        unmet:
+          en: The old `db-0` is still Terminating on node-1.
+          zh-Hant: 舊的 `db-0` 還在 node-1 上 Terminating。
+          zh-Hans: 旧的 `db-0` 还在 node-1 上 Terminating。
+      - expr: pods('default', 'app=db').exists(p, p.name == 'db-0' && p.ready && !p.deleting)
+        unmet:
+          en: No new `db-0` is ready yet.
+          zh-Hant: 還沒有新的 `db-0` 就緒。
+          zh-Hans: 还没有新的 `db-0` 就绪。
+      always: since_arrival() <= 11 || !components('kubelet').exists(c, c.node == 'node-1' && c.up)
+      broken:
+        en: node-1 was powered on, but it has to stay off for now. Rewind (`[`, then `r`) to before that.
+        zh-Hant: node-1 被開機了，但它現在必須保持關機。請倒轉（先按 `[`，再按 `r`）到那之前。
+        zh-Hans: node-1 被开机了，但它现在必须保持关机。请倒回（先按 `[`，再按 `r`）到那之前。
       hold: 3s
     hints:
     - en: Waiting won't help. Someone must confirm that the machine is off.
@@ -199,15 +225,15 @@ spec:
       zh-Hans: 输入：`kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`，等半分钟。
   - say:
       en: |
-        The cord is plugged back in. Choose **power on** for **node-1** in the fault menu (`x`).
+        The cord is plugged back in. Press `x`, type `node-1`, and choose **power on** for that node.
 
         **Your task:** put node-1 back in service: ready, schedulable and with no taints left.
       zh-Hant: |
-        電源線插回去了：在故障選單（`x`）對 **node-1** 選**開啟電源**。
+        電源線插回去了：按 `x`，輸入 `node-1`，選這個節點的**開啟電源**。
 
         **任務**：node-1 恢復服務：ready、可以收新的 Pod，不留任何 taint。
       zh-Hans: |
-        电源线插回去了：在故障菜单（`x`）对 **node-1** 选**开启电源**。
+        电源线插回去了：按 `x`，输入 `node-1`，选这个节点的**开启电源**。
 
         **任务**：node-1 恢复服务：就绪、可以收新的 Pod，不留任何污点。
     predict:
@@ -227,9 +253,22 @@ spec:
         zh-Hans: 放置规则只在调度时读一次。要恢复平衡，等下次发布，或用 descheduler。
     goal:
       title: {en: "node-1 is ready, and has no taint", zh-Hant: "node-1 ready，沒有 taint", zh-Hans: "node-1 就绪，没有污点"}
-      expr: >-
-        nodes().exists(n, n.name == 'node-1' && n.ready && n.schedulable && (!has(n.spec.taints) || n.spec.taints.size() == 0)) &&
-        pods('default', 'app=db').exists(p, p.ready && !p.deleting)
+      parts:
+      - expr: nodes().exists(n, n.name == 'node-1' && n.ready)
+        unmet:
+          en: node-1 is not Ready.
+          zh-Hant: node-1 還不是 Ready。
+          zh-Hans: node-1 还不是 Ready。
+      - expr: get('Node', 'node-1').schedulable
+        unmet:
+          en: node-1 is cordoned.
+          zh-Hant: node-1 還在 cordon 狀態。
+          zh-Hans: node-1 还在 cordon 状态。
+      - expr: nodes().exists(n, n.name == 'node-1' && (!has(n.spec.taints) || n.spec.taints.size() == 0))
+        unmet:
+          en: node-1 still has a taint.
+          zh-Hant: node-1 上還有 taint。
+          zh-Hans: node-1 上还有污点。
       hold: 3s
     hints:
     - en: The taints `not-ready` and `unreachable` are removed for you. Yours isn't.
