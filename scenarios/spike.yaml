@@ -122,25 +122,56 @@ spec:
   - say:
       en: |
         **Your task:** keep at least three shop Pods ready for four minutes, even between waves. Leave the autoscaler in charge:
-        at night, with no traffic, it must still scale down to one.
+        at night, with no traffic, it must still scale down to one. Do not change the traffic, the CPU request or the 60% target.
       zh-Hant: |
         **任務**：不管有沒有人潮，連續四分鐘商店至少有三個 Pod ready，而且還是由自動擴縮決定：到了晚上完全沒有人來的時候，
-        仍要能縮到一個 Pod。
+        仍要能縮到一個 Pod。不要改變流量、CPU request 和 60% 的目標。
       zh-Hans: |
         **任务**：不管有没有流量高峰，连续四分钟商店至少有三个 Pod 就绪，而且还是由自动扩缩容决定：到了晚上完全没有人来的时候，
-        仍要能缩到一个 Pod。
+        仍要能缩到一个 Pod。不要改变流量、CPU request 和 60% 的目标。
     goal:
       title:
         en: three Pods ready for four minutes, one at night
         zh-Hant: 三個 Pod ready 四分鐘，晚上一個就夠
         zh-Hans: 三个 Pod 就绪四分钟，晚上一个就够
-      expr: >-
-        exists('HorizontalPodAutoscaler', 'default', 'shop') &&
-        get('HorizontalPodAutoscaler', 'default', 'shop').spec.minReplicas == 1 &&
-        get('HorizontalPodAutoscaler', 'default', 'shop').status.conditions.exists(c, c.type == 'ScalingActive' && c.status == 'True') &&
-        get('Deployment', 'default', 'crowd').replicas == 1 &&
-        pods('default', 'app=shop').filter(p, p.ready).size() >= 3 &&
-        !list('HorizontalPodAutoscaler', 'default').exists(h, has(h.spec.behavior) && h.spec.behavior.scaleDown.selectPolicy == 'Disabled')
+      parts:
+      - expr: get('HorizontalPodAutoscaler', 'default', 'shop').spec.minReplicas == 1
+        unmet:
+          en: There is no autoscaler `shop` that may go down to one Pod.
+          zh-Hant: 沒有可以縮到一個 Pod 的自動擴縮 `shop`。
+          zh-Hans: 没有可以缩到一个 Pod 的自动扩缩容 `shop`。
+      - expr: >-
+          !horizontalpodautoscalers('default').exists(h, has(h.spec.behavior) &&
+            h.spec.behavior.scaleDown.selectPolicy == 'Disabled')
+        unmet:
+          en: The autoscaler may not scale down at all.
+          zh-Hant: 自動擴縮完全不能縮減。
+          zh-Hans: 自动扩缩容完全不能缩容。
+      - expr: >-
+          get('HorizontalPodAutoscaler', 'default', 'shop').spec.metrics.all(m, m.resource.name == 'cpu' &&
+            m.resource.target.averageUtilization >= 60) &&
+          get('Deployment', 'default', 'shop').spec.template.spec.containers.all(c, milli(c.resources.requests.cpu) >= 10)
+        unmet:
+          en: The target is no longer 60% of the CPU request that the shop had.
+          zh-Hant: 目標不再是商店原本 CPU request 的 60%。
+          zh-Hans: 目标不再是商店原本 CPU request 的 60%。
+      - expr: get('Deployment', 'default', 'crowd').replicas == 1
+        unmet:
+          en: The Deployment `crowd`, which makes the waves, must keep its one replica.
+          zh-Hant: 製造流量的 Deployment `crowd` 必須維持一個副本。
+          zh-Hans: 制造流量的 Deployment `crowd` 必须维持一个副本。
+      - expr: >-
+          get('HorizontalPodAutoscaler', 'default', 'shop').status.conditions.exists(c, c.type == 'ScalingActive' &&
+            c.status == 'True')
+        unmet:
+          en: The autoscaler has no metrics at the moment.
+          zh-Hant: 自動擴縮目前拿不到指標。
+          zh-Hans: 自动扩缩容目前拿不到指标。
+      - expr: pods('default', 'app=shop').filter(p, p.ready).size() >= 3
+        unmet:
+          en: Fewer than three shop Pods are ready. The four minutes begin when there are three.
+          zh-Hant: 商店就緒的 Pod 不到三個。有三個之後才開始算四分鐘。
+          zh-Hans: 商店就绪的 Pod 不到三个。有三个之后才开始算四分钟。
       hold: 4m
     hints:
     - en: Scaling up is fine. Scaling down happens too soon.
@@ -194,6 +225,17 @@ spec:
       en: Now the shop never scales down, not even at night. Delay scaling down instead of disabling it.
       zh-Hant: 現在商店永遠不會縮小，連晚上也不會。請延後縮減，而不是停用它。
       zh-Hans: 现在商店永远不会缩小，连晚上也不会。请延后缩容，而不是禁用它。
+  - name: a-target-it-never-meets
+    run:
+    - >-
+      kubectl patch hpa shop --type=json -p '[{"op":"replace","path":"/spec/metrics/0/resource/target/averageUtilization","value":5}]'
+    detect: get('HorizontalPodAutoscaler', 'default', 'shop').spec.metrics.exists(m, m.resource.target.averageUtilization < 60)
+    because:
+      en: >-
+        A lower target means more Pods for the same work, and below what an idle Pod uses, the shop never shrinks. Change
+        *when* it scales down instead.
+      zh-Hant: 目標越低，同樣的工作就要越多 Pod；低於閒置 Pod 的用量時，商店就永遠不會縮小。該改的是*什麼時候*縮減。
+      zh-Hans: 目标越低，同样的工作就要越多 Pod；低于闲置 Pod 的用量时，商店就永远不会缩小。该改的是*什么时候*缩容。
   debrief:
     en: |
       **A control loop needs damping.** Scale up fast and down slowly: spare Pods cost a little, but too few cost you customers.
