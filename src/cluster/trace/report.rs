@@ -74,7 +74,16 @@ pub struct Trace {
     pub end: String,
 }
 
+/// In the end of a trace whose name got no address.
+pub(super) const UNRESOLVED: &str = "curl: Could not resolve host";
+
 impl Trace {
+    /// Whether the sender has found an address for the name.
+    #[must_use]
+    pub fn is_resolved(&self) -> bool {
+        !self.end.contains(UNRESOLVED)
+    }
+
     pub(super) fn add_waypoint(&mut self, machine: &str, name: &str, is_name_server: bool) {
         let waypoint = Waypoint { machine: machine.into(), name: name.to_owned(), is_name_server };
         if !self.waypoints.contains(&waypoint) {

@@ -105,7 +105,7 @@ impl Tracer<'_> {
         host: &str,
         trace: &mut Trace,
     ) -> Option<IpAddr> {
-        const SYMPTOM: &str = "curl: Could not resolve host";
+        const SYMPTOM: &str = super::report::UNRESOLVED;
         if let Ok(ip) = host.parse() {
             return Some(ip);
         }

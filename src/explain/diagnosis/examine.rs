@@ -26,6 +26,7 @@ pub(super) fn examine(cluster: &Cluster, subject: &Subject) -> Verdict {
 fn examine_object(cluster: &Cluster, object: &Object) -> Verdict {
     match object {
         // Pods
+        Object::Pod(pod) => super::pod::examine(cluster, pod),
 
         // Workloads and their limits
 

@@ -20,6 +20,7 @@ mod field;
 mod lab;
 mod lookup;
 mod message;
+mod pod;
 mod remedy;
 mod root;
 mod subject;

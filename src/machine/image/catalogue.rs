@@ -251,6 +251,17 @@ impl Catalogue {
         self.repositories.contains_key(name)
     }
 
+    /// The names of all repositories, like `docker.io/library/nginx`.
+    pub fn repository_names(&self) -> impl Iterator<Item = &str> {
+        self.repositories.keys().map(String::as_str)
+    }
+
+    /// The listed tags of a repository. Others may exist by rule.
+    pub fn listed_tags(&self, name: &str) -> impl Iterator<Item = &str> {
+        let repository = self.repositories.get(name).into_iter();
+        repository.flat_map(|repository| repository.listed.keys()).map(String::as_str)
+    }
+
     /// Whether this registry has any image.
     #[must_use]
     pub fn has_registry(&self, registry: &str) -> bool {

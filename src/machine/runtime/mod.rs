@@ -115,6 +115,12 @@ impl Machine {
         &self.catalogue
     }
 
+    /// The registries that do not behave as usual.
+    #[must_use]
+    pub fn registries(&self) -> &Registries {
+        &self.registries
+    }
+
     pub fn registries_mut(&mut self) -> &mut Registries {
         &mut self.registries
     }

@@ -1,0 +1,365 @@
+# Findings about Pods.
+
+## Quotations
+
+last-words = The last words of { $container }: { $words }
+pod-warning = The latest Event { $reason } says: { $message }
+
+## Without a node
+
+pod-has-gates = No scheduler looks at the Pod while it has scheduling gates: { $gates }.
+pod-unknown-scheduler = The Pod asks for the scheduler { $name }, and none has that name. So nobody gives it a node.
+pod-without-scheduler = The Pod has no node, because no scheduler is at work on it.
+pod-is-being-scheduled = The Pod is about to get a node.
+pod-binding-fails = The scheduler has found a node, but cannot bind the Pod to it: { $message }
+pod-preempts = The Pod gets { $node } as soon as the Pods that it has preempted are gone: { $victims }.
+pod-volume-holds-scheduling = The Pod gets no node because of its volume { $volume }.
+near-scheduler = There is a scheduler { $name }, whose name is nearly the same.
+remove-gates = Remove the gates, once what they wait for is done.
+use-scheduler = Ask for the scheduler { $name }.
+pod-has-no-nodes = The cluster has no node to put the Pod on.
+pod-node-unavailable = { $is_cordoned ->
+    [yes] The Pod would fit on { $node }, but that node is cordoned.
+   *[no] The Pod would fit on { $node }, but that node is unwell and takes no new Pods.
+  }
+pod-taint-not-tolerated = { $count ->
+    [one] The Pod would fit on { $node }, but does not tolerate its taint { $taint }.
+   *[other] The Pod would fit on { $count } nodes, but does not tolerate their taint { $taint }.
+  }
+pod-selector-matches-no-node = The Pod's nodeSelector asks for the label { $label }, and no node has it.
+pod-selector-matches-no-one-node = No node has all the labels of the Pod's nodeSelector: { $labels }.
+pod-affinity-matches-no-node = No node matches the Pod's required node affinity: { $terms }.
+pod-filtered = The scheduler's plugin { $plugin } finds no node for the Pod: { $message }
+node-has-near-label = { $node } has the label { $label }, which is nearly the same.
+pod-has-near-toleration = The Pod tolerates { $toleration }, which is not quite the same.
+scheduler-says = The scheduler says: { $message }
+select-label = Ask for the label { $label }.
+pod-requests-too-much = The Pod requests { $wanted } of { $resource }. The most that is free on a node that could take it is { $free }, on { $node }.
+pod-larger-than-nodes = The Pod requests { $wanted } of { $resource }. The largest node that could take it has only { $largest } in all.
+pod-resource-not-offered = The Pod requests { $resource }, and no node that could take it has any.
+pod-slots-used-up = Every node that could take the Pod runs as many Pods as it may; on { $node } that is { $slots }.
+room-taken-by = { $resource ->
+    [pods] { $owner } has { $pods } of the Pods on those nodes.
+   *[other] On those nodes, { $owner } has requested { $amount } of { $resource }.
+  }
+room-taken-by-priority = { $pods ->
+    [one] { $owner } has taken the room. Its priority is { $priority }, and that of the waiting Pod { $own }.
+   *[other] { $pods } Pods of { $owner } have taken the room. Their priority is { $priority }, and that of the waiting Pod { $own }.
+  }
+request-less = Request { $amount } of { $resource }, if that is enough for the program.
+scale-down-neighbour = Scale { $owner } down to { $replicas }.
+add-a-node = Add a node, or remove Pods that are not needed.
+pod-host-port-taken = The Pod asks for host port { $port }, which is taken on every node that could take it. On { $node }, { $holder } has it.
+pod-affinity-has-no-partner = The Pod must run near a Pod with the labels { $selector }, and no such Pod is on any node.
+pod-affinity-partner-elsewhere = The Pod must share its { $key } with a Pod that has the labels { $selector }, like { $partner }. No node there can take it.
+pod-anti-affinity = The Pod must not share its { $key } with a Pod that has the labels { $selector }. That rules out every node that could take it ({ $count }).
+pod-is-avoided = The anti-affinity of { $other } keeps Pods with the labels { $selector } out of its { $key }, and no other node is left.
+pod-topology-key-missing = The Pod is placed by the topologyKey { $key }, and the nodes that could take it have no such label.
+pod-spread-too-uneven = On every node that could take it, the Pod would make the spread over { $key } more uneven than maxSkew { $skew } allows.
+tolerate-taint = Tolerate { $taint }, if the Pod is meant for those nodes.
+remove-taint = Remove the taint { $taint } from { $node }, if it is not needed any more.
+label-node = Label { $node } with { $labels }, if that is true of it.
+drop-node-selection = Let the Pod run on any node.
+raise-max-skew = Allow a maxSkew of { $skew }.
+prefer-instead = { $is_anti ->
+    [yes] Make the anti-affinity preferred instead of required.
+   *[no] Make the affinity preferred instead of required.
+  }
+drop-host-port = Do without host port { $port }. A Service reaches the Pod without it.
+raise-priority = Give the Pod a priority above { $priority }. Then these have to go: { $victims }.
+
+## The node
+
+pod-node-missing = The Pod is bound to the node { $node }, which does not exist. No kubelet will run it.
+pod-node-off = The Pod does not run: its node { $node } is off.
+pod-kubelet-stopped = { $is_running ->
+    [yes] The Pod's containers still run, but the kubelet of { $node } does not. Nobody probes or restarts them.
+   *[no] The kubelet of { $node } does not run, so nobody starts the Pod's containers.
+  }
+pod-node-silent = { $is_running ->
+    [yes] The Pod's containers still run, but the control plane hears nothing from its node { $node }.
+   *[no] The Pod does not run, and the control plane hears nothing from its node { $node }.
+  }
+pod-not-taken-up = The Pod is bound to { $node }, and no kubelet has taken it up yet.
+pod-status-stale = { $is_ready ->
+    [yes] The Pod's status is stale: it still says { $phase } and Ready.
+   *[no] The Pod's status is stale: { $phase } is the last that its kubelet has reported.
+  }
+use-node = Name the node { $node }.
+leave-to-scheduler = Remove nodeName, and let the scheduler choose.
+
+## Volumes and network
+
+pod-waits-for-volume = The Pod cannot start until its volume { $volume } is mounted.
+pod-has-no-network = The Pod cannot start: the network plugin of { $node } does not give it a network.
+pod-addresses-used-up = The Pod gets no IP address. The range { $range } of { $node } has { $count } for Pods, and all are taken.
+pod-is-being-set-up = The kubelet of { $node } is setting the Pod up.
+free-addresses = Run fewer Pods on that node, and keep its maxPods below the number of its addresses.
+
+## ConfigMaps and Secrets
+
+mounts-missing-object = The Pod cannot start: its volume { $volume } needs { $object }, which does not exist.
+mounts-missing-key = The Pod cannot start: its volume { $volume } needs the key { $key }, which { $object } does not have.
+reads-missing-object = The container { $container } cannot start: its environment needs { $object }, which does not exist.
+reads-missing-key = The container { $container } cannot start: its environment needs the key { $key }, which { $object } does not have.
+object-has-keys = { $count ->
+    [0] { $object } has no keys.
+    [one] The only key of { $object } is { $keys }.
+   *[other] The keys of { $object } are { $keys }.
+  }
+refer-to-object = Refer to { $object }.
+refer-to-key = Refer to the key { $key }.
+create-referenced = Create { $object }, with the data that the program needs.
+add-key = Add the key { $key } to { $object }, with its real value.
+
+## Images
+
+image-is-pulled = { $node } is pulling the image { $image }.
+image-name-invalid = "{ $image }" is no valid name of an image: { $reason }.
+image-never-pulled = The image { $image } is not on { $node }, and the pull policy Never forbids pulling it.
+image-tag-missing = The image cannot be pulled: { $repository } has no tag { $tag }.
+image-repository-missing = The image { $image } cannot be pulled: { $registry } has no repository of that name.
+image-registry-unknown = The image { $image } cannot be pulled: there is no registry { $registry }.
+registry-fails = { $state ->
+    [down] The image { $image } cannot be pulled: the name of the registry { $registry } does not resolve.
+    [limited] The image { $image } cannot be pulled: the registry { $registry } answers 429 Too Many Requests.
+   *[silent] The image { $image } cannot be pulled: the registry { $registry } does not answer.
+  }
+registry-slow = The image { $image } is being pulled, and the registry { $registry } has only { $percent } % of its usual speed.
+image-needs-login = { $registry } wants a login for the image { $image }, and the Pod has no imagePullSecrets.
+pull-secret-missing = The image { $image } needs a login, and the Pod's pull secret { $secret } does not exist.
+pull-secret-other-registry = The image needs a login for { $registry }, and the pull secret { $secret } has none for that registry.
+pull-secret-refused = The image cannot be pulled: { $registry } refuses the user name or the password in { $secret }.
+image-disk-full = The image { $image } does not fit on the disk of { $node }.
+image-pull-retried = The last pull of { $image } has failed. Nothing is in the way now, and the kubelet will try again after its back-off.
+image-has-tags = Among its tags are { $tags }.
+use-image = Use the image { $image }.
+correct-image = Correct the name of the image, or push an image of that name.
+allow-pull = Set the pull policy to IfNotPresent.
+use-cached-image = Set the pull policy to IfNotPresent: the node has the image already.
+registry-returns = { $registry } has to work again. Until then, only a mirror helps.
+use-pull-secret = Name { $secret } in imagePullSecrets.
+create-pull-secret = Put a valid login for { $registry } into a Secret with kubectl create secret docker-registry, and name that in imagePullSecrets.
+
+## Creating and starting a container
+
+container-starts = The container { $container } is being started.
+container-gets-image = The container { $container } is about to start again with the image { $image }.
+image-runs-as-root = The container { $container } has runAsNonRoot, and its image { $image } runs as root. The kubelet refuses to start it.
+user-is-root = The container { $container } has both runAsNonRoot and runAsUser 0, which is root. The kubelet refuses to start it.
+image-user-is-a-name = The container { $container } has runAsNonRoot, and { $image } gives its user by name ({ $user }). Without a number the kubelet cannot tell that this is not root.
+missing-sub-path = The container { $container } mounts the subPath { $path } of { $object }, whose files are { $keys }.
+missing-profile = The container { $container } asks for the { $kind } profile { $profile }, which { $node } cannot load.
+container-not-created = The container { $container } cannot be created: { $message }
+container-is-retried = The container { $container } could not be created ({ $message }). All that it refers to is there now, and the kubelet will try again.
+post-start-fails = The postStart hook of { $container } fails, so the kubelet kills the container: { $message }
+post-start-runs = The postStart hook of { $container } has been running for { $time }. The container counts as started only when it ends.
+run-as-user = Run it as user { $user }. The image has to work without root.
+use-sub-path = Mount the subPath { $path }.
+install-profile = Install the profile on every node that may run the Pod, or correct its name.
+correct-hook = Correct the hook, so that it ends soon and with success.
+command-not-found = The container { $container } cannot start: the image { $image } has no program { $command }.
+command-is-a-line = The container { $container } cannot start: "{ $command }" is taken as the name of one program. No shell splits it into words.
+command-is-hidden = The container { $container } cannot start: the volume at { $path } hides the image's program { $command }.
+command-not-in-volume = The container { $container } cannot start: { $command } is not in its volume { $volume }.
+command-not-executable = The container { $container } cannot start: it has no permission to execute { $command }.
+command-cannot-start = The container { $container } cannot start: { $message }
+use-command = Run { $command }, which the image has.
+run-in-shell = Give the line to a shell, with sh -c.
+split-command = Make each word an item of the list.
+use-image-command = Run the image's own command, or use an image that has this one.
+mount-elsewhere = Mount the volume elsewhere, or only single files of it with subPath.
+make-executable = Make the files of the volume executable, with defaultMode 0755 (493).
+
+## Init containers, and servers that a container needs
+
+init-works = The init container { $container } has been at work for { $time }. The other containers start when it has ended.
+init-does-not-end = The init container { $container } has not ended after { $time }. The other containers cannot start before it does.
+init-is-a-server = The init container { $container } is a server on port { $port }, and never ends. So the other containers never start.
+init-runs-command = It is running: { $command }
+make-sidecar = If it is meant to keep running, make it a sidecar with restartPolicy: Always.
+waits-for-server = { $is_lookup ->
+    [yes] The { $is_init ->
+        [yes] init container
+       *[no] container
+      } { $container } waits for { $target }, and that name does not resolve.
+   *[no] The { $is_init ->
+        [yes] init container
+       *[no] container
+      } { $container } waits for { $target }, which does not answer.
+  }
+ends-without-server = { $is_lookup ->
+    [yes] The container { $container } ends with exit code { $code }. It needs { $target }, and that name does not resolve.
+   *[no] The container { $container } ends with exit code { $code }. It needs { $target }, which does not answer.
+  }
+probe-needs-server = { $is_lookup ->
+    [yes] The { $probe } probe depends on { $target }, and that name does not resolve.
+   *[no] The { $probe } probe depends on { $target }, which does not answer.
+  }
+
+## A container that has ended
+
+container-crashes = The { $is_init ->
+    [yes] init container
+   *[no] container
+  } { $container } ends with exit code { $code }{ $is_at_once ->
+    [yes] {" "}as soon as it starts
+   *[no] {" "}after { $lifetime }
+  }{ $restarts ->
+    [0] .
+    [one] , and has been restarted once.
+   *[other] , and has been restarted { $restarts } times.
+  }
+container-ends-and-restarts = The container { $container } does its work and ends with exit code 0. But its restartPolicy is Always, so the kubelet starts it again{ $restarts ->
+    [0] .
+    [one] : once so far.
+   *[other] : { $restarts } times so far.
+  }
+container-was-killed = The container { $container } was stopped from outside, and has ended with exit code { $code }.
+container-was-lost = The container { $container } has ended because its node went down.
+wrong-architecture = The image { $image } is built for { $architecture }, and the node's processor cannot run it.
+port-taken-in-pod = The container { $container } cannot listen on port { $port }: the container { $other } has it. The containers of a Pod share their ports.
+port-taken-on-node = The container { $container } cannot listen on port { $port }: { $other } has it. Both use the node's own network.
+runs-in-a-copy = Started again in a copy of its node, where no requests come in and every call succeeds, it does not fail.
+shell-without-input = Its command is only a shell, and a shell without input ends at once.
+restart-on-failure = If it is meant to run once, set restartPolicy to OnFailure or Never.
+keep-running = If it is meant to stay, give it a command that keeps running in the foreground. Work that ends belongs in a Job.
+use-other-architecture = Use an image that is built for the node's architecture, or a node of the image's.
+use-other-port = Have one of the two programs listen on another port. containerPort alone does not change that.
+await-restart = Wait for the next restart.
+read-the-log = Mend what the program complains of. Its whole log: { $command }
+oom-needs-more = The container { $container } needs { $needed } of memory. Its limit is { $limit }, so the kernel kills it (OOMKilled).
+oom-keeps-growing = The container { $container } is OOMKilled at its memory limit of { $limit }. Without a limit it takes { $needed } within { $time }, and is still growing.
+oom-under-load = The container { $container } went over its memory limit of { $limit } after { $lifetime }, so the kernel killed it (OOMKilled).
+oom-of-node = { $node } ran out of memory, and its kernel killed the container { $container } (OOMKilled).
+memory-without-load = Alone and without requests to serve, it takes { $needed }.
+raise-memory-limit = Raise the memory limit to { $limit }.
+find-the-leak = Find out why the program keeps taking memory. A higher limit only delays the kill.
+request-memory = Give the Pods on that node memory requests and limits that match what they use.
+
+## The setting that breaks a container
+
+needs-writable-root = { $container } writes to its root file system, which readOnlyRootFilesystem forbids.
+needs-other-user = { $container } fails as user { $user }. As the image's own user, { $own }, it works.
+needs-capabilities = { $container } needs a capability that its securityContext drops.
+blocked-by-profile = The { $profile } profile of { $container } forbids something that the program needs.
+confused-by-service-links = The kubelet gives { $container } variables for every Service, like { $variable }, and the program takes one for its own setting.
+needs-variable = { $container } needs the variable { $variable }, which is not set.
+bad-variable = { $container } fails with { $variable }={ $value }. Without that variable it works.
+bad-variable-source = { $container } fails with the value of { $variable } that it gets from { $object }. Without that variable it works.
+bad-mount = { $container } fails with the volume { $volume } at { $path }. With the image's own files there it works.
+bad-mount-source = { $container } fails with the files of { $object } at { $path }. With the image's own files there it works.
+read-only-mount = { $container } writes to { $path }, which is mounted read-only.
+near-variable = It has the variable { $variable }, whose name is nearly the same.
+mount-empty-dirs = Mount an emptyDir on each folder that it writes to.
+allow-writing = Let it write there.
+prepare-for-user = Use an image that is made to run without root, or give user { $user } the files and ports that it needs.
+run-as-image-user = Run it as the image's own user.
+keep-capabilities = Keep the default capabilities, or add back the ones that it needs.
+correct-profile = Allow it in the profile, or choose another profile.
+disable-service-links = Set enableServiceLinks to false.
+set-variable = Set { $variable }, to its real value.
+rename-variable = Call the variable { $variable }.
+correct-variable = Give { $variable } a value that works, or remove it.
+correct-files = Correct the files in { $object }. If the mount hides files that the program needs, use subPath.
+correct-mount = Check what the volume holds, and who may write to it. A mount hides what the image has at that path.
+
+## Probes
+
+probe-passes-later = The container { $container } is starting. Its { $probe } probe will pass in about { $wait }.
+probe-passes = The { $probe } probe of { $container } would pass now. The kubelet has yet to see that.
+probe-initial-delay = The { $probe } probe of { $container } first runs { $delay } after the start. Until then the Pod is not ready.
+probe-fails = The { $probe } probe of { $container } fails.
+slow-starter = The container { $container } needs about { $needed } to start. Its { $probe } probe has it killed after { $allowed }.
+killed-by-probe = The kubelet has killed { $container } after { $lifetime }, because its { $probe } probe failed. After a fresh start the probe passes.
+probe-restarts = { $restarts ->
+    [0] The kubelet kills a container that keeps failing this probe.
+    [one] The kubelet kills a container that keeps failing this probe. It has been restarted once.
+   *[other] The kubelet kills a container that keeps failing this probe. It has been restarted { $restarts } times.
+  }
+add-startup-probe = Add a startup probe that allows { $allowed }. The liveness probe waits for it.
+allow-longer-start = Have the startup probe allow { $allowed }.
+drop-initial-delay = Remove initialDelaySeconds: the probe would pass already.
+probe-wrong-port = The { $probe } probe asks port { $port }. { $program } listens on { $ports }.
+probe-no-listener = The { $probe } probe asks port { $port }. The container { $container } listens on no port at all.
+probe-loopback = The { $probe } probe asks port { $port } of the Pod's address. { $program } listens only on 127.0.0.1.
+probe-port-name = The { $probe } probe asks the port named { $name }. The container { $container } has no port of that name.
+probe-status = The { $probe } probe asks for { $path }. { $program } answers { $status }.
+probe-plain-text = The { $probe } probe speaks plain HTTP. On port { $port }, { $program } expects HTTPS.
+probe-grpc = The { $probe } probe asks gRPC's health service. { $program } does not answer SERVING.
+probe-timeout = The { $probe } probe waits { $timeout } for its answer. That takes { $took }.
+probe-no-answer = The container { $container } runs, but its { $probe } probe gets no answer at all: it hangs.
+probe-no-command = The { $probe } probe runs "{ $command }". The image { $image } cannot run a program of that name.
+probe-command-fails = The { $probe } probe runs "{ $command }", which ends with exit code { $code }.
+probe-output = The probe prints: { $output }
+probe-old-variable = The { $probe } probe fails with the { $variable } that { $container } got at its start. { $object } has another value now.
+ask-port = Ask port { $port }.
+ask-path = Ask for { $path }.
+raise-timeout = Wait { $timeout } for the answer, or ask something that answers faster.
+listen-everywhere = Have the program listen on 0.0.0.0.
+probe-other-command = Probe with a program that the image has, or with httpGet or tcpSocket, which need none.
+restart-for-variable = Replace the Pod. A container reads its environment only when it starts.
+
+## Running
+
+pod-is-ready = { $containers ->
+    [one] The Pod runs on { $node }, and is ready.
+   *[other] The Pod runs on { $node }, and its { $containers } containers are ready.
+  }
+pod-has-restarted = The Pod is ready, but { $container } has been restarted { $restarts ->
+    [one] once,
+   *[other] { $restarts } times, the last time
+  } { $ago } ago: { $why ->
+    [liveness] its liveness probe failed.
+    [startup] its startup probe failed.
+    [image] it got another image.
+    [memory] it was OOMKilled.
+    [node] its node went down.
+    [signal] a signal ended it, with exit code { $code }.
+   *[exit] it ended with exit code { $code }.
+  }
+pod-status-lags = The Pod's containers are ready. Its status does not say so yet.
+pod-is-finishing = The Pod's containers have done their work. Its status does not say so yet.
+pod-partly-done = The container { $container } has done its work. The Pod completes when its other containers have ended too.
+readiness-gate = { $is_set ->
+    [yes] The containers are ready, but the Pod is not: the condition of its readiness gate { $gate } is not True.
+   *[no] The containers are ready, but the Pod is not: nobody has set the condition of its readiness gate { $gate }.
+  }
+resize-is-stuck = The Pod runs with its old resources, because its resize is stuck ({ $reason }): { $message }
+set-gate = Bring back the controller that sets { $gate }. For this one Pod you can set it yourself.
+take-resize-back = Take the resize back, or make room on the node.
+
+## Terminating
+
+pod-deletion-unconfirmed = The Pod was deleted, and stays Terminating until the kubelet of { $node } confirms that it has stopped.
+pod-in-pre-stop = The Pod was deleted, and waits for the preStop hook of { $container }. Its grace period ends in { $left }.
+pod-ignores-signal = The Pod was deleted, but "{ $command }" { $why ->
+    [unhandled] has no handler for { $signal }, and as PID 1 it is not ended by it
+    [waits] waits for a command to end before it handles { $signal }
+   *[ignored] ignores { $signal }
+  }. It gets SIGKILL in { $left }.
+pod-shuts-down = The Pod was deleted, and { $container } has not ended yet. It gets SIGKILL in { $left } at the latest.
+pod-network-not-removed = The Pod was deleted and its containers have ended, but the network plugin of { $node } cannot remove its network.
+pod-awaits-job-controller = The Pod was deleted, and stays until the Job controller has counted it.
+pod-is-being-removed = The Pod was deleted, and is about to go.
+force-deletion = Only if the node is off for certain, delete the Pod by force. Otherwise it may run twice, and damage its data.
+shorten-grace = Delete it again with a shorter grace period. Work in hand is lost.
+
+## Ended for good
+
+pod-succeeded = The Pod has completed: its containers have ended with exit code 0.
+pod-failed = The Pod has failed. { $message }
+pod-not-restarted = The Pod has failed for good. The kubelet does not start it again.
+pod-deadline-exceeded = The kubelet has ended the Pod, because it ran for longer than its activeDeadlineSeconds allow: { $deadline }.
+pod-evicted = The kubelet of { $node } has evicted the Pod. { $message }
+pod-over-storage-limit = The Pod was evicted, because it wrote more than its own limit allows. { $message }
+pod-rejected = The kubelet of { $node } has refused the Pod. { $message }
+pod-ended-by-kubelet = The kubelet of { $node } has ended the Pod. { $message }
+pod-preempted = The scheduler has preempted it for { $preemptor }, whose priority is { $priority }. Its own is { $own }.
+pod-disrupted = It was disrupted ({ $reason }): { $message }
+raise-deadline = Allow it more time, or remove the deadline.
+raise-storage-limit = Raise the limit, or have the program write less.
+request-what-it-uses = Request what the Pod really uses. The kubelet first evicts the Pods that are above their requests.
+unbind-pod = Remove nodeName. The scheduler checks first whether a Pod fits.
+drop-sysctl = Do without the sysctl, or allow it on the node with allowedUnsafeSysctls.
+delete-ended-pod = Delete the Pod. It is only a record now, and its controller makes a new one.

@@ -1,0 +1,377 @@
+last-words = { $container } 最后的输出：{ $words }
+pod-warning = 最新的 { $reason } 事件说：{ $message }
+pod-has-gates = 只要 Pod 还有 scheduling gates，调度器就不会看它：{ $gates }。
+pod-unknown-scheduler = Pod 指定了调度器 { $name }，但没有调度器叫这个名字，所以没有人给它选节点。
+pod-without-scheduler = Pod 没有节点，因为没有调度器在处理它。
+pod-is-being-scheduled = Pod 即将分配到节点。
+pod-binding-fails = 调度器找到了节点，却无法把 Pod 绑定上去：{ $message }
+pod-preempts = 被它抢占的 Pod 一离开，它就会分配到 { $node }：{ $victims }。
+pod-volume-holds-scheduling = 因为卷 { $volume }，Pod 分配不到节点。
+near-scheduler = 有一个调度器 { $name }，名称几乎一样。
+remove-gates = 等 gates 要等的事完成后，移除它们。
+use-scheduler = 改用调度器 { $name }。
+pod-has-no-nodes = 集群没有任何节点可以放这个 Pod。
+pod-node-unavailable = { $is_cordoned ->
+    [yes] Pod 放得进 { $node }，但这个节点已被 cordon。
+   *[no] Pod 放得进 { $node }，但这个节点有问题，不接收新的 Pod。
+  }
+pod-taint-not-tolerated = Pod 放得进 { $node } 等 { $count } 个节点，但它不容忍污点 { $taint }。
+pod-selector-matches-no-node = Pod 的 nodeSelector 要求标签 { $label }，但没有节点有这个标签。
+pod-selector-matches-no-one-node = 没有节点同时具备 Pod 的 nodeSelector 要求的所有标签：{ $labels }。
+pod-affinity-matches-no-node = 没有节点符合 Pod 要求的节点亲和性：{ $terms }。
+pod-filtered = 调度器的插件 { $plugin } 找不到适合这个 Pod 的节点：{ $message }
+node-has-near-label = { $node } 有标签 { $label }，几乎一样。
+pod-has-near-toleration = Pod 容忍的是 { $toleration }，并不完全相同。
+scheduler-says = 调度器说：{ $message }
+select-label = 改成要求标签 { $label }。
+pod-requests-too-much = Pod 请求 { $wanted } 的 { $resource }。能接收它的节点中，剩余最多的是 { $node }，只有 { $free }。
+pod-larger-than-nodes = Pod 请求 { $wanted } 的 { $resource }。能接收它的节点中，最大的总共也只有 { $largest }。
+pod-resource-not-offered = Pod 请求 { $resource }，但能接收它的节点都没有这种资源。
+pod-slots-used-up = 能接收这个 Pod 的节点，Pod 数量都已达上限；{ $node } 的上限是 { $slots }。
+room-taken-by = { $resource ->
+    [pods] 这些节点上有 { $pods } 个 Pod 属于 { $owner }。
+   *[other] 在这些节点上，{ $owner } 已请求 { $amount } 的 { $resource }。
+  }
+room-taken-by-priority = { $owner } 的 { $pods } 个 Pod 占走了位置。它们的优先级是 { $priority }，等待中的 Pod 是 { $own }。
+request-less = 如果程序够用，改成请求 { $amount } 的 { $resource }。
+scale-down-neighbour = 把 { $owner } 缩容到 { $replicas }。
+add-a-node = 加一个节点，或移除不需要的 Pod。
+pod-host-port-taken = Pod 要求 host port { $port }，但能接收它的节点上这个端口都被占用了。在 { $node } 上占用它的是 { $holder }。
+pod-affinity-has-no-partner = Pod 必须靠近带有标签 { $selector } 的 Pod，但任何节点上都没有这样的 Pod。
+pod-affinity-partner-elsewhere = Pod 必须和带有标签 { $selector } 的 Pod（例如 { $partner }）在同一个 { $key }，但那里没有节点能接收它。
+pod-anti-affinity = Pod 不能和带有标签 { $selector } 的 Pod 在同一个 { $key }。能接收它的 { $count } 个节点因此全被排除。
+pod-is-avoided = { $other } 的反亲和性不让带有标签 { $selector } 的 Pod 进入它的 { $key }，而且没有别的节点了。
+pod-topology-key-missing = Pod 按 topologyKey { $key } 来放置，但能接收它的节点都没有这个标签。
+pod-spread-too-uneven = 不论放到哪个能接收它的节点，Pod 在 { $key } 上的分布都会超过 maxSkew { $skew }。
+tolerate-taint = 如果 Pod 本来就该放在那些节点，让它容忍 { $taint }。
+remove-taint = 如果不再需要，移除 { $node } 的污点 { $taint }。
+label-node = 如果属实，给 { $node } 加上标签 { $labels }。
+drop-node-selection = 让 Pod 可以在任何节点上运行。
+raise-max-skew = 把 maxSkew 放宽到 { $skew }。
+prefer-instead = { $is_anti ->
+    [yes] 把反亲和性从 required 改成 preferred。
+   *[no] 把亲和性从 required 改成 preferred。
+  }
+drop-host-port = 不要用 host port { $port }。没有它，Service 一样连得到 Pod。
+raise-priority = 给 Pod 高于 { $priority } 的优先级。那么这些 Pod 就得离开：{ $victims }。
+pod-node-missing = Pod 被绑定到节点 { $node }，但这个节点不存在，没有 kubelet 会运行它。
+pod-node-off = Pod 没有在运行：它的节点 { $node } 没有开机。
+pod-kubelet-stopped = { $is_running ->
+    [yes] Pod 的容器还在运行，但 { $node } 的 kubelet 停了，没有人探测或重启它们。
+   *[no] { $node } 的 kubelet 没有在运行，所以没有人启动 Pod 的容器。
+  }
+pod-node-silent = { $is_running ->
+    [yes] Pod 的容器还在运行，但控制平面收不到节点 { $node } 的消息。
+   *[no] Pod 没有在运行，控制平面也收不到节点 { $node } 的消息。
+  }
+pod-not-taken-up = Pod 已绑定到 { $node }，但还没有 kubelet 接手。
+pod-status-stale = { $is_ready ->
+    [yes] Pod 的状态已经过时：上面还写着 { $phase } 和 Ready。
+   *[no] Pod 的状态已经过时：{ $phase } 是 kubelet 最后一次上报的。
+  }
+use-node = 改成指定节点 { $node }。
+leave-to-scheduler = 移除 nodeName，让调度器来选。
+pod-waits-for-volume = 卷 { $volume } 挂载好之前，Pod 无法启动。
+pod-has-no-network = Pod 无法启动：{ $node } 的网络插件没有给它网络。
+pod-addresses-used-up = Pod 拿不到 IP 地址。{ $node } 的网段 { $range } 有 { $count } 个地址可给 Pod，全都用完了。
+pod-is-being-set-up = { $node } 的 kubelet 正在准备这个 Pod。
+free-addresses = 在该节点上少放一些 Pod，并让它的 maxPods 小于地址数量。
+mounts-missing-object = Pod 无法启动：它的卷 { $volume } 需要 { $object }，但这个对象不存在。
+mounts-missing-key = Pod 无法启动：它的卷 { $volume } 需要键 { $key }，但 { $object } 没有这个键。
+reads-missing-object = 容器 { $container } 无法启动：它的环境变量需要 { $object }，但这个对象不存在。
+reads-missing-key = 容器 { $container } 无法启动：它的环境变量需要键 { $key }，但 { $object } 没有这个键。
+object-has-keys = { $count ->
+    [0] { $object } 没有任何键。
+   *[other] { $object } 的键有：{ $keys }。
+  }
+refer-to-object = 改成引用 { $object }。
+refer-to-key = 改成引用键 { $key }。
+create-referenced = 创建 { $object }，放入程序需要的数据。
+add-key = 在 { $object } 中加上键 { $key }，填入真正的值。
+image-is-pulled = { $node } 正在拉取镜像 { $image }。
+image-name-invalid = “{ $image }”不是有效的镜像名称：{ $reason }。
+image-never-pulled = { $node } 上没有镜像 { $image }，而拉取策略 Never 不允许拉取。
+image-tag-missing = 拉不到镜像：{ $repository } 没有 { $tag } 这个 tag。
+image-repository-missing = 拉不到镜像 { $image }：{ $registry } 上没有这个名称的仓库。
+image-registry-unknown = 拉不到镜像 { $image }：没有 { $registry } 这个 registry。
+registry-fails = { $state ->
+    [down] 拉不到镜像 { $image }：registry { $registry } 的名称解析不到。
+    [limited] 拉不到镜像 { $image }：registry { $registry } 返回 429 Too Many Requests。
+   *[silent] 拉不到镜像 { $image }：registry { $registry } 没有响应。
+  }
+registry-slow = 正在拉取镜像 { $image }，但 registry { $registry } 只有平时 { $percent }% 的速度。
+image-needs-login = { $registry } 要求登录才能拉取镜像 { $image }，但 Pod 没有 imagePullSecrets。
+pull-secret-missing = 镜像 { $image } 需要登录，但 Pod 的 pull secret { $secret } 不存在。
+pull-secret-other-registry = 镜像需要登录 { $registry }，但 pull secret { $secret } 里没有这个 registry 的账号。
+pull-secret-refused = 拉不到镜像：{ $registry } 不接受 { $secret } 里的用户名或密码。
+image-disk-full = { $node } 的磁盘放不下镜像 { $image }。
+image-pull-retried = 上一次拉取 { $image } 失败了。现在已经没有阻碍，kubelet 会在退避之后重试。
+image-has-tags = 它的 tag 包括：{ $tags }。
+use-image = 改用镜像 { $image }。
+correct-image = 修正镜像的名称，或推送一个同名的镜像。
+allow-pull = 把拉取策略改成 IfNotPresent。
+use-cached-image = 把拉取策略改成 IfNotPresent：节点上已经有这个镜像。
+registry-returns = 要等 { $registry } 恢复。在那之前只能靠 mirror。
+use-pull-secret = 在 imagePullSecrets 里指定 { $secret }。
+create-pull-secret = 用 kubectl create secret docker-registry 把 { $registry } 的有效账号放进 Secret，再在 imagePullSecrets 里指定它。
+container-starts = 容器 { $container } 正在启动。
+container-gets-image = 容器 { $container } 即将用镜像 { $image } 重新启动。
+image-runs-as-root = 容器 { $container } 设了 runAsNonRoot，但镜像 { $image } 以 root 运行，所以 kubelet 拒绝启动它。
+user-is-root = 容器 { $container } 同时设了 runAsNonRoot 和 runAsUser 0（也就是 root），所以 kubelet 拒绝启动它。
+image-user-is-a-name = 容器 { $container } 设了 runAsNonRoot，但 { $image } 用名称（{ $user }）指定用户。没有数字，kubelet 无法确定它不是 root。
+missing-sub-path = 容器 { $container } 挂载了 { $object } 的 subPath { $path }，但里面的文件是：{ $keys }。
+missing-profile = 容器 { $container } 要求 { $kind } profile { $profile }，但 { $node } 加载不了。
+container-not-created = 无法创建容器 { $container }：{ $message }
+container-is-retried = 之前无法创建容器 { $container }（{ $message }）。它引用的东西现在都在了，kubelet 会重试。
+post-start-fails = { $container } 的 postStart 钩子失败，所以 kubelet 终止了容器：{ $message }
+post-start-runs = { $container } 的 postStart 钩子已经运行了 { $time }。它结束之后，容器才算启动。
+run-as-user = 以用户 { $user } 运行。镜像必须不靠 root 也能工作。
+use-sub-path = 改成挂载 subPath { $path }。
+install-profile = 在每个可能运行这个 Pod 的节点上安装该 profile，或修正它的名称。
+correct-hook = 修正钩子，让它很快就成功结束。
+command-not-found = 容器 { $container } 无法启动：镜像 { $image } 里没有 { $command } 这个程序。
+command-is-a-line = 容器 { $container } 无法启动：“{ $command }”整串被当成一个程序的名称，没有 shell 会把它拆开。
+command-is-hidden = 容器 { $container } 无法启动：挂在 { $path } 的卷盖住了镜像里的程序 { $command }。
+command-not-in-volume = 容器 { $container } 无法启动：它的卷 { $volume } 里没有 { $command }。
+command-not-executable = 容器 { $container } 无法启动：它没有执行 { $command } 的权限。
+command-cannot-start = 容器 { $container } 无法启动：{ $message }
+use-command = 改成运行镜像里有的 { $command }。
+run-in-shell = 用 sh -c 把这一行交给 shell。
+split-command = 把每个词拆成列表里的一项。
+use-image-command = 改用镜像自己的命令，或换一个有这个程序的镜像。
+mount-elsewhere = 把卷挂到别处，或用 subPath 只挂单个文件。
+make-executable = 用 defaultMode 0755（493）让卷里的文件可以执行。
+init-works = init 容器 { $container } 已经运行了 { $time }。它结束后，其他容器才会启动。
+init-does-not-end = init 容器 { $container } 过了 { $time } 还没结束。它不结束，其他容器就无法启动。
+init-is-a-server = init 容器 { $container } 是监听端口 { $port } 的服务器，永远不会结束，所以其他容器永远不会启动。
+init-runs-command = 它正在运行：{ $command }
+make-sidecar = 如果它本来就该一直运行，用 restartPolicy: Always 把它变成 sidecar。
+waits-for-server = { $is_lookup ->
+    [yes] 容器 { $container } 在等 { $target }，但这个名称解析不到。
+   *[no] 容器 { $container } 在等 { $target }，但对方没有响应。
+  }
+ends-without-server = { $is_lookup ->
+    [yes] 容器 { $container } 以退出码 { $code } 结束。它需要 { $target }，但这个名称解析不到。
+   *[no] 容器 { $container } 以退出码 { $code } 结束。它需要 { $target }，但对方没有响应。
+  }
+probe-needs-server = { $is_lookup ->
+    [yes] { $probe ->
+        [startup] 启动探针
+        [liveness] 存活探针
+       *[readiness] 就绪探针
+      }依赖 { $target }，但这个名称解析不到。
+   *[no] { $probe ->
+        [startup] 启动探针
+        [liveness] 存活探针
+       *[readiness] 就绪探针
+      }依赖 { $target }，但对方没有响应。
+  }
+container-crashes = 容器 { $container } { $is_at_once ->
+    [yes] 一启动就
+   *[no] 运行 { $lifetime } 后
+  }以退出码 { $code } 结束{ $restarts ->
+    [0] 。
+   *[other] ，已重启 { $restarts } 次。
+  }
+container-ends-and-restarts = 容器 { $container } 做完工作，以退出码 0 结束。但它的 restartPolicy 是 Always，所以 kubelet 会再启动它{ $restarts ->
+    [0] 。
+   *[other] ，目前已重启 { $restarts } 次。
+  }
+container-was-killed = 容器 { $container } 被从外部终止，退出码是 { $code }。
+container-was-lost = 容器 { $container } 因为节点宕机而结束。
+wrong-architecture = 镜像 { $image } 是为 { $architecture } 构建的，节点的处理器无法运行。
+port-taken-in-pod = 容器 { $container } 无法监听端口 { $port }：容器 { $other } 已经占用了。同一个 Pod 的容器共用所有端口。
+port-taken-on-node = 容器 { $container } 无法监听端口 { $port }：{ $other } 已经占用了。两者用的都是节点本身的网络。
+runs-in-a-copy = 在节点的副本里重新启动时（没有请求进来，对外调用都成功），它不会失败。
+shell-without-input = 它的命令只是一个 shell，而没有输入的 shell 会立刻结束。
+restart-on-failure = 如果它只该运行一次，把 restartPolicy 设成 OnFailure 或 Never。
+keep-running = 如果它该一直运行，给它一个留在前台的命令。会结束的工作应该用 Job。
+use-other-architecture = 改用为节点架构构建的镜像，或改用符合镜像架构的节点。
+use-other-port = 让其中一个程序改听别的端口。只改 containerPort 没有用。
+await-restart = 等下一次重启。
+read-the-log = 修好程序报告的问题。完整的日志：{ $command }
+oom-needs-more = 容器 { $container } 需要 { $needed } 的内存，但上限是 { $limit }，所以被内核终止（OOMKilled）。
+oom-keeps-growing = 容器 { $container } 达到内存上限 { $limit } 而被 OOMKilled。没有上限时，它在 { $time } 内会用到 { $needed }，而且还在增长。
+oom-under-load = 容器 { $container } 运行 { $lifetime } 后超过内存上限 { $limit }，所以被内核终止（OOMKilled）。
+oom-of-node = { $node } 的内存用完了，内核终止了容器 { $container }（OOMKilled）。
+memory-without-load = 单独运行、没有请求时，它用 { $needed }。
+raise-memory-limit = 把内存上限提高到 { $limit }。
+find-the-leak = 找出程序为什么一直占用更多内存。提高上限只会晚一点被终止。
+request-memory = 给该节点上的 Pod 设置符合实际用量的内存 requests 和 limits。
+needs-writable-root = { $container } 要写入根文件系统，但 readOnlyRootFilesystem 不允许。
+needs-other-user = { $container } 以用户 { $user } 运行会失败；以镜像自己的用户 { $own } 运行就正常。
+needs-capabilities = { $container } 需要某个被 securityContext 移除的 capability。
+blocked-by-profile = { $container } 的 { $profile } profile 禁止了程序需要的操作。
+confused-by-service-links = kubelet 为每个 Service 给 { $container } 设了环境变量，例如 { $variable }，程序把它当成了自己的配置。
+needs-variable = { $container } 需要环境变量 { $variable }，但它没有设置。
+bad-variable = { $container } 在 { $variable }={ $value } 时会失败；没有这个变量就正常。
+bad-variable-source = { $container } 用 { $object } 提供的 { $variable } 会失败；没有这个变量就正常。
+bad-mount = 卷 { $volume } 挂在 { $path } 时，{ $container } 会失败；用镜像自己的文件就正常。
+bad-mount-source = { $object } 的文件挂在 { $path } 时，{ $container } 会失败；用镜像自己的文件就正常。
+read-only-mount = { $container } 要写入 { $path }，但它是只读挂载的。
+near-variable = 它有一个环境变量 { $variable }，名称几乎一样。
+mount-empty-dirs = 在它要写入的每个目录挂上 emptyDir。
+allow-writing = 允许它写入。
+prepare-for-user = 改用不需要 root 的镜像，或让用户 { $user } 能使用它需要的文件和端口。
+run-as-image-user = 以镜像自己的用户运行。
+keep-capabilities = 保留默认的 capabilities，或把它需要的加回来。
+correct-profile = 在 profile 里允许这个操作，或换一个 profile。
+disable-service-links = 把 enableServiceLinks 设成 false。
+set-variable = 设置 { $variable }，填入真正的值。
+rename-variable = 把变量改名为 { $variable }。
+correct-variable = 给 { $variable } 一个可用的值，或移除它。
+correct-files = 修正 { $object } 里的文件。如果挂载盖住了程序需要的文件，改用 subPath。
+correct-mount = 检查卷的内容和写入权限。挂载会盖住镜像在该路径的文件。
+probe-passes-later = 容器 { $container } 正在启动。它的{ $probe ->
+    [startup] 启动探针
+    [liveness] 存活探针
+   *[readiness] 就绪探针
+  }大约 { $wait } 后会通过。
+probe-passes = { $container } 的{ $probe ->
+    [startup] 启动探针
+    [liveness] 存活探针
+   *[readiness] 就绪探针
+  }现在会通过，只是 kubelet 还没看到。
+probe-initial-delay = { $container } 的{ $probe ->
+    [startup] 启动探针
+    [liveness] 存活探针
+   *[readiness] 就绪探针
+  }在启动 { $delay } 后才第一次执行。在那之前 Pod 不会就绪。
+probe-fails = { $container } 的{ $probe ->
+    [startup] 启动探针
+    [liveness] 存活探针
+   *[readiness] 就绪探针
+  }失败。
+slow-starter = 容器 { $container } 需要大约 { $needed } 才能启动，但{ $probe ->
+    [startup] 启动探针
+    [liveness] 存活探针
+   *[readiness] 就绪探针
+  }在 { $allowed } 后就让它被终止。
+killed-by-probe = 因为{ $probe ->
+    [startup] 启动探针
+    [liveness] 存活探针
+   *[readiness] 就绪探针
+  }失败，kubelet 在 { $container } 运行 { $lifetime } 后终止了它。重新启动后探针会通过。
+probe-restarts = { $restarts ->
+    [0] 这个探针持续失败，kubelet 就会终止容器。
+   *[other] 这个探针持续失败，kubelet 就会终止容器。目前已重启 { $restarts } 次。
+  }
+add-startup-probe = 加一个容许 { $allowed } 的启动探针。存活探针会等它通过。
+allow-longer-start = 让启动探针容许 { $allowed }。
+drop-initial-delay = 移除 initialDelaySeconds：探针现在就能通过。
+probe-wrong-port = { $probe ->
+    [startup] 启动探针
+    [liveness] 存活探针
+   *[readiness] 就绪探针
+  }问的是端口 { $port }，但 { $program } 监听的是 { $ports }。
+probe-no-listener = { $probe ->
+    [startup] 启动探针
+    [liveness] 存活探针
+   *[readiness] 就绪探针
+  }问的是端口 { $port }，但容器 { $container } 没有监听任何端口。
+probe-loopback = { $probe ->
+    [startup] 启动探针
+    [liveness] 存活探针
+   *[readiness] 就绪探针
+  }问的是 Pod 地址的端口 { $port }，但 { $program } 只监听 127.0.0.1。
+probe-port-name = { $probe ->
+    [startup] 启动探针
+    [liveness] 存活探针
+   *[readiness] 就绪探针
+  }问的是名为 { $name } 的端口，但容器 { $container } 没有这个名称的端口。
+probe-status = { $probe ->
+    [startup] 启动探针
+    [liveness] 存活探针
+   *[readiness] 就绪探针
+  }问的是 { $path }，{ $program } 返回 { $status }。
+probe-plain-text = { $probe ->
+    [startup] 启动探针
+    [liveness] 存活探针
+   *[readiness] 就绪探针
+  }用的是纯 HTTP，但 { $program } 在端口 { $port } 上要求 HTTPS。
+probe-grpc = { $probe ->
+    [startup] 启动探针
+    [liveness] 存活探针
+   *[readiness] 就绪探针
+  }问的是 gRPC 的健康检查服务，但 { $program } 没有返回 SERVING。
+probe-timeout = { $probe ->
+    [startup] 启动探针
+    [liveness] 存活探针
+   *[readiness] 就绪探针
+  }只等 { $timeout }，但响应需要 { $took }。
+probe-no-answer = 容器 { $container } 还在运行，但{ $probe ->
+    [startup] 启动探针
+    [liveness] 存活探针
+   *[readiness] 就绪探针
+  }完全得不到响应：它卡住了。
+probe-no-command = { $probe ->
+    [startup] 启动探针
+    [liveness] 存活探针
+   *[readiness] 就绪探针
+  }要运行“{ $command }”，但镜像 { $image } 无法运行这个名称的程序。
+probe-command-fails = { $probe ->
+    [startup] 启动探针
+    [liveness] 存活探针
+   *[readiness] 就绪探针
+  }运行“{ $command }”，退出码是 { $code }。
+probe-output = 探针的输出：{ $output }
+probe-old-variable = { $probe ->
+    [startup] 启动探针
+    [liveness] 存活探针
+   *[readiness] 就绪探针
+  }用的是 { $container } 启动时取得的 { $variable }，所以失败。{ $object } 里的值已经改了。
+ask-port = 改问端口 { $port }。
+ask-path = 改问 { $path }。
+raise-timeout = 改成等 { $timeout }，或改问响应更快的东西。
+listen-everywhere = 让程序监听 0.0.0.0。
+probe-other-command = 改用镜像里有的程序来探测，或用不需要程序的 httpGet、tcpSocket。
+restart-for-variable = 换掉这个 Pod。容器只在启动时读取环境变量。
+pod-is-ready = Pod 在 { $node } 上运行，{ $containers } 个容器已就绪。
+pod-has-restarted = Pod 已就绪，但 { $container } 重启过 { $restarts } 次，最近一次在 { $ago } 前：{ $why ->
+    [liveness] 存活探针失败。
+    [startup] 启动探针失败。
+    [image] 换了镜像。
+    [memory] 被 OOMKilled。
+    [node] 节点宕机。
+    [signal] 被信号终止，退出码是 { $code }。
+   *[exit] 它以退出码 { $code } 结束。
+  }
+pod-status-lags = Pod 的容器都已就绪，只是状态还没更新。
+pod-is-finishing = Pod 的容器都做完工作了，只是状态还没更新。
+pod-partly-done = 容器 { $container } 做完工作了。其他容器也结束后，Pod 才算完成。
+readiness-gate = { $is_set ->
+    [yes] 容器都已就绪，但 Pod 没有：readiness gate { $gate } 的状况不是 True。
+   *[no] 容器都已就绪，但 Pod 没有：没有人设置 readiness gate { $gate } 的状况。
+  }
+resize-is-stuck = Pod 仍用原来的资源运行，因为 resize 卡住了（{ $reason }）：{ $message }
+set-gate = 让负责设置 { $gate } 的控制器恢复运行。只针对这个 Pod 的话，也可以自己设置。
+take-resize-back = 撤回 resize，或在节点上腾出空间。
+pod-deletion-unconfirmed = Pod 已被删除，但在 { $node } 的 kubelet 确认它停止之前，会一直是 Terminating。
+pod-in-pre-stop = Pod 已被删除，正在等 { $container } 的 preStop 钩子。宽限期还剩 { $left }。
+pod-ignores-signal = Pod 已被删除，但“{ $command }”{ $why ->
+    [unhandled] 没有处理 { $signal }，而 PID 1 不会因此结束
+    [waits] 要等一个命令结束才会处理 { $signal }
+   *[ignored] 忽略了 { $signal }
+  }。{ $left } 后会收到 SIGKILL。
+pod-shuts-down = Pod 已被删除，{ $container } 还没结束。最晚 { $left } 后会收到 SIGKILL。
+pod-network-not-removed = Pod 已被删除，容器也结束了，但 { $node } 的网络插件无法移除它的网络。
+pod-awaits-job-controller = Pod 已被删除，要等 Job 控制器把它计入后才会消失。
+pod-is-being-removed = Pod 已被删除，即将消失。
+force-deletion = 只有确定节点已关机时，才强制删除 Pod。否则它可能同时运行两份，损坏数据。
+shorten-grace = 用较短的宽限期再删除一次。进行中的工作会丢失。
+pod-succeeded = Pod 已完成：它的容器都以退出码 0 结束。
+pod-failed = Pod 已失败。{ $message }
+pod-not-restarted = Pod 已彻底失败，kubelet 不会再启动它。
+pod-deadline-exceeded = Pod 运行超过 activeDeadlineSeconds 允许的 { $deadline }，所以被 kubelet 终止。
+pod-evicted = { $node } 的 kubelet 驱逐了这个 Pod。{ $message }
+pod-over-storage-limit = Pod 写入的数据超过自己的上限，所以被驱逐。{ $message }
+pod-rejected = { $node } 的 kubelet 拒绝了这个 Pod。{ $message }
+pod-ended-by-kubelet = { $node } 的 kubelet 终止了这个 Pod。{ $message }
+pod-preempted = 调度器为了 { $preemptor }（优先级 { $priority }）抢占了它。它自己的优先级是 { $own }。
+pod-disrupted = 它受到干扰（{ $reason }）：{ $message }
+raise-deadline = 给它更多时间，或移除期限。
+raise-storage-limit = 提高上限，或让程序少写一些。
+request-what-it-uses = 按 Pod 的实际用量设置 requests。kubelet 会先驱逐用量超过 requests 的 Pod。
+unbind-pod = 移除 nodeName。调度器会先检查 Pod 放不放得下。
+drop-sysctl = 不要用这个 sysctl，或在节点上用 allowedUnsafeSysctls 允许它。
+delete-ended-pod = 删除这个 Pod。它现在只是一条记录，控制器会创建新的。

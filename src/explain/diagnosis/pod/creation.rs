@@ -1,0 +1,194 @@
+//! A container that the kubelet cannot configure or create, or whose postStart hook fails.
+
+use podlab_engine::SimDuration;
+use podlab_machine::SecurityProfile;
+use podlab_machine::kernel::Container as Instance;
+use podlab_model::ObjectKey;
+use podlab_model::core::VolumeMount;
+use podlab_model::suggest::closest;
+use serde_json::{Value, json};
+
+use super::references;
+use super::site::{Member, last_words, one_line};
+use super::variation::security_field;
+use crate::diagnosis::message::findings;
+use crate::diagnosis::remedy::Remedy;
+use crate::diagnosis::root::Culprit;
+use crate::diagnosis::verdict::Verdict;
+
+findings! {
+    enum CreationFinding {
+        "image-runs-as-root" => ImageIsRoot { container: String, image: String },
+        "user-is-root" => UserIsRoot { container: String },
+        "image-user-is-a-name" => NamedUser { container: String, image: String, user: String },
+        "missing-sub-path" => SubPath { container: String, path: String, object: ObjectKey, keys: Vec<String> },
+        "missing-profile" => Profile { container: String, kind: &'static str, profile: String, node: std::sync::Arc<str> },
+        "container-not-created" => NotCreated { container: String, message: String },
+        "container-is-retried" => Retried { container: String, message: String },
+        "post-start-fails" => HookFails { container: String, message: String },
+        "post-start-runs" => HookRuns { container: String, time: SimDuration },
+        "run-as-user" => RunAs { user: u32 },
+        "use-sub-path" => UseSubPath { path: String },
+        "install-profile" => InstallProfile {},
+        "correct-hook" => CorrectHook {},
+    }
+}
+
+/// The user that is proposed for an image that has none but root.
+const SOME_USER: u32 = 1000;
+/// A hook that takes longer than this is taken to hang.
+const HOOK_MAX: SimDuration = SimDuration::from_secs(60);
+
+pub(super) fn examine(member: Member<'_>) -> Option<Verdict> {
+    let waiting = member.slot.reason.as_ref()?;
+    let container = member.name();
+    let message = one_line(&waiting.message);
+
+    match waiting.reason {
+        "CreateContainerConfigError" => {
+            let references = references::of_environment(member);
+            let verdict = references::first_broken(member.cluster(), &references)
+                .or_else(|| root_user(member))
+                .or_else(|| sub_path(member));
+            Some(verdict.unwrap_or_else(|| other_configuration(member, message)))
+        }
+        "CreateContainerError" => Some(
+            missing_profile(member)
+                .unwrap_or(Verdict::unwell(CreationFinding::NotCreated { container, message })),
+        ),
+        "PostStartHookError" => Some(hook_fails(member, message)),
+        _ => None,
+    }
+}
+
+/// What the kubelet has complained of may have been put right since.
+fn other_configuration(member: Member<'_>, message: String) -> Verdict {
+    let container = member.name();
+    let mut mounts = member.spec.volume_mounts.iter().flatten();
+    if let Some(index) = mounts.position(|mount| mount.sub_path_expr.is_some()) {
+        return Verdict::unwell(CreationFinding::NotCreated { container, message })
+            .at_field(member.field(&format!("/volumeMounts/{index}/subPathExpr")));
+    }
+
+    if references::of_environment(member).is_empty() {
+        Verdict::unwell(CreationFinding::NotCreated { container, message })
+    } else {
+        Verdict::progressing(CreationFinding::Retried { container, message })
+    }
+}
+
+/// Source: `verifyRunAsNonRoot` in `pkg/kubelet/kuberuntime/security_context_others.go`.
+fn root_user(member: Member<'_>) -> Option<Verdict> {
+    let cluster = member.cluster();
+    let non_root = security_field(member, "runAsNonRoot");
+    non_root.value(cluster).filter(|value| *value == Value::Bool(true))?;
+
+    let container = member.name();
+    let user_field = security_field(member, "runAsUser");
+    let run_as =
+        |user| Remedy::set(CreationFinding::RunAs { user }, cluster, &user_field, json!(user));
+    if let Some(user) = user_field.value(cluster) {
+        let verdict = Verdict::unwell(CreationFinding::UserIsRoot { container });
+        return (user == 0).then(|| verdict.remedy(run_as(SOME_USER)).at_field(user_field.clone()));
+    }
+
+    let image = member.spec.image.clone()?;
+    let found = super::image::in_catalogue(member, &image)?;
+    let user = found.info.user.split(':').next().unwrap_or_default().to_owned();
+    if found.user == 0 {
+        let verdict = Verdict::unwell(CreationFinding::ImageIsRoot { container, image });
+        return Some(verdict.at_field(non_root).remedy(run_as(SOME_USER)));
+    }
+
+    user.parse::<u32>().is_err().then(|| {
+        let verdict = Verdict::unwell(CreationFinding::NamedUser { container, image, user });
+        verdict.at_field(non_root).remedy(run_as(found.user))
+    })
+}
+
+fn sub_path(member: Member<'_>) -> Option<Verdict> {
+    let mut mounts = member.spec.volume_mounts.iter().flatten().enumerate();
+    mounts.find_map(|(index, mount)| missing_sub_path(member, index, mount))
+}
+
+fn missing_sub_path(member: Member<'_>, index: usize, mount: &VolumeMount) -> Option<Verdict> {
+    let path = mount.sub_path.clone().filter(|path| !path.is_empty())?;
+    let mut volumes = member.site.pod.spec.volumes.iter().flatten().enumerate();
+    let (position, volume) = volumes.find(|(_, volume)| volume.name == mount.name)?;
+    let object = references::of_volume(member.site, position, volume).into_iter().next()?.object;
+
+    // With `items`, the files have other names than the keys.
+    let of_map = volume.config_map.as_ref().and_then(|source| source.items.as_ref());
+    let keys: Vec<String> = match of_map.or_else(|| volume.secret.as_ref()?.items.as_ref()) {
+        Some(items) => items.iter().map(|item| item.path.clone()).collect(),
+        None => references::keys_of(&member.cluster().object(&object)?),
+    };
+    if keys
+        .iter()
+        .any(|key| key.starts_with(&path) && key[path.len()..].starts_with('/') || *key == path)
+    {
+        return None;
+    }
+
+    let field = member.field(&format!("/volumeMounts/{index}/subPath"));
+    let only = keys.first().map(String::as_str).filter(|_| keys.len() == 1);
+    let remedy = closest(&path, keys.iter().map(String::as_str)).or(only).map(|near| {
+        let advice = CreationFinding::UseSubPath { path: near.to_owned() };
+        Remedy::set(advice, member.cluster(), &field, json!(near))
+    });
+
+    let finding = CreationFinding::SubPath { container: member.name(), path, object, keys };
+    Some(remedy.into_iter().fold(Verdict::unwell(finding).at_field(field), Verdict::remedy))
+}
+
+/// The runtime refuses a container only for a profile that it cannot load.
+fn missing_profile(member: Member<'_>) -> Option<Verdict> {
+    let profiles = [("seccomp", "seccompProfile"), ("AppArmor", "appArmorProfile")];
+    profiles.into_iter().find_map(|(kind, name)| {
+        let field = security_field(member, name).child("localhostProfile");
+        let profile = field.value(member.cluster())?.as_str()?.to_owned();
+        if can_load(member, kind, &profile) {
+            return None;
+        }
+
+        let node = member.site.node.name.clone();
+        let finding = CreationFinding::Profile { container: member.name(), kind, profile, node };
+        let verdict = Verdict::unwell(finding).rooted_in(Culprit::Field(field));
+        Some(verdict.remedy(Remedy::advice(CreationFinding::InstallProfile {})))
+    })
+}
+
+/// Asks the runtime of a copy of the machine.
+fn can_load(member: Member<'_>, kind: &str, profile: &str) -> bool {
+    let Some(sandbox) = member.site.worker.sandbox else { return true };
+    let mut config = podlab_machine::ContainerConfig {
+        image: member.spec.image.as_deref().unwrap_or_default().into(),
+        command: vec!["true".to_owned()],
+        ..Default::default()
+    };
+    let place = if kind == "seccomp" { &mut config.seccomp } else { &mut config.apparmor };
+    *place = SecurityProfile::Localhost(profile.into());
+
+    let now = member.cluster().now();
+    let mut machine = member.site.machine().clone();
+    machine.create_container(now, sandbox.id, config, podlab_engine::CauseId::NONE).is_ok()
+}
+
+pub(super) fn hook_fails(member: Member<'_>, message: String) -> Verdict {
+    Verdict::unwell(CreationFinding::HookFails { container: member.name(), message })
+        .at_field(member.field("/lifecycle/postStart"))
+        .remedy(Remedy::advice(CreationFinding::CorrectHook {}))
+}
+
+pub(super) fn hook_runs(member: Member<'_>, instance: &Instance) -> Verdict {
+    let time = member.lifetime(instance);
+    let finding = CreationFinding::HookRuns { container: member.name(), time };
+    if time < HOOK_MAX {
+        return Verdict::progressing(finding);
+    }
+
+    Verdict::unwell(finding)
+        .note_if(last_words(instance))
+        .at_field(member.field("/lifecycle/postStart"))
+        .remedy(Remedy::advice(CreationFinding::CorrectHook {}))
+}

@@ -1,0 +1,89 @@
+//! Examines a Pod, in the order in which it comes to life.
+//!
+//! | file | the Pod… |
+//! |---|---|
+//! | `unscheduled`, with `obstacle`, `shortage`, `neighbours`, `fit_remedies` | has no node |
+//! | `contact` | is on a node whose kubelet does not look after it |
+//! | `sandbox` | waits for its volumes or its network |
+//! | `references` | names a ConfigMap, a Secret or a key that does not exist |
+//! | `container` | has containers, each of which is handed to one of the following |
+//! | `image`, `creation`, `command` | has one that cannot be pulled, created or started |
+//! | `init`, `dependency` | has one that waits, or needs a server that does not answer |
+//! | `crash`, with `variation`, `memory` | has one that has ended |
+//! | `probe`, with `probe_failure` | has one whose probe fails |
+//! | `running` | has containers that are all well |
+//! | `terminating`, `ended` | is on its way out, or has ended for good |
+//!
+//! `site` is what the node knows of the Pod. What a container would do is not guessed but tried:
+//! `rehearsal` runs it in a copy of its machine, and `attempt` probes it there.
+
+mod attempt;
+mod command;
+mod contact;
+mod container;
+mod crash;
+mod creation;
+mod dependency;
+mod ended;
+mod fit_remedies;
+mod image;
+mod init;
+mod memory;
+mod neighbours;
+mod obstacle;
+mod probe;
+mod probe_failure;
+mod references;
+mod rehearsal;
+mod running;
+mod sandbox;
+mod shortage;
+mod site;
+mod terminating;
+#[cfg(test)]
+mod tests;
+mod unscheduled;
+mod variation;
+
+use podlab_cluster::{Cluster, ComponentName};
+use podlab_model::{Meta, Pod};
+
+use super::Health;
+use super::subject::Subject;
+use super::verdict::Verdict;
+use site::Site;
+
+pub(super) fn examine(cluster: &Cluster, pod: &Pod) -> Verdict {
+    if pod.metadata.is_terminating() {
+        return terminating::examine(cluster, pod);
+    }
+    if pod.is_terminal() {
+        return ended::examine(cluster, pod);
+    }
+    if pod.node_name().is_empty() {
+        return unscheduled::examine(cluster, pod);
+    }
+    if let Some(verdict) = contact::lost(cluster, pod) {
+        return verdict;
+    }
+    let Some(site) = Site::find(cluster, pod) else { return contact::not_taken_up(cluster, pod) };
+
+    let verdict = ended::by_kubelet(site)
+        .or_else(|| sandbox::examine(site))
+        .or_else(|| container::first_problem(site))
+        .unwrap_or_else(|| running::examine(site));
+    match component_in(site) {
+        // Its spec is a file on the node, so no change through the API helps.
+        Some(component) if verdict.health == Health::Unwell => {
+            Verdict { remedies: Vec::new(), ..verdict }.because_of(component)
+        }
+        _ => verdict,
+    }
+}
+
+/// The component of the control plane that a static Pod runs.
+fn component_in(site: Site<'_>) -> Option<Subject> {
+    let name = &site.pod.spec.containers.first().filter(|_| site.is_static())?.name;
+    let component = ComponentName::ALL.into_iter().find(|it| it.as_str() == name)?;
+    Some(Subject::Component { component, node: Some(site.node.name.clone()) })
+}

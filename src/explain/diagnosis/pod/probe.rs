@@ -1,0 +1,227 @@
+//! Whether a probe passes now, later or never, and whether later is soon enough.
+
+use podlab_engine::SimDuration;
+use podlab_kubelet::probe::ProbeKind;
+use podlab_machine::SignalSender;
+use podlab_machine::kernel::Container as Instance;
+use serde_json::json;
+
+use super::attempt::{Answer, Check};
+use super::rehearsal::{Rehearsal, Stage};
+use super::site::{Member, latest_warning};
+use super::{dependency, probe_failure};
+use crate::diagnosis::message::findings;
+use crate::diagnosis::remedy::Remedy;
+use crate::diagnosis::verdict::Verdict;
+
+findings! {
+    enum ProbeFinding {
+        "probe-passes-later" => PassesLater { probe: String, container: String, wait: SimDuration },
+        "probe-passes" => Passes { probe: String, container: String },
+        "probe-initial-delay" => InitialDelay { probe: String, container: String, delay: SimDuration },
+        "probe-fails" => Fails { probe: String, container: String },
+        "slow-starter" => SlowStarter { probe: String, container: String, needed: SimDuration, allowed: SimDuration },
+        "killed-by-probe" => Killed { probe: String, container: String, lifetime: SimDuration },
+        "probe-restarts" => Restarts { restarts: u32 },
+        "add-startup-probe" => AddStartupProbe { allowed: SimDuration },
+        "allow-longer-start" => AllowLonger { allowed: SimDuration },
+        "drop-initial-delay" => DropInitialDelay {},
+    }
+}
+
+/// A first probe that is further away than this is taken for a mistake.
+const DELAY_MAX: SimDuration = SimDuration::from_secs(5 * 60);
+
+/// What keeps a running container from being ready, or is about to have it killed.
+pub(super) fn of_running(member: Member<'_>, instance: &Instance) -> Option<Verdict> {
+    let check = |kind| Check::of(member, kind);
+    if !member.slot.is_started
+        && let Some(startup) = check(ProbeKind::Startup)
+    {
+        return Some(not_passed_yet(startup, instance));
+    }
+
+    let threat = check(ProbeKind::Liveness).and_then(|liveness| threat(liveness, instance));
+    let readiness = check(ProbeKind::Readiness).filter(|_| !member.slot.is_ready);
+    threat.or_else(|| Some(not_passed_yet(readiness?, instance)))
+}
+
+/// `None` unless a liveness probe is going to fail for long enough to count.
+fn threat(check: Check<'_>, instance: &Instance) -> Option<Verdict> {
+    let member = check.member;
+    let first = check.attempt(&mut Rehearsal::glance(member, instance));
+    if matches!(first, Answer::Passed | Answer::Unknown) {
+        return None;
+    }
+
+    let mut rehearsal = Rehearsal::go_on(member, instance);
+    let verdict = match check.until_it_passes(&mut rehearsal, first) {
+        Answer::Passed => {
+            // A container that is past its start has only a bad moment.
+            let is_starting = member.lifetime(instance) <= allowed(check) + check.period();
+            slow_starter(check, rehearsal.age()).filter(|_| is_starting)?
+        }
+        // It ends by itself before the probe could say anything.
+        Answer::Refused(_) if rehearsal.exit().is_some() => return None,
+        answer => failure(check, instance, &rehearsal, answer),
+    };
+    Some(verdict.note_if(restarts_note(check, instance)))
+}
+
+/// For a startup or readiness probe that the kubelet has not seen pass.
+fn not_passed_yet(check: Check<'_>, instance: &Instance) -> Verdict {
+    let member = check.member;
+    let probe = check.name();
+    let container = member.name();
+    let mut rehearsal = Rehearsal::go_on(member, instance);
+
+    let first = check.attempt(&mut rehearsal);
+    if matches!(first, Answer::Passed | Answer::Unknown) {
+        return passes_in_rehearsal(check, instance, &rehearsal);
+    }
+
+    let answer = check.until_it_passes(&mut rehearsal, first);
+    if answer != Answer::Passed {
+        return failure(check, instance, &rehearsal, answer)
+            .note_if(restarts_note(check, instance));
+    }
+    slow_starter(check, rehearsal.age()).unwrap_or_else(|| {
+        let wait = rehearsal.now.since(member.cluster().now());
+        Verdict::progressing(ProbeFinding::PassesLater { probe, container, wait })
+    })
+}
+
+/// Either the kubelet has not asked yet, or the probe needs something that a rehearsal pretends.
+fn passes_in_rehearsal(check: Check<'_>, instance: &Instance, rehearsal: &Rehearsal) -> Verdict {
+    let member = check.member;
+    let probe = check.name();
+    let container = member.name();
+
+    let delay = check.initial_delay();
+    let wait = delay.saturating_sub(member.lifetime(instance));
+    if wait > DELAY_MAX {
+        let field = check.field("/initialDelaySeconds");
+        let remedy = Remedy::remove(ProbeFinding::DropInitialDelay {}, member.cluster(), &field);
+        let finding = ProbeFinding::InitialDelay { probe, container, delay };
+        return Verdict::unwell(finding).at_field(field).remedy(remedy);
+    }
+    if wait > SimDuration::ZERO {
+        return Verdict::progressing(ProbeFinding::InitialDelay { probe, container, delay });
+    }
+
+    if let Some(verdict) = dependency::of_probe(check, rehearsal) {
+        return verdict;
+    }
+    let warning = latest_warning(member.cluster(), member.site.pod, &["Unhealthy"]);
+    let is_pretended = !rehearsal.calls.is_empty() || check.other_host().is_some();
+    if is_pretended && warning.is_some() {
+        let verdict = probe_failure::changed_variable(check, instance)
+            .unwrap_or_else(|| Verdict::unwell(ProbeFinding::Fails { probe, container }));
+        return verdict.note_if(warning);
+    }
+    Verdict::progressing(ProbeFinding::Passes { probe, container }).note_if(warning)
+}
+
+fn failure(
+    check: Check<'_>,
+    instance: &Instance,
+    rehearsal: &Rehearsal,
+    answer: Answer,
+) -> Verdict {
+    // A server that does not open its port may be waiting for another.
+    let from_start = || {
+        let again = Stage::new(check.member, instance)?.start()?.run_for(check.period());
+        dependency::of_container(check.member, &again, dependency::Need::Waits)
+    };
+    let is_closed = matches!(answer, Answer::Refused(_)) && rehearsal.home().listeners.is_empty();
+
+    dependency::of_probe(check, rehearsal)
+        .or_else(|| is_closed.then(from_start)?)
+        .unwrap_or_else(|| probe_failure::explain(check, instance, rehearsal, answer))
+}
+
+/// The probe for whose failure the kubelet has stopped an instance.
+pub(super) fn killer<'c>(member: Member<'c>, instance: &Instance) -> Option<Check<'c>> {
+    let signal = instance.signal_records.iter().find(|it| it.sender == SignalSender::Runtime)?;
+
+    // A worker's chain goes back through all its restarts, so the failure has to be of this life.
+    let started_at = instance.started_at?;
+    let causes = member.cluster().trace().chain(signal.cause).map(|(_, cause)| cause);
+    let mut own = causes.take_while(|cause| cause.at >= started_at);
+    let failure = own.find(|cause| cause.verb == "probe failed")?;
+
+    let kind = ProbeKind::ALL.into_iter().find(|kind| failure.text.starts_with(kind.as_str()))?;
+    Check::of(member, kind)
+}
+
+/// Why the probe has failed. `None` if it passes in time when the container starts again.
+pub(super) fn lasting_cause(check: Check<'_>, instance: &Instance) -> Option<Verdict> {
+    let mut rehearsal = Stage::new(check.member, instance)?.start()?;
+    let first = check.attempt(&mut rehearsal);
+    let verdict = match check.until_it_passes(&mut rehearsal, first) {
+        Answer::Passed => {
+            slow_starter(check, rehearsal.age()).or_else(|| dependency::of_probe(check, &rehearsal))
+        }
+        Answer::Unknown => dependency::of_probe(check, &rehearsal),
+        answer => Some(failure(check, instance, &rehearsal, answer)),
+    };
+    Some(verdict?.note(ProbeFinding::Restarts { restarts: check.member.restarts() }))
+}
+
+/// For an instance that was well at first.
+pub(super) fn killed(check: Check<'_>, instance: &Instance) -> Verdict {
+    let member = check.member;
+    let finding = ProbeFinding::Killed {
+        probe: check.name(),
+        container: member.name(),
+        lifetime: member.lifetime(instance),
+    };
+    let warning = latest_warning(member.cluster(), member.site.pod, &["Unhealthy"]);
+    Verdict::unwell(finding).note_if(warning).at_field(check.field(""))
+}
+
+fn restarts_note(check: Check<'_>, instance: &Instance) -> Option<ProbeFinding> {
+    let note = ProbeFinding::Restarts { restarts: instance.config.attempt };
+    (check.kind != ProbeKind::Readiness).then_some(note)
+}
+
+/// The age of a container at which a probe that never passes has it killed.
+fn allowed(check: Check<'_>) -> SimDuration {
+    check.initial_delay() + check.tolerance()
+}
+
+/// `None` unless the probe kills the container before the age at which it would pass.
+fn slow_starter(check: Check<'_>, needed: SimDuration) -> Option<Verdict> {
+    let member = check.member;
+    let is_shielded = check.kind == ProbeKind::Liveness && member.spec.startup_probe.is_some();
+    if check.kind == ProbeKind::Readiness || is_shielded || needed <= allowed(check) {
+        return None;
+    }
+
+    // Twice the time, because a real start is slower on a bad day.
+    let failures = (needed.as_secs() * 2).div_ceil(check.period().as_secs()).max(3);
+    let longer = check.period() * failures;
+    let threshold = check.field("/failureThreshold");
+    let remedy = if check.kind == ProbeKind::Startup {
+        let advice = ProbeFinding::AllowLonger { allowed: longer };
+        Remedy::set(advice, member.cluster(), &threshold, json!(failures))
+    } else {
+        let action = check.field("").child(check.action()).value(member.cluster());
+        let startup = json!({
+            check.action(): action,
+            "periodSeconds": check.period().as_secs(),
+            "failureThreshold": failures,
+        });
+        let advice = ProbeFinding::AddStartupProbe { allowed: longer };
+        Remedy::set(advice, member.cluster(), &member.field("/startupProbe"), startup)
+    };
+
+    let finding = ProbeFinding::SlowStarter {
+        probe: check.name(),
+        container: member.name(),
+        needed,
+        allowed: allowed(check),
+    };
+    let root = if check.kind == ProbeKind::Startup { threshold } else { check.field("") };
+    Some(Verdict::unwell(finding).at_field(root).remedy(remedy))
+}

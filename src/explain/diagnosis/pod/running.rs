@@ -1,0 +1,130 @@
+//! A Pod whose containers are all well: its readiness gates, a resize, and restarts of late.
+
+use std::sync::Arc;
+
+use podlab_cluster::ComponentName;
+use podlab_engine::SimDuration;
+use podlab_kubelet::container::slot::Role;
+use podlab_machine::ExitReason;
+use podlab_model::core::PodCondition;
+use serde_json::{Value, json};
+
+use super::probe;
+use super::site::{Member, Site, field_of, last_words, latest_warning, one_line};
+use crate::diagnosis::lookup::kubectl;
+use crate::diagnosis::message::findings;
+use crate::diagnosis::remedy::Remedy;
+use crate::diagnosis::subject::Subject;
+use crate::diagnosis::verdict::Verdict;
+
+findings! {
+    enum RunningFinding {
+        "pod-is-ready" => Ready { node: Arc<str>, containers: usize },
+        "pod-has-restarted" => Restarted { container: String, restarts: u32, ago: SimDuration, why: String, code: i32 },
+        "pod-status-lags" => StatusLags {},
+        "pod-is-finishing" => Finishing {},
+        "pod-partly-done" => PartlyDone { container: String },
+        "readiness-gate" => Gate { gate: String, is_set: bool },
+        "resize-is-stuck" => Resize { reason: String, message: String },
+        "set-gate" => SetGate { gate: String },
+        "take-resize-back" => TakeBack {},
+    }
+}
+
+/// A restart is worth telling of for this long.
+const LATELY: SimDuration = SimDuration::from_secs(30 * 60);
+
+pub(super) fn examine(site: Site<'_>) -> Verdict {
+    let apps = || site.members().filter(|member| member.slot.role == Role::App);
+    if !apps().any(Member::is_running) {
+        return Verdict::progressing(RunningFinding::Finishing {});
+    }
+    if let Some(verdict) = closed_gate(site).or_else(|| stuck_resize(site)) {
+        return verdict;
+    }
+
+    // Such a Pod is not Ready any more, and need not be.
+    if let Some(done) = apps().find(|member| !member.is_running()) {
+        return Verdict::healthy(RunningFinding::PartlyDone { container: done.name() });
+    }
+    if !site.pod.is_ready() {
+        let server = Subject::Component { component: ComponentName::KubeApiserver, node: None };
+        return Verdict::progressing(RunningFinding::StatusLags {}).because_of(server);
+    }
+
+    site.members().find_map(restarted).unwrap_or_else(|| {
+        let containers = site.members().filter(|member| member.is_running()).count();
+        Verdict::healthy(RunningFinding::Ready { node: Arc::clone(&site.node.name), containers })
+    })
+}
+
+fn restarted(member: Member<'_>) -> Option<Verdict> {
+    let previous = member.previous().filter(|_| member.is_running())?;
+    let exit = previous.exit.as_ref()?;
+    let ago = Some(member.cluster().now().since(exit.at)).filter(|ago| *ago < LATELY)?;
+
+    let killer = probe::killer(member, previous);
+    let why = match (killer, exit.reason) {
+        (Some(check), _) => check.name(),
+        _ if Some(&*previous.config.image) != member.spec.image.as_deref() => "image".to_owned(),
+        (None, ExitReason::OomKilled) => "memory".to_owned(),
+        (None, ExitReason::Unknown) => "node".to_owned(),
+        _ if !previous.signal_records.is_empty() => "signal".to_owned(),
+        _ => "exit".to_owned(),
+    };
+    let note = match why.as_str() {
+        "exit" => last_words(previous),
+        _ => killer.and_then(|_| latest_warning(member.cluster(), member.site.pod, &["Unhealthy"])),
+    };
+
+    let container = member.name();
+    let restarts = member.restarts();
+    let finding = RunningFinding::Restarted { container, restarts, ago, why, code: exit.code };
+    Some(Verdict::healthy(finding).note_if(note))
+}
+
+fn closed_gate(site: Site<'_>) -> Option<Verdict> {
+    let is_true = |condition: &PodCondition| condition.status == "True";
+    let mut gates = site.pod.spec.readiness_gates.iter().flatten().enumerate();
+    let (index, gate) =
+        gates.find(|(_, it)| !site.pod.condition(&it.condition_type).is_some_and(is_true))?;
+
+    let gate = gate.condition_type.clone();
+    let patch = json!({"status": {"conditions": [{"type": gate, "status": "True"}]}});
+    let command = patch_command(site, "status", &patch);
+    let is_set = site.pod.condition(&gate).is_some();
+    let verdict = Verdict::unwell(RunningFinding::Gate { gate: gate.clone(), is_set })
+        .at_field(field_of(site.pod, &format!("/spec/readinessGates/{index}/conditionType")));
+    Some(verdict.remedy(Remedy::commands(RunningFinding::SetGate { gate }, command)))
+}
+
+fn stuck_resize(site: Site<'_>) -> Option<Verdict> {
+    let failed = site
+        .pod
+        .condition("PodResizeInProgress")
+        .filter(|it| it.reason.as_deref() == Some("Error"));
+    let condition = site.pod.condition("PodResizePending").or(failed)?;
+    let finding = RunningFinding::Resize {
+        reason: condition.reason.clone().unwrap_or_default(),
+        message: one_line(condition.message.as_deref().unwrap_or_default()),
+    };
+
+    // The worker's Pod has the resources that are allocated, and its slots those that are in force.
+    let changed = site.members().find_map(|member| {
+        let wanted = member.slot.spec(site.pod).resources.as_ref();
+        let actual = member.slot.actual_resources.as_deref().or(member.spec.resources.as_ref());
+        (wanted != actual).then_some((member, actual))
+    });
+    let Some((member, actual)) = changed else { return Some(Verdict::unwell(finding)) };
+
+    let list = if member.slot.is_init() { "initContainers" } else { "containers" };
+    let patch = json!({"spec": {list: [{"name": member.spec.name, "resources": actual}]}});
+    let remedy =
+        Remedy::commands(RunningFinding::TakeBack {}, patch_command(site, "resize", &patch));
+    Some(Verdict::unwell(finding).at_field(member.field("/resources")).remedy(remedy))
+}
+
+fn patch_command(site: Site<'_>, subresource: &str, patch: &Value) -> String {
+    let patch = podlab_kubectl::words::quoted(&patch.to_string());
+    format!("{} --subresource={subresource} -p {patch}", kubectl("patch", &site.key()))
+}

@@ -1,0 +1,175 @@
+//! A Pod and its containers as their node knows them, which may be newer than the Pod's status.
+
+use podlab_cluster::{Cluster, ClusterNode};
+use podlab_engine::SimDuration;
+use podlab_kubelet::container::slot::{ContainerSlot, Role};
+use podlab_kubelet::pod::worker::{PodWorker, Source};
+use podlab_machine::kernel::Container as Instance;
+use podlab_machine::{LogStream, Machine};
+use podlab_model::core::Container;
+use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
+
+use crate::diagnosis::field::Field;
+use crate::diagnosis::lookup::warnings;
+use crate::diagnosis::message::findings;
+
+findings! {
+    pub(super) enum Quotation {
+        "last-words" => LastWords { container: String, words: String },
+        "pod-warning" => Warning { reason: String, message: String },
+    }
+}
+
+/// A quotation is cut to this many characters.
+const QUOTATION_MAX: usize = 200;
+/// The last words are chosen from this many lines.
+const LAST_LINES: usize = 12;
+/// Programs put these into the line that says what is wrong, and often go on with advice.
+const ALARMS: [&str; 6] = ["error", "fatal", "emerg", "panic", "exception", "denied"];
+
+/// A Pod that a kubelet has taken up.
+#[derive(Clone, Copy)]
+pub(super) struct Site<'c> {
+    pub(super) cluster: &'c Cluster,
+    /// As the API has it.
+    pub(super) pod: &'c Pod,
+    pub(super) node: &'c ClusterNode,
+    pub(super) worker: &'c PodWorker,
+}
+
+/// One container of such a Pod.
+#[derive(Clone, Copy)]
+pub(super) struct Member<'c> {
+    pub(super) site: Site<'c>,
+    pub(super) slot: &'c ContainerSlot,
+    pub(super) spec: &'c Container,
+}
+
+impl<'c> Site<'c> {
+    pub(super) fn find(cluster: &'c Cluster, pod: &'c Pod) -> Option<Self> {
+        let node = cluster.node(pod.node_name())?;
+        let worker = node.kubelet.workers().find(|worker| {
+            worker.api_pod().is_some_and(|known| known.metadata.has_same_uid(&pod.metadata))
+        })?;
+        Some(Self { cluster, pod, node, worker })
+    }
+
+    pub(super) fn key(self) -> ObjectKey {
+        key_of(self.pod)
+    }
+
+    pub(super) fn machine(self) -> &'c Machine {
+        &self.node.machine
+    }
+
+    pub(super) fn is_static(self) -> bool {
+        matches!(self.worker.source, Source::File { .. })
+    }
+
+    /// In the order in which they start. Ephemeral containers do not count for a Pod's health.
+    pub(super) fn members(self) -> impl Iterator<Item = Member<'c>> {
+        let slots = self.worker.slots.iter().filter(|slot| slot.role != Role::Ephemeral);
+        slots.map(move |slot| Member { site: self, slot, spec: slot.spec(&self.worker.pod) })
+    }
+}
+
+impl<'c> Member<'c> {
+    pub(super) fn name(self) -> String {
+        self.spec.name.clone()
+    }
+
+    pub(super) fn cluster(self) -> &'c Cluster {
+        self.site.cluster
+    }
+
+    /// `pointer` is relative to the container: `/image`.
+    pub(super) fn field(self, pointer: &str) -> Field {
+        let list = if self.slot.is_init() { "initContainers" } else { "containers" };
+        field_of(self.site.pod, &format!("/spec/{list}/{}{pointer}", self.slot.index))
+    }
+
+    /// The field that decides what it runs.
+    pub(super) fn program_field(self) -> Field {
+        match (&self.spec.command, &self.spec.args) {
+            (_, Some(_)) => self.field("/args"),
+            (Some(_), None) => self.field("/command"),
+            (None, None) => self.field("/image"),
+        }
+    }
+
+    /// The newest instance.
+    pub(super) fn current(self) -> Option<&'c Instance> {
+        self.site.machine().container(self.slot.current?)
+    }
+
+    /// The instance before the newest one.
+    pub(super) fn previous(self) -> Option<&'c Instance> {
+        self.site.machine().container(self.slot.last?)
+    }
+
+    pub(super) fn is_running(self) -> bool {
+        self.slot.is_running(self.site.machine())
+    }
+
+    pub(super) fn restarts(self) -> u32 {
+        self.slot.restart_count(self.site.machine())
+    }
+
+    /// How long an instance has run, or ran.
+    pub(super) fn lifetime(self, instance: &Instance) -> SimDuration {
+        let end = instance.exit.as_ref().map_or(self.cluster().now(), |exit| exit.at);
+        end.since(instance.started_at.unwrap_or(end))
+    }
+}
+
+pub(super) fn key_of(pod: &Pod) -> ObjectKey {
+    ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name())
+}
+
+pub(super) fn field_of(pod: &Pod, pointer: &str) -> Field {
+    Field::new(&key_of(pod), pointer)
+}
+
+pub(super) fn node_key(name: &str) -> ObjectKey {
+    ObjectKey::new(Kind::Node, "", name)
+}
+
+pub(super) fn age_of(cluster: &Cluster, pod: &Pod) -> SimDuration {
+    cluster.now().since(pod.metadata.created_at())
+}
+
+/// The message of a Pod's latest Warning that has one of these reasons.
+pub(super) fn latest_warning(cluster: &Cluster, pod: &Pod, reasons: &[&str]) -> Option<Quotation> {
+    let object: Object = cluster.object(&key_of(pod))?;
+    warnings(cluster, &object).iter().find_map(|event| {
+        let reason = event.reason.clone().filter(|reason| reasons.contains(&reason.as_str()))?;
+        Some(Quotation::Warning { reason, message: one_line(event.message.as_deref()?) })
+    })
+}
+
+/// The line near the end of a log that most likely says why the process has ended or waits.
+pub(super) fn last_words(instance: &Instance) -> Option<Quotation> {
+    let newest = instance.log.lines().rev().filter(|line| !line.text.trim().is_empty());
+    let lines: Vec<_> = newest.take(LAST_LINES).collect();
+    let last = lines.first()?;
+
+    // What was written long before the end belongs to something else.
+    let final_lines = || lines.iter().take_while(|line| last.at.since(line.at).as_secs() == 0);
+    let alarm = final_lines().find(|line| {
+        let text = line.text.to_lowercase();
+        ALARMS.iter().any(|word| text.contains(word))
+    });
+    let line = alarm.or_else(|| final_lines().find(|line| line.stream == LogStream::Stderr));
+
+    let words = one_line(&line.unwrap_or(last).text);
+    Some(Quotation::LastWords { container: instance.config.name.to_string(), words })
+}
+
+/// A text of any length, made fit for a sentence.
+pub(super) fn one_line(text: &str) -> String {
+    let line = text.split_whitespace().take(QUOTATION_MAX).collect::<Vec<_>>().join(" ");
+    match line.char_indices().nth(QUOTATION_MAX) {
+        Some((end, _)) => format!("{}…", &line[..end]),
+        None => line,
+    }
+}
