@@ -34,20 +34,21 @@ node-has-near-label = { $node } has the label { $label }, which is nearly the sa
 pod-has-near-toleration = The Pod tolerates { $toleration }, which is not quite the same.
 scheduler-says = The scheduler says: { $message }
 select-label = Ask for the label { $label }.
-pod-requests-too-much = The Pod requests { $wanted } of { $resource }. The most that is free on a node that could take it is { $free }, on { $node }.
-pod-larger-than-nodes = The Pod requests { $wanted } of { $resource }. The largest node that could take it has only { $largest } in all.
+pod-requests-too-much = The Pod requests { $wanted } { $resource }. The most that is free on a node that could take it is { $free }, on { $node }.
+pod-larger-than-nodes = The Pod requests { $wanted } { $resource }. The largest node that could take it has only { $largest } in all.
 pod-resource-not-offered = The Pod requests { $resource }, and no node that could take it has any.
 pod-slots-used-up = Every node that could take the Pod runs as many Pods as it may; on { $node } that is { $slots }.
 room-taken-by = { $resource ->
     [pods] { $owner } has { $pods } of the Pods on those nodes.
-   *[other] On those nodes, { $owner } has requested { $amount } of { $resource }.
+   *[other] On those nodes, { $owner } has requested { $amount } { $resource }.
   }
 room-taken-by-priority = { $pods ->
     [one] { $owner } has taken the room. Its priority is { $priority }, and that of the waiting Pod { $own }.
    *[other] { $pods } Pods of { $owner } have taken the room. Their priority is { $priority }, and that of the waiting Pod { $own }.
   }
-request-less = Request { $amount } of { $resource }, if that is enough for the program.
+request-less = Request { $amount } { $resource }, if that is enough for the program.
 scale-down-neighbour = Scale { $owner } down to { $replicas }.
+scale-to-the-nodes = Add a node, or scale { $owner } down to { $replicas }.
 add-a-node = Add a node, or remove Pods that are not needed.
 pod-host-port-taken = The Pod asks for host port { $port }, which is taken on every node that could take it. On { $node }, { $holder } has it.
 pod-affinity-has-no-partner = The Pod must run near a Pod with the labels { $selector }, and no such Pod is on any node.
@@ -152,7 +153,7 @@ missing-sub-path = The container { $container } mounts the subPath { $path } of 
 missing-profile = The container { $container } asks for the { $kind } profile { $profile }, which { $node } cannot load.
 container-not-created = The container { $container } cannot be created: { $message }
 container-is-retried = The container { $container } could not be created ({ $message }). All that it refers to is there now, and the kubelet will try again.
-post-start-fails = The postStart hook of { $container } fails, so the kubelet kills the container: { $message }
+post-start-fails = The postStart hook of { $container } fails, so the kubelet kills the container. The hook: { $message }
 post-start-runs = The postStart hook of { $container } has been running for { $time }. The container counts as started only when it ends.
 run-as-user = Run it as user { $user }. The image has to work without root.
 use-sub-path = Mount the subPath { $path }.
@@ -239,19 +240,19 @@ request-memory = Give the Pods on that node memory requests and limits that matc
 
 ## The setting that breaks a container
 
-needs-writable-root = { $container } writes to its root file system, which readOnlyRootFilesystem forbids.
-needs-other-user = { $container } fails as user { $user }. As the image's own user, { $own }, it works.
-needs-capabilities = { $container } needs a capability that its securityContext drops.
+needs-writable-root = The container { $container } writes to its root file system, which readOnlyRootFilesystem forbids.
+needs-other-user = The container { $container } fails as user { $user }. As the image's own user, { $own }, it works.
+needs-capabilities = The container { $container } needs a capability that its securityContext drops.
 blocked-by-profile = The { $profile } profile of { $container } forbids something that the program needs.
 confused-by-service-links = The kubelet gives { $container } variables for every Service, like { $variable }, and the program takes one for its own setting.
-needs-variable = { $container } needs the variable { $variable }, which is not set.
-bad-variable = { $container } fails with { $variable }={ $value }. Without that variable it works.
-bad-variable-source = { $container } fails with the value of { $variable } that it gets from { $object }. Without that variable it works.
-bad-mount = { $container } fails with the volume { $volume } at { $path }. With the image's own files there it works.
-bad-mount-source = { $container } fails with the files of { $object } at { $path }. With the image's own files there it works.
-read-only-mount = { $container } writes to { $path }, which is mounted read-only.
+needs-variable = The container { $container } needs the variable { $variable }, which is not set.
+bad-variable = The container { $container } fails with { $variable }={ $value }. Without that variable it works.
+bad-variable-source = The container { $container } fails with the value of { $variable } that it gets from { $object }. Without that variable it works.
+bad-mount = The container { $container } fails with the volume { $volume } at { $path }. With the image's own files there it works.
+bad-mount-source = The container { $container } fails with the files of { $object } at { $path }. With the image's own files there it works.
+read-only-mount = The container { $container } writes to { $path }, which is mounted read-only.
 near-variable = It has the variable { $variable }, whose name is nearly the same.
-mount-empty-dirs = Mount an emptyDir on each folder that it writes to.
+mount-empty-dirs = Mount an emptyDir on each folder that it writes to: { $folders }.
 allow-writing = Let it write there.
 prepare-for-user = Use an image that is made to run without root, or give user { $user } the files and ports that it needs.
 run-as-image-user = Run it as the image's own user.
@@ -289,7 +290,7 @@ probe-plain-text = The { $probe } probe speaks plain HTTP. On port { $port }, { 
 probe-grpc = The { $probe } probe asks gRPC's health service. { $program } does not answer SERVING.
 probe-timeout = The { $probe } probe waits { $timeout } for its answer. That takes { $took }.
 probe-no-answer = The container { $container } runs, but its { $probe } probe gets no answer at all: it hangs.
-probe-no-command = The { $probe } probe runs "{ $command }". The image { $image } cannot run a program of that name.
+probe-no-command = The { $probe } probe runs "{ $command }". The image { $image } has no executable of that name.
 probe-command-fails = The { $probe } probe runs "{ $command }", which ends with exit code { $code }.
 probe-output = The probe prints: { $output }
 probe-old-variable = The { $probe } probe fails with the { $variable } that { $container } got at its start. { $object } has another value now.
@@ -298,6 +299,8 @@ ask-path = Ask for { $path }.
 raise-timeout = Wait { $timeout } for the answer, or ask something that answers faster.
 listen-everywhere = Have the program listen on 0.0.0.0.
 probe-other-command = Probe with a program that the image has, or with httpGet or tcpSocket, which need none.
+await-liveness-kill = Wait until the liveness probe has it restarted.
+add-liveness-probe = Replace the Pod. With a liveness probe, the kubelet would restart a container that hangs.
 restart-for-variable = Replace the Pod. A container reads its environment only when it starts.
 
 ## Running

@@ -4,6 +4,7 @@ use podlab_cluster::{Cluster, ComponentName};
 use podlab_engine::SimDuration;
 use podlab_model::core::Node;
 use podlab_model::node::NodeExt;
+use podlab_model::time::sim_time;
 use podlab_model::{Meta, Pod};
 use serde_json::json;
 
@@ -93,12 +94,10 @@ fn no_machine(cluster: &Cluster, pod: &Pod) -> Verdict {
 pub(super) fn not_taken_up(cluster: &Cluster, pod: &Pod) -> Verdict {
     let finding = ContactFinding::NotTakenUp { node: pod.node_name().to_owned() };
     let scheduled = pod.condition("PodScheduled").and_then(|it| it.last_transition_time.as_ref());
-    let since = scheduled.map(|at| cluster.now().since(podlab_model::time::sim_time(at.0)));
+    let since = scheduled.map(|at| cluster.now().since(sim_time(at.0)));
 
-    let verdict = if since.unwrap_or_else(|| age_of(cluster, pod)) < WATCH_MAX {
-        Verdict::progressing(finding)
-    } else {
-        Verdict::unwell(finding)
-    };
-    verdict.because_of(node_key(pod.node_name()))
+    if since.unwrap_or_else(|| age_of(cluster, pod)) < WATCH_MAX {
+        return Verdict::progressing(finding);
+    }
+    Verdict::unwell(finding).because_of(node_key(pod.node_name()))
 }

@@ -10,10 +10,11 @@ use serde_json::json;
 
 use super::dependency::{self, Need};
 use super::rehearsal::{Rehearsal, Stage};
-use super::site::{Member, field_of, last_words, latest_warning};
+use super::site::{Member, field_of, last_words, latest_warning, node_key, one_line};
 use super::{creation, memory, probe, variation};
 use crate::Actor;
 use crate::diagnosis::Health;
+use crate::diagnosis::lookup::kubectl;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::root::Culprit;
@@ -87,7 +88,7 @@ fn stopped_after_hook(member: Member<'_>, instance: &Instance) -> Option<Verdict
     let command = hook.exec.as_ref().and_then(|exec| exec.command.as_ref()).map(|it| it.join(" "));
     let path =
         hook.http_get.as_ref().map(|get| format!("GET {}", get.path.as_deref().unwrap_or("/")));
-    Some(creation::hook_fails(member, super::site::one_line(&command.or(path).unwrap_or_default())))
+    Some(creation::hook_fails(member, one_line(&command.or(path).unwrap_or_default())))
 }
 
 /// For a container that has been started again: the verdict on the instance before, if the new one
@@ -164,7 +165,10 @@ fn crashes(member: Member<'_>, instance: &Instance, exit: &Exit) -> Verdict {
         return unexplained(member, verdict);
     };
 
-    if let Some(verdict) = dependency::of_container(member, &again, Need::EndsWith(exit.code)) {
+    // A call that fails is not the cause if the container ends just so when the call succeeds.
+    if !has_same_end(instance, again.instance())
+        && let Some(verdict) = dependency::of_container(member, &again, Need::EndsWith(exit.code))
+    {
         return verdict.note_if(last_words(instance));
     }
     if let Some(verdict) = port_taken(member, &stage, span) {
@@ -192,9 +196,18 @@ fn crashes(member: Member<'_>, instance: &Instance, exit: &Exit) -> Verdict {
     }
 }
 
+fn has_same_end(one: &Instance, other: &Instance) -> bool {
+    let [one, other] = [one, other].map(|instance| {
+        let last_line = instance.log.lines().next_back().map(|line| &line.text);
+        (instance.exit.as_ref().map(|exit| exit.code), last_line)
+    });
+    // Without a word, the same code may have two reasons.
+    one == other && one.1.is_some()
+}
+
 /// The program itself is at fault, as far as podlab can see.
 fn unexplained(member: Member<'_>, verdict: Verdict) -> Verdict {
-    let logs = crate::diagnosis::lookup::kubectl("logs", &member.site.key());
+    let logs = kubectl("logs", &member.site.key());
     let previous = if member.is_running() { " --previous" } else { "" };
     let command = format!("{logs} -c {}{previous}", member.spec.name);
     verdict
@@ -204,7 +217,7 @@ fn unexplained(member: Member<'_>, verdict: Verdict) -> Verdict {
 
 fn wrong_architecture(member: Member<'_>, instance: &Instance) -> Option<Verdict> {
     let architecture = instance.image.spec.architecture.clone()?;
-    let node = member.cluster().object(&super::site::node_key(&member.site.node.name))?;
+    let node = member.cluster().object(&node_key(&member.site.node.name))?;
     (node.meta().label("kubernetes.io/arch")? != architecture).then(|| {
         let image = instance.config.image.to_string();
         Verdict::unwell(CrashFinding::Architecture { image, architecture })

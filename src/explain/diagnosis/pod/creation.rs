@@ -1,19 +1,21 @@
 //! A container that the kubelet cannot configure or create, or whose postStart hook fails.
 
-use podlab_engine::SimDuration;
-use podlab_machine::SecurityProfile;
+use std::sync::Arc;
+
+use podlab_engine::{CauseId, SimDuration};
 use podlab_machine::kernel::Container as Instance;
+use podlab_machine::{ContainerConfig, SecurityProfile};
 use podlab_model::ObjectKey;
 use podlab_model::core::VolumeMount;
 use podlab_model::suggest::closest;
 use serde_json::{Value, json};
 
+use super::image::in_catalogue;
 use super::references;
 use super::site::{Member, last_words, one_line};
 use super::variation::security_field;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
-use crate::diagnosis::root::Culprit;
 use crate::diagnosis::verdict::Verdict;
 
 findings! {
@@ -22,7 +24,7 @@ findings! {
         "user-is-root" => UserIsRoot { container: String },
         "image-user-is-a-name" => NamedUser { container: String, image: String, user: String },
         "missing-sub-path" => SubPath { container: String, path: String, object: ObjectKey, keys: Vec<String> },
-        "missing-profile" => Profile { container: String, kind: &'static str, profile: String, node: std::sync::Arc<str> },
+        "missing-profile" => Profile { container: String, kind: &'static str, profile: String, node: Arc<str> },
         "container-not-created" => NotCreated { container: String, message: String },
         "container-is-retried" => Retried { container: String, message: String },
         "post-start-fails" => HookFails { container: String, message: String },
@@ -93,7 +95,7 @@ fn root_user(member: Member<'_>) -> Option<Verdict> {
     }
 
     let image = member.spec.image.clone()?;
-    let found = super::image::in_catalogue(member, &image)?;
+    let found = in_catalogue(member, &image)?;
     let user = found.info.user.split(':').next().unwrap_or_default().to_owned();
     if found.user == 0 {
         let verdict = Verdict::unwell(CreationFinding::ImageIsRoot { container, image });
@@ -153,7 +155,7 @@ fn missing_profile(member: Member<'_>) -> Option<Verdict> {
 
         let node = member.site.node.name.clone();
         let finding = CreationFinding::Profile { container: member.name(), kind, profile, node };
-        let verdict = Verdict::unwell(finding).rooted_in(Culprit::Field(field));
+        let verdict = Verdict::unwell(finding).at_field(field);
         Some(verdict.remedy(Remedy::advice(CreationFinding::InstallProfile {})))
     })
 }
@@ -161,7 +163,7 @@ fn missing_profile(member: Member<'_>) -> Option<Verdict> {
 /// Asks the runtime of a copy of the machine.
 fn can_load(member: Member<'_>, kind: &str, profile: &str) -> bool {
     let Some(sandbox) = member.site.worker.sandbox else { return true };
-    let mut config = podlab_machine::ContainerConfig {
+    let mut config = ContainerConfig {
         image: member.spec.image.as_deref().unwrap_or_default().into(),
         command: vec!["true".to_owned()],
         ..Default::default()
@@ -171,7 +173,7 @@ fn can_load(member: Member<'_>, kind: &str, profile: &str) -> bool {
 
     let now = member.cluster().now();
     let mut machine = member.site.machine().clone();
-    machine.create_container(now, sandbox.id, config, podlab_engine::CauseId::NONE).is_ok()
+    machine.create_container(now, sandbox.id, config, CauseId::NONE).is_ok()
 }
 
 pub(super) fn hook_fails(member: Member<'_>, message: String) -> Verdict {

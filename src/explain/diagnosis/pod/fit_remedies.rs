@@ -91,7 +91,9 @@ fn remedies(case: &Case<'_>, change: Counterfactual) -> Vec<Remedy> {
             Some(Remedy::remove(FitAdvice::DropHostPort { port: *port }, case.cluster, &field))
         }),
         Counterfactual::PriorityAbove { priority, victims, .. } => {
-            Some(Remedy::advice(FitAdvice::RaisePriority { priority, victims }))
+            // Among equals, it would only move the problem to another Pod.
+            let is_outranked = priority > case.pod.priority();
+            is_outranked.then(|| Remedy::advice(FitAdvice::RaisePriority { priority, victims }))
         }
         // `shortage` has a request that leaves room for the other Pods of the workload too.
         Counterfactual::RequestAtMost { .. }

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use podlab_cluster::Fault;
+use podlab_engine::Sort;
 use podlab_kubelet::pod::worker::{Activity, Step};
 use podlab_machine::RegistryState;
 use podlab_machine::image::{Image, Reference};
@@ -12,6 +13,7 @@ use podlab_model::{Kind, Meta, ObjectKey};
 use serde_json::{Value, json};
 
 use super::site::{Member, field_of, one_line};
+use crate::diagnosis::Health;
 use crate::diagnosis::any_object::near_note;
 use crate::diagnosis::field::Field;
 use crate::diagnosis::lookup::{in_namespace, read};
@@ -80,7 +82,7 @@ pub(super) fn examine(member: Member<'_>) -> Option<Verdict> {
 
     // Every restart with the policy `Always` pulls, and the crash before it is the real news.
     let is_routine = reason.is_none() && member.current().is_some();
-    (!is_routine || verdict.health == crate::diagnosis::Health::Unwell).then_some(verdict)
+    (!is_routine || verdict.health == Health::Unwell).then_some(verdict)
 }
 
 pub(super) fn in_catalogue(member: Member<'_>, image: &str) -> Option<Arc<Image>> {
@@ -177,8 +179,11 @@ impl<'c> Wanted<'c> {
         let tag = reference.tag.clone().unwrap_or_default();
         if catalogue.has_repository(&name) {
             let repository = short_name(&name).to_owned();
-            let tags: Vec<String> = catalogue.listed_tags(&name).map(str::to_owned).collect();
-            let near = nearest_tag(&tag, &tags).map(|near| format!("{repository}:{near}"));
+            let mut tags: Vec<String> = catalogue.listed_tags(&name).map(str::to_owned).collect();
+            // The most alike comes first, and of two the later, which is the newer.
+            tags.reverse();
+            tags.stable_sort_by_key(|other| edit_distance(&tag, other));
+            let near = tags.first().map(|near| format!("{repository}:{near}"));
             let remedy = near.map(|image| self.use_image(image));
             return Verdict::unwell(ImageFinding::NoTag { repository, tag })
                 .note(ImageFinding::Tags { tags })
@@ -309,11 +314,6 @@ impl<'c> Wanted<'c> {
 fn short_name(name: &str) -> &str {
     let name = name.strip_prefix("docker.io/").unwrap_or(name);
     name.strip_prefix("library/").unwrap_or(name)
-}
-
-/// The tag that is spelt most like it; of two alike the later, which is the newer.
-fn nearest_tag<'t>(tag: &str, tags: &'t [String]) -> Option<&'t String> {
-    tags.iter().rev().min_by_key(|other| edit_distance(tag, other))
 }
 
 /// The entry for a registry in the Docker configuration of a Secret.

@@ -11,6 +11,7 @@ use podlab_scheduler::plugins::inter_pod_affinity::{REASON_AFFINITY, REASON_ANTI
 use podlab_scheduler::plugins::pod_topology_spread::REASON_LABEL;
 
 use super::obstacle::Case;
+use super::shortage;
 use super::site::{field_of, key_of};
 use crate::diagnosis::field::Field;
 use crate::diagnosis::message::findings;
@@ -76,7 +77,8 @@ pub(super) fn affinity(case: &Case<'_>, why: &Rejection, nodes: &[&NodeInfo]) ->
             let selector = term.selector.to_string();
             let finding =
                 NeighbourFinding::Avoids { selector, key: term.key.clone(), count: nodes.len() };
-            Some(Verdict::unwell(finding).at_field(term_field(case.pod, true, index)))
+            let verdict = Verdict::unwell(finding).at_field(term_field(case.pod, true, index));
+            Some(shortage::fewer_replicas(case).into_iter().fold(verdict, Verdict::remedy))
         }
         _ => avoided(case),
     }

@@ -58,8 +58,15 @@ struct Objections<'a> {
     node: &'a NodeInfo,
     /// A taint that the Pod does not tolerate.
     taint: Option<&'a Taint>,
-    /// The first filter that rejects the node for anything else, by its position in the profile.
-    other: Option<(usize, Rejection)>,
+    /// The first filter that rejects the node for anything else.
+    other: Option<Veto>,
+}
+
+struct Veto {
+    plugin: &'static str,
+    /// Among the plugins, which run in order.
+    position: usize,
+    why: Rejection,
 }
 
 /// `None` if the Pod fits on a node.
@@ -80,7 +87,7 @@ pub(super) fn examine(
     let mut state = CycleState::default();
     if let PreFilterResult::Rejected(plugin, why) = profile.pre_filter(&mut state, info, &snapshot)
     {
-        return Some(case.rejected_by(profile.name_of(plugin), &why, &[]));
+        return Some(case.rejected_by(profile.name_of(plugin), &why, &[]).note_if(summary(pod)));
     }
 
     let all: Vec<_> = snapshot.nodes().map(|node| case.objections(profile, &state, node)).collect();
@@ -88,19 +95,29 @@ pub(super) fn examine(
         return None;
     }
 
-    let said = pod.condition("PodScheduled").and_then(|condition| condition.message.as_deref());
-    // What follows `preemption:` is only about the Pods that could be evicted.
-    let said = said.map(|it| {
-        one_line(
-            it.split(" no new claims")
-                .next()
-                .unwrap_or(it)
-                .split(" preemption:")
-                .next()
-                .unwrap_or(it),
-        )
-    });
-    Some(case.decide(profile, &all).note_if(said.map(|message| ObstacleFinding::Says { message })))
+    Some(case.decide(&all).note_if(summary(pod)))
+}
+
+/// The count of the nodes by reason, without what the scheduler adds about claims and preemption.
+fn summary(pod: &Pod) -> Option<ObstacleFinding> {
+    let message = pod.condition("PodScheduled")?.message.as_deref()?;
+    let counts = message.split_inclusive(". ").next()?;
+    Some(ObstacleFinding::Says { message: one_line(counts) })
+}
+
+impl Objections<'_> {
+    fn plugin(&self) -> Option<&'static str> {
+        self.other.as_ref().map(|other| other.plugin)
+    }
+
+    /// Whether the Pod selects the node, and something other than a taint is in the way.
+    fn is_selected_but_unfit(&self) -> bool {
+        !matches!(self.plugin(), None | Some("NodeAffinity" | "NodeName"))
+    }
+
+    fn has_taint(&self, prefix: &str) -> bool {
+        self.taint.is_some_and(|taint| taint.key.starts_with(prefix))
+    }
 }
 
 impl<'a> Case<'a> {
@@ -119,7 +136,12 @@ impl<'a> Case<'a> {
         // A taint that somebody chose outlasts one that tells of a condition.
         let taint =
             untolerated(self.info, node).min_by_key(|it| it.key.starts_with(CONDITION_TAINTS));
-        Objections { node, taint, other: other.err() }
+        let other = other.err().map(|(position, why)| Veto {
+            plugin: profile.name_of(position),
+            position,
+            why,
+        });
+        Objections { node, taint, other }
     }
 
     /// The taint of a cordon comes a moment after the field.
@@ -129,54 +151,41 @@ impl<'a> Case<'a> {
         node.is_unschedulable && !keys.any(|key| key.is_empty() || key.ends_with("/unschedulable"))
     }
 
-    fn decide(&self, profile: &Profile, all: &[Objections<'_>]) -> Verdict {
+    fn decide(&self, all: &[Objections<'_>]) -> Verdict {
         let barred: Vec<_> = all.iter().filter(|it| it.other.is_none()).collect();
-        let unavailable: Vec<_> = barred
-            .iter()
-            .filter(|it| it.taint.is_none_or(|it| it.key.starts_with(CONDITION_TAINTS)))
-            .collect();
-        if let Some(first) = unavailable.first() {
-            let node = Arc::clone(&first.node.name);
-            let key = node_key(&node);
-            let is_cordoned = first.node.is_unschedulable;
-            let finding = ObstacleFinding::Unavailable { node, is_cordoned };
-            return Verdict::unwell(finding).because_of(key);
+        let unavailable =
+            barred.iter().find(|it| it.taint.is_none() || it.has_taint(CONDITION_TAINTS));
+        if let Some(Objections { node, .. }) = unavailable {
+            let is_cordoned = node.is_unschedulable;
+            let finding =
+                ObstacleFinding::Unavailable { node: Arc::clone(&node.name), is_cordoned };
+            return Verdict::unwell(finding).because_of(node_key(&node.name));
         }
 
-        let name =
-            |it: &Objections<'_>| it.other.as_ref().map(|(plugin, _)| profile.name_of(*plugin));
-        let meant = || {
-            all.iter().filter(|it| !matches!(name(it), None | Some("NodeAffinity" | "NodeName")))
-        };
-        let open = || meant().filter(|it| it.taint.is_none());
-        let position = |it: &&Objections<'_>| it.other.as_ref().map(|(plugin, _)| *plugin);
+        let unfit: Vec<_> = all.iter().filter(|it| it.is_selected_but_unfit()).collect();
+        let (open, closed): (Vec<_>, Vec<_>) = unfit.into_iter().partition(|it| it.taint.is_none());
+        let (masters, workers): (Vec<_>, Vec<_>) =
+            closed.into_iter().partition(|it| it.has_taint(CONTROL_PLANE_TAINT));
+        let tainted_worker = barred.iter().find(|it| !it.has_taint(CONTROL_PLANE_TAINT));
 
-        // Of the nodes that are open to the Pod, those that have passed the most filters.
-        let tainted =
-            barred.iter().min_by_key(|it| it.taint.is_some_and(|it| it.key == CONTROL_PLANE_TAINT));
-        let is_only_control_plane =
-            tainted.is_none_or(|it| it.taint.is_some_and(|it| it.key == CONTROL_PLANE_TAINT));
-        let behind_taints = || {
-            meant().filter(|it| {
-                is_only_control_plane
-                    && it.taint.is_some_and(|it| it.key != CONTROL_PLANE_TAINT || barred.is_empty())
-            })
-        };
-        let nearest = open().max_by_key(position).or_else(|| behind_taints().max_by_key(position));
-
-        let verdict = match (nearest, tainted) {
-            (Some(nearest), _) => {
-                let alike = meant().filter(|it| {
-                    name(it) == name(nearest) && it.taint.is_some() == nearest.taint.is_some()
-                });
-                let nodes: Vec<&NodeInfo> = alike.map(|it| it.node).collect();
-                let (plugin, why) = nearest.other.as_ref().expect("only rejected nodes are meant");
-                self.rejected_by(profile.name_of(*plugin), why, &nodes)
-            }
-            (None, Some(tainted)) => self.tainted(tainted, &barred),
-            (None, None) => self.no_node_matches(),
-        };
+        // One obstacle comes before two, and a worker before a node of the control plane.
+        let verdict = self
+            .nearest_veto(&open)
+            .or_else(|| Some(self.tainted(tainted_worker?, &barred)))
+            .or_else(|| self.nearest_veto(&workers))
+            .or_else(|| Some(self.tainted(barred.first()?, &barred)))
+            .or_else(|| self.nearest_veto(&masters))
+            .unwrap_or_else(|| self.no_node_matches());
         fit_remedies::add(self, verdict)
+    }
+
+    /// The objection to those of the nodes that have passed the most filters.
+    fn nearest_veto(&self, candidates: &[&Objections<'_>]) -> Option<Verdict> {
+        let veto =
+            candidates.iter().filter_map(|it| it.other.as_ref()).max_by_key(|it| it.position)?;
+        let alike = candidates.iter().filter(|it| it.plugin() == Some(veto.plugin));
+        let nodes: Vec<&NodeInfo> = alike.map(|it| it.node).collect();
+        Some(self.rejected_by(veto.plugin, &veto.why, &nodes))
     }
 
     fn rejected_by(&self, plugin: &'static str, why: &Rejection, nodes: &[&NodeInfo]) -> Verdict {
@@ -187,7 +196,7 @@ impl<'a> Case<'a> {
             "PodTopologySpread" => neighbours::spread(self, why, nodes),
             "NodeAffinity" => Some(self.no_node_matches()),
             "VolumeBinding" | "VolumeRestrictions" | "VolumeZone" | "NodeVolumeLimits" => {
-                self.volume(why)
+                self.volume()
             }
             _ => None,
         };
@@ -201,16 +210,13 @@ impl<'a> Case<'a> {
         })
     }
 
-    fn volume(&self, why: &Rejection) -> Option<Verdict> {
+    fn volume(&self) -> Option<Verdict> {
         let mut volumes = self.pod.spec.volumes.iter().flatten();
         let claimed =
             volumes.find(|it| it.persistent_volume_claim.is_some() || it.ephemeral.is_some());
         let name = unscheduled::unbound_volume(self.cluster, self.pod)
             .or_else(|| Some(claimed?.name.clone()))?;
-        Some(
-            unscheduled::held_by_volume(self.pod, name)
-                .note(ObstacleFinding::Says { message: why.message() }),
-        )
+        Some(unscheduled::held_by_volume(self.pod, name))
     }
 
     fn tainted(&self, first: &Objections<'_>, barred: &[&Objections<'_>]) -> Verdict {

@@ -8,7 +8,7 @@ use serde_json::json;
 
 use super::attempt::{Answer, Check};
 use super::rehearsal::{Rehearsal, Stage};
-use super::site::{Member, latest_warning};
+use super::site::{Member, last_probe_warning, latest_warning};
 use super::{dependency, probe_failure};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
@@ -85,7 +85,10 @@ fn not_passed_yet(check: Check<'_>, instance: &Instance) -> Verdict {
         return failure(check, instance, &rehearsal, answer)
             .note_if(restarts_note(check, instance));
     }
-    slow_starter(check, rehearsal.age()).unwrap_or_else(|| {
+
+    // It may pass only because the server that the container waits for answers in a rehearsal.
+    let dependency = dependency::of_container(member, &rehearsal, dependency::Need::Waits);
+    dependency.or_else(|| slow_starter(check, rehearsal.age())).unwrap_or_else(|| {
         let wait = rehearsal.now.since(member.cluster().now());
         Verdict::progressing(ProbeFinding::PassesLater { probe, container, wait })
     })
@@ -128,16 +131,21 @@ fn failure(
     rehearsal: &Rehearsal,
     answer: Answer,
 ) -> Verdict {
-    // A server that does not open its port may be waiting for another.
-    let from_start = || {
-        let again = Stage::new(check.member, instance)?.start()?.run_for(check.period());
-        dependency::of_container(check.member, &again, dependency::Need::Waits)
+    let dependency = match answer {
+        // A server that does not open its port may be waiting for another.
+        Answer::Refused(_) if rehearsal.home().listeners.is_empty() => awaited(check, instance),
+        Answer::Failed { .. } | Answer::Silence | Answer::Status(500..) => {
+            dependency::of_probe(check, rehearsal)
+        }
+        _ => None,
     };
-    let is_closed = matches!(answer, Answer::Refused(_)) && rehearsal.home().listeners.is_empty();
+    dependency.unwrap_or_else(|| probe_failure::explain(check, instance, rehearsal, answer))
+}
 
-    dependency::of_probe(check, rehearsal)
-        .or_else(|| is_closed.then(from_start)?)
-        .unwrap_or_else(|| probe_failure::explain(check, instance, rehearsal, answer))
+/// A server that the container calls when it starts, and that does not answer.
+fn awaited(check: Check<'_>, instance: &Instance) -> Option<Verdict> {
+    let again = Stage::new(check.member, instance)?.start()?.run_for(check.period());
+    dependency::of_container(check.member, &again, dependency::Need::Waits)
 }
 
 /// The probe for whose failure the kubelet has stopped an instance.
@@ -176,8 +184,7 @@ pub(super) fn killed(check: Check<'_>, instance: &Instance) -> Verdict {
         container: member.name(),
         lifetime: member.lifetime(instance),
     };
-    let warning = latest_warning(member.cluster(), member.site.pod, &["Unhealthy"]);
-    Verdict::unwell(finding).note_if(warning).at_field(check.field(""))
+    Verdict::unwell(finding).note_if(last_probe_warning(member, instance)).at_field(check.field(""))
 }
 
 fn restarts_note(check: Check<'_>, instance: &Instance) -> Option<ProbeFinding> {

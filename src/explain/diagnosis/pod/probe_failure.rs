@@ -2,6 +2,7 @@
 
 use podlab_engine::SimDuration;
 use podlab_machine::kernel::{Container as Instance, Sandbox};
+use podlab_model::ObjectKey;
 use podlab_model::core::{HTTPGetAction, Probe};
 use podlab_model::metav1::IntOrString;
 use podlab_model::suggest::closest;
@@ -29,12 +30,14 @@ findings! {
         "probe-no-command" => NoCommand { probe: String, command: String, image: String },
         "probe-command-fails" => CommandFails { probe: String, command: String, code: i32 },
         "probe-output" => Output { output: String },
-        "probe-old-variable" => OldVariable { probe: String, container: String, variable: String, object: podlab_model::ObjectKey },
+        "probe-old-variable" => OldVariable { probe: String, container: String, variable: String, object: ObjectKey },
         "ask-port" => AskPort { port: u16 },
         "ask-path" => AskPath { path: String },
         "raise-timeout" => RaiseTimeout { timeout: SimDuration },
         "listen-everywhere" => ListenEverywhere {},
         "probe-other-command" => OtherCommand {},
+        "await-liveness-kill" => AwaitKill {},
+        "add-liveness-probe" => AddLiveness {},
         "restart-for-variable" => Restart {},
     }
 }
@@ -67,7 +70,11 @@ pub(super) fn explain(
         }
         Answer::Silence | Answer::Unknown | Answer::Passed => {
             let finding = FailureFinding::NoAnswer { probe, container: check.member.name() };
-            Verdict::unwell(finding).at_field(check.member.program_field())
+            let remedy = match check.member.spec.liveness_probe {
+                Some(_) => Remedy::wait(FailureFinding::AwaitKill {}),
+                None => Remedy::advice(FailureFinding::AddLiveness {}),
+            };
+            Verdict::unwell(finding).at_field(check.member.program_field()).remedy(remedy)
         }
     }
 }

@@ -1,6 +1,7 @@
 //! The ConfigMaps and Secrets that a Pod names: whether they exist, have its keys, or have changed.
 
 use podlab_cluster::{Cluster, ComponentName};
+use podlab_engine::SortedSet;
 use podlab_kubectl::words::quoted;
 use podlab_machine::kernel::Container as Instance;
 use podlab_model::core::{KeyToPath, Volume};
@@ -8,10 +9,10 @@ use podlab_model::suggest::closest;
 use podlab_model::{Kind, Meta, Object, ObjectKey};
 use serde_json::json;
 
-use super::site::{Member, Site, field_of};
+use super::site::{Member, Site, field_of, owner_of};
 use crate::diagnosis::any_object::near_note;
 use crate::diagnosis::field::Field;
-use crate::diagnosis::lookup::{controller_of, kubectl, near_miss};
+use crate::diagnosis::lookup::{kubectl, near_miss};
 use crate::diagnosis::message::{Message, findings};
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::root::Culprit;
@@ -179,7 +180,7 @@ fn missing_object(cluster: &Cluster, reference: &Reference, all: &[Reference]) -
     }
 
     let users = all.iter().filter(|other| other.object == object);
-    let keys: podlab_engine::SortedSet<&String> =
+    let keys: SortedSet<&String> =
         users.flat_map(|user| user.keys.iter().map(|(key, _)| key)).collect();
     let command = creation(&object, keys.into_iter());
     verdict.remedy(Remedy::commands(ReferenceFinding::Create { object }, command))
@@ -340,13 +341,12 @@ impl Variable {
 /// The command that replaces a Pod by one with the same spec.
 pub(super) fn restart(member: Member<'_>) -> String {
     let cluster = member.cluster();
-    let owner_of = |key: &ObjectKey| controller_of(cluster, &cluster.object(key)?);
     let pod = member.site.key();
-    let Some(owner) = owner_of(&pod) else {
+    let Some(owner) = owner_of(cluster, &pod) else {
         return format!("{} -o json | kubectl replace --force -f -", kubectl("get", &pod));
     };
 
-    match owner_of(&owner).filter(|outer| outer.kind == Kind::Deployment) {
+    match owner_of(cluster, &owner).filter(|outer| outer.kind == Kind::Deployment) {
         Some(deployment) => kubectl("rollout restart", &deployment),
         None if owner.kind == Kind::DaemonSet => kubectl("rollout restart", &owner),
         None => kubectl("delete", &pod),

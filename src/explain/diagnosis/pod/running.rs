@@ -4,13 +4,14 @@ use std::sync::Arc;
 
 use podlab_cluster::ComponentName;
 use podlab_engine::SimDuration;
+use podlab_kubectl::words::quoted;
 use podlab_kubelet::container::slot::Role;
 use podlab_machine::ExitReason;
 use podlab_model::core::PodCondition;
 use serde_json::{Value, json};
 
 use super::probe;
-use super::site::{Member, Site, field_of, last_words, latest_warning, one_line};
+use super::site::{Member, Site, field_of, last_probe_warning, last_words, one_line};
 use crate::diagnosis::lookup::kubectl;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
@@ -74,7 +75,7 @@ fn restarted(member: Member<'_>) -> Option<Verdict> {
     };
     let note = match why.as_str() {
         "exit" => last_words(previous),
-        _ => killer.and_then(|_| latest_warning(member.cluster(), member.site.pod, &["Unhealthy"])),
+        _ => killer.and_then(|_| last_probe_warning(member, previous)),
     };
 
     let container = member.name();
@@ -125,6 +126,6 @@ fn stuck_resize(site: Site<'_>) -> Option<Verdict> {
 }
 
 fn patch_command(site: Site<'_>, subresource: &str, patch: &Value) -> String {
-    let patch = podlab_kubectl::words::quoted(&patch.to_string());
+    let patch = quoted(&patch.to_string());
     format!("{} --subresource={subresource} -p {patch}", kubectl("patch", &site.key()))
 }

@@ -10,9 +10,9 @@ use podlab_scheduler::plugins::node_resources_fit::shortages;
 use serde_json::json;
 
 use super::obstacle::Case;
-use super::site::{field_of, key_of};
+use super::site::{field_of, key_of, owner_of};
 use crate::diagnosis::field::Field;
-use crate::diagnosis::lookup::{controller_of, kubectl};
+use crate::diagnosis::lookup::kubectl;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::verdict::Verdict;
@@ -27,6 +27,7 @@ findings! {
         "room-taken-by-priority" => Outranked { owner: ObjectKey, pods: usize, priority: i32, own: i32 },
         "request-less" => RequestLess { resource: String, amount: String },
         "scale-down-neighbour" => ScaleDown { owner: ObjectKey, replicas: u64 },
+        "scale-to-the-nodes" => FewerReplicas { owner: ObjectKey, replicas: u64 },
         "add-a-node" => AddNode {},
     }
 }
@@ -143,6 +144,20 @@ fn crowded(
     verdict.at_field(field).remedy(scale).remedy(add_node)
 }
 
+/// Scales the Pod's own workload to the Pods that have found a node, unless a rollout is the reason.
+pub(super) fn fewer_replicas(case: &Case<'_>) -> Option<Remedy> {
+    let owner = workload_of(case, case.pod);
+    let wanted = Field::new(&owner, "/spec/replicas").value(case.cluster)?.as_u64()?;
+    let placed = case.snapshot.nodes().flat_map(|node| &node.pods);
+    let replicas = placed.filter(|other| family(&other.pod) == family(case.pod)).count() as u64;
+    if replicas == 0 || replicas >= wanted {
+        return None;
+    }
+
+    let command = format!("{} --replicas={replicas}", kubectl("scale", &owner));
+    Some(Remedy::commands(ShortageFinding::FewerReplicas { owner, replicas }, command))
+}
+
 fn taken_by(pod: &PodInfo, resource: &str) -> i64 {
     if resource == "pods" { 1 } else { pod.demand.requests.amount(resource) }
 }
@@ -172,11 +187,10 @@ fn largest_tenant<'a>(
 }
 
 /// The outermost controller of a Pod, or else the Pod.
-pub(super) fn workload_of(case: &Case<'_>, pod: &Pod) -> ObjectKey {
-    let owner_of = |key: &ObjectKey| controller_of(case.cluster, &case.cluster.object(key)?);
+fn workload_of(case: &Case<'_>, pod: &Pod) -> ObjectKey {
     let key = key_of(pod);
-    let owner = owner_of(&key).filter(|owner| owner.kind != Kind::Node);
-    owner.map_or(key, |owner| owner_of(&owner).unwrap_or(owner))
+    let owner = owner_of(case.cluster, &key).filter(|owner| owner.kind != Kind::Node);
+    owner.map_or(key, |owner| owner_of(case.cluster, &owner).unwrap_or(owner))
 }
 
 /// The Pods of the same controller that have no node, the Pod itself included.

@@ -1,16 +1,17 @@
 //! A Pod and its containers as their node knows them, which may be newer than the Pod's status.
 
 use podlab_cluster::{Cluster, ClusterNode};
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, SimTime};
 use podlab_kubelet::container::slot::{ContainerSlot, Role};
 use podlab_kubelet::pod::worker::{PodWorker, Source};
 use podlab_machine::kernel::Container as Instance;
 use podlab_machine::{LogStream, Machine};
 use podlab_model::core::Container;
+use podlab_model::time::sim_time;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 
 use crate::diagnosis::field::Field;
-use crate::diagnosis::lookup::warnings;
+use crate::diagnosis::lookup::{controller_of, warnings};
 use crate::diagnosis::message::findings;
 
 findings! {
@@ -140,11 +141,38 @@ pub(super) fn age_of(cluster: &Cluster, pod: &Pod) -> SimDuration {
 
 /// The message of a Pod's latest Warning that has one of these reasons.
 pub(super) fn latest_warning(cluster: &Cluster, pod: &Pod, reasons: &[&str]) -> Option<Quotation> {
+    warning_until(cluster, pod, reasons, SimTime::MAX)
+}
+
+/// What a probe said last before the kubelet stopped an instance.
+pub(super) fn last_probe_warning(member: Member<'_>, instance: &Instance) -> Option<Quotation> {
+    let stopped_at = instance.signal_records.first()?.at;
+    warning_until(member.cluster(), member.site.pod, &["Unhealthy"], stopped_at)
+}
+
+fn warning_until(
+    cluster: &Cluster,
+    pod: &Pod,
+    reasons: &[&str],
+    end: SimTime,
+) -> Option<Quotation> {
     let object: Object = cluster.object(&key_of(pod))?;
     warnings(cluster, &object).iter().find_map(|event| {
         let reason = event.reason.clone().filter(|reason| reasons.contains(&reason.as_str()))?;
-        Some(Quotation::Warning { reason, message: one_line(event.message.as_deref()?) })
+        let is_in_time = event.last_timestamp.as_ref().is_none_or(|at| sim_time(at.0) <= end);
+        let message = one_line(innermost(event.message.as_deref().filter(|_| is_in_time)?));
+        Some(Quotation::Warning { reason, message })
     })
+}
+
+/// As much of the end of an error as can be quoted: Go puts the cause after what has failed.
+fn innermost(mut error: &str) -> &str {
+    while error.len() > QUOTATION_MAX
+        && let Some((_, cause)) = error.split_once(": ")
+    {
+        error = cause;
+    }
+    error
 }
 
 /// The line near the end of a log that most likely says why the process has ended or waits.
@@ -172,4 +200,9 @@ pub(super) fn one_line(text: &str) -> String {
         Some((end, _)) => format!("{}…", &line[..end]),
         None => line,
     }
+}
+
+/// The controller of an object, if both exist.
+pub(super) fn owner_of(cluster: &Cluster, key: &ObjectKey) -> Option<ObjectKey> {
+    controller_of(cluster, &cluster.object(key)?)
 }

@@ -10,6 +10,7 @@ use serde_json::json;
 
 use super::obstacle;
 use super::site::{age_of, field_of, key_of, one_line};
+use crate::diagnosis::Health;
 use crate::diagnosis::lookup::read;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
@@ -96,10 +97,7 @@ fn preempts(cluster: &Cluster, pod: &Pod) -> Option<Verdict> {
 fn fits(cluster: &Cluster, pod: &Pod, is_queued: bool) -> Verdict {
     // The binding waits until the claims are bound.
     if let Some(volume) = unbound_volume(cluster, pod) {
-        return Verdict {
-            health: crate::diagnosis::Health::Progressing,
-            ..held_by_volume(pod, volume)
-        };
+        return Verdict { health: Health::Progressing, ..held_by_volume(pod, volume) };
     }
 
     let decision = cluster.decision(pod.metadata.namespace(), pod.metadata.name());

@@ -1,5 +1,7 @@
 //! Finds the setting that breaks a container, by starting it again without one after the other.
 
+use podlab_engine::SimDuration;
+use podlab_machine::fs::{Directory, Node};
 use podlab_machine::kernel::Container as Instance;
 use podlab_machine::{ContainerConfig, Privileges, SecurityProfile, ServiceVariables};
 use podlab_model::ObjectKey;
@@ -29,7 +31,7 @@ findings! {
         "bad-mount-source" => BadFiles { container: String, object: ObjectKey, path: String },
         "read-only-mount" => ReadOnlyMount { container: String, path: String },
         "near-variable" => NearVariable { variable: String },
-        "mount-empty-dirs" => MountEmptyDirs {},
+        "mount-empty-dirs" => MountEmptyDirs { folders: Vec<String> },
         "allow-writing" => AllowWriting {},
         "prepare-for-user" => PrepareForUser { user: u32 },
         "run-as-image-user" => RunAsImageUser {},
@@ -132,9 +134,22 @@ impl Search<'_> {
             let field = self.member.field("/securityContext/readOnlyRootFilesystem");
             let allow = self.set(VariationFinding::AllowWriting {}, &field, json!(false));
             self.found(VariationFinding::WritableRoot { container: self.member.name() }, field)
-                .remedy(Remedy::advice(VariationFinding::MountEmptyDirs {}))
+                .remedy(Remedy::advice(VariationFinding::MountEmptyDirs {
+                    folders: self.written_folders(),
+                }))
                 .remedy(allow)
         })
+    }
+
+    /// Where it writes in its first seconds if it may.
+    fn written_folders(&self) -> Vec<String> {
+        let config = ContainerConfig { read_only_root: false, ..self.stage.config.clone() };
+        let span = self.member.lifetime(self.instance) + SimDuration::from_secs(1);
+        let mut folders = Vec::new();
+        if let Some(run) = self.stage.start_with(config).map(|it| it.run_for(span)) {
+            add_written("", &run.instance().root, &run.instance().image.root, &mut folders);
+        }
+        folders
     }
 
     fn user(&self) -> Option<Variation> {
@@ -189,8 +204,13 @@ impl Search<'_> {
         let named = names.find_map(|name| Some(format!("{name}={}", links.get(&name)?)));
         let variable = named.unwrap_or_else(|| "NAME_PORT=tcp://…".to_owned());
 
-        let field = field_of(self.member.site.pod, "/spec/enableServiceLinks");
-        // A Pod gets the default, which its template does not show.
+        // Only a Pod gets the default of this field, so a neighbour leads to the template.
+        let neighbour =
+            field_of(self.member.site.pod, "/spec/dnsPolicy").source(self.member.cluster());
+        let field = Field::new(
+            &neighbour.object,
+            neighbour.pointer.replace("dnsPolicy", "enableServiceLinks"),
+        );
         let remedy = self.set(VariationFinding::DisableLinks {}, &field, json!(false));
         let finding = VariationFinding::ServiceLinks { container: self.member.name(), variable };
         Some(self.found(finding, field).remedy(remedy))
@@ -337,6 +357,26 @@ impl Search<'_> {
         };
         let advice = Remedy::advice(VariationFinding::CorrectFiles { object: object.clone() });
         self.found(VariationFinding::BadFiles { container, object, path }, root).remedy(advice)
+    }
+}
+
+/// Adds the folders of the image in which an entry is new or has changed.
+fn add_written(path: &str, folder: &Directory, image: &Directory, found: &mut Vec<String>) {
+    if folder.is_same_as(image) {
+        return;
+    }
+
+    let mut is_written = false;
+    for (name, node) in folder.iter() {
+        match (node, image.entry(name)) {
+            (Node::Directory(inner), Some(Node::Directory(before))) => {
+                add_written(&format!("{path}/{name}"), inner, before, found);
+            }
+            (node, before) => is_written |= before != Some(node),
+        }
+    }
+    if is_written {
+        found.push(if path.is_empty() { "/" } else { path }.to_owned());
     }
 }
 

@@ -10,7 +10,14 @@ fn a_pod_mounts_a_secret_that_does_not_exist() {
     let mut lab = Lab::new();
     let spec = "volumes: [{name: files, secret: {secretName: tls}}],
         containers: [{name: app, image: podlab/idle, volumeMounts: [{name: files, mountPath: /files}]}]";
-    assert_snapshot!(lab.why_pod(spec, 10), @"");
+    assert_snapshot!(lab.why_pod(spec, 10), @r#"
+    Unwell
+    pod/app: The Pod cannot start: its volume files needs secret/tls, which does not exist.
+    root: pod/app .spec.volumes[0].secret.secretName = "tls"
+    remedy: Create secret/tls, with the data that the program needs.
+      $ kubectl create secret generic tls
+      cured after 8s
+    "#);
 }
 
 #[test]
@@ -19,7 +26,15 @@ fn a_projected_volume_misspells_a_config_map() {
     lab.sh("kubectl create cm settings");
     let spec = "volumes: [{name: files, projected: {sources: [{configMap: {name: setings}}]}}],
         containers: [{name: app, image: podlab/idle, volumeMounts: [{name: files, mountPath: /files}]}]";
-    assert_snapshot!(lab.why_pod(spec, 10), @"");
+    assert_snapshot!(lab.why_pod(spec, 10), @r#"
+    Unwell
+    pod/app: The Pod cannot start: its volume files needs configmap/setings, which does not exist.
+    note: There is configmap/settings, whose name is nearly the same.
+    root: pod/app .spec.volumes[0].projected.sources[0].configMap.name = "setings"
+    remedy: Refer to configmap/settings.
+      $ kubectl get pod/app -o json | jq '.spec.volumes[0].projected.sources[0].configMap.name = "settings"' | kubectl replace --force -f -
+      cured after 5s
+    "#);
 }
 
 #[test]
@@ -28,7 +43,15 @@ fn a_volume_needs_a_key_that_is_not_there() {
     lab.sh("kubectl create cm settings --from-literal=a=1");
     let spec = "volumes: [{name: files, configMap: {name: settings, items: [{key: mode, path: m}]}}],
         containers: [{name: app, image: podlab/idle, volumeMounts: [{name: files, mountPath: /files}]}]";
-    assert_snapshot!(lab.why_pod(spec, 10), @"");
+    assert_snapshot!(lab.why_pod(spec, 10), @r#"
+    Unwell
+    pod/app: The Pod cannot start: its volume files needs the key mode, which configmap/settings does not have.
+    note: The only key of configmap/settings is a.
+    root: pod/app .spec.volumes[0].configMap.items[0].key = "mode"
+    remedy: Add the key mode to configmap/settings, with its real value.
+      $ kubectl patch configmap/settings -p '{"data":{"mode":"change-me"}}'
+      cured after 8s
+    "#);
 }
 
 #[test]
@@ -38,7 +61,14 @@ fn a_sub_path_is_not_there() {
     let spec = "volumes: [{name: files, configMap: {name: settings}}],
         containers: [{name: app, image: podlab/idle,
             volumeMounts: [{name: files, mountPath: /app.conf, subPath: app.cfg}]}]";
-    assert_snapshot!(lab.why_pod(spec, 10), @"");
+    assert_snapshot!(lab.why_pod(spec, 10), @r#"
+    Unwell
+    pod/app: The container app mounts the subPath app.cfg of configmap/settings, whose files are app.conf.
+    root: pod/app .spec.containers[0].volumeMounts[0].subPath = "app.cfg"
+    remedy: Mount the subPath app.conf.
+      $ kubectl get pod/app -o json | jq '.spec.containers[0].volumeMounts[0].subPath = "app.conf"' | kubectl replace --force -f -
+      cured after 5s
+    "#);
 }
 
 #[test]
@@ -49,7 +79,15 @@ fn a_variable_misspells_its_key() {
         "image: podlab/idle,
         env: [{name: P, valueFrom: {secretKeyRef: {name: db, key: PASSWORD}}}]",
     );
-    assert_snapshot!(lab.why_pod(&spec, 10), @"");
+    assert_snapshot!(lab.why_pod(&spec, 10), @r#"
+    Unwell
+    pod/app: The container app cannot start: its environment needs the key PASSWORD, which secret/db does not have.
+    note: The only key of secret/db is password.
+    root: pod/app .spec.containers[0].env[0].valueFrom.secretKeyRef.key = "PASSWORD"
+    remedy: Refer to the key password.
+      $ kubectl get pod/app -o json | jq '.spec.containers[0].env[0].valueFrom.secretKeyRef.key = "password"' | kubectl replace --force -f -
+      cured after 5s
+    "#);
 }
 
 #[test]
@@ -57,38 +95,83 @@ fn the_source_of_an_environment_was_deleted() {
     let mut lab = Lab::new();
     lab.sh("kubectl create cm settings; kubectl delete cm settings");
     let spec = container("image: podlab/idle, envFrom: [{configMapRef: {name: settings}}]");
-    assert_snapshot!(lab.why_pod(&spec, 10), @"");
+    assert_snapshot!(lab.why_pod(&spec, 10), @"
+    Unwell
+    pod/app: The container app cannot start: its environment needs configmap/settings, which does not exist.
+    configmap/settings: configmap/settings was deleted.
+    root: the deletion of configmap/settings
+    remedy: Create configmap/settings, with the data that the program needs.
+      $ kubectl create configmap settings
+      cured after 9s
+    ");
 }
 
 #[test]
 fn an_image_runs_as_root_and_must_not() {
     let fields = "image: podlab/idle, securityContext: {runAsNonRoot: true}";
-    assert_snapshot!(why(fields, 10), @"");
+    assert_snapshot!(why(fields, 10), @"
+    Unwell
+    pod/app: The container app has runAsNonRoot, and its image podlab/idle runs as root. The kubelet refuses to start it.
+    root: pod/app .spec.containers[0].securityContext.runAsNonRoot = true
+    remedy: Run it as user 1000. The image has to work without root.
+      $ kubectl get pod/app -o json | jq '.spec.containers[0].securityContext.runAsUser = 1000' | kubectl replace --force -f -
+      cured after 5s
+    ");
 }
 
 #[test]
 fn a_seccomp_profile_is_not_on_the_node() {
     let fields = "image: podlab/idle,
         securityContext: {seccompProfile: {type: Localhost, localhostProfile: audit.json}}";
-    assert_snapshot!(why(fields, 10), @"");
+    assert_snapshot!(why(fields, 10), @r#"
+    Unwell
+    pod/app: The container app asks for the seccomp profile audit.json, which node-2 cannot load.
+    root: pod/app .spec.containers[0].securityContext.seccompProfile.localhostProfile = "audit.json"
+    remedy: Install the profile on every node that may run the Pod, or correct its name.
+    "#);
 }
 
 #[test]
 fn a_post_start_hook_fails() {
     let fields = "image: podlab/web, lifecycle: {postStart: {exec: {command: [cat, /none]}}}";
-    assert_snapshot!(why(fields, 25), @"");
+    assert_snapshot!(why(fields, 25), @r#"
+    Unwell
+    pod/app: The postStart hook of app fails, so the kubelet kills the container. The hook: cat /none
+    root: pod/app .spec.containers[0].lifecycle.postStart = {"exec":{"command":["cat","/none"]}}
+    remedy: Correct the hook, so that it ends soon and with success.
+    "#);
 }
 
 #[test]
 fn a_server_cannot_write_to_its_read_only_root() {
     let fields = "image: nginx, securityContext: {readOnlyRootFilesystem: true}";
-    assert_snapshot!(why(fields, 20), @"");
+    assert_snapshot!(why(fields, 20), @r#"
+    Unwell
+    pod/app: The container app ends with exit code 1 as soon as it starts, and has been restarted 2 times.
+    pod/app: The container app writes to its root file system, which readOnlyRootFilesystem forbids.
+    note: The last words of app: nginx: [emerg] mkdir() "/var/cache/nginx/client_temp" failed (30: Read-only file system)
+    root: pod/app .spec.containers[0].securityContext.readOnlyRootFilesystem = true
+    remedy: Mount an emptyDir on each folder that it writes to: /run, /var/cache/nginx.
+    remedy: Let it write there.
+      $ kubectl get pod/app -o json | jq '.spec.containers[0].securityContext.readOnlyRootFilesystem = false' | kubectl replace --force -f -
+      cured after 5s
+    "#);
 }
 
 #[test]
 fn a_server_cannot_run_as_another_user() {
     let fields = "image: nginx, securityContext: {runAsUser: 1000}";
-    assert_snapshot!(why(fields, 20), @"");
+    assert_snapshot!(why(fields, 20), @r#"
+    Unwell
+    pod/app: The container app ends with exit code 1 as soon as it starts, and has been restarted 2 times.
+    pod/app: The container app fails as user 1000. As the image's own user, 0, it works.
+    note: The last words of app: nginx: [emerg] mkdir() "/var/cache/nginx/client_temp" failed (13: Permission denied)
+    root: pod/app .spec.containers[0].securityContext.runAsUser = 1000
+    remedy: Use an image that is made to run without root, or give user 1000 the files and ports that it needs.
+    remedy: Run it as the image's own user.
+      $ kubectl get pod/app -o json | jq 'del(.spec.containers[0].securityContext.runAsUser)' | kubectl replace --force -f -
+      cured after 5s
+    "#);
 }
 
 #[test]
@@ -98,5 +181,12 @@ fn a_config_map_holds_a_broken_file() {
     let spec = "volumes: [{name: site, configMap: {name: site}}],
         containers: [{name: app, image: nginx,
             volumeMounts: [{name: site, mountPath: /etc/nginx/conf.d}]}]";
-    assert_snapshot!(lab.why_pod(spec, 20), @"");
+    assert_snapshot!(lab.why_pod(spec, 20), @r#"
+    Unwell
+    pod/app: The container app ends with exit code 1 as soon as it starts, and has been restarted 2 times.
+    pod/app: The container app fails with the files of configmap/site at /etc/nginx/conf.d. With the image's own files there it works.
+    note: The last words of app: nginx: [emerg] unknown directive "lisen" in /etc/nginx/conf.d/default.conf:1
+    root: configmap/site .data["default.conf"] = "server { lisen 80; }"
+    remedy: Correct the files in configmap/site. If the mount hides files that the program needs, use subPath.
+    "#);
 }

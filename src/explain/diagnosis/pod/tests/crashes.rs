@@ -9,14 +9,29 @@ use crate::diagnosis::lab::Lab;
 #[test]
 fn the_greeter_ends_with_0_and_is_restarted() {
     let fields = "image: busybox, command: [sh, -c, 'echo Good morning']";
-    assert_snapshot!(why(fields, 30), @"");
+    assert_snapshot!(why(fields, 30), @r#"
+    Unwell
+    pod/app: The container app does its work and ends with exit code 0. But its restartPolicy is Always, so the kubelet starts it again: 2 times so far.
+    note: The last words of app: Good morning
+    root: pod/app .spec.restartPolicy = "Always"
+    remedy: If it is meant to run once, set restartPolicy to OnFailure or Never.
+      $ kubectl get pod/app -o json | jq '.spec.restartPolicy = "OnFailure"' | kubectl replace --force -f -
+      cured after 5s
+    remedy: If it is meant to stay, give it a command that keeps running in the foreground. Work that ends belongs in a Job.
+    "#);
 }
 
 #[test]
 fn a_crashing_container_is_unwell_also_while_it_runs() {
     let mut lab = Lab::new();
     let spec = container("image: podlab/crasher");
-    assert_snapshot!(lab.why_pod(&spec, 20), @"");
+    assert_snapshot!(lab.why_pod(&spec, 20), @r#"
+    Unwell
+    pod/app: The container app ends with exit code 1 after 3s, and has been restarted 2 times.
+    note: The last words of app: crasher: fatal: connection refused
+    root: pod/app .spec.containers[0].image = "podlab/crasher"
+    remedy: Mend what the program complains of. Its whole log: kubectl logs pod/app -c app --previous
+    "#);
 
     for _ in 0..30 {
         lab.wait(1);
@@ -27,7 +42,16 @@ fn a_crashing_container_is_unwell_also_while_it_runs() {
 #[test]
 fn a_database_lacks_its_password() {
     let fields = "image: postgres";
-    assert_snapshot!(why(fields, 40), @"");
+    assert_snapshot!(why(fields, 40), @r#"
+    Unwell
+    pod/app: The container app ends with exit code 1 as soon as it starts, and has been restarted 3 times.
+    pod/app: The container app needs the variable POSTGRES_PASSWORD, which is not set.
+    note: The last words of app: Error: Database is uninitialized and superuser password is not specified.
+    root: pod/app .spec.containers[0].env = absent
+    remedy: Set POSTGRES_PASSWORD, to its real value.
+      $ kubectl get pod/app -o json | jq '.spec.containers[0].env += [{"name":"POSTGRES_PASSWORD","value":"change-me"}]' | kubectl replace --force -f -
+      cured after 5s
+    "#);
 }
 
 #[test]
@@ -38,14 +62,28 @@ fn the_variables_of_a_service_confuse_a_program() {
         command: [sh, -c, 'test ${CACHE_PORT:-6379} = 6379 && exec /web']}]";
     lab.apply(&deployment("web", 1, spec));
     lab.wait(20);
-    assert_snapshot!(lab.why("pod/web-"), @"");
+    assert_snapshot!(lab.why("pod/web-"), @r#"
+    Unwell
+    pod/web-7df6799549-8xtcn: The container web ends with exit code 1 as soon as it starts, and has been restarted 2 times.
+    pod/web-7df6799549-8xtcn: The kubelet gives web variables for every Service, like CACHE_PORT=tcp://10.97.225.255:6379, and the program takes one for its own setting.
+    root: deployment/web .spec.template.spec.enableServiceLinks = absent
+    remedy: Set enableServiceLinks to false.
+      $ kubectl patch deployment/web --type=merge -p '{"spec":{"template":{"spec":{"enableServiceLinks":false}}}}'
+      cured after 3s
+    "#);
 }
 
 #[test]
 fn two_containers_want_one_port() {
     let mut lab = Lab::new();
     let spec = "containers: [{name: one, image: podlab/web}, {name: two, image: podlab/web}]";
-    assert_snapshot!(lab.why_pod(spec, 20), @"");
+    assert_snapshot!(lab.why_pod(spec, 20), @r#"
+    Unwell
+    pod/app: The container two cannot listen on port 8080: the container one has it. The containers of a Pod share their ports.
+    note: The last words of two: listen tcp :8080: bind: address already in use
+    root: pod/app .spec.containers[1].image = "podlab/web"
+    remedy: Have one of the two programs listen on another port. containerPort alone does not change that.
+    "#);
 }
 
 #[test]
@@ -53,13 +91,24 @@ fn a_container_ends_without_its_server() {
     let mut lab = Lab::new();
     lab.sh("kubectl create service clusterip db --tcp=8080");
     let spec = container("image: busybox, command: [sh, -c, 'wget -qO- db:8080 && sleep 1000']");
-    assert_snapshot!(lab.why_pod(&spec, 20), @"");
+    assert_snapshot!(lab.why_pod(&spec, 20), @"
+    Unwell
+    pod/app: The container app ends with exit code 1. It needs db:8080, which does not answer.
+    note: The last words of app: wget: can't connect to remote host (10.97.225.255): Connection refused
+    ");
 }
 
 #[test]
 fn a_container_needs_more_memory_than_its_limit() {
     let fields = "image: podlab/memory-hog, resources: {limits: {memory: 64Mi}}";
-    assert_snapshot!(why(fields, 30), @"");
+    assert_snapshot!(why(fields, 30), @r#"
+    Unwell
+    pod/app: The container app needs 200Mi of memory. Its limit is 64Mi, so the kernel kills it (OOMKilled).
+    root: pod/app .spec.containers[0].resources.limits.memory = "64Mi"
+    remedy: Raise the memory limit to 256Mi.
+      $ kubectl get pod/app -o json | jq '.spec.containers[0].resources.limits.memory = "256Mi"' | kubectl replace --force -f -
+      cured after 5s
+    "#);
 }
 
 #[test]
@@ -68,7 +117,11 @@ fn an_init_container_waits_for_a_name() {
     let spec = "initContainers: [{name: wait, image: busybox,
         command: [sh, -c, 'until nc -z db 5432; do echo waiting; sleep 2; done']}],
         containers: [{name: app, image: podlab/idle}]";
-    assert_snapshot!(lab.why_pod(spec, 20), @"");
+    assert_snapshot!(lab.why_pod(spec, 20), @"
+    Unwell
+    pod/app: The init container wait waits for db, and that name does not resolve.
+    note: The last words of wait: nc: bad address 'db'
+    ");
 }
 
 #[test]
@@ -76,7 +129,13 @@ fn an_init_container_fails() {
     let mut lab = Lab::new();
     let spec = "initContainers: [{name: migrate, image: busybox, command: [cat, /schema.sql]}],
         containers: [{name: app, image: podlab/idle}]";
-    assert_snapshot!(lab.why_pod(spec, 20), @"");
+    assert_snapshot!(lab.why_pod(spec, 20), @r#"
+    Unwell
+    pod/app: The init container migrate ends with exit code 1 as soon as it starts, and has been restarted 2 times.
+    note: The last words of migrate: cat: can't open '/schema.sql': No such file or directory
+    root: pod/app .spec.initContainers[0].command = ["cat","/schema.sql"]
+    remedy: Mend what the program complains of. Its whole log: kubectl logs pod/app -c migrate
+    "#);
 }
 
 #[test]
@@ -84,7 +143,12 @@ fn an_init_container_only_needs_time() {
     let mut lab = Lab::new();
     let spec = "initContainers: [{name: warm, image: busybox, command: [sleep, '20']}],
         containers: [{name: app, image: podlab/idle}]";
-    assert_snapshot!(lab.why_pod(spec, 10), @"");
+    assert_snapshot!(lab.why_pod(spec, 10), @"
+    Progressing
+    pod/app: The init container warm has been at work for 8s. The other containers start when it has ended.
+    remedy: Nothing: it only needs time.
+      cured after 14s
+    ");
 }
 
 #[test]
@@ -92,7 +156,14 @@ fn an_init_container_is_a_server() {
     let mut lab = Lab::new();
     let spec = "initContainers: [{name: proxy, image: podlab/web}],
         containers: [{name: app, image: podlab/idle}]";
-    assert_snapshot!(lab.why_pod(spec, 10), @"");
+    assert_snapshot!(lab.why_pod(spec, 10), @r#"
+    Unwell
+    pod/app: The init container proxy is a server on port 8080, and never ends. So the other containers never start.
+    root: pod/app .spec.initContainers[0].restartPolicy = absent
+    remedy: If it is meant to keep running, make it a sidecar with restartPolicy: Always.
+      $ kubectl get pod/app -o json | jq '.spec.initContainers[0].restartPolicy = "Always"' | kubectl replace --force -f -
+      cured after 6s
+    "#);
 }
 
 #[test]
@@ -103,7 +174,16 @@ fn a_container_that_was_killed_once_is_healthy_again() {
     lab.wait(10);
     let (namespace, pod) = ("default".to_owned(), "app".to_owned());
     lab.fault(Fault::KillContainer { namespace, pod, container: None });
-    assert_snapshot!(lab.why("pod/app"), @"");
+    assert_snapshot!(lab.why("pod/app"), @"
+    Progressing
+    pod/app: The container app was stopped from outside, and has ended with exit code 137.
+    root: fault KillContainer default/app
+    remedy: Nothing: it only needs time.
+      cured after 2s
+    ");
     lab.wait(5);
-    assert_snapshot!(lab.why("pod/app"), @"");
+    assert_snapshot!(lab.why("pod/app"), @"
+    Healthy
+    pod/app: The Pod is ready, but app has been restarted once, 5s ago: a signal ended it, with exit code 137.
+    ");
 }

@@ -13,10 +13,20 @@ fn the_node_is_off_and_the_status_is_stale() {
     lab.apply(&pod(spec));
     lab.wait(10);
     lab.fault(Fault::NodeDown { node: "node-1".into() });
-    assert_snapshot!(lab.why("pod/app"), @"");
+    assert_snapshot!(lab.why("pod/app"), @"
+    Unwell
+    pod/app: The Pod does not run: its node node-1 is off.
+    note: The Pod's status is stale: it still says Running and Ready.
+    ");
 
     lab.sh("kubectl delete pod app --wait=false");
-    assert_snapshot!(lab.why("pod/app"), @"");
+    assert_snapshot!(lab.why("pod/app"), @"
+    Unwell
+    pod/app: The Pod was deleted, and stays Terminating until the kubelet of node-1 confirms that it has stopped.
+    remedy: Only if the node is off for certain, delete the Pod by force. Otherwise it may run twice, and damage its data.
+      $ kubectl delete pod/app --force --grace-period=0
+      cured after 1s
+    ");
 }
 
 #[test]
@@ -26,7 +36,11 @@ fn the_kubelet_is_stopped() {
     lab.apply(&pod(spec));
     lab.wait(10);
     lab.fault(Fault::StopComponent { component: ComponentName::Kubelet, node: None });
-    assert_snapshot!(lab.why("pod/app"), @"");
+    assert_snapshot!(lab.why("pod/app"), @"
+    Unwell
+    pod/app: The Pod's containers still run, but the kubelet of node-1 does not. Nobody probes or restarts them.
+    note: The Pod's status is stale: it still says Running and Ready.
+    ");
 }
 
 #[test]
@@ -34,22 +48,43 @@ fn the_network_plugin_is_broken() {
     let mut lab = Lab::new();
     lab.fault(Fault::BreakNetworkPlugin { node: "node-1".into() });
     let spec = "nodeName: node-1, containers: [{name: app, image: podlab/idle}]";
-    assert_snapshot!(lab.why_pod(spec, 5), @"");
+    assert_snapshot!(lab.why_pod(spec, 5), @r#"
+    Unwell
+    pod/app: The Pod cannot start: the network plugin of node-1 does not give it a network.
+    note: The latest Event FailedCreatePodSandBox says: plugin type="flannel" failed (add): loadFlannelSubnetEnv failed: open /run/flannel/subnet.env: no such file or directory
+    "#);
 }
 
 #[test]
 fn the_kubelet_refuses_a_pod_that_does_not_fit() {
     let mut lab = Lab::new();
+    lab.apply(&deployment(
+        "batch",
+        1,
+        "nodeName: node-1,
+        containers: [{name: app, image: podlab/idle, resources: {requests: {cpu: '3'}}}]",
+    ));
+    lab.wait(2);
     let spec = "nodeName: node-1, 
-        containers: [{name: app, image: podlab/idle, resources: {requests: {cpu: '64'}}}]";
-    assert_snapshot!(lab.why_pod(spec, 5), @"");
+        containers: [{name: app, image: podlab/idle, resources: {requests: {cpu: '2'}}}]";
+    assert_snapshot!(lab.why_pod(spec, 5), @r#"
+    Unwell
+    pod/app: The kubelet of node-1 has refused the Pod. Node didn't have enough resource: cpu, requested: 2000, used: 3000, capacity: 4000
+    root: pod/app .spec.nodeName = "node-1"
+    remedy: Remove nodeName. The scheduler checks first whether a Pod fits.
+      $ kubectl get pod/app -o json | jq 'del(.spec.nodeName)' | kubectl replace --force -f -
+      cured after 3s
+    "#);
 }
 
 #[test]
 fn a_pod_has_succeeded() {
     let mut lab = Lab::new();
     let spec = "restartPolicy: Never, containers: [{name: app, image: busybox, command: [date]}]";
-    assert_snapshot!(lab.why_pod(spec, 10), @"");
+    assert_snapshot!(lab.why_pod(spec, 10), @"
+    Healthy
+    pod/app: The Pod has completed: its containers have ended with exit code 0.
+    ");
 }
 
 #[test]
@@ -57,14 +92,32 @@ fn a_pod_has_failed_for_want_of_a_variable() {
     let mut lab = Lab::new();
     let spec = "restartPolicy: Never, containers: [{name: app, image: busybox,
         command: [sh, -c, 'echo ${TARGET:?}'], env: [{name: TARGT, value: x}]}]";
-    assert_snapshot!(lab.why_pod(spec, 10), @"");
+    assert_snapshot!(lab.why_pod(spec, 10), @r#"
+    Unwell
+    pod/app: The container app ends with exit code 2 as soon as it starts.
+    pod/app: The container app needs the variable TARGET, which is not set.
+    note: The last words of app: sh: TARGET: parameter not set or null
+    note: It has the variable TARGT, whose name is nearly the same.
+    note: The Pod has failed for good. The kubelet does not start it again.
+    root: pod/app .spec.containers[0].env[0].name = "TARGT"
+    remedy: Call the variable TARGET.
+      $ kubectl get pod/app -o json | jq '.spec.containers[0].env[0].name = "TARGET"' | kubectl replace --force -f -
+      cured after 3s
+    "#);
 }
 
 #[test]
 fn a_deadline_has_passed() {
     let mut lab = Lab::new();
     let spec = "activeDeadlineSeconds: 5, containers: [{name: app, image: podlab/idle}]";
-    assert_snapshot!(lab.why_pod(spec, 15), @"");
+    assert_snapshot!(lab.why_pod(spec, 15), @"
+    Unwell
+    pod/app: The kubelet has ended the Pod, because it ran for longer than its activeDeadlineSeconds allow: 5s.
+    root: pod/app .spec.activeDeadlineSeconds = 5
+    remedy: Allow it more time, or remove the deadline.
+      $ kubectl get pod/app -o json | jq 'del(.spec.activeDeadlineSeconds)' | kubectl replace --force -f -
+      cured after 3s
+    ");
 }
 
 #[test]
@@ -74,7 +127,12 @@ fn a_pod_is_evicted_for_its_empty_dir() {
         "terminationGracePeriodSeconds: 1, volumes: [{name: tmp, emptyDir: {sizeLimit: 1Mi}}],
         containers: [{name: app, image: busybox, volumeMounts: [{name: tmp, mountPath: /tmp}],
             command: [sh, -c, 'dd if=/dev/zero of=/tmp/x bs=1M count=2; sleep 1000']}]";
-    assert_snapshot!(lab.why_pod(spec, 30), @"");
+    assert_snapshot!(lab.why_pod(spec, 30), @r#"
+    Unwell
+    pod/app: The Pod was evicted, because it wrote more than its own limit allows. Usage of EmptyDir volume "tmp" exceeds the limit "1Mi".
+    root: pod/app .spec.volumes[0].emptyDir.sizeLimit = "1Mi"
+    remedy: Raise the limit, or have the program write less.
+    "#);
 }
 
 #[test]
@@ -84,7 +142,13 @@ fn pid_1_has_no_handler_for_the_stop_signal() {
     lab.apply(&pod(spec));
     lab.wait(10);
     lab.sh("kubectl delete pod app --wait=false; sleep 5");
-    assert_snapshot!(lab.why("pod/app"), @"");
+    assert_snapshot!(lab.why("pod/app"), @r#"
+    Progressing
+    pod/app: The Pod was deleted, but "sleep 1000" has no handler for SIGTERM, and as PID 1 it is not ended by it. It gets SIGKILL in 25s.
+    root: pod/app .spec.containers[0].command = ["sleep","1000"]
+    remedy: Nothing: it only needs time.
+      cured after 28s
+    "#);
 }
 
 #[test]
@@ -95,7 +159,14 @@ fn a_pre_stop_hook_has_an_hour() {
     lab.apply(&pod(spec));
     lab.wait(10);
     lab.sh("kubectl delete pod app --wait=false; sleep 5");
-    assert_snapshot!(lab.why("pod/app"), @"");
+    assert_snapshot!(lab.why("pod/app"), @r#"
+    Unwell
+    pod/app: The Pod was deleted, and waits for the preStop hook of app. Its grace period ends in 49m55s.
+    root: pod/app .spec.containers[0].lifecycle.preStop = {"sleep":{"seconds":3000}}
+    remedy: Delete it again with a shorter grace period. Work in hand is lost.
+      $ kubectl delete pod/app --grace-period=1
+      cured after 3s
+    "#);
 }
 
 #[test]
@@ -105,7 +176,14 @@ fn a_finalizer_holds_a_pod() {
     lab.apply(&pod(spec));
     lab.sh(r#"kubectl patch pod app -p '{"metadata": {"finalizers": ["x.io/keep"]}}'
         sleep 5; kubectl delete pod app --wait=false; sleep 5"#);
-    assert_snapshot!(lab.why("pod/app"), @"");
+    assert_snapshot!(lab.why("pod/app"), @r#"
+    Unwell
+    pod/app: pod/app was deleted, but stays until its finalizers are removed: x.io/keep.
+    root: pod/app .metadata.finalizers = ["x.io/keep"]
+    remedy: Bring back the controller that removes the finalizer. If there is none, remove it yourself; whatever it was to clean up stays behind.
+      $ kubectl patch pod/app --type=merge -p '{"metadata":{"finalizers":null}}'
+      cured after 1s
+    "#);
 }
 
 #[test]
@@ -120,5 +198,12 @@ fn a_resize_does_not_fit() {
     lab.wait(10);
     lab.sh(r#"kubectl patch pod app --subresource=resize -p '{"spec": {"containers": [
         {"name": "app", "resources": {"requests": {"cpu": "2"}}}]}}'; sleep 2"#);
-    assert_snapshot!(lab.why("pod/app"), @"");
+    assert_snapshot!(lab.why("pod/app"), @r#"
+    Unwell
+    pod/app: The Pod runs with its old resources, because its resize is stuck (Deferred): Node didn't have enough resource: cpu, requested: 2000, used: 3000, capacity: 4000
+    root: pod/app .spec.containers[0].resources = {"requests":{"cpu":"2"}}
+    remedy: Take the resize back, or make room on the node.
+      $ kubectl patch pod/app --subresource=resize -p '{"spec":{"containers":[{"name":"app","resources":{"requests":{"cpu":"100m"}}}]}}'
+      cured after 1s
+    "#);
 }

@@ -3,6 +3,7 @@
 mod configuration;
 mod crashes;
 mod ends;
+mod further;
 mod images;
 mod probes;
 mod scheduling;

@@ -11,82 +11,163 @@ fn a_readiness_probe_asks_the_wrong_port() {
     let spec = "containers: [{name: web, image: nginx, readinessProbe: {httpGet: {port: 8080}}}]";
     lab.apply(&deployment("web", 1, spec));
     lab.wait(20);
-    assert_snapshot!(lab.why("pod/web-"), @"");
+    assert_snapshot!(lab.why("pod/web-"), @r#"
+    Unwell
+    pod/web-58cc4fd86-rhslw: The readiness probe asks port 8080. nginx listens on 80.
+    root: deployment/web .spec.template.spec.containers[0].readinessProbe.httpGet.port = 8080
+    remedy: Ask port 80.
+      $ kubectl patch deployment/web --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/readinessProbe/httpGet/port","value":80}]'
+      cured after 5s
+    "#);
 }
 
 #[test]
 fn a_probe_asks_for_a_path_that_is_not_there() {
     let fields = "image: nginx, readinessProbe: {httpGet: {port: 80, path: /healthz}}";
-    assert_snapshot!(why(fields, 20), @"");
+    assert_snapshot!(why(fields, 20), @r#"
+    Unwell
+    pod/app: The readiness probe asks for /healthz. nginx answers 404.
+    root: pod/app .spec.containers[0].readinessProbe.httpGet.path = "/healthz"
+    remedy: Ask for /.
+      $ kubectl get pod/app -o json | jq '.spec.containers[0].readinessProbe.httpGet.path = "/"' | kubectl replace --force -f -
+      cured after 5s
+    "#);
 }
 
 #[test]
 fn a_probe_names_a_port_that_is_not_declared() {
     let fields = "image: podlab/web, readinessProbe: {tcpSocket: {port: http}}";
-    assert_snapshot!(why(fields, 20), @"");
+    assert_snapshot!(why(fields, 20), @r#"
+    Unwell
+    pod/app: The readiness probe asks the port named http. The container app has no port of that name.
+    root: pod/app .spec.containers[0].readinessProbe.tcpSocket.port = "http"
+    remedy: Ask port 8080.
+      $ kubectl get pod/app -o json | jq '.spec.containers[0].readinessProbe.tcpSocket.port = 8080' | kubectl replace --force -f -
+      cured after 5s
+    "#);
 }
 
 #[test]
 fn a_server_listens_only_on_loopback() {
     let fields = "image: podlab/web, env: [{name: BIND, value: 127.0.0.1}],
         readinessProbe: {httpGet: {port: 8080}}";
-    assert_snapshot!(why(fields, 20), @"");
+    assert_snapshot!(why(fields, 20), @r#"
+    Unwell
+    pod/app: The readiness probe asks port 8080 of the Pod's address. web listens only on 127.0.0.1.
+    root: pod/app .spec.containers[0].env[0].value = "127.0.0.1"
+    remedy: Have the program listen on 0.0.0.0.
+      $ kubectl get pod/app -o json | jq '.spec.containers[0].env[0].value = "0.0.0.0"' | kubectl replace --force -f -
+      cured after 5s
+    "#);
 }
 
 #[test]
 fn a_probe_does_not_wait_long_enough() {
     let fields = "image: podlab/web, readinessProbe: {httpGet: {port: 8080, path: '/slow?for=2s'}}";
-    assert_snapshot!(why(fields, 20), @"");
+    assert_snapshot!(why(fields, 20), @"
+    Unwell
+    pod/app: The readiness probe waits 1s for its answer. That takes 2s.
+    root: pod/app .spec.containers[0].readinessProbe.timeoutSeconds = 1
+    remedy: Wait 4s for the answer, or ask something that answers faster.
+      $ kubectl get pod/app -o json | jq '.spec.containers[0].readinessProbe.timeoutSeconds = 4' | kubectl replace --force -f -
+      cured after 7s
+    ");
 }
 
 #[test]
 fn the_command_of_a_probe_is_missing() {
     let fields = "image: podlab/web, readinessProbe: {exec: {command: [curl, localhost]}}";
-    assert_snapshot!(why(fields, 20), @"");
+    assert_snapshot!(why(fields, 20), @r#"
+    Unwell
+    pod/app: The readiness probe runs "curl". The image podlab/web has no executable of that name.
+    root: pod/app .spec.containers[0].readinessProbe.exec.command = ["curl","localhost"]
+    remedy: Probe with a program that the image has, or with httpGet or tcpSocket, which need none.
+    "#);
 }
 
 #[test]
 fn the_command_of_a_probe_fails() {
     let fields = "image: podlab/web, readinessProbe: {exec: {command: [cat, /tmp/ready]}}";
-    assert_snapshot!(why(fields, 20), @"");
+    assert_snapshot!(why(fields, 20), @r#"
+    Unwell
+    pod/app: The readiness probe runs "cat /tmp/ready", which ends with exit code 1.
+    note: The probe prints: cat: can't open '/tmp/ready': No such file or directory
+    root: pod/app .spec.containers[0].readinessProbe.exec.command = ["cat","/tmp/ready"]
+    "#);
 }
 
 #[test]
 fn a_liveness_probe_kills_a_slow_starter() {
     let mut lab = Lab::new();
     let spec = container("image: podlab/slow-starter, livenessProbe: {httpGet: {port: 8080}}");
-    assert_snapshot!(lab.why_pod(&spec, 50), @"");
+    assert_snapshot!(lab.why_pod(&spec, 50), @r#"
+    Unwell
+    pod/app: The container app needs about 1m0s to start. Its liveness probe has it killed after 20s.
+    note: The kubelet kills a container that keeps failing this probe. It has been restarted once.
+    root: pod/app .spec.containers[0].livenessProbe = {"failureThreshold":3,"httpGet":{"path":"/","port":8080,"scheme":"HTTP"},"periodSeconds":10,"successThreshold":1,"timeoutSeconds":1}
+    remedy: Add a startup probe that allows 2m0s. The liveness probe waits for it.
+      $ kubectl get pod/app -o json | jq '.spec.containers[0].startupProbe = {"failureThreshold":12,"httpGet":{"path":"/","port":8080,"scheme":"HTTP"},"periodSeconds":10}' | kubectl replace --force -f -
+      cured after 66s
+    "#);
 }
 
 #[test]
 fn a_wrong_liveness_probe_is_found_before_it_kills() {
     let fields = "image: podlab/web, livenessProbe: {tcpSocket: {port: 80}}";
-    assert_snapshot!(why(fields, 8), @"");
+    assert_snapshot!(why(fields, 8), @"
+    Unwell
+    pod/app: The liveness probe asks port 80. web listens on 8080.
+    note: The kubelet kills a container that keeps failing this probe.
+    root: pod/app .spec.containers[0].livenessProbe.tcpSocket.port = 80
+    remedy: Ask port 8080.
+      $ kubectl get pod/app -o json | jq '.spec.containers[0].livenessProbe.tcpSocket.port = 8080' | kubectl replace --force -f -
+      cured after 5s
+    ");
 }
 
 #[test]
 fn a_wrong_liveness_probe_is_found_during_the_back_off() {
     let fields = "image: podlab/web, livenessProbe: {tcpSocket: {port: 80}, periodSeconds: 1}";
-    assert_snapshot!(why(fields, 45), @"");
+    assert_snapshot!(why(fields, 45), @"
+    Unwell
+    pod/app: The liveness probe asks port 80. web listens on 8080.
+    note: The kubelet kills a container that keeps failing this probe. It has been restarted 4 times.
+    root: pod/app .spec.containers[0].livenessProbe.tcpSocket.port = 80
+    remedy: Ask port 8080.
+      $ kubectl get pod/app -o json | jq '.spec.containers[0].livenessProbe.tcpSocket.port = 8080' | kubectl replace --force -f -
+      cured after 5s
+    ");
 }
 
 #[test]
 fn a_server_that_warms_up_only_needs_time() {
     let fields = "image: podlab/web, env: [{name: READY_AFTER, value: 30s}],
         readinessProbe: {httpGet: {port: 8080, path: /ready}}";
-    assert_snapshot!(why(fields, 10), @"");
+    assert_snapshot!(why(fields, 10), @"
+    Progressing
+    pod/app: The container app is starting. Its readiness probe will pass in about 23s.
+    remedy: Nothing: it only needs time.
+      cured after 22s
+    ");
 }
 
 #[test]
 fn a_pod_that_was_restarted_for_hanging_is_healthy_and_says_so() {
     let fields = "image: podlab/deadlocker, livenessProbe: {httpGet: {port: 8080}}";
-    assert_snapshot!(why(fields, 110), @"");
+    assert_snapshot!(why(fields, 110), @r#"
+    Healthy
+    pod/app: The Pod is ready, but app has been restarted once, 27s ago: its liveness probe failed.
+    note: The latest Event Unhealthy says: Liveness probe failed: Get "http://10.244.1.2:8080/": context deadline exceeded (Client.Timeout exceeded while awaiting headers)
+    "#);
 }
 
 #[test]
 fn a_probe_depends_on_another_server() {
     let fields = "image: podlab/web, readinessProbe: {exec: {command: [wget, -qO-, 'db:8080']}}";
-    assert_snapshot!(why(fields, 20), @"");
+    assert_snapshot!(why(fields, 20), @"
+    Unwell
+    pod/app: The readiness probe depends on db, and that name does not resolve.
+    ");
 }
 
 #[test]
@@ -98,7 +179,14 @@ fn a_probe_uses_a_secret_that_has_changed() {
     lab.apply(&pod(spec));
     lab.wait(10);
     lab.sh(r#"kubectl patch secret db -p '{"stringData": {"PASSWORD": "new"}}'"#);
-    assert_snapshot!(lab.why("pod/app"), @"");
+    assert_snapshot!(lab.why("pod/app"), @r#"
+    Unwell
+    pod/app: The readiness probe fails with the PASSWORD that app got at its start. secret/db has another value now.
+    root: secret/db .data.PASSWORD = "bmV3"
+    remedy: Replace the Pod. A container reads its environment only when it starts.
+      $ kubectl get pod/app -o json | kubectl replace --force -f -
+      cured after 5s
+    "#);
 }
 
 #[test]
@@ -106,12 +194,22 @@ fn a_readiness_gate_is_never_opened() {
     let mut lab = Lab::new();
     let spec = "readinessGates: [{conditionType: lb.io/registered}],
         containers: [{name: app, image: podlab/idle}]";
-    assert_snapshot!(lab.why_pod(spec, 10), @"");
+    assert_snapshot!(lab.why_pod(spec, 10), @r#"
+    Unwell
+    pod/app: The containers are ready, but the Pod is not: nobody has set the condition of its readiness gate lb.io/registered.
+    root: pod/app .spec.readinessGates[0].conditionType = "lb.io/registered"
+    remedy: Bring back the controller that sets lb.io/registered. For this one Pod you can set it yourself.
+      $ kubectl patch pod/app --subresource=status -p '{"status":{"conditions":[{"status":"True","type":"lb.io/registered"}]}}'
+      cured after 1s
+    "#);
 }
 
 #[test]
 fn a_pod_with_three_good_probes_is_healthy() {
     let fields = "image: podlab/web, startupProbe: {tcpSocket: {port: 8080}},
         livenessProbe: {httpGet: {port: 8080}}, readinessProbe: {exec: {command: [ls]}}";
-    assert_snapshot!(why(fields, 25), @"");
+    assert_snapshot!(why(fields, 25), @"
+    Healthy
+    pod/app: The Pod runs on node-2, and is ready.
+    ");
 }

@@ -10,7 +10,15 @@ use crate::diagnosis::lab::Lab;
 fn a_pod_is_larger_than_every_node() {
     let mut lab = Lab::new();
     let spec = "containers: [{name: app, image: podlab/idle, resources: {requests: {cpu: '64'}}}]";
-    assert_snapshot!(lab.why_pod(spec, 2), @"");
+    assert_snapshot!(lab.why_pod(spec, 2), @r#"
+    Unwell
+    pod/app: The Pod requests 64 cpu. The largest node that could take it has only 4 in all.
+    note: The scheduler says: 0/2 nodes are available: 2 Insufficient cpu.
+    root: pod/app .spec.containers[0].resources.requests.cpu = "64"
+    remedy: Request 4 cpu, if that is enough for the program.
+      $ kubectl get pod/app -o json | jq '.spec.containers[0].resources.requests.cpu = "4"' | kubectl replace --force -f -
+      cured after 3s
+    "#);
 }
 
 #[test]
@@ -22,14 +30,28 @@ fn others_have_requested_the_room() {
     let spec = "containers: [{name: app, image: podlab/idle, resources: {requests: {cpu: '2'}}}]";
     lab.apply(&deployment("web", 3, spec));
     lab.wait(2);
-    assert_snapshot!(lab.why_pending(), @"");
+    assert_snapshot!(lab.why_pending(), @r#"
+    Unwell
+    pod/web-7b6c7544f4-75cnc: The Pod requests 2 cpu. The most that is free on a node that could take it is 1, on node-1.
+    note: On those nodes, deployment/batch has requested 6 cpu.
+    note: The scheduler says: 0/2 nodes are available: 2 Insufficient cpu.
+    root: deployment/web .spec.template.spec.containers[0].resources.requests.cpu = "2"
+    remedy: Request 500m cpu, if that is enough for the program.
+      $ kubectl patch deployment/web --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/resources/requests/cpu","value":"500m"}]'
+      cured after 7s
+    "#);
 }
 
 #[test]
 fn no_node_has_a_resource() {
     let mut lab = Lab::new();
     let spec = "containers: [{name: app, image: podlab/idle, resources: {limits: {x.io/gpu: 1}}}]";
-    assert_snapshot!(lab.why_pod(spec, 2), @"");
+    assert_snapshot!(lab.why_pod(spec, 2), @r#"
+    Unwell
+    pod/app: The Pod requests x.io/gpu, and no node that could take it has any.
+    note: The scheduler says: 0/2 nodes are available: 2 Insufficient x.io/gpu.
+    root: pod/app .spec.containers[0].resources.requests["x.io/gpu"] = "1"
+    "#);
 }
 
 #[test]
@@ -37,7 +59,22 @@ fn a_selector_nearly_matches() {
     let mut lab = Lab::new();
     lab.sh("kubectl label node node-2 disk=ssd");
     let spec = "nodeSelector: {disk: sdd}, containers: [{name: app, image: podlab/idle}]";
-    assert_snapshot!(lab.why_pod(spec, 2), @"");
+    assert_snapshot!(lab.why_pod(spec, 2), @r#"
+    Unwell
+    pod/app: The Pod's nodeSelector asks for the label disk=sdd, and no node has it.
+    note: node-2 has the label disk=ssd, which is nearly the same.
+    note: The scheduler says: 0/2 nodes are available: 2 node(s) didn't match Pod's node affinity/selector.
+    root: pod/app .spec.nodeSelector.disk = "sdd"
+    remedy: Ask for the label disk=ssd.
+      $ kubectl get pod/app -o json | jq '.spec.nodeSelector.disk = "ssd"' | kubectl replace --force -f -
+      cured after 3s
+    remedy: Label node-1 with disk=sdd, if that is true of it.
+      $ kubectl label node/node-1 disk=sdd --overwrite
+      cured after 3s
+    remedy: Let the Pod run on any node.
+      $ kubectl get pod/app -o json | jq 'del(.spec.nodeSelector)' | kubectl replace --force -f -
+      cured after 3s
+    "#);
 }
 
 #[test]
@@ -45,7 +82,18 @@ fn all_nodes_have_a_taint() {
     let mut lab = Lab::new();
     lab.sh("kubectl taint node --all team=a:NoSchedule");
     let spec = "containers: [{name: app, image: podlab/idle}]";
-    assert_snapshot!(lab.why_pod(spec, 2), @"");
+    assert_snapshot!(lab.why_pod(spec, 2), @r#"
+    Unwell
+    pod/app: The Pod would fit on 2 nodes, but does not tolerate their taint team=a:NoSchedule.
+    note: The scheduler says: 0/2 nodes are available: 2 node(s) had untolerated taint(s).
+    root: node/node-1 .spec.taints = [{"effect":"NoSchedule","key":"team","value":"a"}]
+    remedy: Tolerate team=a:NoSchedule, if the Pod is meant for those nodes.
+      $ kubectl get pod/app -o json | jq '.spec.tolerations += [{"effect":"NoSchedule","key":"team","value":"a"}]' | kubectl replace --force -f -
+      cured after 3s
+    remedy: Remove the taint team=a:NoSchedule from node-1, if it is not needed any more.
+      $ kubectl taint node node-1 team=a:NoSchedule-
+      cured after 3s
+    "#);
 }
 
 #[test]
@@ -53,7 +101,11 @@ fn the_only_fitting_node_is_cordoned() {
     let mut lab = Lab::new();
     lab.sh("kubectl cordon node-2");
     let spec = "nodeSelector: {kubernetes.io/hostname: node-2}, containers: [{name: app, image: podlab/idle}]";
-    assert_snapshot!(lab.why_pod(spec, 2), @"");
+    assert_snapshot!(lab.why_pod(spec, 2), @"
+    Unwell
+    pod/app: The Pod would fit on node-2, but that node is cordoned.
+    note: The scheduler says: 0/2 nodes are available: 1 node(s) didn't match Pod's node affinity/selector, 1 node(s) were unschedulable.
+    ");
 }
 
 #[test]
@@ -63,7 +115,15 @@ fn a_host_port_is_taken_everywhere() {
         ports: [{containerPort: 9100, hostPort: 9100}]}]";
     lab.apply(&deployment("exporter", 2, spec));
     lab.wait(2);
-    assert_snapshot!(lab.why_pod(spec, 2), @"");
+    assert_snapshot!(lab.why_pod(spec, 2), @"
+    Unwell
+    pod/app: The Pod asks for host port 9100, which is taken on every node that could take it. On node-1, pod/exporter-8bf674dfd-k4bs8 has it.
+    note: The scheduler says: 0/2 nodes are available: 2 node(s) didn't have free ports for the requested pod ports.
+    root: pod/app .spec.containers[0].ports[0].hostPort = 9100
+    remedy: Do without host port 9100. A Service reaches the Pod without it.
+      $ kubectl get pod/app -o json | jq 'del(.spec.containers[0].ports[0].hostPort)' | kubectl replace --force -f -
+      cured after 3s
+    ");
 }
 
 #[test]
@@ -74,7 +134,15 @@ fn anti_affinity_wants_more_nodes_than_there_are() {
             {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}]}}";
     lab.apply(&deployment("web", 3, spec));
     lab.wait(5);
-    assert_snapshot!(lab.why_pending(), @"");
+    assert_snapshot!(lab.why_pending(), @r#"
+    Unwell
+    pod/web-5b44cc47f4-96d6f: The Pod must not share its kubernetes.io/hostname with a Pod that has the labels app=web. That rules out every node that could take it (2).
+    note: The scheduler says: 0/2 nodes are available: 2 node(s) didn't match pod anti-affinity rules.
+    root: deployment/web .spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0] = {"labelSelector":{"matchLabels":{"app":"web"}},"topologyKey":"kubernetes.io/hostname"}
+    remedy: Add a node, or scale deployment/web down to 2.
+      $ kubectl scale deployment/web --replicas=2
+      cured after 1s
+    "#);
 }
 
 #[test]
@@ -83,7 +151,12 @@ fn the_nodes_lack_the_key_of_a_spread() {
     let spec = "containers: [{name: app, image: podlab/idle}],
         topologySpreadConstraints: [{topologyKey: rack, maxSkew: 1,
             whenUnsatisfiable: DoNotSchedule, labelSelector: {}}]";
-    assert_snapshot!(lab.why_pod(spec, 2), @"");
+    assert_snapshot!(lab.why_pod(spec, 2), @r#"
+    Unwell
+    pod/app: The Pod is placed by the topologyKey rack, and the nodes that could take it have no such label.
+    note: The scheduler says: 0/2 nodes are available: 2 node(s) didn't match pod topology spread constraints (missing required label).
+    root: pod/app .spec.topologySpreadConstraints[0].topologyKey = "rack"
+    "#);
 }
 
 #[test]
@@ -91,7 +164,11 @@ fn a_claim_does_not_exist() {
     let mut lab = Lab::new();
     let spec = "volumes: [{name: data, persistentVolumeClaim: {claimName: data}}],
         containers: [{name: app, image: podlab/idle}]";
-    assert_snapshot!(lab.why_pod(spec, 2), @"");
+    assert_snapshot!(lab.why_pod(spec, 2), @r#"
+    Unwell
+    pod/app: The Pod gets no node because of its volume data.
+    note: The scheduler says: 0/2 nodes are available: persistentvolumeclaim "data" not found.
+    "#);
 }
 
 #[test]
@@ -99,14 +176,29 @@ fn a_gate_holds_a_pod_back() {
     let mut lab = Lab::new();
     let spec =
         "schedulingGates: [{name: x.io/quota}], containers: [{name: app, image: podlab/idle}]";
-    assert_snapshot!(lab.why_pod(spec, 2), @"");
+    assert_snapshot!(lab.why_pod(spec, 2), @r#"
+    Unwell
+    pod/app: No scheduler looks at the Pod while it has scheduling gates: x.io/quota.
+    root: pod/app .spec.schedulingGates = [{"name":"x.io/quota"}]
+    remedy: Remove the gates, once what they wait for is done.
+      $ kubectl patch pod/app --type=merge -p '{"spec":{"schedulingGates":null}}'
+      cured after 3s
+    "#);
 }
 
 #[test]
 fn the_scheduler_is_misspelt() {
     let mut lab = Lab::new();
     let spec = "schedulerName: default-schedular, containers: [{name: app, image: podlab/idle}]";
-    assert_snapshot!(lab.why_pod(spec, 2), @"");
+    assert_snapshot!(lab.why_pod(spec, 2), @r#"
+    Unwell
+    pod/app: The Pod asks for the scheduler default-schedular, and none has that name. So nobody gives it a node.
+    note: There is a scheduler default-scheduler, whose name is nearly the same.
+    root: pod/app .spec.schedulerName = "default-schedular"
+    remedy: Ask for the scheduler default-scheduler.
+      $ kubectl get pod/app -o json | jq '.spec.schedulerName = "default-scheduler"' | kubectl replace --force -f -
+      cured after 3s
+    "#);
 }
 
 #[test]
@@ -114,12 +206,23 @@ fn the_scheduler_is_stopped() {
     let mut lab = Lab::new();
     lab.fault(Fault::StopComponent { component: ComponentName::KubeScheduler, node: None });
     let spec = "containers: [{name: app, image: podlab/idle}]";
-    assert_snapshot!(lab.why_pod(spec, 2), @"");
+    assert_snapshot!(lab.why_pod(spec, 2), @"
+    Unwell
+    pod/app: The Pod has no node, because no scheduler is at work on it.
+    ");
 }
 
 #[test]
 fn the_named_node_does_not_exist() {
     let mut lab = Lab::new();
     let spec = "nodeName: node1, containers: [{name: app, image: podlab/idle}]";
-    assert_snapshot!(lab.why_pod(spec, 2), @"");
+    assert_snapshot!(lab.why_pod(spec, 2), @r#"
+    Unwell
+    pod/app: The Pod is bound to the node node1, which does not exist. No kubelet will run it.
+    note: There is node/node-1, whose name is nearly the same.
+    root: pod/app .spec.nodeName = "node1"
+    remedy: Name the node node-1.
+      $ kubectl get pod/app -o json | jq '.spec.nodeName = "node-1"' | kubectl replace --force -f -
+      cured after 60s
+    "#);
 }

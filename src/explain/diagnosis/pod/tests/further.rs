@@ -1,0 +1,190 @@
+//! Pods that are broken in less usual ways.
+
+use insta::assert_snapshot;
+
+use super::{container, deployment, why};
+use crate::diagnosis::lab::Lab;
+
+#[test]
+fn a_server_waits_for_its_database_before_it_listens() {
+    let fields = "image: podlab/web, readinessProbe: {tcpSocket: {port: 8080}},
+        command: [sh, -c, 'until nc -z db 5432; do sleep 2; done; exec /web']";
+    assert_snapshot!(why(fields, 20), @"
+    Unwell
+    pod/app: The container app waits for db, and that name does not resolve.
+    ");
+}
+
+#[test]
+fn an_option_is_given_as_the_command() {
+    let fields = "image: redis, command: [--port, '7000']";
+    assert_snapshot!(why(fields, 25), @r#"
+    Unwell
+    pod/app: The container app cannot start: the image redis has no program --port.
+    root: pod/app .spec.containers[0].command = ["--port","7000"]
+    remedy: Run the image's own command, or use an image that has this one.
+      $ kubectl get pod/app -o json | jq 'del(.spec.containers[0].command)' | kubectl replace --force -f -
+      cured after 5s
+    "#);
+}
+
+#[test]
+fn a_variable_makes_the_health_check_fail() {
+    let fields = "image: podlab/web, env: [{name: FAIL_AFTER, value: 1s}],
+        readinessProbe: {httpGet: {port: 8080, path: /healthz}, initialDelaySeconds: 3}";
+    assert_snapshot!(why(fields, 20), @r#"
+    Unwell
+    pod/app: The readiness probe asks for /healthz. web answers 500.
+    pod/app: The container app fails with FAIL_AFTER=1s. Without that variable it works.
+    root: pod/app .spec.containers[0].env[0].value = "1s"
+    remedy: Give FAIL_AFTER a value that works, or remove it.
+      $ kubectl get pod/app -o json | jq 'del(.spec.containers[0].env[0])' | kubectl replace --force -f -
+      cured after 7s
+    "#);
+}
+
+#[test]
+fn a_server_goes_into_the_background() {
+    let fields = "image: nginx, command: [nginx]";
+    assert_snapshot!(why(fields, 25), @r#"
+    Unwell
+    pod/app: The container app does its work and ends with exit code 0. But its restartPolicy is Always, so the kubelet starts it again: 2 times so far.
+    root: pod/app .spec.restartPolicy = "Always"
+    remedy: If it is meant to run once, set restartPolicy to OnFailure or Never.
+      $ kubectl get pod/app -o json | jq '.spec.restartPolicy = "OnFailure"' | kubectl replace --force -f -
+      cured after 5s
+    remedy: If it is meant to stay, give it a command that keeps running in the foreground. Work that ends belongs in a Job.
+    "#);
+}
+
+#[test]
+fn a_server_has_lost_its_capabilities() {
+    let fields = "image: nginx, securityContext: {capabilities: {drop: [ALL]}}";
+    assert_snapshot!(why(fields, 20), @r#"
+    Unwell
+    pod/app: The container app ends with exit code 1 as soon as it starts, and has been restarted 2 times.
+    pod/app: The container app needs a capability that its securityContext drops.
+    note: The last words of app: nginx: [emerg] chown("/var/cache/nginx/client_temp", 101) failed (1: Operation not permitted)
+    root: pod/app .spec.containers[0].securityContext.capabilities.drop = ["ALL"]
+    remedy: Keep the default capabilities, or add back the ones that it needs.
+      $ kubectl get pod/app -o json | jq 'del(.spec.containers[0].securityContext.capabilities.drop)' | kubectl replace --force -f -
+      cured after 5s
+    "#);
+}
+
+#[test]
+fn a_startup_probe_gives_up_too_soon() {
+    let fields = "image: podlab/slow-starter,
+        startupProbe: {tcpSocket: {port: 8080}, periodSeconds: 5, failureThreshold: 4}";
+    assert_snapshot!(why(fields, 40), @"
+    Unwell
+    pod/app: The container app needs about 1m0s to start. Its startup probe has it killed after 15s.
+    root: pod/app .spec.containers[0].startupProbe.failureThreshold = 4
+    remedy: Have the startup probe allow 2m0s.
+      $ kubectl get pod/app -o json | jq '.spec.containers[0].startupProbe.failureThreshold = 24' | kubectl replace --force -f -
+      cured after 66s
+    ");
+}
+
+#[test]
+fn an_empty_dir_hides_the_pages_of_a_server() {
+    let mut lab = Lab::new();
+    let spec = "volumes: [{name: html, emptyDir: {}}],
+        containers: [{name: app, image: nginx, readinessProbe: {httpGet: {port: 80}},
+            volumeMounts: [{name: html, mountPath: /usr/share/nginx/html}]}]";
+    assert_snapshot!(lab.why_pod(spec, 20), @r#"
+    Unwell
+    pod/app: The readiness probe asks for /. nginx answers 403.
+    pod/app: The container app fails with the volume html at /usr/share/nginx/html. With the image's own files there it works.
+    root: pod/app .spec.containers[0].volumeMounts[0].mountPath = "/usr/share/nginx/html"
+    remedy: Check what the volume holds, and who may write to it. A mount hides what the image has at that path.
+    "#);
+}
+
+#[test]
+fn a_sidecar_never_starts() {
+    let mut lab = Lab::new();
+    let spec = "initContainers: [{name: proxy, image: podlab/web, restartPolicy: Always,
+        startupProbe: {httpGet: {port: 15021}}}],
+        containers: [{name: app, image: podlab/idle}]";
+    assert_snapshot!(lab.why_pod(spec, 20), @"
+    Unwell
+    pod/app: The startup probe asks port 15021. web listens on 8080.
+    note: The kubelet kills a container that keeps failing this probe.
+    root: pod/app .spec.initContainers[0].startupProbe.httpGet.port = 15021
+    remedy: Ask port 8080.
+      $ kubectl get pod/app -o json | jq '.spec.initContainers[0].startupProbe.httpGet.port = 8080' | kubectl replace --force -f -
+      cured after 6s
+    ");
+}
+
+#[test]
+fn a_secret_is_in_another_namespace() {
+    let mut lab = Lab::new();
+    lab.sh("kubectl create secret generic db -n kube-public");
+    let spec = container("image: podlab/idle, envFrom: [{secretRef: {name: db}}]");
+    assert_snapshot!(lab.why_pod(&spec, 10), @r#"
+    Unwell
+    pod/app: The container app cannot start: its environment needs secret/db, which does not exist.
+    note: There is secret/db in the namespace kube-public, but a name reaches only its own namespace.
+    root: pod/app .spec.containers[0].envFrom[0].secretRef.name = "db"
+    remedy: Create secret/db, with the data that the program needs.
+      $ kubectl create secret generic db
+      cured after 9s
+    "#);
+}
+
+#[test]
+fn a_toleration_has_the_wrong_effect() {
+    let mut lab = Lab::new();
+    lab.sh("kubectl taint node --all team=a:NoSchedule");
+    let spec = "tolerations: [{key: team, value: a, effect: NoExecute}],
+        containers: [{name: app, image: podlab/idle}]";
+    assert_snapshot!(lab.why_pod(spec, 2), @r#"
+    Unwell
+    pod/app: The Pod would fit on 2 nodes, but does not tolerate their taint team=a:NoSchedule.
+    note: The Pod tolerates team=a:NoExecute, which is not quite the same.
+    note: The scheduler says: 0/2 nodes are available: 2 node(s) had untolerated taint(s).
+    root: pod/app .spec.tolerations[0] = {"effect":"NoExecute","key":"team","value":"a"}
+    remedy: Tolerate team=a:NoSchedule, if the Pod is meant for those nodes.
+      $ kubectl get pod/app -o json | jq '.spec.tolerations += [{"effect":"NoSchedule","key":"team","value":"a"}]' | kubectl replace --force -f -
+      cured after 3s
+    remedy: Remove the taint team=a:NoSchedule from node-1, if it is not needed any more.
+      $ kubectl taint node node-1 team=a:NoSchedule-
+      cured after 3s
+    "#);
+}
+
+#[test]
+fn pods_of_higher_priority_have_taken_the_room() {
+    let mut lab = Lab::new();
+    lab.sh("kubectl create priorityclass high --value=1000");
+    let spec = "containers: [{name: app, image: podlab/idle, resources: {requests: {cpu: '2'}}}]";
+    lab.apply(&deployment("web", 1, spec));
+    lab.wait(10);
+    let spec = "priorityClassName: high,
+        containers: [{name: app, image: podlab/idle, resources: {requests: {cpu: '2'}}}]";
+    lab.apply(&deployment("load", 4, spec));
+    lab.wait(15);
+    assert_snapshot!(lab.why_pending(), @"
+    Unwell
+    pod/web-7b6c7544f4-mb9mr: The Pod requests 2 cpu. The most that is free on a node that could take it is 0, on node-1.
+    deployment/load: 4 Pods of deployment/load have taken the room. Their priority is 1000, and that of the waiting Pod 0.
+    note: The scheduler says: 0/2 nodes are available: 2 Insufficient cpu.
+    root: deployment/load .spec.replicas = 4
+    remedy: Scale deployment/load down to 3.
+      $ kubectl scale deployment/load --replicas=3
+      cured after 3s
+    remedy: Add a node, or remove Pods that are not needed.
+    remedy: Give the Pod a priority above 1000. Then these have to go: default/load-bf997fc4d-pmhxk.
+    ");
+}
+
+#[test]
+fn the_system_pods_of_a_whole_cluster_are_healthy() {
+    let lab = Lab::with(|spec| spec.control_plane_nodes = true);
+    for pod in lab.cluster.objects(podlab_model::Kind::Pod) {
+        let text = lab.why_of(&pod.key().into());
+        assert!(text.starts_with("Healthy"), "{text}");
+    }
+}
