@@ -1,12 +1,14 @@
-//! A command that the runtime cannot start: it is not there, or may not be executed.
+//! A command that is not there, may not be executed, or does not stay as the image's own does.
 
-use podlab_machine::Exit;
+use podlab_engine::SimDuration;
 use podlab_machine::fs::{Errno, Node, path};
 use podlab_machine::kernel::Container as Instance;
+use podlab_machine::{ContainerConfig, Exit};
 use podlab_model::core::VolumeMount;
 use podlab_model::suggest::closest;
 use serde_json::json;
 
+use super::rehearsal::Stage;
 use super::site::{Member, field_of, one_line};
 use crate::diagnosis::field::Field;
 use crate::diagnosis::message::findings;
@@ -21,6 +23,10 @@ findings! {
         "command-not-in-volume" => NotInVolume { container: String, command: String, volume: String },
         "command-not-executable" => NotExecutable { container: String, command: String },
         "command-cannot-start" => CannotStart { container: String, message: String },
+        "command-is-an-option" => IsOption { container: String, command: String },
+        "command-leaves-foreground" => Leaves { container: String, command: String, own: String },
+        "keep-entrypoint" => KeepEntrypoint {},
+        "stay-in-foreground" => StayInForeground {},
         "use-command" => UseCommand { command: String },
         "run-in-shell" => RunInShell {},
         "split-command" => Split {},
@@ -77,6 +83,19 @@ fn not_found(member: Member<'_>, instance: &Instance, field: Field) -> Verdict {
     let program = instance.argv.first().map_or("", String::as_str);
     let container = member.name();
     let command = one_line(program);
+    let entrypoint = &instance.image.spec.entrypoint;
+    if program.starts_with('-') {
+        let own = if entrypoint.is_empty() { &instance.image.spec.cmd } else { entrypoint };
+        let written = member.spec.command.as_ref().or(member.spec.args.as_ref());
+        let words: Vec<&String> =
+            own.iter().take(entrypoint.len().max(1)).chain(written.into_iter().flatten()).collect();
+        let remedy =
+            Remedy::set(CommandFinding::KeepEntrypoint {}, member.cluster(), &field, json!(words));
+        return Verdict::unwell(CommandFinding::IsOption { container, command })
+            .at_field(field)
+            .remedy(remedy);
+    }
+
     let finding = if program.contains(' ') {
         CommandFinding::WholeLine { container, command }
     } else {
@@ -90,6 +109,33 @@ fn not_found(member: Member<'_>, instance: &Instance, field: Field) -> Verdict {
     verdict.remedy(correction(member, instance, &field, written).unwrap_or_else(|| {
         Remedy::remove(CommandFinding::UseImageCommand {}, member.cluster(), &field)
     }))
+}
+
+/// For a container that has ended with 0: the image's own server, started with other options, with
+/// which it does not stay.
+pub(super) fn leaves_foreground(member: Member<'_>, instance: &Instance) -> Option<Verdict> {
+    let image = &instance.image.spec;
+    let program = path::base_name(member.spec.command.as_ref()?.first()?);
+    let is_server = !image.expose.is_empty()
+        && image.cmd.first().is_some_and(|it| path::base_name(it) == program);
+    if !is_server || member.spec.args.is_some() {
+        return None;
+    }
+
+    let stage = Stage::new(member, instance)?;
+    let config = ContainerConfig { command: Vec::new(), ..stage.config.clone() };
+    let own =
+        stage.start_with(config)?.run_for(member.lifetime(instance) + SimDuration::from_secs(10));
+    own.exit().is_none().then(|| {
+        let field = member.field("/command");
+        let remedy = Remedy::remove(CommandFinding::StayInForeground {}, member.cluster(), &field);
+        let finding = CommandFinding::Leaves {
+            container: member.name(),
+            command: one_line(&instance.argv.join(" ")),
+            own: one_line(&image.cmd.join(" ")),
+        };
+        Verdict::unwell(finding).at_field(field).remedy(remedy)
+    })
 }
 
 /// What was probably meant by a command whose program the image does not have. `field` holds it.

@@ -11,7 +11,7 @@ use serde_json::json;
 use super::dependency::{self, Need};
 use super::rehearsal::{Rehearsal, Stage};
 use super::site::{Member, field_of, last_words, latest_warning, node_key, one_line};
-use super::{creation, memory, probe, variation};
+use super::{command, creation, memory, probe, variation};
 use crate::Actor;
 use crate::diagnosis::Health;
 use crate::diagnosis::lookup::kubectl;
@@ -120,6 +120,10 @@ pub(super) fn recurrence(member: Member<'_>, previous: &Instance) -> Option<Verd
 
 /// Exit code 0, and the policy is to start it again all the same.
 fn completes(member: Member<'_>, instance: &Instance) -> Verdict {
+    if let Some(verdict) = command::leaves_foreground(member, instance) {
+        return verdict;
+    }
+
     let verdict = Verdict::unwell(CrashFinding::Completes {
         container: member.name(),
         restarts: member.restarts(),

@@ -20,10 +20,10 @@ fn an_option_is_given_as_the_command() {
     let fields = "image: redis, command: [--port, '7000']";
     assert_snapshot!(why(fields, 25), @r#"
     Unwell
-    pod/app: The container app cannot start: the image redis has no program --port.
+    pod/app: The container app cannot start: its command begins with the option --port, not with a program. command replaces the image's entrypoint.
     root: pod/app .spec.containers[0].command = ["--port","7000"]
-    remedy: Run the image's own command, or use an image that has this one.
-      $ kubectl get pod/app -o json | jq 'del(.spec.containers[0].command)' | kubectl replace --force -f -
+    remedy: Put the image's program before the options, or give them as args.
+      $ kubectl get pod/app -o json | jq '.spec.containers[0].command = ["docker-entrypoint.sh","--port","7000"]' | kubectl replace --force -f -
       cured after 5s
     "#);
 }
@@ -48,12 +48,11 @@ fn a_server_goes_into_the_background() {
     let fields = "image: nginx, command: [nginx]";
     assert_snapshot!(why(fields, 25), @r#"
     Unwell
-    pod/app: The container app does its work and ends with exit code 0. But its restartPolicy is Always, so the kubelet starts it again: 2 times so far.
-    root: pod/app .spec.restartPolicy = "Always"
-    remedy: If it is meant to run once, set restartPolicy to OnFailure or Never.
-      $ kubectl get pod/app -o json | jq '.spec.restartPolicy = "OnFailure"' | kubectl replace --force -f -
+    pod/app: The container app runs "nginx", which ends with exit code 0, so it is restarted again and again. The image's own "nginx -g daemon off;" stays in the foreground.
+    root: pod/app .spec.containers[0].command = ["nginx"]
+    remedy: Run the image's own command. A container ends with its first process.
+      $ kubectl get pod/app -o json | jq 'del(.spec.containers[0].command)' | kubectl replace --force -f -
       cured after 5s
-    remedy: If it is meant to stay, give it a command that keeps running in the foreground. Work that ends belongs in a Job.
     "#);
 }
 

@@ -7,6 +7,7 @@ mod further;
 mod images;
 mod probes;
 mod scheduling;
+mod shared;
 
 use crate::diagnosis::lab::Lab;
 
