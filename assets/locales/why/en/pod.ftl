@@ -182,6 +182,7 @@ init-works = The init container { $container } has been at work for { $time }. T
 init-does-not-end = The init container { $container } has not ended after { $time }. The other containers cannot start before it does.
 init-is-a-server = The init container { $container } is a server on port { $port }, and never ends. So the other containers never start.
 init-runs-command = It is running: { $command }
+let-init-end = Provide what it waits for, or give it a command that ends. One that is meant to stay needs restartPolicy: Always.
 make-sidecar = If it is meant to keep running, make it a sidecar with restartPolicy: Always.
 waits-for-server = { $is_lookup ->
     [yes] The { $is_init ->
@@ -238,6 +239,7 @@ oom-keeps-growing = The container { $container } is OOMKilled at its memory limi
 oom-under-load = The container { $container } went over its memory limit of { $limit } after { $lifetime }, so the kernel killed it (OOMKilled).
 oom-of-node = { $node } ran out of memory, and its kernel killed the container { $container } (OOMKilled).
 memory-without-load = Alone and without requests to serve, it takes { $needed }.
+memory-beyond-node = Even alone on the node, it takes more memory than there is.
 raise-memory-limit = Raise the memory limit to { $limit }.
 find-the-leak = Find out why the program keeps taking memory. A higher limit only delays the kill.
 request-memory = Give the Pods on that node memory requests and limits that match what they use.
@@ -254,6 +256,7 @@ bad-variable = The container { $container } fails with { $variable }={ $value }.
 bad-variable-source = The container { $container } fails with the value of { $variable } that it gets from { $object }. Without that variable it works.
 bad-mount = The container { $container } fails with the volume { $volume } at { $path }. With the image's own files there it works.
 bad-mount-source = The container { $container } fails with the files of { $object } at { $path }. With the image's own files there it works.
+complains-of-mount = The container { $container } complains of a file in { $path }, which comes from { $object }.
 read-only-mount = The container { $container } writes to { $path }, which is mounted read-only.
 near-variable = It has the variable { $variable }, whose name is nearly the same.
 mount-empty-dirs = Mount an emptyDir on each folder that it writes to: { $folders }.

@@ -150,6 +150,7 @@ init-works = init 容器 { $container } 已经运行了 { $time }。它结束后
 init-does-not-end = init 容器 { $container } 过了 { $time } 还没结束。它不结束，其他容器就无法启动。
 init-is-a-server = init 容器 { $container } 是监听端口 { $port } 的服务器，永远不会结束，所以其他容器永远不会启动。
 init-runs-command = 它正在运行：{ $command }
+let-init-end = 提供它在等的东西，或给它一个会结束的命令。要一直运行的 init 容器需要 restartPolicy: Always。
 make-sidecar = 如果它本来就该一直运行，用 restartPolicy: Always 把它变成 sidecar。
 waits-for-server = { $is_lookup ->
     [yes] 容器 { $container } 在等 { $target }，但这个名称解析不到。
@@ -200,6 +201,7 @@ oom-keeps-growing = 容器 { $container } 达到内存上限 { $limit } 而被 O
 oom-under-load = 容器 { $container } 运行 { $lifetime } 后超过内存上限 { $limit }，所以被内核终止（OOMKilled）。
 oom-of-node = { $node } 的内存用完了，内核终止了容器 { $container }（OOMKilled）。
 memory-without-load = 单独运行、没有请求时，它用 { $needed }。
+memory-beyond-node = 就算独占节点，它用的内存也超过节点的总量。
 raise-memory-limit = 把内存上限提高到 { $limit }。
 find-the-leak = 找出程序为什么一直占用更多内存。提高上限只会晚一点被终止。
 request-memory = 给该节点上的 Pod 设置符合实际用量的内存 requests 和 limits。
@@ -213,6 +215,7 @@ bad-variable = { $container } 在 { $variable }={ $value } 时会失败；没有
 bad-variable-source = { $container } 用 { $object } 提供的 { $variable } 会失败；没有这个变量就正常。
 bad-mount = 卷 { $volume } 挂在 { $path } 时，{ $container } 会失败；用镜像自己的文件就正常。
 bad-mount-source = { $object } 的文件挂在 { $path } 时，{ $container } 会失败；用镜像自己的文件就正常。
+complains-of-mount = 容器 { $container } 报告 { $path } 里的文件有问题，这些文件来自 { $object }。
 read-only-mount = { $container } 要写入 { $path }，但它是只读挂载的。
 near-variable = 它有一个环境变量 { $variable }，名称几乎一样。
 mount-empty-dirs = 在它要写入的每个目录挂上 emptyDir：{ $folders }。

@@ -150,6 +150,7 @@ init-works = init 容器 { $container } 已經執行了 { $time }。它結束後
 init-does-not-end = init 容器 { $container } 過了 { $time } 還沒結束。它不結束，其他容器就無法啟動。
 init-is-a-server = init 容器 { $container } 是監聽埠 { $port } 的伺服器，永遠不會結束，所以其他容器永遠不會啟動。
 init-runs-command = 它正在執行：{ $command }
+let-init-end = 提供它在等的東西，或給它一個會結束的指令。要一直執行的 init 容器需要 restartPolicy: Always。
 make-sidecar = 如果它本來就該一直執行，用 restartPolicy: Always 把它變成 sidecar。
 waits-for-server = { $is_lookup ->
     [yes] 容器 { $container } 在等 { $target }，但這個名稱解析不到。
@@ -200,6 +201,7 @@ oom-keeps-growing = 容器 { $container } 達到記憶體上限 { $limit } 而�
 oom-under-load = 容器 { $container } 執行 { $lifetime } 後超過記憶體上限 { $limit }，所以被核心終止（OOMKilled）。
 oom-of-node = { $node } 的記憶體用完了，核心終止了容器 { $container }（OOMKilled）。
 memory-without-load = 單獨執行、沒有請求時，它用 { $needed }。
+memory-beyond-node = 就算獨佔節點，它用的記憶體也超過節點的總量。
 raise-memory-limit = 把記憶體上限提高到 { $limit }。
 find-the-leak = 找出程式為什麼一直佔用更多記憶體。提高上限只會晚一點被終止。
 request-memory = 替該節點上的 Pod 設定符合實際用量的記憶體 requests 和 limits。
@@ -213,6 +215,7 @@ bad-variable = { $container } 在 { $variable }={ $value } 時會失敗；沒有
 bad-variable-source = { $container } 用 { $object } 提供的 { $variable } 會失敗；沒有這個變數就正常。
 bad-mount = volume { $volume } 掛在 { $path } 時，{ $container } 會失敗；用映像檔自己的檔案就正常。
 bad-mount-source = { $object } 的檔案掛在 { $path } 時，{ $container } 會失敗；用映像檔自己的檔案就正常。
+complains-of-mount = 容器 { $container } 回報 { $path } 裡的檔案有問題，這些檔案來自 { $object }。
 read-only-mount = { $container } 要寫入 { $path }，但它是唯讀掛載的。
 near-variable = 它有一個環境變數 { $variable }，名稱幾乎一樣。
 mount-empty-dirs = 在它要寫入的每個資料夾掛上 emptyDir：{ $folders }。

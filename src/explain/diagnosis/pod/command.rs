@@ -20,7 +20,11 @@ findings! {
         "command-not-found" => NotFound { container: String, command: String, image: String },
         "command-is-a-line" => WholeLine { container: String, command: String },
         "command-is-hidden" => Hidden { container: String, command: String, path: String },
-        "command-not-in-volume" => NotInVolume { container: String, command: String, volume: String },
+        "command-not-in-volume" => NotInVolume {
+            container: String,
+            command: String,
+            volume: String,
+        },
         "command-not-executable" => NotExecutable { container: String, command: String },
         "command-cannot-start" => CannotStart { container: String, message: String },
         "command-is-an-option" => IsOption { container: String, command: String },

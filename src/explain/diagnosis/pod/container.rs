@@ -1,7 +1,7 @@
 //! Finds the container that keeps a Pod from being well, and the examiner for its state.
 
 use podlab_kubelet::container::slot::Role;
-use podlab_kubelet::pod::worker::{Activity, Step};
+use podlab_kubelet::pod::worker::Step;
 use podlab_machine::ExitReason;
 use podlab_machine::kernel::Container as Instance;
 
@@ -74,9 +74,7 @@ pub(super) fn ended(member: Member<'_>, instance: &Instance) -> Option<Verdict> 
 }
 
 fn running(member: Member<'_>, instance: &Instance) -> Option<Verdict> {
-    if let Activity::Container(index, Step::Hook(_)) = member.site.worker.activity
-        && std::ptr::eq(&member.site.worker.slots[index], member.slot)
-    {
+    if let Some(Step::Hook(_)) = member.step() {
         return Some(creation::hook_runs(member, instance));
     }
 

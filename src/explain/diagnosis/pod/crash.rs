@@ -10,7 +10,7 @@ use serde_json::json;
 
 use super::dependency::{self, Need};
 use super::rehearsal::{Rehearsal, Stage};
-use super::site::{Member, field_of, last_words, latest_warning, node_key, one_line};
+use super::site::{Member, field_of, is_component, last_words, latest_warning, node_key, one_line};
 use super::{command, creation, memory, probe, variation};
 use crate::Actor;
 use crate::diagnosis::Health;
@@ -22,7 +22,14 @@ use crate::diagnosis::verdict::Verdict;
 
 findings! {
     enum CrashFinding {
-        "container-crashes" => Crashes { container: String, is_init: bool, code: i32, is_at_once: bool, lifetime: SimDuration, restarts: u32 },
+        "container-crashes" => Crashes {
+            container: String,
+            is_init: bool,
+            code: i32,
+            is_at_once: bool,
+            lifetime: SimDuration,
+            restarts: u32,
+        },
         "container-ends-and-restarts" => Completes { container: String, restarts: u32 },
         "container-was-killed" => Killed { container: String, code: i32 },
         "container-was-lost" => Lost { container: String },
@@ -113,8 +120,11 @@ pub(super) fn recurrence(member: Member<'_>, previous: &Instance) -> Option<Verd
 
     let again = Stage::new(member, current)?.start()?.run_for(lifetime + MARGIN);
     let ends_alike = again.exit().is_some_and(|it| it.code == exit.code);
-    let lacks_server = || dependency::of_container(member, &again, Need::EndsWith(exit.code));
-    let verdict = if ends_alike { examine(member, previous, exit) } else { lacks_server() };
+    let verdict = if ends_alike {
+        examine(member, previous, exit)
+    } else {
+        dependency::of_container(member, &again, Need::EndsWith(exit.code))
+    };
     verdict.filter(|verdict| verdict.health == Health::Unwell)
 }
 
@@ -164,26 +174,32 @@ fn crashes(member: Member<'_>, instance: &Instance, exit: &Exit) -> Verdict {
     });
     let verdict = verdict.note_if(last_words(instance));
     let span = lifetime.min(STABLE_AFTER) + MARGIN;
-    let Some(stage) = Stage::new(member, instance) else { return unexplained(member, verdict) };
+    let Some(stage) = Stage::new(member, instance) else {
+        return unexplained(member, instance, verdict);
+    };
     let Some(again) = stage.start().map(|it| it.run_for(span)) else {
-        return unexplained(member, verdict);
+        return unexplained(member, instance, verdict);
     };
 
-    // A call that fails is not the cause if the container ends just so when the call succeeds.
-    if !has_same_end(instance, again.instance())
-        && let Some(verdict) = dependency::of_container(member, &again, Need::EndsWith(exit.code))
+    // If it ends just so when its calls succeed, a call that fails is the last suspect. It is
+    // still one, because an empty answer may not do.
+    let lacks_server = dependency::of_container(member, &again, Need::EndsWith(exit.code));
+    let lacks_server = lacks_server.map(|verdict| verdict.note_if(last_words(instance)));
+    if let Some(verdict) = &lacks_server
+        && !has_same_end(instance, again.instance())
     {
-        return verdict.note_if(last_words(instance));
+        return verdict.clone();
     }
     if let Some(verdict) = port_taken(member, &stage, span) {
         return verdict.note_if(last_words(instance));
     }
 
-    let is_meant_to_end = member.slot.role == Role::Init
-        || restart_policy::policy(member.site.pod, member.spec) != "Always";
-    let is_well =
-        |rehearsal: &Rehearsal| rehearsal.exit().is_none_or(|it| it.code == 0 && is_meant_to_end);
-    if is_well(&again) {
+    if is_well(member, &again) {
+        // The logic of a component runs in the cluster, and not on the machine.
+        if is_component(instance) {
+            return unexplained(member, instance, verdict);
+        }
+
         let restarts = restart_policy::should_restart(member.site.pod, member.spec, exit.code);
         let verdict = verdict.note(CrashFinding::RunsInCopy {});
         let wait = restarts.then(|| Remedy::wait(CrashFinding::AwaitRestart {}));
@@ -193,11 +209,18 @@ fn crashes(member: Member<'_>, instance: &Instance, exit: &Exit) -> Verdict {
     // Without its volumes it may fail for another reason than it did.
     let is_alike =
         stage.is_complete(instance) || again.exit().is_some_and(|it| it.code == exit.code);
-    let judge = |rehearsal: Rehearsal| is_well(&rehearsal.run_for(span));
+    let judge = |rehearsal: Rehearsal| is_well(member, &rehearsal.run_for(span));
     match is_alike.then(|| variation::find(member, instance, &stage, &judge)).flatten() {
         Some(variation) => variation.add_to(verdict),
-        None => unexplained(member, verdict),
+        None => lacks_server.unwrap_or_else(|| unexplained(member, instance, verdict)),
     }
+}
+
+/// Whether it still runs, or has ended as it is meant to.
+fn is_well(member: Member<'_>, rehearsal: &Rehearsal) -> bool {
+    let is_meant_to_end = member.slot.role == Role::Init
+        || restart_policy::policy(member.site.pod, member.spec) != "Always";
+    rehearsal.exit().is_none_or(|exit| exit.code == 0 && is_meant_to_end)
 }
 
 fn has_same_end(one: &Instance, other: &Instance) -> bool {
@@ -209,8 +232,12 @@ fn has_same_end(one: &Instance, other: &Instance) -> bool {
     one == other && one.1.is_some()
 }
 
-/// The program itself is at fault, as far as podlab can see.
-fn unexplained(member: Member<'_>, verdict: Verdict) -> Verdict {
+/// For a crash that no rehearsal has explained. Only its log can.
+fn unexplained(member: Member<'_>, instance: &Instance, verdict: Verdict) -> Verdict {
+    if let Some(variation) = variation::named_in_log(member, instance) {
+        return variation.add_to(verdict);
+    }
+
     let logs = kubectl("logs", &member.site.key());
     let previous = if member.is_running() { " --previous" } else { "" };
     let command = format!("{logs} -c {}{previous}", member.spec.name);

@@ -12,8 +12,18 @@ use crate::diagnosis::verdict::Verdict;
 
 findings! {
     enum DependencyFinding {
-        "waits-for-server" => Waits { container: String, is_init: bool, target: String, is_lookup: bool },
-        "ends-without-server" => Ends { container: String, code: i32, target: String, is_lookup: bool },
+        "waits-for-server" => Waits {
+            container: String,
+            is_init: bool,
+            target: String,
+            is_lookup: bool,
+        },
+        "ends-without-server" => Ends {
+            container: String,
+            code: i32,
+            target: String,
+            is_lookup: bool,
+        },
         "probe-needs-server" => Probe { probe: String, target: String, is_lookup: bool },
     }
 }

@@ -38,7 +38,7 @@ findings! {
     }
 }
 
-/// The status of a Pod that was never admitted has no other mark than this beginning of its message.
+/// The status of a Pod that was never admitted is marked only by how its message begins.
 /// Source: `rejectPod` in `pkg/kubelet/kubelet.go`.
 const REJECTED: &str = "Pod was rejected: ";
 

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use podlab_cluster::Fault;
 use podlab_engine::Sort;
-use podlab_kubelet::pod::worker::{Activity, Step};
+use podlab_kubelet::pod::worker::Step;
 use podlab_machine::RegistryState;
 use podlab_machine::image::{Image, Reference};
 use podlab_model::core::Secret;
@@ -63,12 +63,8 @@ struct Wanted<'c> {
 
 /// `None` unless the container waits for an image.
 pub(super) fn examine(member: Member<'_>) -> Option<Verdict> {
-    let worker = member.site.worker;
     let reason = member.slot.reason.as_ref().filter(|it| PULL_FAILURES.contains(&it.reason));
-    let is_pulling = matches!(
-        worker.activity,
-        Activity::Container(index, Step::Pulling(_)) if std::ptr::eq(&worker.slots[index], member.slot)
-    );
+    let is_pulling = matches!(member.step(), Some(Step::Pulling(_)));
     if reason.is_none() && !is_pulling {
         return None;
     }
@@ -258,15 +254,14 @@ impl<'c> Wanted<'c> {
         }
 
         let image = self.image.clone();
-        let registry_name = || registry.to_owned();
-        let create = Remedy::advice(ImageFinding::CreateSecret { registry: registry_name() });
+        let create = Remedy::advice(ImageFinding::CreateSecret { registry: registry.to_owned() });
         let has_login = |it: &Option<Arc<Secret>>| {
             it.as_ref().is_some_and(|it| login_in(it, registry).is_some())
         };
         let index = secrets.iter().position(has_login).unwrap_or(0);
         let Some(reference) = named.get(index) else {
             let verdict =
-                Verdict::unwell(ImageFinding::NeedsLogin { image, registry: registry_name() });
+                Verdict::unwell(ImageFinding::NeedsLogin { image, registry: registry.to_owned() });
             let verdict = match Culprit::fault(cluster, &["RegistryPrivate"], registry) {
                 Some(fault) if found.spec.credentials.is_none() => verdict.rooted_in(fault),
                 _ => verdict.at_field(list.clone()),
@@ -285,13 +280,14 @@ impl<'c> Wanted<'c> {
                 .note_if(near_note(cluster, &secret))
                 .at_field(list.child(&index.to_string()).child("name")),
             known if has_login(known) => {
-                Verdict::unwell(ImageFinding::Refused { secret, registry: registry_name() })
+                Verdict::unwell(ImageFinding::Refused { secret, registry: registry.to_owned() })
                     .at_field(data)
             }
-            Some(_) => {
-                Verdict::unwell(ImageFinding::OtherRegistry { secret, registry: registry_name() })
-                    .at_field(data)
-            }
+            Some(_) => Verdict::unwell(ImageFinding::OtherRegistry {
+                secret,
+                registry: registry.to_owned(),
+            })
+            .at_field(data),
         };
         Some(verdict.remedy(self.use_secret(registry, found, &list).unwrap_or(create)))
     }

@@ -17,6 +17,7 @@ findings! {
         "init-does-not-end" => DoesNotEnd { container: String, time: SimDuration },
         "init-is-a-server" => Server { container: String, port: u16 },
         "init-runs-command" => Runs { command: String },
+        "let-init-end" => LetItEnd {},
         "make-sidecar" => MakeSidecar {},
     }
 }
@@ -38,14 +39,14 @@ pub(super) fn examine(member: Member<'_>, instance: &Instance) -> Verdict {
     }
 
     let needed = again.as_ref().filter(|it| it.exit().is_some()).map(Rehearsal::age);
-    let policy = member.field("/restartPolicy");
-    let sidecar =
-        || Remedy::set(InitFinding::MakeSidecar {}, member.cluster(), &policy, json!("Always"));
     if needed.is_none()
         && let Some(port) = own_port(member, instance)
     {
+        let policy = member.field("/restartPolicy");
+        let sidecar =
+            Remedy::set(InitFinding::MakeSidecar {}, member.cluster(), &policy, json!("Always"));
         return Verdict::unwell(InitFinding::Server { container, port })
-            .remedy(sidecar())
+            .remedy(sidecar)
             .at_field(policy);
     }
 
@@ -60,7 +61,7 @@ pub(super) fn examine(member: Member<'_>, instance: &Instance) -> Verdict {
         .note_if(youngest.map(|process| InitFinding::Runs { command: one_line(&process.command) }))
         .note_if(last_words(instance))
         .at_field(member.program_field())
-        .remedy(sidecar())
+        .remedy(Remedy::advice(InitFinding::LetItEnd {}))
 }
 
 fn own_port(member: Member<'_>, instance: &Instance) -> Option<u16> {

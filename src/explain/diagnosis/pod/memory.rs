@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use podlab_engine::SimDuration;
-use podlab_machine::ContainerConfig;
 use podlab_machine::kernel::Container as Instance;
+use podlab_machine::{ContainerConfig, ExitReason};
 use podlab_model::Quantity;
 use serde_json::json;
 
@@ -17,16 +17,23 @@ use crate::diagnosis::verdict::Verdict;
 findings! {
     enum MemoryFinding {
         "oom-needs-more" => NeedsMore { container: String, limit: String, needed: String },
-        "oom-keeps-growing" => KeepsGrowing { container: String, limit: String, needed: String, time: SimDuration },
+        "oom-keeps-growing" => KeepsGrowing {
+            container: String,
+            limit: String,
+            needed: String,
+            time: SimDuration,
+        },
         "oom-under-load" => UnderLoad { container: String, limit: String, lifetime: SimDuration },
         "oom-of-node" => OfNode { container: String, node: Arc<str> },
         "memory-without-load" => Idle { needed: String },
+        "memory-beyond-node" => Insatiable {},
         "raise-memory-limit" => RaiseLimit { limit: String },
         "find-the-leak" => FindLeak {},
         "request-memory" => RequestMemory {},
     }
 }
 
+const LIMIT: &str = "/resources/limits/memory";
 const MEBIBYTE: u64 = 1 << 20;
 /// A proposed limit is a multiple of this.
 const LIMIT_STEP: u64 = 32 * MEBIBYTE;
@@ -47,24 +54,22 @@ pub(super) fn examine(member: Member<'_>, instance: &Instance) -> Verdict {
     let limit = instance.config.memory_limit.filter(|limit| peak > *limit || !is_by_machine);
     let Some(limit_bytes) = limit else {
         let node = Arc::clone(&member.site.node.name);
+        let note = unlimited.map(|run| match run.exit() {
+            Some(exit) if exit.reason == ExitReason::OomKilled => MemoryFinding::Insatiable {},
+            _ => MemoryFinding::Idle { needed: text(peak) },
+        });
         return Verdict::unwell(MemoryFinding::OfNode { container, node })
-            .note_if((peak > 0).then(|| MemoryFinding::Idle { needed: text(peak) }))
+            .note_if(note)
             .at_field(member.field("/resources"))
             .remedy(Remedy::advice(MemoryFinding::RequestMemory {}));
     };
 
     let limit = text(limit_bytes);
-    let field = member.field("/resources/limits/memory");
-    let raise = |bytes: u64| {
-        let limit = text(bytes.next_multiple_of(LIMIT_STEP));
-        let value = json!(limit);
-        Remedy::set(MemoryFinding::RaiseLimit { limit }, member.cluster(), &field, value)
-    };
 
     let verdict = match unlimited.filter(|_| peak > limit_bytes) {
         None => Verdict::unwell(MemoryFinding::UnderLoad { container, limit, lifetime })
             .note_if((peak > 0).then(|| MemoryFinding::Idle { needed: text(peak) }))
-            .remedy(raise(limit_bytes.saturating_mul(2).min(u64::MAX / 2))),
+            .remedy(raise(member, limit_bytes.saturating_mul(2).min(u64::MAX / 2))),
         // Its last growth was in the last tenth of the time, and not the end of its work.
         Some(run)
             if run.now.since(run.peak_at) < run.age() / 10
@@ -81,10 +86,16 @@ pub(super) fn examine(member: Member<'_>, instance: &Instance) -> Verdict {
         }
         Some(_) => {
             Verdict::unwell(MemoryFinding::NeedsMore { container, limit, needed: text(peak) })
-                .remedy(raise(peak + peak / 4))
+                .remedy(raise(member, peak + peak / 4))
         }
     };
-    verdict.at_field(field)
+    verdict.at_field(member.field(LIMIT))
+}
+
+fn raise(member: Member<'_>, bytes: u64) -> Remedy {
+    let limit = text(bytes.next_multiple_of(LIMIT_STEP));
+    let value = json!(limit);
+    Remedy::set(MemoryFinding::RaiseLimit { limit }, member.cluster(), &member.field(LIMIT), value)
 }
 
 /// In whole mebibytes, unless it is less than one.

@@ -19,9 +19,18 @@ use crate::diagnosis::verdict::Verdict;
 
 findings! {
     enum NeighbourFinding {
-        "pod-host-port-taken" => HostPort { port: i32, count: usize, node: Arc<str>, holder: ObjectKey },
+        "pod-host-port-taken" => HostPort {
+            port: i32,
+            count: usize,
+            node: Arc<str>,
+            holder: ObjectKey,
+        },
         "pod-affinity-has-no-partner" => NoPartner { selector: String },
-        "pod-affinity-partner-elsewhere" => PartnerElsewhere { selector: String, key: String, partner: ObjectKey },
+        "pod-affinity-partner-elsewhere" => PartnerElsewhere {
+            selector: String,
+            key: String,
+            partner: ObjectKey,
+        },
         "pod-anti-affinity" => Avoids { selector: String, key: String, count: usize },
         "pod-is-avoided" => Avoided { other: ObjectKey, selector: String, key: String },
         "pod-topology-key-missing" => NoKey { key: String },

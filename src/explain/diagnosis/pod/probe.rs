@@ -18,9 +18,18 @@ findings! {
     enum ProbeFinding {
         "probe-passes-later" => PassesLater { probe: String, container: String, wait: SimDuration },
         "probe-passes" => Passes { probe: String, container: String },
-        "probe-initial-delay" => InitialDelay { probe: String, container: String, delay: SimDuration },
+        "probe-initial-delay" => InitialDelay {
+            probe: String,
+            container: String,
+            delay: SimDuration,
+        },
         "probe-fails" => Fails { probe: String, container: String },
-        "slow-starter" => SlowStarter { probe: String, container: String, needed: SimDuration, allowed: SimDuration },
+        "slow-starter" => SlowStarter {
+            probe: String,
+            container: String,
+            needed: SimDuration,
+            allowed: SimDuration,
+        },
         "killed-by-probe" => Killed { probe: String, container: String, lifetime: SimDuration },
         "probe-restarts" => Restarts { restarts: u32 },
         "add-startup-probe" => AddStartupProbe { allowed: SimDuration },
@@ -34,24 +43,28 @@ const DELAY_MAX: SimDuration = SimDuration::from_secs(5 * 60);
 
 /// What keeps a running container from being ready, or is about to have it killed.
 pub(super) fn of_running(member: Member<'_>, instance: &Instance) -> Option<Verdict> {
-    let check = |kind| Check::of(member, kind);
     if !member.slot.is_started
-        && let Some(startup) = check(ProbeKind::Startup)
+        && let Some(startup) = Check::of(member, ProbeKind::Startup)
     {
         return Some(not_passed_yet(startup, instance));
     }
 
-    let threat = check(ProbeKind::Liveness).and_then(|liveness| threat(liveness, instance));
-    let readiness = check(ProbeKind::Readiness).filter(|_| !member.slot.is_ready);
+    let threat =
+        Check::of(member, ProbeKind::Liveness).and_then(|liveness| threat(liveness, instance));
+    let readiness = Check::of(member, ProbeKind::Readiness).filter(|_| !member.slot.is_ready);
     threat.or_else(|| Some(not_passed_yet(readiness?, instance)))
 }
 
 /// `None` unless a liveness probe is going to fail for long enough to count.
 fn threat(check: Check<'_>, instance: &Instance) -> Option<Verdict> {
     let member = check.member;
-    let first = check.attempt(&mut Rehearsal::glance(member, instance));
+    let mut glance = Rehearsal::glance(member, instance);
+    let first = check.attempt(&mut glance);
     if matches!(first, Answer::Passed | Answer::Unknown) {
-        return None;
+        // A call at that moment need not be the probe's, so the kubelet must have seen it fail.
+        let verdict = dependency::of_probe(check, &glance)?;
+        latest_warning(member.cluster(), member.site.pod, &["Unhealthy"])?;
+        return Some(verdict.note_if(restarts_note(check, instance)));
     }
 
     let mut rehearsal = Rehearsal::go_on(member, instance);

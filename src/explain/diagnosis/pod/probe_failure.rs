@@ -1,5 +1,6 @@
 //! Why a probe never passes: its port, its path, its command or its timeout.
 
+use podlab_cluster::trace::Source;
 use podlab_engine::SimDuration;
 use podlab_machine::kernel::{Container as Instance, Sandbox};
 use podlab_model::ObjectKey;
@@ -10,15 +11,22 @@ use serde_json::json;
 
 use super::attempt::{Answer, Check};
 use super::rehearsal::{Rehearsal, Stage};
-use super::site::{last_words, one_line};
+use super::site::{is_component, last_words, one_line};
 use super::{command, references, variation};
+use crate::diagnosis::Health;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
+use crate::diagnosis::subject::Subject;
 use crate::diagnosis::verdict::Verdict;
 
 findings! {
     enum FailureFinding {
-        "probe-wrong-port" => WrongPort { probe: String, port: u16, program: String, ports: Vec<String> },
+        "probe-wrong-port" => WrongPort {
+            probe: String,
+            port: u16,
+            program: String,
+            ports: Vec<String>,
+        },
         "probe-no-listener" => NoListener { probe: String, port: u16, container: String },
         "probe-loopback" => Loopback { probe: String, port: u16, program: String },
         "probe-port-name" => PortName { probe: String, name: String, container: String },
@@ -30,7 +38,12 @@ findings! {
         "probe-no-command" => NoCommand { probe: String, command: String, image: String },
         "probe-command-fails" => CommandFails { probe: String, command: String, code: i32 },
         "probe-output" => Output { output: String },
-        "probe-old-variable" => OldVariable { probe: String, container: String, variable: String, object: ObjectKey },
+        "probe-old-variable" => OldVariable {
+            probe: String,
+            container: String,
+            variable: String,
+            object: ObjectKey,
+        },
         "ask-port" => AskPort { port: u16 },
         "ask-path" => AskPath { path: String },
         "raise-timeout" => RaiseTimeout { timeout: SimDuration },
@@ -44,6 +57,8 @@ findings! {
 
 /// Paths that are tried if a server does not have the one that a probe asks for.
 const USUAL_PATHS: [&str; 6] = ["/healthz", "/health", "/readyz", "/ready", "/livez", "/"];
+/// A component that works has read the API much sooner.
+const SYNC_MAX: SimDuration = SimDuration::from_secs(30);
 
 /// `rehearsal` is where the probe got that answer.
 pub(super) fn explain(
@@ -181,6 +196,16 @@ fn bad_status(
     let path = check.path().to_owned();
     let verdict = Verdict::unwell(FailureFinding::Status { probe, path, program, status });
     let field = check.field("/httpGet/path");
+
+    // A component is ready once it has read the API, which it cannot in a rehearsal.
+    if status >= 500 && is_component(instance) {
+        let is_starting = check.member.lifetime(instance) < SYNC_MAX;
+        let health = if is_starting { Health::Progressing } else { Health::Unwell };
+        let verdict = Verdict { health, ..verdict }.note_if(last_words(instance));
+        let Some(host) = instance.env.get("KUBERNETES_SERVICE_HOST") else { return verdict };
+        let from = Source::Pod(field.object.namespace, field.object.name);
+        return verdict.because_of(Subject::Request { from, url: format!("https://{host}") });
+    }
 
     // Any other status means that the server knows the path, and another would only hide that.
     if status == 404

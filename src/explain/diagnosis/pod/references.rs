@@ -24,7 +24,11 @@ findings! {
         "mounts-missing-object" => MountsMissing { volume: String, object: ObjectKey },
         "mounts-missing-key" => MountsMissingKey { volume: String, object: ObjectKey, key: String },
         "reads-missing-object" => ReadsMissing { container: String, object: ObjectKey },
-        "reads-missing-key" => ReadsMissingKey { container: String, object: ObjectKey, key: String },
+        "reads-missing-key" => ReadsMissingKey {
+            container: String,
+            object: ObjectKey,
+            key: String,
+        },
         "object-has-keys" => HasKeys { object: ObjectKey, count: usize, keys: Vec<String> },
         "refer-to-object" => ReferTo { object: ObjectKey },
         "refer-to-key" => ReferToKey { key: String },

@@ -7,7 +7,6 @@ use podlab_engine::SimDuration;
 use podlab_kubectl::words::quoted;
 use podlab_kubelet::container::slot::Role;
 use podlab_machine::ExitReason;
-use podlab_model::core::PodCondition;
 use serde_json::{Value, json};
 
 use super::probe;
@@ -21,7 +20,13 @@ use crate::diagnosis::verdict::Verdict;
 findings! {
     enum RunningFinding {
         "pod-is-ready" => Ready { node: Arc<str>, containers: usize },
-        "pod-has-restarted" => Restarted { container: String, restarts: u32, ago: SimDuration, why: String, code: i32 },
+        "pod-has-restarted" => Restarted {
+            container: String,
+            restarts: u32,
+            ago: SimDuration,
+            why: String,
+            code: i32,
+        },
         "pod-status-lags" => StatusLags {},
         "pod-is-finishing" => Finishing {},
         "pod-partly-done" => PartlyDone { container: String },
@@ -36,8 +41,8 @@ findings! {
 const LATELY: SimDuration = SimDuration::from_secs(30 * 60);
 
 pub(super) fn examine(site: Site<'_>) -> Verdict {
-    let apps = || site.members().filter(|member| member.slot.role == Role::App);
-    if !apps().any(Member::is_running) {
+    let apps: Vec<_> = site.members().filter(|member| member.slot.role == Role::App).collect();
+    if !apps.iter().any(|member| member.is_running()) {
         return Verdict::progressing(RunningFinding::Finishing {});
     }
     if let Some(verdict) = closed_gate(site).or_else(|| stuck_resize(site)) {
@@ -45,7 +50,7 @@ pub(super) fn examine(site: Site<'_>) -> Verdict {
     }
 
     // Such a Pod is not Ready any more, and need not be.
-    if let Some(done) = apps().find(|member| !member.is_running()) {
+    if let Some(done) = apps.iter().find(|member| !member.is_running()) {
         return Verdict::healthy(RunningFinding::PartlyDone { container: done.name() });
     }
     if !site.pod.is_ready() {
@@ -85,10 +90,10 @@ fn restarted(member: Member<'_>) -> Option<Verdict> {
 }
 
 fn closed_gate(site: Site<'_>) -> Option<Verdict> {
-    let is_true = |condition: &PodCondition| condition.status == "True";
     let mut gates = site.pod.spec.readiness_gates.iter().flatten().enumerate();
-    let (index, gate) =
-        gates.find(|(_, it)| !site.pod.condition(&it.condition_type).is_some_and(is_true))?;
+    let (index, gate) = gates.find(|(_, it)| {
+        !site.pod.condition(&it.condition_type).is_some_and(|it| it.status == "True")
+    })?;
 
     let gate = gate.condition_type.clone();
     let patch = json!({"status": {"conditions": [{"type": gate, "status": "True"}]}});

@@ -19,12 +19,27 @@ use crate::diagnosis::verdict::Verdict;
 
 findings! {
     enum ShortageFinding {
-        "pod-requests-too-much" => TooMuch { resource: String, wanted: String, free: String, node: Arc<str> },
+        "pod-requests-too-much" => TooMuch {
+            resource: String,
+            wanted: String,
+            free: String,
+            node: Arc<str>,
+        },
         "pod-larger-than-nodes" => TooLarge { resource: String, wanted: String, largest: String },
         "pod-resource-not-offered" => NotOffered { resource: String },
         "pod-slots-used-up" => NoSlot { node: Arc<str>, slots: i64 },
-        "room-taken-by" => TakenBy { owner: ObjectKey, pods: usize, resource: String, amount: String },
-        "room-taken-by-priority" => Outranked { owner: ObjectKey, pods: usize, priority: i32, own: i32 },
+        "room-taken-by" => TakenBy {
+            owner: ObjectKey,
+            pods: usize,
+            resource: String,
+            amount: String,
+        },
+        "room-taken-by-priority" => Outranked {
+            owner: ObjectKey,
+            pods: usize,
+            priority: i32,
+            own: i32,
+        },
         "request-less" => RequestLess { resource: String, amount: String },
         "scale-down-neighbour" => ScaleDown { owner: ObjectKey, replicas: u64 },
         "scale-to-the-nodes" => FewerReplicas { owner: ObjectKey, replicas: u64 },
@@ -54,22 +69,31 @@ pub(super) fn examine(case: &Case<'_>, nodes: &[&NodeInfo]) -> Option<Verdict> {
 
     let amount = case.info.demand.requests.amount(resource);
     let wanted = text(resource, amount);
-    let name = || resource.to_owned();
     let field = request_field(case, resource);
     let largest = nodes.iter().map(|node| node.allocatable.amount(resource)).max()?;
     if largest == 0 {
         return Some(
-            Verdict::unwell(ShortageFinding::NotOffered { resource: name() }).at_field(field),
+            Verdict::unwell(ShortageFinding::NotOffered { resource: resource.to_owned() })
+                .at_field(field),
         );
     }
 
     let short = nodes.iter().filter(|node| node.free(resource) < amount);
     let best = short.rev().max_by_key(|node| node.free(resource))?;
     let mut verdict = Verdict::unwell(if amount > largest {
-        ShortageFinding::TooLarge { resource: name(), wanted, largest: text(resource, largest) }
+        ShortageFinding::TooLarge {
+            resource: resource.to_owned(),
+            wanted,
+            largest: text(resource, largest),
+        }
     } else {
         let free = text(resource, best.free(resource).max(0));
-        ShortageFinding::TooMuch { resource: name(), wanted, free, node: Arc::clone(&best.name) }
+        ShortageFinding::TooMuch {
+            resource: resource.to_owned(),
+            wanted,
+            free,
+            node: Arc::clone(&best.name),
+        }
     });
 
     let tenant = tenant.filter(|_| amount <= largest);
@@ -82,7 +106,7 @@ pub(super) fn examine(case: &Case<'_>, nodes: &[&NodeInfo]) -> Option<Verdict> {
         verdict = verdict.note(ShortageFinding::TakenBy {
             owner,
             pods: tenant.pods,
-            resource: name(),
+            resource: resource.to_owned(),
             amount,
         });
     }
@@ -144,7 +168,7 @@ fn crowded(
     verdict.at_field(field).remedy(scale).remedy(add_node)
 }
 
-/// Scales the Pod's own workload to the Pods that have found a node, unless a rollout is the reason.
+/// Scales the Pod's own workload to the Pods that have found a node.
 pub(super) fn fewer_replicas(case: &Case<'_>) -> Option<Remedy> {
     let owner = workload_of(case, case.pod);
     let wanted = Field::new(&owner, "/spec/replicas").value(case.cluster)?.as_u64()?;

@@ -3,7 +3,7 @@
 use podlab_cluster::{Cluster, ClusterNode};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_kubelet::container::slot::{ContainerSlot, Role};
-use podlab_kubelet::pod::worker::{PodWorker, Source};
+use podlab_kubelet::pod::worker::{Activity, PodWorker, Source, Step};
 use podlab_machine::kernel::Container as Instance;
 use podlab_machine::{LogStream, Machine};
 use podlab_model::core::Container;
@@ -112,6 +112,12 @@ impl<'c> Member<'c> {
         self.slot.is_running(self.site.machine())
     }
 
+    /// What the kubelet is doing for it, while it is starting it.
+    pub(super) fn step(self) -> Option<&'c Step> {
+        let Activity::Container(index, step) = &self.site.worker.activity else { return None };
+        std::ptr::eq(&self.site.worker.slots[*index], self.slot).then_some(step)
+    }
+
     pub(super) fn restarts(self) -> u32 {
         self.slot.restart_count(self.site.machine())
     }
@@ -205,4 +211,9 @@ pub(super) fn one_line(text: &str) -> String {
 /// The controller of an object, if both exist.
 pub(super) fn owner_of(cluster: &Cluster, key: &ObjectKey) -> Option<ObjectKey> {
     controller_of(cluster, &cluster.object(key)?)
+}
+
+/// Whether its image stands for a component of the cluster, such as CoreDNS.
+pub(super) fn is_component(instance: &Instance) -> bool {
+    instance.image.spec.programs.iter().any(|program| program.component.is_some())
 }

@@ -20,7 +20,12 @@ findings! {
     enum TerminatingFinding {
         "pod-deletion-unconfirmed" => Unconfirmed { node: String },
         "pod-in-pre-stop" => PreStop { container: String, left: SimDuration },
-        "pod-ignores-signal" => Ignores { command: String, signal: String, why: &'static str, left: SimDuration },
+        "pod-ignores-signal" => Ignores {
+            command: String,
+            signal: String,
+            why: &'static str,
+            left: SimDuration,
+        },
         "pod-shuts-down" => ShutsDown { container: String, left: SimDuration },
         "pod-network-not-removed" => NetworkStays { node: String },
         "pod-awaits-job-controller" => AwaitsJob {},

@@ -26,9 +26,14 @@ findings! {
         "confused-by-service-links" => ServiceLinks { container: String, variable: String },
         "needs-variable" => NeedsVariable { container: String, variable: String },
         "bad-variable" => BadVariable { container: String, variable: String, value: String },
-        "bad-variable-source" => BadSource { container: String, variable: String, object: ObjectKey },
+        "bad-variable-source" => BadSource {
+            container: String,
+            variable: String,
+            object: ObjectKey,
+        },
         "bad-mount" => BadMount { container: String, volume: String, path: String },
         "bad-mount-source" => BadFiles { container: String, object: ObjectKey, path: String },
+        "complains-of-mount" => Named { container: String, object: ObjectKey, path: String },
         "read-only-mount" => ReadOnlyMount { container: String, path: String },
         "near-variable" => NearVariable { variable: String },
         "mount-empty-dirs" => MountEmptyDirs { folders: Vec<String> },
@@ -259,15 +264,16 @@ impl Search<'_> {
 
     fn needs(&self, variable: &str) -> Variation {
         let member = self.member;
-        let name = || variable.to_owned();
-        let finding =
-            VariationFinding::NeedsVariable { container: member.name(), variable: name() };
+        let finding = VariationFinding::NeedsVariable {
+            container: member.name(),
+            variable: variable.to_owned(),
+        };
         let own = member.spec.env.as_deref().unwrap_or_default();
         let near = closest(variable, own.iter().map(|it| it.name.as_str()));
 
         let Some(index) = own.iter().position(|it| Some(it.name.as_str()) == near) else {
             let entry = json!({"name": variable, "value": PLACEHOLDER});
-            let advice = VariationFinding::SetVariable { variable: name() };
+            let advice = VariationFinding::SetVariable { variable: variable.to_owned() };
             let remedy = self.set(advice, &member.field("/env/-"), entry);
             return self.found(finding, member.field("/env")).remedy(remedy);
         };
@@ -275,12 +281,12 @@ impl Search<'_> {
         // It is there, but empty: its optional source may be missing.
         let entry = member.field(&format!("/env/{index}"));
         if own[index].name == variable {
-            let advice = VariationFinding::CorrectVariable { variable: name() };
+            let advice = VariationFinding::CorrectVariable { variable: variable.to_owned() };
             return self.found(finding, entry).remedy(Remedy::advice(advice));
         }
 
         let field = entry.child("name");
-        let advice = VariationFinding::RenameVariable { variable: name() };
+        let advice = VariationFinding::RenameVariable { variable: variable.to_owned() };
         let remedy = self.set(advice, &field, json!(variable));
         let note = VariationFinding::NearVariable { variable: own[index].name.clone() };
         Variation { note: Some(note.into()), ..self.found(finding, field).remedy(remedy) }
@@ -333,31 +339,48 @@ impl Search<'_> {
 
     /// A volume either brings bad files, or hides good ones.
     fn bad_mount(&self, volume: &str, path: &str, field: Field) -> Variation {
-        let site = self.member.site;
         let container = self.member.name();
         let path = path.to_owned();
-        let mut volumes = site.pod.spec.volumes.iter().flatten().enumerate();
-        let sources = volumes
-            .find(|(_, it)| it.name == volume)
-            .map(|(index, it)| references::of_volume(site, index, it))
-            .unwrap_or_default();
-
-        let [source] = &sources[..] else {
+        let Some(object) = source_of(self.member, volume) else {
             let finding = VariationFinding::BadMount { container, volume: volume.to_owned(), path };
             let advice = Remedy::advice(VariationFinding::CorrectMount {});
             return self.found(finding, field.child("mountPath")).remedy(advice);
         };
 
-        let object = source.object.clone();
-        let data = Field::new(&object, "/data");
-        let keys = site.cluster.object(&object).map(|it| references::keys_of(&it));
-        let root = match keys.as_deref() {
-            Some([only]) => data.child(only),
-            _ => data,
-        };
-        let advice = Remedy::advice(VariationFinding::CorrectFiles { object: object.clone() });
-        self.found(VariationFinding::BadFiles { container, object, path }, root).remedy(advice)
+        let finding = VariationFinding::BadFiles { container, object: object.clone(), path };
+        in_files(self.member, finding, object)
     }
+}
+
+/// A ConfigMap or a Secret of whose files the last line of the log speaks.
+pub(super) fn named_in_log(member: Member<'_>, instance: &Instance) -> Option<Variation> {
+    let line = &instance.log.lines().next_back()?.text;
+    member.spec.volume_mounts.iter().flatten().find_map(|mount| {
+        let path = Some(mount.mount_path.clone()).filter(|path| line.contains(path.as_str()))?;
+        let object = source_of(member, &mount.name)?;
+        let finding =
+            VariationFinding::Named { container: member.name(), object: object.clone(), path };
+        Some(in_files(member, finding, object))
+    })
+}
+
+/// The ConfigMap or the Secret that a volume is made of.
+fn source_of(member: Member<'_>, name: &str) -> Option<ObjectKey> {
+    let mut volumes = member.site.pod.spec.volumes.iter().flatten().enumerate();
+    let (index, volume) = volumes.find(|(_, it)| it.name == name && it.projected.is_none())?;
+    Some(references::of_volume(member.site, index, volume).pop()?.object)
+}
+
+fn in_files(member: Member<'_>, finding: VariationFinding, object: ObjectKey) -> Variation {
+    let data = Field::new(&object, "/data");
+    let keys = member.cluster().object(&object).map(|it| references::keys_of(&it));
+    let field = match keys.as_deref() {
+        Some([only]) => data.child(only),
+        _ => data,
+    };
+
+    let remedies = vec![Remedy::advice(VariationFinding::CorrectFiles { object })];
+    Variation { pod: member.site.key(), finding: finding.into(), note: None, field, remedies }
 }
 
 /// Adds the folders of the image in which an entry is new or has changed.

@@ -1,6 +1,7 @@
 //! Pods that are broken in less usual ways.
 
 use insta::assert_snapshot;
+use podlab_cluster::Addon;
 
 use super::{container, deployment, why};
 use crate::diagnosis::lab::Lab;
@@ -180,10 +181,48 @@ fn pods_of_higher_priority_have_taken_the_room() {
 }
 
 #[test]
-fn the_system_pods_of_a_whole_cluster_are_healthy() {
-    let lab = Lab::with(|spec| spec.control_plane_nodes = true);
+fn the_system_pods_of_a_whole_cluster_are_healthy_until_one_is_misconfigured() {
+    let mut lab = Lab::with(|spec| {
+        spec.control_plane_nodes = true;
+        spec.addons = vec![Addon::CoreDns, Addon::MetricsServer, Addon::IngressNginx];
+    });
+    lab.wait(30);
     for pod in lab.cluster.objects(podlab_model::Kind::Pod) {
         let text = lab.why_of(&pod.key().into());
         assert!(text.starts_with("Healthy"), "{text}");
     }
+
+    lab.sh(
+        r#"kubectl -n kube-system patch cm coredns -p '{"data": {"Corefile": ".:53 {\n oops\n}"}}'
+        kubectl -n kube-system delete pods -l k8s-app=kube-dns; sleep 15"#,
+    );
+    assert_snapshot!(lab.why("pod/coredns- -n kube-system"), @r#"
+    Unwell
+    pod/coredns-589f44dc88-8q6pl: The container coredns ends with exit code 1 as soon as it starts, and has been restarted 2 times.
+    pod/coredns-589f44dc88-8q6pl: The container coredns complains of a file in /etc/coredns, which comes from configmap/coredns.
+    note: The last words of coredns: /etc/coredns/Corefile:2 - Error during parsing: Unknown directive 'oops'
+    root: configmap/coredns .data.Corefile = ".:53 {\n oops\n}"
+    remedy: Correct the files in configmap/coredns. If the mount hides files that the program needs, use subPath.
+    "#);
+}
+
+#[test]
+fn a_liveness_probe_depends_on_another_server() {
+    let fields = "image: podlab/web, livenessProbe: {exec: {command: [nc, -z, db, '5432']}}";
+    assert_snapshot!(why(fields, 15), @"
+    Unwell
+    pod/app: The liveness probe depends on db, and that name does not resolve.
+    note: The kubelet kills a container that keeps failing this probe.
+    ");
+}
+
+#[test]
+fn a_client_of_redis_gives_up() {
+    let fields = "image: redis,
+        command: [sh, -c, 'redis-cli -h cache ping | grep PONG || { echo no cache; exit 1; }']";
+    assert_snapshot!(why(fields, 25), @"
+    Unwell
+    pod/app: The container app ends with exit code 1. It needs cache, and that name does not resolve.
+    note: The last words of app: Could not connect to Redis at cache:6379: Name or service not known
+    ");
 }

@@ -18,7 +18,7 @@ fn the_node_runs_out_of_memory() {
     assert_snapshot!(lab.why_pod(&spec, 20), @"
     Unwell
     pod/app: node-2 ran out of memory, and its kernel killed the container app (OOMKilled).
-    note: Alone and without requests to serve, it takes 6568Mi.
+    note: Even alone on the node, it takes more memory than there is.
     root: pod/app .spec.containers[0].resources = {}
     remedy: Give the Pods on that node memory requests and limits that match what they use.
     ");
@@ -29,11 +29,13 @@ fn a_pod_is_evicted_for_the_memory_of_its_node() {
     let mut lab = Lab::new();
     let spec = container(
         "image: podlab/memory-hog,
-        env: [{name: START, value: 7Gi}, {name: TO, value: 17Gi}, {name: OVER, value: 2000s}]",
+        env: [{name: START, value: 7400Mi}, {name: TO, value: 8200Mi}, {name: OVER, value: 400s}]",
     );
-    assert_snapshot!(lab.why_pod(&spec, 60), @"
-    Healthy
-    pod/app: The Pod runs on node-2, and is ready.
+    assert_snapshot!(lab.why_pod(&spec, 400), @"
+    Unwell
+    pod/app: The kubelet of node-2 has evicted the Pod. The node was low on resource: memory. Threshold quantity: 100Mi, available: 89600Ki. Container app was using 8299008Ki, request is 0, has larger consumption of memory.
+    root: pod/app .spec.containers[0].resources = {}
+    remedy: Request what the Pod really uses. The kubelet first evicts the Pods that are above their requests.
     ");
 }
 
@@ -123,9 +125,7 @@ fn an_init_container_never_ends() {
     pod/app: The init container wait has not ended after 38s. The other containers cannot start before it does.
     note: It is running: sleep 1
     root: pod/app .spec.initContainers[0].command = ["sh","-c","until test -f /go; do sleep 1; done"]
-    remedy: If it is meant to keep running, make it a sidecar with restartPolicy: Always.
-      $ kubectl get pod/app -o json | jq '.spec.initContainers[0].restartPolicy = "Always"' | kubectl replace --force -f -
-      cured after 36s
+    remedy: Provide what it waits for, or give it a command that ends. One that is meant to stay needs restartPolicy: Always.
     "#);
 }
 
