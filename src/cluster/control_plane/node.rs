@@ -11,8 +11,9 @@ use podlab_model::version::Version;
 use podlab_scheduler::Scheduler;
 
 use crate::actor::{ActorId, Actors};
-use crate::control_plane::static_pods::StaticPods;
+use crate::control_plane::static_pods::{StaticPods, manifest};
 use crate::fault::ComponentName;
+use crate::spec::ClusterSpec;
 
 #[derive(Clone)]
 pub struct ControlPlaneNode {
@@ -52,6 +53,18 @@ impl ControlPlaneNode {
     #[must_use]
     pub fn is_server_running(&self) -> bool {
         self.is_on && self.server_is_up
+    }
+
+    /// etcd's data directory on the machine; `None` without a manifest that can be read.
+    #[must_use]
+    pub fn etcd_data_dir(&self) -> Option<String> {
+        Some(self.static_pods.pod(ComponentName::Etcd)?.ok()?.data_dir())
+    }
+
+    /// The manifest that kubeadm would write for a component of this machine.
+    #[must_use]
+    pub fn kubeadm_manifest(&self, component: ComponentName, spec: &ClusterSpec) -> String {
+        manifest(component, self.server_version(), spec).text
     }
 
     /// The actor of the scheduler or the controller manager, which alone are clients of the API.
