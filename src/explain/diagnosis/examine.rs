@@ -18,8 +18,12 @@ pub(super) fn examine(cluster: &Cluster, subject: &Subject) -> Verdict {
 
         Subject::Refusal => not_examined(),
 
-        Subject::Volume { .. } | Subject::Machine(_) => not_examined(),
-        Subject::Component { .. } | Subject::Equipment(_) => not_examined(),
+        Subject::Volume { pod, name } => super::storage::examine_mount(cluster, pod, name),
+        Subject::Machine(name) => super::node::examine_machine(cluster, name),
+        Subject::Component { component, node } => {
+            super::control_plane::examine(cluster, *component, node.as_deref())
+        }
+        Subject::Equipment(unit) => super::hall::examine_equipment(cluster, *unit),
     }
 }
 
@@ -32,6 +36,8 @@ fn examine_object(cluster: &Cluster, object: &Object) -> Verdict {
         // The network
 
         // Nodes and storage
+        Object::Node(node) => super::node::examine_node(cluster, node),
+        _ if super::storage::knows(object) => super::storage::examine(cluster, object),
 
         // Everything else
         _ => any_object::examine(cluster, object),

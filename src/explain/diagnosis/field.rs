@@ -119,6 +119,10 @@ impl Field {
             Kind::Pod => is_in("/spec") && !self.is_image() && !is_in("/spec/schedulingGates"),
             Kind::Job => is_in("/spec/template") || is_in("/spec/completions"),
             Kind::PersistentVolumeClaim => is_in("/spec"),
+            Kind::PersistentVolume => {
+                let mutable = ["/spec/claimRef", "/spec/persistentVolumeReclaimPolicy"];
+                is_in("/spec") && !mutable.into_iter().any(is_in)
+            }
             Kind::StorageClass => {
                 is_in("/provisioner") || is_in("/parameters") || is_in("/volumeBindingMode")
             }

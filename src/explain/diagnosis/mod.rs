@@ -14,14 +14,18 @@
 //! of that examiner in `assets/locales/why/`.
 
 mod any_object;
+mod control_plane;
 mod examine;
 mod field;
+mod hall;
 #[cfg(test)]
 mod lab;
 mod lookup;
 mod message;
+mod node;
 mod remedy;
 mod root;
+mod storage;
 mod subject;
 #[cfg(test)]
 mod tests;

@@ -1,0 +1,259 @@
+# Findings about nodes, their machines, the components of the cluster, and the hall.
+
+## Nodes
+
+node-healthy = { $node } is Ready, and runs { $pods ->
+    [one] 1 Pod
+   *[other] { $pods } Pods
+}.
+node-repels = Its taints keep away Pods that do not tolerate them: { $taints }.
+node-without-machine = There is a Node { $node }, but no machine of that name, so no kubelet reports for it.
+node-delete = Delete the Node. A kubelet registers its own.
+node-looks-ready = { $node } still shows Ready, but its heartbeats have stopped. Kubernetes notices { $grace } after the last one.
+node-stays-ready = { $node } still shows Ready, but its heartbeats do not arrive. The status stays stale while the controller manager cannot work.
+node-silent = { $node } is NotReady: its heartbeats do not arrive.
+node-last-heartbeat = Its last heartbeat was { $ago } ago.
+node-evicts-later = Its Pods are evicted when their toleration runs out, by default 5 minutes after it became NotReady.
+node-not-ready = { $node } is NotReady.
+node-without-range = { $node } is NotReady until the controller manager gives it a range of Pod addresses.
+node-becoming-ready = { $node } is NotReady, but nothing keeps its kubelet from reporting now. The last status was: { $message }
+node-under-pressure = { $node } has { $condition }: its kubelet evicts Pods, and a taint keeps new ones away.
+node-pressure-over = { $node } is no longer short of anything. Its kubelet keeps { $condition } for { $period } after that.
+node-machine-unwell = { $node } shows Ready, but its machine has a problem that the status does not show.
+node-component-unwell = { $node } is Ready, but { $component } on it has a problem.
+node-cordoned = { $node } is cordoned: its Pods run on, and no new Pod is scheduled there.
+node-uncordon = Uncordon it, if its maintenance is over.
+node-taint-stays = { $node } is Ready again, but still has the taint { $taint }, which the controller manager removes.
+node-evicting-taint = { $node } has the taint { $taint }, which evicts every Pod that does not tolerate it.
+node-untaint = Remove the taint.
+
+## Machines
+
+machine-healthy = { $node } has power, a sound network, and enough disk and memory.
+machine-no-power = { $node } has lost its power.
+machine-shut-down = { $node } was shut down.
+machine-shutting-down = { $node } is shutting down. Its kubelet ends the Pods first.
+machine-power-on = Power { $node } on.
+machine-power-on-later = Power it on again once it is off.
+machine-component-unwell = { $node } runs, but { $component } on it has a problem.
+machine-partitioned = A network partition cuts { $node } off from the rest. Whatever runs there runs on.
+machine-loses-packets = The link of { $node } loses { $percent }% of the packets of its Pods.
+machine-small-packets = The link of { $node } drops packets larger than { $mtu } bytes, and those of its Pods have up to { $needed }. Small requests pass; large ones hang.
+machine-slow-link = The link of { $node } delays every packet by { $delay }.
+machine-repair-link = Repair the network.
+machine-lower-mtu = Set the MTU of the network plugin to { $mtu } or less.
+machine-short-pod = { $node } has only { $free } of its { $all } { $resource ->
+    [memory] of memory
+    [inodes] inodes
+    [pids] process IDs
+   *[other] of disk
+} left. { $pod } uses the most: { $used }.
+machine-short-file = { $node } has only { $free } of its { $all } { $resource ->
+    [memory] of memory
+    [inodes] inodes
+    [pids] process IDs
+   *[other] of disk
+} left. { $path } takes { $used }.
+machine-short-images = { $node } has only { $free } of its { $all } of disk left. Images take { $used }.
+machine-short-other = { $node } has only { $free } of its { $all } { $resource ->
+    [memory] of memory
+    [inodes] inodes
+    [pids] process IDs
+   *[other] of disk
+} left. Something that is no Pod has taken { $used }.
+machine-threshold = The kubelet evicts Pods while { $signal } is below { $amount }.
+machine-limit-pod = { $resource ->
+    [inodes] Make { $pod } delete its small files.
+    [pids] Make { $pod } start fewer processes, or set podPidsLimit in the kubelet.
+   *[other] Give { $pod } a request and a limit of { $resource }, so that it cannot take the whole node.
+}
+machine-remove-file = Remove { $path }, if nobody needs it.
+machine-clean-folder = Remove what nobody needs from { $path }.
+machine-free-disk = { $resource ->
+    [inodes] Delete the small files that have taken the inodes.
+   *[other] Delete what has filled the disk.
+}
+machine-larger-disk = Use smaller images, or a larger disk. The kubelet removes only images that no Pod uses.
+
+## The network plugin
+
+cni-not-installed = No network plugin is installed, so Pods on { $node } get no network.
+cni-install = Install a network plugin, such as flannel or Calico.
+cni-awaits-agent = { $node } has no Pod network until { $agent } has started and set it up.
+cni-no-agent-here = { $node } has no Pod network: the network plugin { $set } has no Pod there.
+cni-run-agent-here = Let { $set } run on every node: check its node selector and its tolerations.
+cni-configuration-lost = /etc/cni/net.d on { $node } has no configuration of a network plugin. Running Pods keep their network; new ones get none.
+cni-broken = The network plugin { $plugin } is broken on { $node }. Running Pods keep their network; new ones get none.
+cni-error = The plugin says: { $error }
+cni-restart-agent = Delete the plugin's Pod on that node. Its successor sets the node up again.
+cni-set-up-again = Set the network plugin of { $node } up again. In this cluster it has no Pod that could be restarted.
+
+## The kubelet and kube-proxy
+
+kubelet-healthy = The kubelet { $version } on { $node } runs, and reaches the API.
+kubelet-all-healthy = { $count ->
+    [one] The kubelet runs, and reaches
+   *[other] All { $count } kubelets run, and reach
+} the API.
+kubelet-machine-down = The kubelet on { $node } cannot report: its machine is off or cut off.
+kubelet-stopped = The kubelet on { $node } is stopped. Its containers run on, but nothing starts, stops or reports them.
+kubelet-start = Start the kubelet.
+kubelet-without-api = The kubelet on { $node } runs, but no API server takes its reports.
+kube-proxy-healthy = kube-proxy on { $node } runs, and keeps the rules of the Services up to date.
+kube-proxy-all-healthy = kube-proxy runs on { $count ->
+    [one] the one node
+   *[other] all { $count } nodes
+}.
+kube-proxy-machine-down = kube-proxy on { $node } learns of no change: its machine is off or cut off.
+kube-proxy-not-running = kube-proxy on { $node } stopped { $ago } ago. Its rules stay as they were then, whatever has become of the Pods.
+kube-proxy-start-service = Start kube-proxy.
+kube-proxy-restart-pod = Delete its Pod, so that a new one starts.
+
+## Components of the control plane
+
+component-not-here = { $component } is not meant to run on { $node }.
+component-machine-off = { $component } on { $node } does not run: its machine is off.
+component-cut-off = { $component } on { $node } is cut off from the rest of the cluster.
+component-stopped = { $component } on { $node } is stopped.
+component-start = Start { $component }.
+component-needs-kubelet = { $component } on { $node } is a static Pod, and no kubelet runs there to start it.
+component-cannot-start = { $component } on { $node } cannot start: { $error }
+component-leads = { $component } on { $node } runs, and is the leader.
+component-stands-by = { $component } on { $node } stands by. The one on { $leader } is the leader.
+component-spares-down = { $component } does not work on { $nodes }.
+component-none-runs = None of the { $all } instances of { $component } works.
+component-without-api = { $component } on { $node } can do nothing: no API server takes its writes.
+component-restarting = { $component } on { $node } has exited, and waits for its restart.
+component-no-leader = { $component } has no leader yet. The one on { $node } takes over when the old Lease has run out.
+component-forbidden = { $component } has lost its permissions: { $object } was deleted.
+component-restore-policy = Create { $object } again. An API server does that when it starts.
+manifest-missing = { $component } on { $node } does not run: its manifest { $path } is gone.
+manifest-elsewhere = There is { $path }, but the kubelet does not read it.
+manifest-move-back = Move the manifest back.
+manifest-copy = Copy the manifest from { $other }.
+manifest-write-again = Put the manifest back. On a real cluster, `kubeadm init phase { $phase }` writes it anew.
+manifest-line-changed = Line { $line } of its manifest is `{ $text }`. kubeadm wrote `{ $original }`.
+manifest-line-added = Line { $line } of its manifest, `{ $text }`, is not from kubeadm.
+manifest-restore-line = Correct line { $line }, or put back what kubeadm wrote.
+manifest-remove-line = Correct line { $line }, or remove it.
+manifest-correct = Correct { $path }, or the file that it names. The kubelet starts the Pod again by itself.
+api-server-healthy = The API server on { $node } answers, and can write to etcd.
+api-servers-healthy = { $serving } of { $all } API servers { $serving ->
+    [one] answers
+   *[other] answer
+} behind the load balancer.
+api-servers-unwell = The API server on { $nodes } does not work as it should.
+api-servers-down = None of the { $all } API servers works as it should.
+api-server-without-etcd = The API server on { $node } runs, but cannot write to etcd.
+api-server-slow = The API server on { $node } is slow: it waits for etcd.
+api-server-starting = The API server on { $node } runs. The load balancer uses it after two good health checks.
+
+## Certificates and versions
+
+certificate-serving-expired = The certificate of the API server on { $node } has expired, so no client trusts it.
+certificate-client-expired = The client certificate of { $component } on { $node } has expired, so the API answers Unauthorized.
+certificate-file-missing = { $component } on { $node } has no certificate: { $path } is gone.
+certificate-not-reloaded = { $component } on { $node } still uses its expired certificate. The file is renewed, but it reads that only when it starts.
+certificate-not-rotated = This kubelet does not renew its certificate: rotateCertificates is off in { $path }.
+certificate-kubeconfig-expired = The certificate in your own kubeconfig has expired. Once it is renewed, copy { $node }:/etc/kubernetes/admin.conf to ~/.kube/config.
+certificate-renew = Renew kubeadm's certificates, restart the components, and fetch the new kubeconfig.
+certificate-new-kubeconfig = Issue a new kubeconfig for { $component }, and restart it.
+certificate-restart = Restart { $component }.
+version-too-new = { $component } { $version } on { $node } is newer than the skew policy allows beside the API server { $server }.
+version-too-old = { $component } { $version } on { $node } is older than the skew policy allows beside the API server { $server }.
+version-install-kubelet = Install the kubelet { $server }, after draining the node. In an upgrade the control plane goes first.
+version-align = Run { $component } in the release of the API server, { $server }. `kubeadm upgrade` changes them together.
+
+## etcd
+
+etcd-healthy = etcd takes writes. { $voters ->
+    [one] Its one member runs on { $leader }.
+   *[other] All { $voters } members work, and { $leader } leads.
+}
+etcd-electing = etcd has a quorum, and is electing a leader.
+etcd-quorum-lost = etcd has no quorum: { $connected } of { $voters } members can work together, and it takes { $quorum }. Nothing can be written.
+etcd-degraded = etcd has a quorum, but its member on { $node } has a problem.
+etcd-member-unstarted = The etcd member { $id } was added for { $address }, and has never started.
+etcd-remove-unstarted = Remove that member, unless it is about to start.
+etcd-quota-exceeded = etcd refuses writes until its NOSPACE alarm is disarmed. Its database has { $used }, and its quota is { $quota }.
+etcd-compact = Compact the old revisions, defragment every member, and disarm the alarm.
+etcd-member-healthy = The etcd member on { $node } works, and { $leads ->
+    [yes] is the leader
+   *[other] follows the leader
+}.
+etcd-member-cannot-write = The etcd member on { $node } runs, but etcd as a whole takes no writes.
+etcd-data-lost = The etcd member on { $node } cannot start: its data in { $path } is gone.
+etcd-member-removed = The etcd member on { $node } was removed from the cluster, and cannot start with its old data.
+etcd-member-separate = etcd on { $node } belongs to another etcd cluster than the others, and has other data.
+etcd-rejoin = Let { $node } join as a new member. It gets the data from the leader.
+etcd-force-new-cluster = Restore a snapshot, or start the survivor on { $node } once as a cluster of its own. Writes that it has missed are lost. Then add the others again.
+etcd-restore = Restore the snapshot { $path }. Whatever was written after it is lost.
+etcd-no-snapshot = Restore a snapshot with `etcdutl snapshot restore`. This machine has none, and without one the cluster's objects are lost.
+etcd-disk-slow = A write to the disk of etcd on { $node } takes { $fsync }. Meanwhile it sends no heartbeat, which is due every { $heartbeat }.
+etcd-faster-disk = Give etcd a fast disk of its own.
+
+## The hall
+
+equipment-healthy = { $unit } works. It serves { $servers ->
+    [one] 1 server
+   *[other] { $servers } servers
+}.
+equipment-failed = { $kind ->
+    [feed] The power feed { $unit }
+    [pdu] The power distribution unit { $unit }
+    [rack] The power supply of { $unit }
+    [uplink] The hall's uplink
+   *[other] { $unit }
+} has failed. It serves { $servers ->
+    [one] 1 server
+   *[other] { $servers } servers
+}.
+equipment-repair = Repair { $unit }.
+equipment-switched-off = { $unit } is switched off. It serves { $servers ->
+    [one] 1 server
+   *[other] { $servers } servers
+}.
+equipment-tripped = { $unit } went off in the blackout. The power is back, but it stays off until somebody switches it on.
+equipment-switch-on = Switch on { $units }.
+equipment-without-feed = { $unit } is off: both power feeds are down.
+equipment-loses-packets = { $unit } loses { $percent }% of the packets of the Pods in its rack.
+rack-no-power = { $unit } gets no power from { $supply }.
+rack-no-network = { $unit } has no network: it depends on { $supply }.
+rack-hot = The air in { $unit } has { $celsius } °C. { $off ->
+    [yes] Its servers stay off until that is below 27 °C.
+   *[other] Servers throttle from 35 °C, and shut down at 45 °C.
+}
+rack-servers-down = { $down } of the { $servers } servers in { $unit } { $down ->
+    [one] is
+   *[other] are
+} down.
+server-no-power = { $node } has no power: it stands in { $rack }, and gets none from { $supply }.
+server-no-network = { $node } runs, but has no network: it depends on { $supply }.
+server-loses-packets = The Pods on { $node } lose packets at { $supply }.
+server-overheated = { $node } has shut down from heat. The air in { $rack } has { $celsius } °C, and it starts again below 27 °C.
+server-throttled = { $node } runs at half speed: the air in { $rack } has { $celsius } °C.
+server-rebooting = { $node } is rebooting into the kernel { $kernel }.
+server-bad-kernel = { $node } has no network with the kernel { $kernel }.
+server-other-kernel = Go back to the kernel { $kernel }.
+server-unreported = The { $part ->
+    [disk] disk
+   *[other] mainboard
+} of { $node } is broken, and nobody has reported it for repair.
+server-awaits-part = The { $part ->
+    [disk] disk
+   *[other] mainboard
+} of { $node } is broken, and there is no spare one in stock.
+server-awaits-technician = The { $part ->
+    [disk] disk
+   *[other] mainboard
+} of { $node } is broken. It waits for a technician, behind { $ahead ->
+    [one] 1 other repair
+   *[other] { $ahead } other repairs
+}.
+server-in-repair = The { $part ->
+    [disk] disk
+   *[other] mainboard
+} of { $node } is broken. Its repair takes another { $left }.
+server-report = Put it into the repair queue.
+server-order = Order a spare part, unless one is on its way. Delivery takes { $delivery }.
+server-await-repair = Wait for the repair. The server starts again by itself.

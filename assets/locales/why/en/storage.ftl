@@ -1,0 +1,191 @@
+# Findings about volumes, claims, classes, drivers and snapshots.
+
+## The volumes of a Pod
+
+volume-mounted = The volume { $volume } is mounted on { $node }.
+volume-unhindered = Nothing stands in the way of the volume { $volume }.
+volume-mounting = The kubelet on { $node } has not mounted the volume { $volume } yet.
+volume-claim-missing = The volume { $volume } names { $claim }, which does not exist.
+volume-claim-deleted = The volume { $volume } names { $claim }, which was deleted.
+volume-claim-leaving = The volume { $volume } names { $claim }, which is being deleted. No new Pod can use it.
+volume-claim-unusable = The volume { $volume } needs { $claim }, which is not bound.
+volume-claim-awaited = The volume { $volume } waits for the controller manager to create { $claim }.
+volume-use-claim = Name { $claim }.
+volume-create-claim = Create the claim, here with 1Gi. Its volume begins empty.
+volume-recover-claim = { $kept } still has the data. Free it, and create the claim again for it.
+volume-type-removed = Volumes of the type { $kind } stopped working in Kubernetes { $since }.
+volume-use-driver = Use the CSI driver { $driver }.
+volume-use-init-container = Clone the repository into an emptyDir with an init container.
+volume-use-other-storage = Use nfs, or a claim of a CSI driver.
+volume-type-not-modelled = podlab does not model volumes of the type { $kind }.
+volume-disk-missing = The volume names the disk { $disk }, which does not exist.
+volume-export-missing = The NFS server { $server } does not export { $path }.
+volume-server-silent = No NFS server answers at { $server }.
+volume-disks = These exist: { $disks }.
+volume-use-disk = Name { $disk }.
+volume-path-missing = The hostPath { $path } does not exist on { $node }, and the type { $kind } does not create it.
+volume-path-other-type = The hostPath { $path } on { $node } is a { $is_file ->
+    [yes] file
+   *[other] directory
+}, but the volume has the type { $kind }.
+volume-local-path-missing = The path { $path } of the local volume does not exist on { $node }.
+volume-near-path = There is { $path }, whose name is nearly the same.
+volume-use-path = Mount { $path }.
+volume-use-type = Use the type { $kind }.
+volume-create-path = Create the { $is_file ->
+    [yes] file
+   *[other] directory
+} on { $node }. It begins empty.
+volume-full = The disk of { $disk } is full: its { $size } are used, and writes fail with "No space left on device".
+volume-largest = { $path } on that disk takes { $size }.
+volume-grow = Ask for { $size }. A volume can grow while it is in use, but never shrink.
+volume-allow-and-grow = Allow expansion in { $class }, and ask for { $size }.
+volume-make-room = Delete files that nobody needs.
+
+## Where a volume can be used
+
+volume-nodes-unwell = { $holder } can be used only on { $nodes }, which { $count ->
+    [one] takes
+   *[other] take
+} no Pods now.
+volume-nodes-excluded = { $holder } can be used only on { $nodes }, and the Pod's { $field } rules that out.
+volume-wrong-node = { $holder } can be used only on { $nodes }, but the Pod is on { $node }.
+volume-other-zone = The disk is in the zone { $zone }, and the Pod's node { $node } is in { $own }. A disk attaches only within its zone.
+volume-follow = Remove the { $field }, so that the Pod follows its volume.
+volume-select-zone = Run the Pod in the zone { $zone }.
+volume-scheduler-bypassed = { $claim } gets its volume when the scheduler chooses a node. The Pod sets nodeName, so the scheduler never sees it.
+volume-select-node = Choose the node with a nodeSelector instead.
+volume-one-pod-only = { $claim } is ReadWriteOncePod, and { $other } uses it.
+volume-one-claim-each = Give this Pod a claim of its own, or end { $other }.
+
+## Attachments
+
+disk-attached = The disk of { $disk } is attached to { $node }.
+disk-attaching = The disk of { $disk } is not attached to { $node } yet.
+disk-attach-failed = The disk of { $disk } cannot be attached to { $node }: { $message }
+disk-detaching = The disk of { $disk } is still being detached from { $node }.
+disk-held-by-pod = The disk of { $disk } attaches to one node at a time. { $node } has it, for { $pod }.
+disk-held-by-lost-node = The disk of { $disk } is still attached to { $node }, which cannot confirm that it has unmounted it.
+disk-forced-detach = Kubernetes detaches it by force { $wait } after the old Pod's object is gone.
+disk-out-of-service = If { $node } stays off, declare it out of service. That frees its disks at once.
+disk-rollout-waits = The rolling update of { $workload } keeps the old Pod until the new one is ready, and the new one waits for the old one's volume.
+disk-recreate = Use the strategy Recreate, which ends the old Pod first.
+disk-replicas-share = All replicas of { $workload } name the same volume, but it cannot serve them all.
+disk-one-replica = Run one replica. For more, use a StatefulSet with volumeClaimTemplates, or ReadWriteMany storage.
+disk-same-node = Run this Pod on { $node } too: the Pods of one node can share the disk.
+
+## Claims
+
+claim-bound = { $claim } is bound to { $volume }, which has { $size }.
+claim-awaits-consumer = { $claim } is Pending, and that is normal: the class { $class } binds it when a Pod uses it.
+claim-awaits-scheduling = { $claim } gets its volume when { $pod } is scheduled.
+claim-volume-unusable = { $claim } is bound, but { $volume } cannot be attached or mounted.
+claim-lost = { $claim } is Lost: { $volume }, to which it was bound, is gone.
+claim-misbound = { $claim } is Lost: { $volume }, to which it was bound, now belongs to { $other }.
+claim-replace = Create { $volume } again for the same disk. If the disk is gone too, replace the claim and restore a backup.
+claim-in-use = { $claim } was deleted, but stays while { $pods } { $count ->
+    [one] uses
+   *[other] use
+} it.
+claim-leaving = { $claim } was deleted, and no Pod uses it. The controller manager lets it go.
+claim-delete-users = A deletion cannot be taken back. To finish it, delete { $count ->
+    [one] that Pod
+   *[other] those Pods
+}. { $loses_data ->
+    [yes] The data is deleted with the claim.
+   *[other] The volume keeps the data.
+}
+claim-binding = { $volume } fits { $claim }. The controller manager has not bound them yet.
+claim-gets-default = { $claim } names no class. The controller manager has not given it the default, { $class }, yet.
+claim-volume-missing = { $claim } names { $volume }, which does not exist.
+claim-no-default-class = { $claim } names no StorageClass, the cluster has no default one, and no volume fits.
+claim-wants-no-class = { $claim } has an empty storageClassName, so nothing makes a volume for it, and no volume fits.
+claim-class-missing = { $claim } asks for the StorageClass { $class }, which { $deleted ->
+    [yes] was deleted
+   *[other] does not exist
+}.
+claim-no-static-volume = { $claim } asks for the class { $class }, which makes no volumes, and there is no volume of that class.
+claim-classes = The classes are: { $classes }.
+claim-use-class = Ask for the class { $class }. That takes a new claim.
+claim-use-volume = Name { $volume }. That takes a new claim.
+claim-make-default = Make { $class } the default.
+claim-create-volume = Create a PersistentVolume that fits the claim.
+claim-create-class = Create the StorageClass { $class }, or a PersistentVolume with that storageClassName.
+claim-other-class = { $claim } asks for the class { $wanted }. { $volume } has the class { $offered }.
+claim-too-large = { $claim } asks for { $wanted }. { $volume } has only { $offered }.
+claim-other-access = { $claim } asks for { $wanted }. { $volume } offers only { $offered }.
+claim-other-field = { $claim } asks for the { $field } { $wanted }. { $volume } has { $offered }.
+claim-other-labels = { $claim } selects volumes with { $wanted }. The labels of { $volume } are { $offered }.
+claim-volume-released = { $claim } cannot have { $volume }, which an earlier claim has used.
+claim-volume-taken = { $claim } cannot have { $volume }, which belongs to { $other }. A volume serves one claim.
+claim-volume-leaving = { $claim } cannot have { $volume }, which is being deleted.
+claim-ask-for = Ask for `{ $value }`. That takes a new claim.
+claim-drop-selector = Remove the selector. That takes a new claim.
+claim-label-volume = Label { $volume } with { $labels }, if it is the one that was meant.
+claim-own-volume = Create another PersistentVolume for this claim.
+claim-class-unwell = { $claim } is Pending: { $class } cannot make its volume.
+claim-provisioning = { $claim } waits for the volume that the driver { $driver } makes for it.
+claim-provisioning-failed = The last warning about { $claim } was: { $message }
+claim-access-unsupported = { $claim } asks for { $mode }, which the disks of the driver { $driver } do not offer.
+claim-read-write-once = Ask for ReadWriteOnce. To share files between nodes, use NFS.
+claim-source-missing = { $claim } is to be a copy of { $source }, which does not exist.
+claim-source-unready = { $claim } is to be a copy of { $source }, which is not ready.
+claim-source-larger = { $claim } asks for { $wanted }, but a copy of { $source } needs { $needed }.
+claim-use-source = Copy { $source }. That takes a new claim.
+claim-as-large-as-source = Ask for { $needed }. That takes a new claim.
+claim-resizing = { $claim } waits for its driver to grow the disk to { $size }.
+claim-resize-awaits-pod = The disk of { $claim } has grown to { $size }, but its file system grows only while a Pod has it mounted.
+claim-resize-awaits-node = The disk of { $claim } has grown to { $size }. The kubelet on { $node } has yet to grow its file system.
+claim-resize-impossible = { $claim } asks for { $size } now, but its volume has no CSI driver that could grow it.
+claim-start-pod = Start a Pod that uses the claim.
+claim-copy-to-larger = Copy the data to a larger volume.
+
+## PersistentVolumes
+
+pv-available = { $volume } is Available, with { $size }.
+pv-bound = { $volume } is bound to { $claim } in the namespace { $namespace }.
+pv-pending = The controller manager has not looked at { $volume } yet.
+pv-released = { $volume } is Released: it keeps the data of the deleted { $claim }, and binds to no other claim while its claimRef names that one.
+pv-reclaim-failed = The reclaim policy { $policy } of { $volume } has failed: { $message }
+pv-reclaiming = { $volume } has no claim any more, and is being deleted.
+pv-free = Remove its claimRef. The next claim gets the volume with the old data.
+pv-retain = For volumes that are made by hand, use the reclaim policy Retain.
+pv-in-use = { $volume } was deleted, but stays while { $claim } is bound to it.
+pv-delete-claim = A deletion cannot be taken back. To finish it, save the data and delete { $claim }.
+pv-no-node = { $volume } can be used only on a node with { $wanted }, and there is none.
+pv-node-values = The nodes have these values of { $key }: { $values }.
+pv-use-value = If the data is on { $value }, name that. It takes a new PersistentVolume.
+pv-restore-node = Bring such a node back. The data is there, and does not move.
+
+## Classes and drivers
+
+class-healthy = { $class } can make volumes: its driver { $driver } runs.
+class-static = { $class } makes no volumes. Its claims bind to those that somebody has created.
+class-other-default = { $other } is marked as the default too. Claims get that one.
+class-unknown-provisioner = { $class } names the provisioner { $driver }, which does not run in this cluster.
+class-use-provisioner = Name the provisioner { $driver }. That takes a new class.
+class-no-topology = No node matches the allowedTopologies of { $class }.
+class-drop-topologies = Name a zone that has nodes, or remove allowedTopologies.
+driver-not-installed = The CSI driver { $driver } is not installed.
+driver-install = Install the CSI driver { $driver }.
+driver-controller-down = The controller of the CSI driver { $driver } does not work, so no disk is made, attached or grown.
+driver-controller-scaled-down = { $controller }, the controller of the CSI driver { $driver }, is scaled to 0.
+driver-controller-deleted = { $controller }, the controller of the CSI driver { $driver }, was deleted.
+driver-start-controller = Scale it to 1.
+driver-plugin-down = The node plugin of the CSI driver { $driver } does not run on { $node }, so that node cannot mount its disks.
+driver-plugin-absent = { $node } cannot mount disks of the CSI driver { $driver }: { $set } has no Pod there.
+driver-run-plugin = Let the driver's DaemonSet run on { $node }.
+
+## Snapshots
+
+snapshot-ready = { $snapshot } is ready. A claim that restores it needs { $size }.
+snapshot-taking = { $snapshot } is being taken.
+snapshot-failed = { $snapshot } has failed: { $message }
+snapshot-no-controller = { $snapshot } is not taken: no snapshot controller runs.
+snapshot-names-missing = { $snapshot } names { $object }, which does not exist.
+snapshot-claim-unbound = { $snapshot } has nothing to copy: { $claim } is not bound.
+snapshot-not-csi = { $snapshot } cannot be taken: { $volume } is no CSI volume.
+snapshot-no-default-class = { $snapshot } names no VolumeSnapshotClass, and the driver { $driver } has no default one.
+snapshot-other-driver = { $class } is for the driver { $wanted }. The volume is one of { $driver }.
+snapshot-use = Name { $object }, in a new snapshot.
+snapshot-create-class = Create a VolumeSnapshotClass for the driver { $driver }.

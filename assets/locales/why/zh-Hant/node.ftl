@@ -1,0 +1,211 @@
+node-healthy = { $node } 是 Ready，上面有 { $pods } 個 Pod。
+node-repels = 它的污點會擋下不容忍這些污點的 Pod：{ $taints }。
+node-without-machine = 有一個叫 { $node } 的 Node，卻沒有這個名稱的機器，所以沒有 kubelet 替它回報。
+node-delete = 刪除這個 Node。kubelet 會自己註冊 Node。
+node-looks-ready = { $node } 仍顯示 Ready，但它的心跳已經停了。Kubernetes 要在最後一次心跳的 { $grace } 後才會發現。
+node-stays-ready = { $node } 仍顯示 Ready，但它的心跳送不到。controller manager 無法運作時，這個過時的狀態不會更新。
+node-silent = { $node } 是 NotReady：它的心跳送不到。
+node-last-heartbeat = 最後一次心跳是在 { $ago } 前。
+node-evicts-later = 它的 Pod 會在容忍時間用完時被驅逐，預設是變成 NotReady 的 5 分鐘後。
+node-not-ready = { $node } 是 NotReady。
+node-without-range = 在 controller manager 分配 Pod 位址範圍之前，{ $node } 都是 NotReady。
+node-becoming-ready = { $node } 是 NotReady，但現在它的 kubelet 已經可以回報。上一次的狀態是：{ $message }
+node-under-pressure = { $node } 有 { $condition }：kubelet 會驅逐 Pod，污點也會擋下新的 Pod。
+node-pressure-over = { $node } 已經不缺資源了。kubelet 在那之後還會保留 { $condition } { $period }。
+node-machine-unwell = { $node } 顯示 Ready，但它的機器有狀態裡看不到的問題。
+node-component-unwell = { $node } 是 Ready，但上面的 { $component } 有問題。
+node-cordoned = { $node } 已被 cordon：上面的 Pod 照常執行，但新的 Pod 不會排程到這裡。
+node-uncordon = 如果維護已經結束，就 uncordon。
+node-taint-stays = { $node } 已恢復 Ready，但還有污點 { $taint }，要由 controller manager 移除。
+node-evicting-taint = { $node } 有污點 { $taint }，不容忍它的 Pod 都會被驅逐。
+node-untaint = 移除這個污點。
+
+machine-healthy = { $node } 有電、網路正常，磁碟和記憶體也足夠。
+machine-no-power = { $node } 斷電了。
+machine-shut-down = { $node } 已被關機。
+machine-shutting-down = { $node } 正在關機。kubelet 會先結束上面的 Pod。
+machine-power-on = 開啟 { $node } 的電源。
+machine-power-on-later = 等它關機後再開啟電源。
+machine-component-unwell = { $node } 在運作，但上面的 { $component } 有問題。
+machine-partitioned = 網路分割讓 { $node } 與其他機器隔離。上面的程式仍在執行。
+machine-loses-packets = { $node } 的連線會遺失 Pod 的 { $percent }% 封包。
+machine-small-packets = { $node } 的連線會丟棄超過 { $mtu } 位元組的封包，而 Pod 的封包最大有 { $needed } 位元組。小的請求能通過，大的會卡住。
+machine-slow-link = { $node } 的連線讓每個封包延遲 { $delay }。
+machine-repair-link = 修復網路。
+machine-lower-mtu = 把網路外掛的 MTU 設為 { $mtu } 以下。
+machine-short-pod = { $node } 的{ $resource ->
+    [memory] 記憶體
+    [inodes] {" "}inode{" "}
+    [pids] 行程 ID{" "}
+   *[other] 磁碟空間
+}只剩 { $free }（共 { $all }）。用得最多的是 { $pod }：{ $used }。
+machine-short-file = { $node } 的{ $resource ->
+    [memory] 記憶體
+    [inodes] {" "}inode{" "}
+    [pids] 行程 ID{" "}
+   *[other] 磁碟空間
+}只剩 { $free }（共 { $all }）。{ $path } 佔了 { $used }。
+machine-short-images = { $node } 的磁碟空間只剩 { $free }（共 { $all }）。映像佔了 { $used }。
+machine-short-other = { $node } 的{ $resource ->
+    [memory] 記憶體
+    [inodes] {" "}inode{" "}
+    [pids] 行程 ID{" "}
+   *[other] 磁碟空間
+}只剩 { $free }（共 { $all }）。Pod 以外的東西佔了 { $used }。
+machine-threshold = { $signal } 低於 { $amount } 時，kubelet 就會驅逐 Pod。
+machine-limit-pod = { $resource ->
+    [inodes] 讓 { $pod } 刪除它的小檔案。
+    [pids] 讓 { $pod } 少啟動一些行程，或在 kubelet 設定 podPidsLimit。
+   *[other] 替 { $pod } 設定 { $resource } 的 request 和 limit，它就無法用光整個節點。
+}
+machine-remove-file = 如果沒有人需要 { $path }，就刪除它。
+machine-clean-folder = 刪除 { $path } 裡沒有人需要的東西。
+machine-free-disk = { $resource ->
+    [inodes] 刪除佔用 inode 的小檔案。
+   *[other] 刪除塞滿磁碟的東西。
+}
+machine-larger-disk = 改用較小的映像，或較大的磁碟。kubelet 只會移除沒有 Pod 使用的映像。
+
+cni-not-installed = 沒有安裝網路外掛，所以 { $node } 上的 Pod 得不到網路。
+cni-install = 安裝網路外掛，例如 flannel 或 Calico。
+cni-awaits-agent = 要等 { $agent } 啟動並完成設定，{ $node } 才有 Pod 網路。
+cni-no-agent-here = { $node } 沒有 Pod 網路：網路外掛 { $set } 在那裡沒有 Pod。
+cni-run-agent-here = 讓 { $set } 在每個節點上執行：檢查它的節點選擇器和容忍度。
+cni-configuration-lost = { $node } 的 /etc/cni/net.d 裡沒有網路外掛的設定。執行中的 Pod 保有網路，新的 Pod 得不到網路。
+cni-broken = { $node } 上的網路外掛 { $plugin } 壞了。執行中的 Pod 保有網路，新的 Pod 得不到網路。
+cni-error = 外掛的訊息：{ $error }
+cni-restart-agent = 刪除外掛在那個節點上的 Pod。接替的 Pod 會重新設定節點。
+cni-set-up-again = 重新設定 { $node } 的網路外掛。在這個叢集裡，它沒有可以重新啟動的 Pod。
+
+kubelet-healthy = { $node } 上的 kubelet { $version } 正在執行，也連得到 API。
+kubelet-all-healthy = { $count } 個 kubelet 都在執行，也連得到 API。
+kubelet-machine-down = { $node } 上的 kubelet 無法回報：機器已關閉或被隔離。
+kubelet-stopped = { $node } 上的 kubelet 已停止。容器仍在執行，但沒有人啟動、停止或回報它們。
+kubelet-start = 啟動 kubelet。
+kubelet-without-api = { $node } 上的 kubelet 正在執行，但沒有 API server 接受它的回報。
+kube-proxy-healthy = { $node } 上的 kube-proxy 正在執行，Service 的規則是最新的。
+kube-proxy-all-healthy = kube-proxy 在全部 { $count } 個節點上執行。
+kube-proxy-machine-down = { $node } 上的 kube-proxy 得不到任何變更：機器已關閉或被隔離。
+kube-proxy-not-running = { $node } 上的 kube-proxy 在 { $ago } 前停止了。不論 Pod 後來怎麼變，它的規則都停在當時。
+kube-proxy-start-service = 啟動 kube-proxy。
+kube-proxy-restart-pod = 刪除它的 Pod，讓新的 Pod 啟動。
+
+component-not-here = { $component } 本來就不在 { $node } 上執行。
+component-machine-off = { $node } 上的 { $component } 沒有執行：機器已關閉。
+component-cut-off = { $node } 上的 { $component } 與叢集的其他部分隔離了。
+component-stopped = { $node } 上的 { $component } 已停止。
+component-start = 啟動 { $component }。
+component-needs-kubelet = { $node } 上的 { $component } 是靜態 Pod，但那裡沒有 kubelet 來啟動它。
+component-cannot-start = { $node } 上的 { $component } 無法啟動：{ $error }
+component-leads = { $node } 上的 { $component } 正在執行，而且是 leader。
+component-stands-by = { $node } 上的 { $component } 正在待命。leader 在 { $leader } 上。
+component-spares-down = { $nodes } 上的 { $component } 無法運作。
+component-none-runs = { $component } 的 { $all } 個執行個體都無法運作。
+component-without-api = { $node } 上的 { $component } 什麼都做不了：沒有 API server 接受它的寫入。
+component-restarting = { $node } 上的 { $component } 已結束，正在等待重新啟動。
+component-no-leader = { $component } 還沒有 leader。舊的 Lease 到期後，{ $node } 上的那個就會接手。
+component-forbidden = { $component } 失去了權限：{ $object } 已被刪除。
+component-restore-policy = 重新建立 { $object }。API server 啟動時會這麼做。
+manifest-missing = { $node } 上的 { $component } 沒有執行：它的 manifest { $path } 不見了。
+manifest-elsewhere = 有一個 { $path }，但 kubelet 不會讀它。
+manifest-move-back = 把 manifest 搬回去。
+manifest-copy = 從 { $other } 複製 manifest。
+manifest-write-again = 把 manifest 放回去。在真正的叢集上，`kubeadm init phase { $phase }` 會重新產生它。
+manifest-line-changed = manifest 的第 { $line } 行是 `{ $text }`，kubeadm 寫的是 `{ $original }`。
+manifest-line-added = manifest 的第 { $line } 行 `{ $text }` 不是 kubeadm 寫的。
+manifest-restore-line = 修正第 { $line } 行，或改回 kubeadm 寫的內容。
+manifest-remove-line = 修正或刪除第 { $line } 行。
+manifest-correct = 修正 { $path } 或它指名的檔案。kubelet 會自己重新啟動 Pod。
+api-server-healthy = { $node } 上的 API server 有回應，也能寫入 etcd。
+api-servers-healthy = 負載平衡器後面的 { $all } 個 API server 中，有 { $serving } 個有回應。
+api-servers-unwell = { $nodes } 上的 API server 運作不正常。
+api-servers-down = { $all } 個 API server 都運作不正常。
+api-server-without-etcd = { $node } 上的 API server 正在執行，但無法寫入 etcd。
+api-server-slow = { $node } 上的 API server 很慢：它在等 etcd。
+api-server-starting = { $node } 上的 API server 正在執行。通過兩次健康檢查後，負載平衡器才會使用它。
+
+certificate-serving-expired = { $node } 上 API server 的憑證已過期，所以沒有用戶端信任它。
+certificate-client-expired = { $node } 上 { $component } 的用戶端憑證已過期，所以 API 回應 Unauthorized。
+certificate-file-missing = { $node } 上的 { $component } 沒有憑證：{ $path } 不見了。
+certificate-not-reloaded = { $node } 上的 { $component } 仍在使用過期的憑證。檔案已經更新，但它只在啟動時讀取。
+certificate-not-rotated = 這個 kubelet 不會更新自己的憑證：{ $path } 裡的 rotateCertificates 沒有開啟。
+certificate-kubeconfig-expired = 你自己的 kubeconfig 裡的憑證已過期。更新後，把 { $node }:/etc/kubernetes/admin.conf 複製到 ~/.kube/config。
+certificate-renew = 更新 kubeadm 的憑證、重新啟動各元件，再取得新的 kubeconfig。
+certificate-new-kubeconfig = 替 { $component } 簽發新的 kubeconfig，再重新啟動它。
+certificate-restart = 重新啟動 { $component }。
+version-too-new = { $node } 上的 { $component } { $version } 對 API server { $server } 來說太新，超出允許的版本差距。
+version-too-old = { $node } 上的 { $component } { $version } 對 API server { $server } 來說太舊，超出允許的版本差距。
+version-install-kubelet = 先 drain 節點，再安裝 kubelet { $server }。升級時要先升級控制平面。
+version-align = 讓 { $component } 使用和 API server 相同的版本 { $server }。`kubeadm upgrade` 會一起更換它們。
+
+etcd-healthy = etcd 可以寫入。{ $voters } 個成員都正常，leader 是 { $leader }。
+etcd-electing = etcd 有法定人數，正在選出 leader。
+etcd-quorum-lost = etcd 沒有法定人數：{ $voters } 個成員中只有 { $connected } 個能合作，需要 { $quorum } 個。什麼都無法寫入。
+etcd-degraded = etcd 有法定人數，但 { $node } 上的成員有問題。
+etcd-member-unstarted = 已為 { $address } 加入 etcd 成員 { $id }，但它從未啟動。
+etcd-remove-unstarted = 除非那個成員即將啟動，否則移除它。
+etcd-quota-exceeded = 解除 NOSPACE 警報之前，etcd 拒絕寫入。資料庫有 { $used }，配額是 { $quota }。
+etcd-compact = 壓縮舊的修訂版本、對每個成員執行 defrag，再解除警報。
+etcd-member-healthy = { $node } 上的 etcd 成員運作正常，{ $leads ->
+    [yes] 而且是 leader
+   *[other] 正在跟隨 leader
+}。
+etcd-member-cannot-write = { $node } 上的 etcd 成員正在執行，但整個 etcd 無法寫入。
+etcd-data-lost = { $node } 上的 etcd 成員無法啟動：{ $path } 裡的資料不見了。
+etcd-member-removed = { $node } 上的 etcd 成員已被移出叢集，無法用舊的資料啟動。
+etcd-member-separate = { $node } 上的 etcd 和其他成員屬於不同的 etcd 叢集，資料也不相同。
+etcd-rejoin = 讓 { $node } 以新成員的身分加入。它會從 leader 取得資料。
+etcd-force-new-cluster = 還原快照，或讓 { $node } 上倖存的成員以單獨的叢集啟動一次。它漏掉的寫入會遺失。之後再把其他成員加回來。
+etcd-restore = 還原快照 { $path }。快照之後寫入的東西都會遺失。
+etcd-no-snapshot = 用 `etcdutl snapshot restore` 還原快照。這台機器上沒有快照；沒有快照，叢集的物件就全部遺失了。
+etcd-disk-slow = { $node } 上的 etcd 每次寫入磁碟需要 { $fsync }。等待期間它不會送出心跳，而心跳應該每 { $heartbeat } 一次。
+etcd-faster-disk = 給 etcd 一顆專用的快速磁碟。
+
+equipment-healthy = { $unit } 運作正常，供應 { $servers } 台伺服器。
+equipment-failed = { $kind ->
+    [feed] 供電線路 { $unit }{" "}
+    [pdu] 配電單元 { $unit }{" "}
+    [rack] { $unit } 的電源
+    [uplink] 機房的對外連線
+   *[other] { $unit }{" "}
+}故障了。它供應 { $servers } 台伺服器。
+equipment-repair = 修復 { $unit }。
+equipment-switched-off = { $unit } 已被關閉。它供應 { $servers } 台伺服器。
+equipment-tripped = { $unit } 在停電時跳脫了。電力已經恢復，但要有人開啟它才會運作。
+equipment-switch-on = 開啟 { $units }。
+equipment-without-feed = { $unit } 沒有運作：兩條供電線路都中斷了。
+equipment-loses-packets = { $unit } 會遺失機櫃裡 Pod 的 { $percent }% 封包。
+rack-no-power = { $unit } 得不到 { $supply } 的電力。
+rack-no-network = { $unit } 沒有網路：它依賴 { $supply }。
+rack-hot = { $unit } 的進風溫度是 { $celsius } °C。{ $off ->
+    [yes] 降到 27 °C 以下之前，伺服器不會開機。
+   *[other] 伺服器在 35 °C 降頻，45 °C 關機。
+}
+rack-servers-down = { $unit } 的 { $servers } 台伺服器中，有 { $down } 台停擺。
+server-no-power = { $node } 沒有電：它在 { $rack } 裡，得不到 { $supply } 的電力。
+server-no-network = { $node } 在運作，但沒有網路：它依賴 { $supply }。
+server-loses-packets = { $node } 上的 Pod 在 { $supply } 遺失封包。
+server-overheated = { $node } 因過熱而關機。{ $rack } 的進風溫度是 { $celsius } °C，降到 27 °C 以下才會重新開機。
+server-throttled = { $node } 降頻到一半的速度：{ $rack } 的進風溫度是 { $celsius } °C。
+server-rebooting = { $node } 正在以 kernel { $kernel } 重新開機。
+server-bad-kernel = { $node } 使用 kernel { $kernel } 時沒有網路。
+server-other-kernel = 改回 kernel { $kernel }。
+server-unreported = { $node } 的{ $part ->
+    [disk] 磁碟
+   *[other] 主機板
+}壞了，而且沒有人報修。
+server-awaits-part = { $node } 的{ $part ->
+    [disk] 磁碟
+   *[other] 主機板
+}壞了，而且沒有備品。
+server-awaits-technician = { $node } 的{ $part ->
+    [disk] 磁碟
+   *[other] 主機板
+}壞了。它在等技術人員，前面還有 { $ahead } 件維修。
+server-in-repair = { $node } 的{ $part ->
+    [disk] 磁碟
+   *[other] 主機板
+}壞了。維修還需要 { $left }。
+server-report = 把它排入維修佇列。
+server-order = 如果還沒有訂，就訂購備品。到貨需要 { $delivery }。
+server-await-repair = 等待維修完成。伺服器會自己重新開機。

@@ -1,0 +1,166 @@
+volume-mounted = volume { $volume } 已掛載在 { $node } 上。
+volume-unhindered = 沒有東西阻礙 volume { $volume }。
+volume-mounting = { $node } 上的 kubelet 還沒有掛載 volume { $volume }。
+volume-claim-missing = volume { $volume } 指名的 { $claim } 不存在。
+volume-claim-deleted = volume { $volume } 指名的 { $claim } 已被刪除。
+volume-claim-leaving = volume { $volume } 指名的 { $claim } 正在刪除中，新的 Pod 無法使用它。
+volume-claim-unusable = volume { $volume } 需要 { $claim }，但它還沒有綁定。
+volume-claim-awaited = volume { $volume } 在等 controller manager 建立 { $claim }。
+volume-use-claim = 改為指名 { $claim }。
+volume-create-claim = 建立這個 PVC，這裡以 1Gi 為例。它的 volume 一開始是空的。
+volume-recover-claim = { $kept } 還保有資料。釋放它，再為它重新建立 PVC。
+volume-type-removed = { $kind } 類型的 volume 從 Kubernetes { $since } 起無法使用。
+volume-use-driver = 改用 CSI 驅動程式 { $driver }。
+volume-use-init-container = 用 init 容器把儲存庫 clone 到 emptyDir。
+volume-use-other-storage = 改用 nfs，或由 CSI 驅動程式提供的 PVC。
+volume-type-not-modelled = podlab 沒有模擬 { $kind } 類型的 volume。
+volume-disk-missing = volume 指名的磁碟 { $disk } 不存在。
+volume-export-missing = NFS 伺服器 { $server } 沒有匯出 { $path }。
+volume-server-silent = { $server } 沒有 NFS 伺服器回應。
+volume-disks = 現有的是：{ $disks }。
+volume-use-disk = 改為指名 { $disk }。
+volume-path-missing = { $node } 上沒有 hostPath { $path }，而類型 { $kind } 不會建立它。
+volume-path-other-type = { $node } 上的 hostPath { $path } 是{ $is_file ->
+    [yes] 檔案
+   *[other] 目錄
+}，但 volume 的類型是 { $kind }。
+volume-local-path-missing = { $node } 上沒有 local volume 的路徑 { $path }。
+volume-near-path = 有一個 { $path }，名稱幾乎一樣。
+volume-use-path = 改為掛載 { $path }。
+volume-use-type = 改用類型 { $kind }。
+volume-create-path = 在 { $node } 上建立這個{ $is_file ->
+    [yes] 檔案
+   *[other] 目錄
+}。它一開始是空的。
+volume-full = { $disk } 的磁碟已滿：{ $size } 都用完了，寫入會出現「No space left on device」。
+volume-largest = 那顆磁碟上的 { $path } 佔了 { $size }。
+volume-grow = 改為要求 { $size }。volume 可以在使用中擴充，但不能縮小。
+volume-allow-and-grow = 在 { $class } 允許擴充，再要求 { $size }。
+volume-make-room = 刪除沒有人需要的檔案。
+
+volume-nodes-unwell = { $holder } 只能在 { $nodes } 上使用，但那裡現在不接受 Pod。
+volume-nodes-excluded = { $holder } 只能在 { $nodes } 上使用，但 Pod 的 { $field } 排除了那裡。
+volume-wrong-node = { $holder } 只能在 { $nodes } 上使用，但 Pod 在 { $node } 上。
+volume-other-zone = 磁碟在可用區 { $zone }，Pod 的節點 { $node } 卻在 { $own }。磁碟只能連接到同一區的節點。
+volume-follow = 移除 { $field }，讓 Pod 跟著它的 volume 走。
+volume-select-zone = 讓 Pod 在可用區 { $zone } 執行。
+volume-scheduler-bypassed = { $claim } 要等排程器選好節點才會得到 volume。Pod 設定了 nodeName，所以排程器根本看不到它。
+volume-select-node = 改用 nodeSelector 選擇節點。
+volume-one-pod-only = { $claim } 是 ReadWriteOncePod，而 { $other } 正在使用它。
+volume-one-claim-each = 給這個 Pod 自己的 PVC，或結束 { $other }。
+
+disk-attached = { $disk } 的磁碟已連接到 { $node }。
+disk-attaching = { $disk } 的磁碟還沒有連接到 { $node }。
+disk-attach-failed = { $disk } 的磁碟無法連接到 { $node }：{ $message }
+disk-detaching = { $disk } 的磁碟還在從 { $node } 卸離。
+disk-held-by-pod = { $disk } 的磁碟一次只能連接到一個節點。現在連接在 { $node } 上，供 { $pod } 使用。
+disk-held-by-lost-node = { $disk } 的磁碟還連接在 { $node } 上，而它無法確認已經卸載。
+disk-forced-detach = 舊 Pod 的物件消失 { $wait } 後，Kubernetes 才會強制卸離。
+disk-out-of-service = 如果 { $node } 不會再開機，就宣告它 out of service，磁碟會立即釋放。
+disk-rollout-waits = { $workload } 的滾動更新要等新 Pod 就緒才移除舊 Pod，而新 Pod 在等舊 Pod 的 volume。
+disk-recreate = 改用 Recreate 策略，先結束舊的 Pod。
+disk-replicas-share = { $workload } 的所有副本都指名同一個 volume，但它無法同時供它們使用。
+disk-one-replica = 只執行一個副本。需要更多副本時，改用有 volumeClaimTemplates 的 StatefulSet，或 ReadWriteMany 的儲存空間。
+disk-same-node = 讓這個 Pod 也在 { $node } 上執行：同一個節點上的 Pod 可以共用磁碟。
+
+claim-bound = { $claim } 已綁定到 { $volume }，容量是 { $size }。
+claim-awaits-consumer = { $claim } 是 Pending，這是正常的：StorageClass { $class } 要等有 Pod 使用才會綁定。
+claim-awaits-scheduling = { $claim } 要等 { $pod } 排程後才會得到 volume。
+claim-volume-unusable = { $claim } 已綁定，但 { $volume } 無法連接或掛載。
+claim-lost = { $claim } 是 Lost：它綁定的 { $volume } 不見了。
+claim-misbound = { $claim } 是 Lost：它綁定的 { $volume } 現在屬於 { $other }。
+claim-replace = 為同一顆磁碟重新建立 { $volume }。如果磁碟也不見了，就重建 PVC 並還原備份。
+claim-in-use = { $claim } 已被刪除，但只要 { $pods } 還在使用，它就會留著。
+claim-leaving = { $claim } 已被刪除，也沒有 Pod 使用。controller manager 會讓它消失。
+claim-delete-users = 刪除無法收回。要完成刪除，就刪除使用它的 Pod。{ $loses_data ->
+    [yes] 資料會隨 PVC 一起刪除。
+   *[other] PV 會保留資料。
+}
+claim-binding = { $volume } 符合 { $claim }，controller manager 還沒有綁定它們。
+claim-gets-default = { $claim } 沒有指名 StorageClass，controller manager 還沒有給它預設的 { $class }。
+claim-volume-missing = { $claim } 指名的 { $volume } 不存在。
+claim-no-default-class = { $claim } 沒有指名 StorageClass，叢集沒有預設的 StorageClass，也沒有符合的 PV。
+claim-wants-no-class = { $claim } 的 storageClassName 是空字串，所以不會為它建立 PV，也沒有符合的 PV。
+claim-class-missing = { $claim } 要求的 StorageClass { $class } { $deleted ->
+    [yes] 已被刪除
+   *[other] 不存在
+}。
+claim-no-static-volume = { $claim } 要求的 StorageClass { $class } 不會建立 PV，也沒有屬於它的 PV。
+claim-classes = 現有的 StorageClass：{ $classes }。
+claim-use-class = 改為要求 StorageClass { $class }。這需要重建 PVC。
+claim-use-volume = 改為指名 { $volume }。這需要重建 PVC。
+claim-make-default = 把 { $class } 設為預設。
+claim-create-volume = 建立符合這個 PVC 的 PersistentVolume。
+claim-create-class = 建立 StorageClass { $class }，或 storageClassName 是這個名稱的 PersistentVolume。
+claim-other-class = { $claim } 要求的 StorageClass 是 { $wanted }，{ $volume } 的是 { $offered }。
+claim-too-large = { $claim } 要求 { $wanted }，{ $volume } 只有 { $offered }。
+claim-other-access = { $claim } 要求 { $wanted }，{ $volume } 只提供 { $offered }。
+claim-other-field = { $claim } 要求的 { $field } 是 { $wanted }，{ $volume } 的是 { $offered }。
+claim-other-labels = { $claim } 選擇有 { $wanted } 的 PV，{ $volume } 的標籤是 { $offered }。
+claim-volume-released = { $claim } 無法使用 { $volume }，因為先前的 PVC 用過它。
+claim-volume-taken = { $claim } 無法使用 { $volume }，因為它屬於 { $other }。一個 PV 只供一個 PVC 使用。
+claim-volume-leaving = { $claim } 無法使用 { $volume }，因為它正在刪除中。
+claim-ask-for = 改為要求 `{ $value }`。這需要重建 PVC。
+claim-drop-selector = 移除選擇器。這需要重建 PVC。
+claim-label-volume = 如果要的就是 { $volume }，就替它加上標籤 { $labels }。
+claim-own-volume = 為這個 PVC 另外建立一個 PersistentVolume。
+claim-class-unwell = { $claim } 是 Pending：{ $class } 無法建立它的 volume。
+claim-provisioning = { $claim } 在等驅動程式 { $driver } 為它建立的 volume。
+claim-provisioning-failed = { $claim } 最近一次的警告是：{ $message }
+claim-access-unsupported = { $claim } 要求 { $mode }，但驅動程式 { $driver } 的磁碟不提供這種模式。
+claim-read-write-once = 改為要求 ReadWriteOnce。要在節點之間共用檔案，請用 NFS。
+claim-source-missing = { $claim } 要從 { $source } 複製，但它不存在。
+claim-source-unready = { $claim } 要從 { $source } 複製，但它還沒有就緒。
+claim-source-larger = { $claim } 要求 { $wanted }，但複製 { $source } 需要 { $needed }。
+claim-use-source = 改為從 { $source } 複製。這需要重建 PVC。
+claim-as-large-as-source = 改為要求 { $needed }。這需要重建 PVC。
+claim-resizing = { $claim } 在等驅動程式把磁碟擴充到 { $size }。
+claim-resize-awaits-pod = { $claim } 的磁碟已擴充到 { $size }，但要有 Pod 掛載它，檔案系統才會擴充。
+claim-resize-awaits-node = { $claim } 的磁碟已擴充到 { $size }，{ $node } 上的 kubelet 還沒有擴充檔案系統。
+claim-resize-impossible = { $claim } 現在要求 { $size }，但它的 volume 沒有能擴充它的 CSI 驅動程式。
+claim-start-pod = 啟動一個使用這個 PVC 的 Pod。
+claim-copy-to-larger = 把資料複製到較大的 volume。
+
+pv-available = { $volume } 是 Available，容量是 { $size }。
+pv-bound = { $volume } 已綁定到命名空間 { $namespace } 的 { $claim }。
+pv-pending = controller manager 還沒有處理 { $volume }。
+pv-released = { $volume } 是 Released：它保留著已刪除的 { $claim } 的資料；只要 claimRef 還指著那個 PVC，就不會綁定其他 PVC。
+pv-reclaim-failed = { $volume } 的回收策略 { $policy } 失敗了：{ $message }
+pv-reclaiming = { $volume } 已經沒有 PVC，正在刪除中。
+pv-free = 移除它的 claimRef。下一個 PVC 會得到這個 PV 和舊的資料。
+pv-retain = 手動建立的 PV 請使用回收策略 Retain。
+pv-in-use = { $volume } 已被刪除，但只要 { $claim } 還綁定著，它就會留著。
+pv-delete-claim = 刪除無法收回。要完成刪除，先保存資料，再刪除 { $claim }。
+pv-no-node = { $volume } 只能在有 { $wanted } 的節點上使用，但沒有這樣的節點。
+pv-node-values = 各節點的 { $key } 有這些值：{ $values }。
+pv-use-value = 如果資料在 { $value } 上，就改為指名它。這需要重建 PersistentVolume。
+pv-restore-node = 讓這樣的節點回來。資料在那裡，不會移動。
+
+class-healthy = { $class } 可以建立 volume：它的驅動程式 { $driver } 正在執行。
+class-static = { $class } 不會建立 volume。它的 PVC 會綁定到事先建立的 PV。
+class-other-default = { $other } 也被標為預設，PVC 會使用那一個。
+class-unknown-provisioner = { $class } 指名的 provisioner { $driver } 沒有在這個叢集裡執行。
+class-use-provisioner = 改為指名 provisioner { $driver }。這需要重建 StorageClass。
+class-no-topology = 沒有節點符合 { $class } 的 allowedTopologies。
+class-drop-topologies = 改為指名有節點的可用區，或移除 allowedTopologies。
+driver-not-installed = 沒有安裝 CSI 驅動程式 { $driver }。
+driver-install = 安裝 CSI 驅動程式 { $driver }。
+driver-controller-down = CSI 驅動程式 { $driver } 的控制器無法運作，所以無法建立、連接或擴充磁碟。
+driver-controller-scaled-down = CSI 驅動程式 { $driver } 的控制器 { $controller } 被縮減到 0 個副本。
+driver-controller-deleted = CSI 驅動程式 { $driver } 的控制器 { $controller } 已被刪除。
+driver-start-controller = 把它調整為 1 個副本。
+driver-plugin-down = CSI 驅動程式 { $driver } 的節點外掛沒有在 { $node } 上執行，所以那個節點無法掛載它的磁碟。
+driver-plugin-absent = { $node } 無法掛載 CSI 驅動程式 { $driver } 的磁碟：{ $set } 在那裡沒有 Pod。
+driver-run-plugin = 讓驅動程式的 DaemonSet 在 { $node } 上執行。
+
+snapshot-ready = { $snapshot } 已就緒。還原它的 PVC 需要 { $size }。
+snapshot-taking = 正在建立 { $snapshot }。
+snapshot-failed = { $snapshot } 失敗了：{ $message }
+snapshot-no-controller = { $snapshot } 不會被建立：沒有快照控制器在執行。
+snapshot-names-missing = { $snapshot } 指名的 { $object } 不存在。
+snapshot-claim-unbound = { $snapshot } 沒有東西可以複製：{ $claim } 還沒有綁定。
+snapshot-not-csi = 無法建立 { $snapshot }：{ $volume } 不是 CSI volume。
+snapshot-no-default-class = { $snapshot } 沒有指名 VolumeSnapshotClass，驅動程式 { $driver } 也沒有預設的。
+snapshot-other-driver = { $class } 是給驅動程式 { $wanted } 用的，volume 卻屬於 { $driver }。
+snapshot-use = 重建快照，改為指名 { $object }。
+snapshot-create-class = 為驅動程式 { $driver } 建立 VolumeSnapshotClass。
