@@ -1,0 +1,269 @@
+//! Control planes of one and of three machines, broken by faults and by hand.
+
+use std::sync::LazyLock;
+
+use insta::assert_snapshot;
+use podlab_cluster::{ComponentName, Fault, KubeletConfiguration};
+
+use crate::diagnosis::lab::Lab;
+
+const MANIFESTS: &str = "/etc/kubernetes/manifests";
+
+/// Its one worker does not renew its certificate.
+fn one_master() -> Lab {
+    static LAB: LazyLock<Lab> = LazyLock::new(|| {
+        Lab::with(|spec| {
+            spec.control_plane_nodes = true;
+            spec.etcd_quota = "256Mi".into();
+            spec.nodes[0].count = 1;
+            spec.nodes[0].kubelet =
+                Some(KubeletConfiguration { rotate_certificates: false, ..Default::default() });
+        })
+    });
+    LAB.clone()
+}
+
+fn three_masters() -> Lab {
+    static LAB: LazyLock<Lab> = LazyLock::new(|| {
+        Lab::with(|spec| {
+            spec.control_planes = 3;
+            spec.control_plane_nodes = true;
+            spec.nodes[0].count = 1;
+        })
+    });
+    LAB.clone()
+}
+
+fn stop(component: ComponentName, node: Option<&str>) -> Fault {
+    Fault::StopComponent { component, node: node.map(str::to_owned) }
+}
+
+#[test]
+fn sound_components_are_healthy() {
+    let lab = three_masters();
+    let subjects = [
+        "etcd",
+        "etcd/master-2",
+        "kube-apiserver",
+        "kube-scheduler",
+        "node/master-1",
+        "etcd/node-1",
+    ];
+    assert_snapshot!(subjects.map(|subject| lab.why(subject)).concat(), @"
+    Healthy
+    etcd: etcd takes writes. All 3 members work, and master-3 leads.
+    Healthy
+    etcd/master-2: The etcd member on master-2 works, and follows the leader.
+    Healthy
+    kube-apiserver: 3 of 3 API servers answer behind the load balancer.
+    Healthy
+    kube-scheduler: kube-scheduler on master-3 runs, and is the leader.
+    Healthy
+    node/master-1: master-1 is Ready, and runs 4 Pods.
+    note: Its taints keep away Pods that do not tolerate them: node-role.kubernetes.io/control-plane:NoSchedule.
+    Healthy
+    etcd/node-1: etcd is not meant to run on node-1.
+    ");
+}
+
+#[test]
+fn a_component_without_a_machine_was_stopped() {
+    let mut lab = Lab::new();
+    lab.fault(stop(ComponentName::KubeScheduler, None));
+    assert_snapshot!(lab.why("kube-scheduler"), @"
+    Unwell
+    kube-scheduler: kube-scheduler on master-1 is stopped.
+    root: fault StopComponent kube-scheduler on every machine
+    remedy: Start kube-scheduler.
+      StartComponent kube-scheduler on master-1
+      cured after 18s
+    ");
+}
+
+#[test]
+fn a_manifest_was_moved_away() {
+    let mut lab = one_master();
+    lab.sh(&format!("ssh master-1 mv {MANIFESTS}/kube-scheduler.yaml /tmp; sleep 5"));
+    assert_snapshot!(lab.why("kube-scheduler"), @"
+    Unwell
+    kube-scheduler: kube-scheduler on master-1 does not run: its manifest /etc/kubernetes/manifests/kube-scheduler.yaml is gone.
+    note: There is /tmp/kube-scheduler.yaml, but the kubelet does not read it.
+    root: master-1:/etc/kubernetes/manifests/kube-scheduler.yaml
+    remedy: Move the manifest back.
+      $ ssh master-1 mv /tmp/kube-scheduler.yaml /etc/kubernetes/manifests/kube-scheduler.yaml
+      cured after 18s
+    ");
+}
+
+#[test]
+fn a_typo_in_the_manifest_of_the_api_server_silences_every_node() {
+    let mut lab = one_master();
+    lab.sh(&format!("ssh master-1 sed -i s/RBAC/RBCA/ {MANIFESTS}/kube-apiserver.yaml; sleep 5"));
+    assert_snapshot!(lab.why("node/node-1"), @"
+    Healthy
+    node/node-1: node-1 is Ready, and runs 0 Pods.
+    ");
+}
+
+#[test]
+fn another_instance_takes_over_when_the_lease_has_run_out() {
+    let mut lab = three_masters();
+    let mut states = lab.cluster.components().into_iter();
+    let leader = states.find(|it| it.component == ComponentName::KubeScheduler && it.is_leader);
+    let leader = leader.unwrap().node;
+
+    lab.fault(stop(ComponentName::KubeScheduler, Some(&leader)));
+    assert_snapshot!(lab.why("kube-scheduler"), @"
+    Progressing
+    kube-scheduler: kube-scheduler has no leader yet. The one on master-1 takes over when the old Lease has run out.
+    note: kube-scheduler does not work on master-3.
+    remedy: Nothing: it only needs time.
+      cured after 16s
+    ");
+    assert_snapshot!(lab.why(&format!("kube-scheduler/{leader}")), @"
+    Unwell
+    kube-scheduler/master-3: kube-scheduler on master-3 does not run: its manifest /etc/kubernetes/manifests/kube-scheduler.yaml is gone.
+    root: fault StopComponent kube-scheduler on master-3
+    remedy: Copy the manifest from master-1.
+      $ scp master-1:/etc/kubernetes/manifests/kube-scheduler.yaml master-3:/etc/kubernetes/manifests/kube-scheduler.yaml
+      cured after 16s
+    ");
+}
+
+#[test]
+fn etcd_loses_its_quorum_with_two_machines() {
+    let mut lab = three_masters();
+    lab.fault(Fault::NodeDown { node: "master-2".into() });
+    lab.fault(Fault::NodeDown { node: "master-3".into() });
+    lab.wait(10);
+    assert_snapshot!(lab.why("kube-apiserver"), @"
+    Unwell
+    kube-apiserver: None of the 3 API servers works as it should.
+    kube-apiserver/master-1: The API server on master-1 runs, but cannot write to etcd.
+    etcd: etcd has no quorum: 1 of 3 members can work together, and it takes 2. Nothing can be written.
+    etcd/master-2: etcd on master-2 does not run: its machine is off.
+    machine/master-2: master-2 has lost its power.
+    root: fault NodeDown master-2
+    remedy: Power master-2 on.
+      NodeUp master-2
+      cured after 1s
+    ");
+}
+
+#[test]
+fn a_member_without_data_joins_again_while_there_is_a_quorum() {
+    let mut lab = three_masters();
+    lab.fault(Fault::LoseEtcdData { node: "master-3".into() });
+    lab.wait(5);
+    assert_snapshot!(lab.why("etcd"), @"
+    Unwell
+    etcd: etcd has a quorum, but its member on master-3 has a problem.
+    etcd/master-3: The etcd member on master-3 cannot start: its data in /var/lib/etcd is gone.
+    root: fault LoseEtcdData master-3
+    remedy: Let master-3 join as a new member. It gets the data from the leader.
+      $ ssh master-1 etcdctl member remove 3
+      $ ssh master-1 etcdctl member add master-3 --peer-urls=https://10.0.0.13:2380
+      cured after 2s
+    ");
+
+    lab.fault(Fault::LoseEtcdData { node: "master-2".into() });
+    lab.wait(5);
+    assert_snapshot!(lab.why("kube-apiserver"), @r#"
+    Unwell
+    kube-apiserver: None of the 3 API servers works as it should.
+    kube-apiserver/master-1: The API server on master-1 runs, but cannot write to etcd.
+    etcd: etcd has no quorum: 1 of 3 members can work together, and it takes 2. Nothing can be written.
+    etcd/master-2: The etcd member on master-2 cannot start: its data in /var/lib/etcd is gone.
+    root: fault LoseEtcdData master-2
+    remedy: Restore a snapshot, or start the survivor on master-1 once as a cluster of its own. Writes that it has missed are lost. Then add the others again.
+      $ ssh master-1 "sed -i '/--data-dir/{p;s/--data-dir.*/--force-new-cluster/}' /etc/kubernetes/manifests/etcd.yaml"
+      $ sleep 30
+      $ ssh master-1 sed -i /--force-new-cluster/d /etc/kubernetes/manifests/etcd.yaml
+      cured after 30s
+    "#);
+}
+
+#[test]
+fn the_only_member_is_restored_from_a_snapshot() {
+    let mut lab = one_master();
+    lab.sh("ssh master-1 etcdctl snapshot save backup.db");
+    lab.fault(Fault::LoseEtcdData { node: "master-1".into() });
+    lab.wait(5);
+    assert_snapshot!(lab.why("etcd"), @"
+    Unwell
+    etcd: The etcd member on master-1 cannot start: its data in /var/lib/etcd is gone.
+    root: fault LoseEtcdData master-1
+    remedy: Restore the snapshot /root/backup.db. Whatever was written after it is lost.
+      $ ssh master-1 rm -rf /var/lib/etcd
+      $ ssh master-1 etcdutl snapshot restore /root/backup.db --data-dir=/var/lib/etcd --bump-revision=1000000000 --mark-compacted
+      cured after 2s
+    ");
+}
+
+#[test]
+fn etcd_is_full_or_slow() {
+    let mut lab = one_master();
+    lab.fault(Fault::FillEtcd);
+    lab.wait(5);
+    assert_snapshot!(lab.why("kube-apiserver"), @"
+    Unwell
+    kube-apiserver: The API server on master-1 runs, but cannot write to etcd.
+    etcd: etcd refuses writes until its NOSPACE alarm is disarmed. Its database has 256.2Mi, and its quota is 256Mi.
+    root: fault FillEtcd the whole cluster
+    remedy: Compact the old revisions, defragment every member, and disarm the alarm.
+      $ ssh master-1 'etcdctl compact $(etcdctl get x -w json | jq .header.revision)'
+      $ ssh master-1 etcdctl defrag --cluster
+      $ ssh master-1 etcdctl alarm disarm
+      cured after 1s
+    ");
+
+    let mut lab = Lab::new();
+    lab.fault(Fault::SlowDisk { node: "master-1".into(), millis: 500 });
+    assert_snapshot!(lab.why("etcd"), @"
+    Unwell
+    etcd: etcd has a quorum, but its member on master-1 has a problem.
+    etcd/master-1: A write to the disk of etcd on master-1 takes 500ms. Meanwhile it sends no heartbeat, which is due every 100ms.
+    root: fault SlowDisk master-1 (500 ms per write)
+    remedy: Give etcd a fast disk of its own.
+      SlowDisk master-1 (2 ms per write)
+      cured after 1s
+    ");
+}
+
+#[test]
+fn certificates_expire_and_are_renewed_one_after_the_other() {
+    let mut lab = one_master();
+    lab.fault(Fault::AgeCertificates { days: 366 });
+    lab.wait(5);
+    assert_snapshot!(lab.why("kube-apiserver"), @"
+    Unwell
+    kube-apiserver: The certificate of the API server on master-1 has expired, so no client trusts it.
+    root: fault AgeCertificates 366 days
+    remedy: Renew kubeadm's certificates, restart the components, and fetch the new kubeconfig.
+      $ ssh master-1 kubeadm certs renew all
+      $ ssh master-1 'crictl stop $(crictl ps -q --name ^kube-)'
+      $ scp master-1:/etc/kubernetes/admin.conf ~/.kube/config
+      cured after 1s
+    ");
+
+    lab.sh("ssh master-1 kubeadm certs renew all; sleep 5");
+    assert_snapshot!(lab.why("kube-scheduler"), @"
+    Unwell
+    kube-scheduler: kube-scheduler on master-1 still uses its expired certificate. The file is renewed, but it reads that only when it starts.
+    root: fault AgeCertificates 366 days
+    remedy: Restart kube-scheduler.
+      $ ssh master-1 'crictl stop $(crictl ps -q --name kube-scheduler)'
+      cured after 16s
+    ");
+    assert_snapshot!(lab.why("kubelet/node-1"), @"
+    Unwell
+    kubelet/node-1: The client certificate of kubelet on node-1 has expired, so the API answers Unauthorized.
+    note: This kubelet does not renew its certificate: rotateCertificates is off in /var/lib/kubelet/config.yaml.
+    root: fault AgeCertificates 366 days
+    remedy: Issue a new kubeconfig for kubelet, and restart it.
+      $ ssh master-1 kubeadm kubeconfig user --org system:nodes --client-name system:node:node-1 > new.conf
+      $ scp new.conf node-1:/etc/kubernetes/kubelet.conf
+      $ ssh node-1 systemctl restart kubelet
+      cured after 1s
+    ");
+}

@@ -1,0 +1,218 @@
+//! Claims that do not bind, do not grow or do not go, and snapshots.
+
+use insta::assert_snapshot;
+
+use super::{FAST, USES_CLAIM, add, claim, cloud, pod, volume, why_files, with};
+
+const HOST_PATH: &str = "hostPath: {path: /srv/disk}";
+
+#[test]
+fn what_works_is_healthy() {
+    let lab = add(cloud(), &[&claim("storageClassName: standard-rwo")]);
+    assert_snapshot!(lab.why("pvc/data") + &lab.why("sc/standard-rwo"), @"
+    Healthy
+    persistentvolumeclaim/data: persistentvolumeclaim/data is Pending, and that is normal: the class standard-rwo binds it when a Pod uses it.
+    Healthy
+    storageclass/standard-rwo: storageclass/standard-rwo can make volumes: its driver pd.csi.storage.gke.io runs.
+    ");
+
+    let lab = with(&[&volume(HOST_PATH), &claim(""), &pod("web", USES_CLAIM, "")]);
+    assert_snapshot!(why_files(&lab, "web") + &lab.why("pvc/data") + &lab.why("pv/disk"), @"
+    Healthy
+    volume files: The volume files is mounted on node-2.
+    Healthy
+    persistentvolumeclaim/data: persistentvolumeclaim/data is bound to persistentvolume/disk, which has 1Gi.
+    Healthy
+    persistentvolume/disk: persistentvolume/disk is bound to persistentvolumeclaim/data in the namespace default.
+    ");
+}
+
+#[test]
+fn a_class_is_misspelt_or_not_the_default() {
+    let lab = with(&[FAST, &claim("storageClassName: fsat"), &pod("web", USES_CLAIM, "")]);
+    assert_snapshot!(why_files(&lab, "web"), @r#"
+    Unwell
+    volume files: The volume files needs persistentvolumeclaim/data, which is not bound.
+    persistentvolumeclaim/data: persistentvolumeclaim/data asks for the StorageClass fsat, which does not exist.
+    note: There is storageclass/fast, whose name is nearly the same.
+    root: persistentvolumeclaim/data .spec.storageClassName = "fsat"
+    remedy: Ask for the class fast. That takes a new claim.
+      $ kubectl get persistentvolumeclaim/data -o json | jq '.spec.storageClassName = "fast"' | kubectl replace --force -f -
+      cured after 6s
+    "#);
+    assert_snapshot!(with(&[FAST, &claim("")]).why("pvc/data"), @r#"
+    Unwell
+    persistentvolumeclaim/data: persistentvolumeclaim/data names no StorageClass, the cluster has no default one, and no volume fits.
+    note: The classes are: fast.
+    root: persistentvolumeclaim/data .spec.storageClassName = absent
+    remedy: Make storageclass/fast the default.
+      $ kubectl patch storageclass/fast --type=merge -p '{"metadata":{"annotations":{"storageclass.kubernetes.io/is-default-class":"true"}}}'
+      cured after 1s
+    "#);
+}
+
+#[test]
+fn a_class_names_a_provisioner_that_does_not_run() {
+    let class = FAST.replace("podlab.dev/disk", "rancher.io/local-path");
+    assert_snapshot!(with(&[&class, &claim("storageClassName: fast")]).why("pvc/data"), @r#"
+    Unwell
+    persistentvolumeclaim/data: persistentvolumeclaim/data is Pending: storageclass/fast cannot make its volume.
+    storageclass/fast: storageclass/fast names the provisioner rancher.io/local-path, which does not run in this cluster.
+    root: storageclass/fast .provisioner = "rancher.io/local-path"
+    remedy: Name the provisioner podlab.dev/disk. That takes a new class.
+      $ kubectl get storageclass/fast -o json | jq '.provisioner = "podlab.dev/disk"' | kubectl replace --force -f -
+      cured after 1s
+    "#);
+}
+
+#[test]
+fn the_nearest_volume_differs_in_size_access_class_or_labels() {
+    let disk = volume(HOST_PATH);
+    assert_snapshot!(with(&[&disk, &claim("").replace("1Gi", "5Gi")]).why("pvc/data"), @r#"
+    Unwell
+    persistentvolumeclaim/data: persistentvolumeclaim/data asks for 5Gi. persistentvolume/disk has only 1Gi.
+    root: persistentvolumeclaim/data .spec.resources.requests.storage = "5Gi"
+    remedy: Ask for `storage: "1Gi"`. That takes a new claim.
+      $ kubectl get persistentvolumeclaim/data -o json | jq '.spec.resources.requests.storage = "1Gi"' | kubectl replace --force -f -
+      cured after 2s
+    "#);
+    assert_snapshot!(with(&[&disk, &claim("").replace("Once", "Many")]).why("pvc/data"), @r#"
+    Unwell
+    persistentvolumeclaim/data: persistentvolumeclaim/data asks for ReadWriteMany. persistentvolume/disk offers only ReadWriteOnce.
+    root: persistentvolumeclaim/data .spec.accessModes = ["ReadWriteMany"]
+    remedy: Ask for `accessModes: ["ReadWriteOnce"]`. That takes a new claim.
+      $ kubectl get persistentvolumeclaim/data -o json | jq '.spec.accessModes = ["ReadWriteOnce"]' | kubectl replace --force -f -
+      cured after 2s
+    "#);
+    assert_snapshot!(with(&[&disk, &claim("storageClassName: manual")]).why("pvc/data"), @r#"
+    Unwell
+    persistentvolumeclaim/data: persistentvolumeclaim/data asks for the class "manual". persistentvolume/disk has the class "".
+    root: persistentvolumeclaim/data .spec.storageClassName = "manual"
+    remedy: Ask for `storageClassName: ""`. That takes a new claim.
+      $ kubectl get persistentvolumeclaim/data -o json | jq '.spec.storageClassName = ""' | kubectl replace --force -f -
+      cured after 2s
+    "#);
+
+    let selective = claim("selector: {matchLabels: {tier: gold}}");
+    assert_snapshot!(with(&[&disk, &selective]).why("pvc/data"), @r#"
+    Unwell
+    persistentvolumeclaim/data: persistentvolumeclaim/data selects volumes with tier=gold. The labels of persistentvolume/disk are <none>.
+    root: persistentvolumeclaim/data .spec.selector = {"matchLabels":{"tier":"gold"}}
+    remedy: Label persistentvolume/disk with tier=gold, if it is the one that was meant.
+      $ kubectl label --overwrite persistentvolume/disk tier=gold
+      cured after 1s
+    "#);
+}
+
+#[test]
+fn a_released_volume_binds_to_no_new_claim() {
+    let mut lab = with(&[&volume(HOST_PATH), &claim("")]);
+    lab.sh("kubectl delete pvc data");
+    assert_snapshot!(add(lab, &[&claim("")]).why("pvc/data"), @r#"
+    Unwell
+    persistentvolumeclaim/data: persistentvolumeclaim/data cannot have persistentvolume/disk, which an earlier claim has used.
+    persistentvolume/disk: persistentvolume/disk is Released: it keeps the data of the deleted persistentvolumeclaim/data, and binds to no other claim while its claimRef names that one.
+    root: persistentvolume/disk .spec.claimRef = {"apiVersion":"v1","kind":"PersistentVolumeClaim","name":"data","namespace":"default","resourceVersion":"222","uid":"60404187-6b4f-47e8-8117-d86964386a38"}
+    remedy: Remove its claimRef. The next claim gets the volume with the old data.
+      $ kubectl patch persistentvolume/disk --type=merge -p '{"spec":{"claimRef":null}}'
+      cured after 11s
+    "#);
+}
+
+#[test]
+fn a_claim_stays_while_a_pod_uses_it() {
+    let mut lab = with(&[FAST, &claim("storageClassName: fast"), &pod("web", USES_CLAIM, "")]);
+    lab.sh("kubectl delete pvc data --wait=false");
+    assert_snapshot!(lab.why("pvc/data"), @"
+    Unwell
+    persistentvolumeclaim/data: persistentvolumeclaim/data was deleted, but stays while pod/web uses it.
+    root: the deletion of persistentvolumeclaim/data
+    remedy: A deletion cannot be taken back. To finish it, delete that Pod. The data is deleted with the claim.
+      $ kubectl delete pod/web
+      cured after 2s
+    ");
+}
+
+#[test]
+fn the_controller_of_the_driver_is_scaled_down() {
+    let mut lab = cloud();
+    lab.sh("kubectl scale -n kube-system deployment/csi-gce-pd-controller --replicas=0; sleep 35");
+    let lab = add(lab, &[&claim("storageClassName: standard-rwo"), &pod("web", USES_CLAIM, "")]);
+    assert_snapshot!(lab.why("pvc/data"), @r#"
+    Unwell
+    persistentvolumeclaim/data: persistentvolumeclaim/data is Pending: storageclass/standard-rwo cannot make its volume.
+    storageclass/standard-rwo: deployment/csi-gce-pd-controller, the controller of the CSI driver pd.csi.storage.gke.io, is scaled to 0.
+    root: deployment/csi-gce-pd-controller .spec.replicas = 0
+    remedy: Scale it to 1.
+      $ kubectl patch deployment/csi-gce-pd-controller -n kube-system --type=merge -p '{"spec":{"replicas":1}}'
+      cured after 2s
+    "#);
+}
+
+#[test]
+fn a_cloud_disk_cannot_be_shared() {
+    let shared = claim("storageClassName: standard-rwo").replace("Once", "Many");
+    assert_snapshot!(add(cloud(), &[&shared]).why("pvc/data"), @r#"
+    Unwell
+    persistentvolumeclaim/data: persistentvolumeclaim/data asks for ReadWriteMany, which the disks of the driver pd.csi.storage.gke.io do not offer.
+    root: persistentvolumeclaim/data .spec.accessModes = ["ReadWriteMany"]
+    remedy: Ask for ReadWriteOnce. To share files between nodes, use NFS.
+      $ kubectl get persistentvolumeclaim/data -o json | jq '.spec.accessModes = ["ReadWriteOnce"]' | kubectl replace --force -f -
+      cured after 2s
+    "#);
+}
+
+#[test]
+fn a_file_system_grows_only_while_it_is_mounted() {
+    let objects = [&*claim("storageClassName: standard-rwo"), &pod("web", USES_CLAIM, "")];
+    let mut lab = add(cloud(), &objects);
+    lab.sh(r#"kubectl delete pod web
+        kubectl patch pvc data -p '{"spec":{"resources":{"requests":{"storage":"2Gi"}}}}'; sleep 5"#);
+    assert_snapshot!(lab.why("pvc/data"), @r#"
+    Unwell
+    persistentvolumeclaim/data: The disk of persistentvolumeclaim/data has grown to 2Gi, but its file system grows only while a Pod has it mounted.
+    root: persistentvolumeclaim/data .spec.resources.requests.storage = "2Gi"
+    remedy: Start a Pod that uses the claim.
+    "#);
+}
+
+#[test]
+fn a_full_volume_names_its_largest_file() {
+    let mut lab = with(&[FAST, &claim("storageClassName: fast"), &pod("web", USES_CLAIM, "")]);
+    lab.sh("kubectl wait --for=condition=Ready pod/web; kubectl exec web -- fallocate -l 1020M /files/log");
+    assert_snapshot!(lab.why("pvc/data"), @r#"
+    Unwell
+    persistentvolumeclaim/data: The disk of persistentvolumeclaim/data is full: its 1Gi are used, and writes fail with "No space left on device".
+    note: /log on that disk takes 1020Mi.
+    root: persistentvolumeclaim/data .spec.resources.requests.storage = "1Gi"
+    remedy: Allow expansion in storageclass/fast, and ask for 2Gi.
+      $ kubectl patch storageclass/fast --type=merge -p '{"allowVolumeExpansion":true}'
+      $ kubectl patch persistentvolumeclaim/data -p '{"spec":{"resources":{"requests":{"storage":"2Gi"}}}}'
+      cured after 1s
+    remedy: Delete files that nobody needs.
+    "#);
+}
+
+#[test]
+fn a_snapshot_has_no_class_and_so_its_copy_waits() {
+    let class = "{apiVersion: snapshot.storage.k8s.io/v1, kind: VolumeSnapshotClass,
+        metadata: {name: plain}, driver: podlab.dev/disk, deletionPolicy: Delete}";
+    let snapshot = "{apiVersion: snapshot.storage.k8s.io/v1, kind: VolumeSnapshot,
+        metadata: {name: monday}, spec: {source: {persistentVolumeClaimName: data}}}";
+    let copy = claim(
+        "storageClassName: fast,
+         dataSource: {apiGroup: snapshot.storage.k8s.io, kind: VolumeSnapshot, name: monday}",
+    );
+
+    let copy = copy.replace("name: data", "name: copy");
+    let lab = add(cloud(), &[FAST, &claim("storageClassName: fast"), class, snapshot, &copy]);
+    assert_snapshot!(lab.why("pvc/copy"), @r#"
+    Unwell
+    persistentvolumeclaim/copy: persistentvolumeclaim/copy is to be a copy of volumesnapshot/monday, which is not ready.
+    volumesnapshot/monday: volumesnapshot/monday names no VolumeSnapshotClass, and the driver podlab.dev/disk has no default one.
+    root: volumesnapshot/monday .spec.volumeSnapshotClassName = absent
+    remedy: Name volumesnapshotclass/plain, in a new snapshot.
+      $ kubectl get volumesnapshot/monday -o json | jq '.spec.volumeSnapshotClassName = "plain"' | kubectl replace --force -f -
+      cured after 2s
+    "#);
+}
