@@ -1,7 +1,7 @@
 //! Hands a subject to its examiner.
 
 use podlab_cluster::Cluster;
-use podlab_model::Object;
+use podlab_model::{Kind, Object};
 
 use super::any_object;
 use super::subject::Subject;
@@ -11,6 +11,10 @@ pub(super) fn examine(cluster: &Cluster, subject: &Subject) -> Verdict {
     match subject {
         Subject::Object(key) => match cluster.object(key) {
             Some(object) => examine_object(cluster, &object),
+            None if key.kind == Kind::Node => {
+                super::node::kubelet::unregistered(cluster, &key.name)
+                    .unwrap_or_else(|| any_object::examine_missing(cluster, key))
+            }
             None => any_object::examine_missing(cluster, key),
         },
 

@@ -3,6 +3,7 @@
 ## Nodes
 
 node-healthy = { $node } is Ready, and runs { $pods ->
+    [0] no Pod
     [one] 1 Pod
    *[other] { $pods } Pods
 }.
@@ -12,14 +13,14 @@ node-delete = Delete the Node. A kubelet registers its own.
 node-looks-ready = { $node } still shows Ready, but its heartbeats have stopped. Kubernetes notices { $grace } after the last one.
 node-stays-ready = { $node } still shows Ready, but its heartbeats do not arrive. The status stays stale while the controller manager cannot work.
 node-silent = { $node } is NotReady: its heartbeats do not arrive.
-node-last-heartbeat = Its last heartbeat was { $ago } ago.
-node-evicts-later = Its Pods are evicted when their toleration runs out, by default 5 minutes after it became NotReady.
+node-last-heartbeat = The last heartbeat of { $node } was { $ago } ago.
+node-evicts-later = The Pods of { $node } are evicted when their toleration runs out, by default 5 minutes after it became NotReady.
 node-not-ready = { $node } is NotReady.
 node-without-range = { $node } is NotReady until the controller manager gives it a range of Pod addresses.
 node-becoming-ready = { $node } is NotReady, but nothing keeps its kubelet from reporting now. The last status was: { $message }
 node-under-pressure = { $node } has { $condition }: its kubelet evicts Pods, and a taint keeps new ones away.
 node-pressure-over = { $node } is no longer short of anything. Its kubelet keeps { $condition } for { $period } after that.
-node-machine-unwell = { $node } shows Ready, but its machine has a problem that the status does not show.
+node-machine-unwell = { $node } shows Ready, but its machine has a problem.
 node-component-unwell = { $node } is Ready, but { $component } on it has a problem.
 node-cordoned = { $node } is cordoned: its Pods run on, and no new Pod is scheduled there.
 node-uncordon = Uncordon it, if its maintenance is over.
@@ -42,25 +43,25 @@ machine-small-packets = The link of { $node } drops packets larger than { $mtu }
 machine-slow-link = The link of { $node } delays every packet by { $delay }.
 machine-repair-link = Repair the network.
 machine-lower-mtu = Set the MTU of the network plugin to { $mtu } or less.
-machine-short-pod = { $node } has only { $free } of its { $all } { $resource ->
-    [memory] of memory
+machine-short-pod = { $node } is short of { $resource ->
+    [memory] memory
     [inodes] inodes
     [pids] process IDs
-   *[other] of disk
-} left. { $pod } uses the most: { $used }.
-machine-short-file = { $node } has only { $free } of its { $all } { $resource ->
-    [memory] of memory
+   *[other] disk space
+}: { $free } of { $all } are left. { $pod } uses the most: { $used }.
+machine-short-file = { $node } is short of { $resource ->
+    [memory] memory
     [inodes] inodes
     [pids] process IDs
-   *[other] of disk
-} left. { $path } takes { $used }.
-machine-short-images = { $node } has only { $free } of its { $all } of disk left. Images take { $used }.
-machine-short-other = { $node } has only { $free } of its { $all } { $resource ->
-    [memory] of memory
+   *[other] disk space
+}: { $free } of { $all } are left. { $path } takes { $used }.
+machine-short-images = { $node } is short of disk space: { $free } of { $all } are left. Images take { $used }.
+machine-short-other = { $node } is short of { $resource ->
+    [memory] memory
     [inodes] inodes
     [pids] process IDs
-   *[other] of disk
-} left. Something that is no Pod has taken { $used }.
+   *[other] disk space
+}: { $free } of { $all } are left. Something outside the Pods has taken { $used }.
 machine-threshold = The kubelet evicts Pods while { $signal } is below { $amount }.
 machine-limit-pod = { $resource ->
     [inodes] Make { $pod } delete its small files.
@@ -98,6 +99,8 @@ kubelet-all-healthy = { $count ->
 kubelet-machine-down = The kubelet on { $node } cannot report: its machine is off or cut off.
 kubelet-stopped = The kubelet on { $node } is stopped. Its containers run on, but nothing starts, stops or reports them.
 kubelet-start = Start the kubelet.
+kubelet-node-deleted = The Node { $node } was deleted. Its kubelet runs on, but registers only when it starts.
+kubelet-restart = Restart the kubelet.
 kubelet-without-api = The kubelet on { $node } runs, but no API server takes its reports.
 kube-proxy-healthy = kube-proxy on { $node } runs, and keeps the rules of the Services up to date.
 kube-proxy-all-healthy = kube-proxy runs on { $count ->
@@ -227,33 +230,33 @@ rack-servers-down = { $down } of the { $servers } servers in { $unit } { $down -
     [one] is
    *[other] are
 } down.
-server-no-power = { $node } has no power: it stands in { $rack }, and gets none from { $supply }.
-server-no-network = { $node } runs, but has no network: it depends on { $supply }.
-server-loses-packets = The Pods on { $node } lose packets at { $supply }.
-server-overheated = { $node } has shut down from heat. The air in { $rack } has { $celsius } °C, and it starts again below 27 °C.
-server-throttled = { $node } runs at half speed: the air in { $rack } has { $celsius } °C.
-server-rebooting = { $node } is rebooting into the kernel { $kernel }.
-server-bad-kernel = { $node } has no network with the kernel { $kernel }.
-server-other-kernel = Go back to the kernel { $kernel }.
-server-unreported = The { $part ->
+hall-server-no-power = { $node } gets no power from { $supply }.
+hall-server-no-network = { $node } runs, but has no network: it depends on { $supply }.
+hall-server-loses-packets = The Pods on { $node } lose packets at { $supply }.
+hall-server-overheated = { $node } has shut down from heat. The air in { $rack } has { $celsius } °C, and it starts again below 27 °C.
+hall-server-throttled = { $node } runs at half speed: the air in { $rack } has { $celsius } °C.
+hall-server-rebooting = { $node } is rebooting into the kernel { $kernel }.
+hall-server-bad-kernel = { $node } has no network with the kernel { $kernel }.
+hall-server-other-kernel = Go back to the kernel { $kernel }.
+hall-server-unreported = The { $part ->
     [disk] disk
    *[other] mainboard
 } of { $node } is broken, and nobody has reported it for repair.
-server-awaits-part = The { $part ->
+hall-server-awaits-part = The { $part ->
     [disk] disk
    *[other] mainboard
 } of { $node } is broken, and there is no spare one in stock.
-server-awaits-technician = The { $part ->
+hall-server-awaits-technician = The { $part ->
     [disk] disk
    *[other] mainboard
 } of { $node } is broken. It waits for a technician, behind { $ahead ->
     [one] 1 other repair
    *[other] { $ahead } other repairs
 }.
-server-in-repair = The { $part ->
+hall-server-in-repair = The { $part ->
     [disk] disk
    *[other] mainboard
 } of { $node } is broken. Its repair takes another { $left }.
-server-report = Put it into the repair queue.
-server-order = Order a spare part, unless one is on its way. Delivery takes { $delivery }.
-server-await-repair = Wait for the repair. The server starts again by itself.
+hall-server-report = Put it into the repair queue.
+hall-server-order = Order a spare part, unless one is on its way. Delivery takes { $delivery }.
+hall-server-await-repair = Wait for the repair. The server starts again by itself.

@@ -50,7 +50,7 @@ volume-nodes-unwell = { $holder } can be used only on { $nodes }, which { $count
 } no Pods now.
 volume-nodes-excluded = { $holder } can be used only on { $nodes }, and the Pod's { $field } rules that out.
 volume-wrong-node = { $holder } can be used only on { $nodes }, but the Pod is on { $node }.
-volume-other-zone = The disk is in the zone { $zone }, and the Pod's node { $node } is in { $own }. A disk attaches only within its zone.
+volume-other-zone = The disk is in the zone { $zone }, and the Pod's node { $node } is not. A disk attaches only within its zone.
 volume-follow = Remove the { $field }, so that the Pod follows its volume.
 volume-select-zone = Run the Pod in the zone { $zone }.
 volume-scheduler-bypassed = { $claim } gets its volume when the scheduler chooses a node. The Pod sets nodeName, so the scheduler never sees it.
@@ -106,6 +106,7 @@ claim-class-missing = { $claim } asks for the StorageClass { $class }, which { $
 }.
 claim-no-static-volume = { $claim } asks for the class { $class }, which makes no volumes, and there is no volume of that class.
 claim-classes = The classes are: { $classes }.
+claim-from-template = { $claim } was made from a template in { $owner }. Correct that too, or the next claim is the same.
 claim-use-class = Ask for the class { $class }. That takes a new claim.
 claim-use-volume = Name { $volume }. That takes a new claim.
 claim-make-default = Make { $class } the default.

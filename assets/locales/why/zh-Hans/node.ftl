@@ -1,18 +1,18 @@
 node-healthy = { $node } 是 Ready，上面有 { $pods } 个 Pod。
-node-repels = 它的污点会挡下不容忍这些污点的 Pod：{ $taints }。
-node-without-machine = 有一个叫 { $node } 的 Node，却没有这个名称的机器，所以没有 kubelet 替它上报。
+node-repels = 它的污点会挡住不容忍这些污点的 Pod：{ $taints }。
+node-without-machine = 有一个叫 { $node } 的 Node，却没有这个名称的机器，所以没有 kubelet 为它上报。
 node-delete = 删除这个 Node。kubelet 会自己注册 Node。
 node-looks-ready = { $node } 仍显示 Ready，但它的心跳已经停了。Kubernetes 要在最后一次心跳的 { $grace } 后才会发现。
-node-stays-ready = { $node } 仍显示 Ready，但它的心跳送不到。controller manager 无法运行时，这个过时的状态不会更新。
+node-stays-ready = { $node } 仍显示 Ready，但它的心跳送不到。controller manager 无法工作时，这个过时的状态不会更新。
 node-silent = { $node } 是 NotReady：它的心跳送不到。
-node-last-heartbeat = 最后一次心跳是在 { $ago } 前。
-node-evicts-later = 它的 Pod 会在容忍时间用完时被驱逐，默认是变成 NotReady 的 5 分钟后。
+node-last-heartbeat = { $node } 的最后一次心跳是在 { $ago } 前。
+node-evicts-later = { $node } 上的 Pod 会在容忍时间用完时被驱逐，默认是变成 NotReady 的 5 分钟后。
 node-not-ready = { $node } 是 NotReady。
 node-without-range = 在 controller manager 分配 Pod 地址范围之前，{ $node } 都是 NotReady。
 node-becoming-ready = { $node } 是 NotReady，但现在它的 kubelet 已经可以上报。上一次的状态是：{ $message }
-node-under-pressure = { $node } 有 { $condition }：kubelet 会驱逐 Pod，污点也会挡下新的 Pod。
+node-under-pressure = { $node } 有 { $condition }：kubelet 会驱逐 Pod，污点也会挡住新的 Pod。
 node-pressure-over = { $node } 已经不缺资源了。kubelet 在那之后还会保留 { $condition } { $period }。
-node-machine-unwell = { $node } 显示 Ready，但它的机器有状态里看不到的问题。
+node-machine-unwell = { $node } 显示 Ready，但它的机器有问题。
 node-component-unwell = { $node } 是 Ready，但上面的 { $component } 有问题。
 node-cordoned = { $node } 已被 cordon：上面的 Pod 照常运行，但新的 Pod 不会调度到这里。
 node-uncordon = 如果维护已经结束，就 uncordon。
@@ -56,7 +56,7 @@ machine-threshold = { $signal } 低于 { $amount } 时，kubelet 就会驱逐 Po
 machine-limit-pod = { $resource ->
     [inodes] 让 { $pod } 删除它的小文件。
     [pids] 让 { $pod } 少启动一些进程，或在 kubelet 设置 podPidsLimit。
-   *[other] 替 { $pod } 设置 { $resource } 的 request 和 limit，它就无法用光整个节点。
+   *[other] 为 { $pod } 设置 { $resource } 的 request 和 limit，它就无法用光整个节点。
 }
 machine-remove-file = 如果没有人需要 { $path }，就删除它。
 machine-clean-folder = 删除 { $path } 里没有人需要的东西。
@@ -71,17 +71,19 @@ cni-install = 安装网络插件，例如 flannel 或 Calico。
 cni-awaits-agent = 要等 { $agent } 启动并完成配置，{ $node } 才有 Pod 网络。
 cni-no-agent-here = { $node } 没有 Pod 网络：网络插件 { $set } 在那里没有 Pod。
 cni-run-agent-here = 让 { $set } 在每个节点上运行：检查它的节点选择器和容忍度。
-cni-configuration-lost = { $node } 的 /etc/cni/net.d 里没有网络插件的配置。运行中的 Pod 保有网络，新的 Pod 得不到网络。
-cni-broken = { $node } 上的网络插件 { $plugin } 坏了。运行中的 Pod 保有网络，新的 Pod 得不到网络。
+cni-configuration-lost = { $node } 的 /etc/cni/net.d 里没有网络插件的配置。运行中的 Pod 保留着网络，新的 Pod 得不到网络。
+cni-broken = { $node } 上的网络插件 { $plugin } 坏了。运行中的 Pod 保留着网络，新的 Pod 得不到网络。
 cni-error = 插件的消息：{ $error }
 cni-restart-agent = 删除插件在那个节点上的 Pod。接替的 Pod 会重新配置节点。
 cni-set-up-again = 重新配置 { $node } 的网络插件。在这个集群里，它没有可以重启的 Pod。
 
-kubelet-healthy = { $node } 上的 kubelet { $version } 正在运行，也连得到 API。
-kubelet-all-healthy = { $count } 个 kubelet 都在运行，也连得到 API。
+kubelet-healthy = { $node } 上的 kubelet { $version } 正在运行，也能连上 API。
+kubelet-all-healthy = { $count } 个 kubelet 都在运行，也能连上 API。
 kubelet-machine-down = { $node } 上的 kubelet 无法上报：机器已关闭或被隔离。
 kubelet-stopped = { $node } 上的 kubelet 已停止。容器仍在运行，但没有人启动、停止或上报它们。
 kubelet-start = 启动 kubelet。
+kubelet-node-deleted = Node { $node } 已被删除。它的 kubelet 仍在运行，但只在启动时才会注册。
+kubelet-restart = 重启 kubelet。
 kubelet-without-api = { $node } 上的 kubelet 正在运行，但没有 API server 接受它的上报。
 kube-proxy-healthy = { $node } 上的 kube-proxy 正在运行，Service 的规则是最新的。
 kube-proxy-all-healthy = kube-proxy 在全部 { $count } 个节点上运行。
@@ -99,8 +101,8 @@ component-needs-kubelet = { $node } 上的 { $component } 是静态 Pod，但那
 component-cannot-start = { $node } 上的 { $component } 无法启动：{ $error }
 component-leads = { $node } 上的 { $component } 正在运行，而且是 leader。
 component-stands-by = { $node } 上的 { $component } 正在待命。leader 在 { $leader } 上。
-component-spares-down = { $nodes } 上的 { $component } 无法运行。
-component-none-runs = { $component } 的 { $all } 个实例都无法运行。
+component-spares-down = { $nodes } 上的 { $component } 无法工作。
+component-none-runs = { $component } 的 { $all } 个实例都无法工作。
 component-without-api = { $node } 上的 { $component } 什么都做不了：没有 API server 接受它的写入。
 component-restarting = { $node } 上的 { $component } 已结束，正在等待重启。
 component-no-leader = { $component } 还没有 leader。旧的 Lease 到期后，{ $node } 上的那个就会接手。
@@ -110,7 +112,7 @@ manifest-missing = { $node } 上的 { $component } 没有运行：它的清单 {
 manifest-elsewhere = 有一个 { $path }，但 kubelet 不会读它。
 manifest-move-back = 把清单移回去。
 manifest-copy = 从 { $other } 复制清单。
-manifest-write-again = 把清单放回去。在真正的集群上，`kubeadm init phase { $phase }` 会重新产生它。
+manifest-write-again = 把清单放回去。在真正的集群上，`kubeadm init phase { $phase }` 会重新生成它。
 manifest-line-changed = 清单的第 { $line } 行是 `{ $text }`，kubeadm 写的是 `{ $original }`。
 manifest-line-added = 清单的第 { $line } 行 `{ $text }` 不是 kubeadm 写的。
 manifest-restore-line = 修正第 { $line } 行，或改回 kubeadm 写的内容。
@@ -131,7 +133,7 @@ certificate-not-reloaded = { $node } 上的 { $component } 仍在使用过期的
 certificate-not-rotated = 这个 kubelet 不会更新自己的证书：{ $path } 里的 rotateCertificates 没有开启。
 certificate-kubeconfig-expired = 你自己的 kubeconfig 里的证书已过期。更新后，把 { $node }:/etc/kubernetes/admin.conf 复制到 ~/.kube/config。
 certificate-renew = 更新 kubeadm 的证书、重启各组件，再获取新的 kubeconfig。
-certificate-new-kubeconfig = 替 { $component } 签发新的 kubeconfig，再重启它。
+certificate-new-kubeconfig = 为 { $component } 签发新的 kubeconfig，再重启它。
 certificate-restart = 重启 { $component }。
 version-too-new = { $node } 上的 { $component } { $version } 对 API server { $server } 来说太新，超出允许的版本偏差。
 version-too-old = { $node } 上的 { $component } { $version } 对 API server { $server } 来说太旧，超出允许的版本偏差。
@@ -182,30 +184,30 @@ rack-hot = { $unit } 的进风温度是 { $celsius } °C。{ $off ->
    *[other] 服务器在 35 °C 降频，45 °C 关机。
 }
 rack-servers-down = { $unit } 的 { $servers } 台服务器中，有 { $down } 台宕机。
-server-no-power = { $node } 没有电：它在 { $rack } 里，得不到 { $supply } 的电力。
-server-no-network = { $node } 在运行，但没有网络：它依赖 { $supply }。
-server-loses-packets = { $node } 上的 Pod 在 { $supply } 丢失数据包。
-server-overheated = { $node } 因过热而关机。{ $rack } 的进风温度是 { $celsius } °C，降到 27 °C 以下才会重启。
-server-throttled = { $node } 降频到一半的速度：{ $rack } 的进风温度是 { $celsius } °C。
-server-rebooting = { $node } 正在以内核 { $kernel } 重启。
-server-bad-kernel = { $node } 使用内核 { $kernel } 时没有网络。
-server-other-kernel = 改回内核 { $kernel }。
-server-unreported = { $node } 的{ $part ->
+hall-server-no-power = { $node } 得不到 { $supply } 的电力。
+hall-server-no-network = { $node } 在运行，但没有网络：它依赖 { $supply }。
+hall-server-loses-packets = { $node } 上的 Pod 在 { $supply } 丢失数据包。
+hall-server-overheated = { $node } 因过热而关机。{ $rack } 的进风温度是 { $celsius } °C，降到 27 °C 以下才会重启。
+hall-server-throttled = { $node } 降频到一半的速度：{ $rack } 的进风温度是 { $celsius } °C。
+hall-server-rebooting = { $node } 正在以内核 { $kernel } 重启。
+hall-server-bad-kernel = { $node } 使用内核 { $kernel } 时没有网络。
+hall-server-other-kernel = 改回内核 { $kernel }。
+hall-server-unreported = { $node } 的{ $part ->
     [disk] 磁盘
    *[other] 主板
 }坏了，而且没有人报修。
-server-awaits-part = { $node } 的{ $part ->
+hall-server-awaits-part = { $node } 的{ $part ->
     [disk] 磁盘
    *[other] 主板
 }坏了，而且没有备件。
-server-awaits-technician = { $node } 的{ $part ->
+hall-server-awaits-technician = { $node } 的{ $part ->
     [disk] 磁盘
    *[other] 主板
 }坏了。它在等技术人员，前面还有 { $ahead } 件维修。
-server-in-repair = { $node } 的{ $part ->
+hall-server-in-repair = { $node } 的{ $part ->
     [disk] 磁盘
    *[other] 主板
 }坏了。维修还需要 { $left }。
-server-report = 把它排入维修队列。
-server-order = 如果还没有订，就订购备件。到货需要 { $delivery }。
-server-await-repair = 等待维修完成。服务器会自己重启。
+hall-server-report = 把它排入维修队列。
+hall-server-order = 如果还没有订，就订购备件。到货需要 { $delivery }。
+hall-server-await-repair = 等待维修完成。服务器会自己重启。

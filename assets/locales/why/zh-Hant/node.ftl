@@ -5,14 +5,14 @@ node-delete = 刪除這個 Node。kubelet 會自己註冊 Node。
 node-looks-ready = { $node } 仍顯示 Ready，但它的心跳已經停了。Kubernetes 要在最後一次心跳的 { $grace } 後才會發現。
 node-stays-ready = { $node } 仍顯示 Ready，但它的心跳送不到。controller manager 無法運作時，這個過時的狀態不會更新。
 node-silent = { $node } 是 NotReady：它的心跳送不到。
-node-last-heartbeat = 最後一次心跳是在 { $ago } 前。
-node-evicts-later = 它的 Pod 會在容忍時間用完時被驅逐，預設是變成 NotReady 的 5 分鐘後。
+node-last-heartbeat = { $node } 的最後一次心跳是在 { $ago } 前。
+node-evicts-later = { $node } 上的 Pod 會在容忍時間用完時被驅逐，預設是變成 NotReady 的 5 分鐘後。
 node-not-ready = { $node } 是 NotReady。
 node-without-range = 在 controller manager 分配 Pod 位址範圍之前，{ $node } 都是 NotReady。
 node-becoming-ready = { $node } 是 NotReady，但現在它的 kubelet 已經可以回報。上一次的狀態是：{ $message }
 node-under-pressure = { $node } 有 { $condition }：kubelet 會驅逐 Pod，污點也會擋下新的 Pod。
 node-pressure-over = { $node } 已經不缺資源了。kubelet 在那之後還會保留 { $condition } { $period }。
-node-machine-unwell = { $node } 顯示 Ready，但它的機器有狀態裡看不到的問題。
+node-machine-unwell = { $node } 顯示 Ready，但它的機器有問題。
 node-component-unwell = { $node } 是 Ready，但上面的 { $component } 有問題。
 node-cordoned = { $node } 已被 cordon：上面的 Pod 照常執行，但新的 Pod 不會排程到這裡。
 node-uncordon = 如果維護已經結束，就 uncordon。
@@ -82,6 +82,8 @@ kubelet-all-healthy = { $count } 個 kubelet 都在執行，也連得到 API。
 kubelet-machine-down = { $node } 上的 kubelet 無法回報：機器已關閉或被隔離。
 kubelet-stopped = { $node } 上的 kubelet 已停止。容器仍在執行，但沒有人啟動、停止或回報它們。
 kubelet-start = 啟動 kubelet。
+kubelet-node-deleted = Node { $node } 已被刪除。它的 kubelet 仍在執行，但只在啟動時才會註冊。
+kubelet-restart = 重新啟動 kubelet。
 kubelet-without-api = { $node } 上的 kubelet 正在執行，但沒有 API server 接受它的回報。
 kube-proxy-healthy = { $node } 上的 kube-proxy 正在執行，Service 的規則是最新的。
 kube-proxy-all-healthy = kube-proxy 在全部 { $count } 個節點上執行。
@@ -182,30 +184,30 @@ rack-hot = { $unit } 的進風溫度是 { $celsius } °C。{ $off ->
    *[other] 伺服器在 35 °C 降頻，45 °C 關機。
 }
 rack-servers-down = { $unit } 的 { $servers } 台伺服器中，有 { $down } 台停擺。
-server-no-power = { $node } 沒有電：它在 { $rack } 裡，得不到 { $supply } 的電力。
-server-no-network = { $node } 在運作，但沒有網路：它依賴 { $supply }。
-server-loses-packets = { $node } 上的 Pod 在 { $supply } 遺失封包。
-server-overheated = { $node } 因過熱而關機。{ $rack } 的進風溫度是 { $celsius } °C，降到 27 °C 以下才會重新開機。
-server-throttled = { $node } 降頻到一半的速度：{ $rack } 的進風溫度是 { $celsius } °C。
-server-rebooting = { $node } 正在以 kernel { $kernel } 重新開機。
-server-bad-kernel = { $node } 使用 kernel { $kernel } 時沒有網路。
-server-other-kernel = 改回 kernel { $kernel }。
-server-unreported = { $node } 的{ $part ->
+hall-server-no-power = { $node } 得不到 { $supply } 的電力。
+hall-server-no-network = { $node } 在運作，但沒有網路：它依賴 { $supply }。
+hall-server-loses-packets = { $node } 上的 Pod 在 { $supply } 遺失封包。
+hall-server-overheated = { $node } 因過熱而關機。{ $rack } 的進風溫度是 { $celsius } °C，降到 27 °C 以下才會重新開機。
+hall-server-throttled = { $node } 降頻到一半的速度：{ $rack } 的進風溫度是 { $celsius } °C。
+hall-server-rebooting = { $node } 正在以 kernel { $kernel } 重新開機。
+hall-server-bad-kernel = { $node } 使用 kernel { $kernel } 時沒有網路。
+hall-server-other-kernel = 改回 kernel { $kernel }。
+hall-server-unreported = { $node } 的{ $part ->
     [disk] 磁碟
    *[other] 主機板
 }壞了，而且沒有人報修。
-server-awaits-part = { $node } 的{ $part ->
+hall-server-awaits-part = { $node } 的{ $part ->
     [disk] 磁碟
    *[other] 主機板
 }壞了，而且沒有備品。
-server-awaits-technician = { $node } 的{ $part ->
+hall-server-awaits-technician = { $node } 的{ $part ->
     [disk] 磁碟
    *[other] 主機板
 }壞了。它在等技術人員，前面還有 { $ahead } 件維修。
-server-in-repair = { $node } 的{ $part ->
+hall-server-in-repair = { $node } 的{ $part ->
     [disk] 磁碟
    *[other] 主機板
 }壞了。維修還需要 { $left }。
-server-report = 把它排入維修佇列。
-server-order = 如果還沒有訂，就訂購備品。到貨需要 { $delivery }。
-server-await-repair = 等待維修完成。伺服器會自己重新開機。
+hall-server-report = 把它排入維修佇列。
+hall-server-order = 如果還沒有訂，就訂購備品。到貨需要 { $delivery }。
+hall-server-await-repair = 等待維修完成。伺服器會自己重新開機。

@@ -41,7 +41,7 @@ volume-make-room = 刪除沒有人需要的檔案。
 volume-nodes-unwell = { $holder } 只能在 { $nodes } 上使用，但那裡現在不接受 Pod。
 volume-nodes-excluded = { $holder } 只能在 { $nodes } 上使用，但 Pod 的 { $field } 排除了那裡。
 volume-wrong-node = { $holder } 只能在 { $nodes } 上使用，但 Pod 在 { $node } 上。
-volume-other-zone = 磁碟在可用區 { $zone }，Pod 的節點 { $node } 卻在 { $own }。磁碟只能連接到同一區的節點。
+volume-other-zone = 磁碟在可用區 { $zone }，Pod 的節點 { $node } 卻不在。磁碟只能連接到同一區的節點。
 volume-follow = 移除 { $field }，讓 Pod 跟著它的 volume 走。
 volume-select-zone = 讓 Pod 在可用區 { $zone } 執行。
 volume-scheduler-bypassed = { $claim } 要等排程器選好節點才會得到 volume。Pod 設定了 nodeName，所以排程器根本看不到它。
@@ -87,6 +87,7 @@ claim-class-missing = { $claim } 要求的 StorageClass { $class } { $deleted ->
 }。
 claim-no-static-volume = { $claim } 要求的 StorageClass { $class } 不會建立 PV，也沒有屬於它的 PV。
 claim-classes = 現有的 StorageClass：{ $classes }。
+claim-from-template = { $claim } 是依照 { $owner } 裡的範本建立的。範本也要修正，否則下一個 PVC 還是一樣。
 claim-use-class = 改為要求 StorageClass { $class }。這需要重建 PVC。
 claim-use-volume = 改為指名 { $volume }。這需要重建 PVC。
 claim-make-default = 把 { $class } 設為預設。

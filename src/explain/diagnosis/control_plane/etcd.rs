@@ -35,9 +35,8 @@ pub(super) fn examine(cluster: &Cluster) -> Verdict {
         (!is_voter, host.is_etcd_running(), etcd_member::has_lost_data(cluster, host))
     });
 
-    if let ([host], Some(_)) = (hosts, weakest)
-        && !summary.has_quorum()
-    {
+    // There is nothing to say about one member that it does not say itself.
+    if let ([host], Some(_)) = (hosts, weakest) {
         return etcd_member::examine(cluster, host);
     }
     if !summary.has_quorum() {

@@ -98,11 +98,20 @@ fn a_manifest_was_moved_away() {
 #[test]
 fn a_typo_in_the_manifest_of_the_api_server_silences_every_node() {
     let mut lab = one_master();
-    lab.sh(&format!("ssh master-1 sed -i s/RBAC/RBCA/ {MANIFESTS}/kube-apiserver.yaml; sleep 5"));
-    assert_snapshot!(lab.why("node/node-1"), @"
-    Healthy
-    node/node-1: node-1 is Ready, and runs 0 Pods.
-    ");
+    let edit = r"/bin.kube-apiserver/s/$/\n    - --authorization-mode=Node,RBCA/";
+    lab.sh(&format!("ssh master-1 \"sed -i '{edit}' {MANIFESTS}/kube-apiserver.yaml\"; sleep 5"));
+    assert_snapshot!(lab.why("node/node-1"), @r#"
+    Unwell
+    node/node-1: node-1 still shows Ready, but its heartbeats do not arrive. The status stays stale while the controller manager cannot work.
+    kubelet/node-1: The kubelet on node-1 runs, but no API server takes its reports.
+    kube-apiserver: kube-apiserver on master-1 cannot start: Error: authorization-mode "RBCA" is not a valid mode
+    note: Line 13 of its manifest, `- --authorization-mode=Node,RBCA`, is not from kubeadm.
+    note: The last heartbeat of node-1 was 9s ago.
+    root: master-1:/etc/kubernetes/manifests/kube-apiserver.yaml
+    remedy: Correct line 13, or remove it.
+      $ ssh master-1 sed -i 13d /etc/kubernetes/manifests/kube-apiserver.yaml
+      cured after 1s
+    "#);
 }
 
 #[test]
@@ -221,8 +230,7 @@ fn etcd_is_full_or_slow() {
     lab.fault(Fault::SlowDisk { node: "master-1".into(), millis: 500 });
     assert_snapshot!(lab.why("etcd"), @"
     Unwell
-    etcd: etcd has a quorum, but its member on master-1 has a problem.
-    etcd/master-1: A write to the disk of etcd on master-1 takes 500ms. Meanwhile it sends no heartbeat, which is due every 100ms.
+    etcd: A write to the disk of etcd on master-1 takes 500ms. Meanwhile it sends no heartbeat, which is due every 100ms.
     root: fault SlowDisk master-1 (500 ms per write)
     remedy: Give etcd a fast disk of its own.
       SlowDisk master-1 (2 ms per write)

@@ -72,6 +72,14 @@ pub(super) fn report<'a>(
     })
 }
 
+/// The last run of `dcim` with these words among its arguments.
+pub(super) fn command_with(cluster: &Cluster, words: &[&str]) -> Option<Culprit> {
+    Culprit::action(cluster, &|cause| {
+        let mut wanted = words.iter().chain(&["dcim"]);
+        cause.verb == "run" && wanted.all(|word| cause.text.split(' ').any(|own| own == *word))
+    })
+}
+
 fn racks_behind(hall: &Hall, unit: Unit) -> impl Iterator<Item = &Rack> {
     hall.racks.iter().filter(move |rack| {
         rack.units().contains(&unit) && (unit != Unit::FeedB || rack.has_both_feeds)
@@ -122,8 +130,12 @@ fn switched_off(cluster: &Cluster, hall: &Hall, unit: Unit, servers: usize) -> V
         Some(fault) => {
             Verdict::unwell(Finding::Tripped { unit: name }).rooted_in(Culprit::Action(fault))
         }
-        None => Verdict::unwell(Finding::SwitchedOff { unit: name, servers })
-            .blame(origin.filter(|_| !matches!(unit, Unit::Cooling(_))).map(Culprit::Action)),
+        None => {
+            // The servers notice at once that a unit is off, unless it is their cooling.
+            let noticed = origin.filter(|_| !matches!(unit, Unit::Cooling(_))).map(Culprit::Action);
+            let root = command_with(cluster, &["off", &name]).or(noticed);
+            Verdict::unwell(Finding::SwitchedOff { unit: name, servers }).blame(root)
+        }
     };
     verdict.remedy(remedy)
 }

@@ -5,28 +5,28 @@ use podlab_cluster::hall::{Hall, Rack, Server, ServerState, Thermal, Ticket, Tic
 use podlab_engine::SimDuration;
 use podlab_kubelet::NodeInfo;
 
-use super::equipment::{dead_link, dead_supply, report};
+use super::equipment::{command_with, dead_link, dead_supply, report};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Remedy, Subject};
 
 findings! {
     enum Finding {
-        "server-no-power" => NoPower { node: String, rack: String, supply: String },
-        "server-no-network" => NoNetwork { node: String, supply: String },
-        "server-loses-packets" => LosesPackets { node: String, supply: String },
-        "server-overheated" => Overheated { node: String, rack: String, celsius: i64 },
-        "server-throttled" => Throttled { node: String, rack: String, celsius: i64 },
-        "server-rebooting" => Rebooting { node: String, kernel: String },
-        "server-bad-kernel" => BadKernel { node: String, kernel: String },
-        "server-other-kernel" => OtherKernel { kernel: String },
-        "server-unreported" => Unreported { node: String, part: &'static str },
-        "server-awaits-part" => AwaitsPart { node: String, part: &'static str },
-        "server-awaits-technician" => AwaitsTechnician { node: String, part: &'static str, ahead: usize },
-        "server-in-repair" => InRepair { node: String, part: &'static str, left: SimDuration },
-        "server-report" => Report {},
-        "server-order" => Order { delivery: SimDuration },
-        "server-await-repair" => AwaitRepair {},
+        "hall-server-no-power" => NoPower { node: String, supply: String },
+        "hall-server-no-network" => NoNetwork { node: String, supply: String },
+        "hall-server-loses-packets" => LosesPackets { node: String, supply: String },
+        "hall-server-overheated" => Overheated { node: String, rack: String, celsius: i64 },
+        "hall-server-throttled" => Throttled { node: String, rack: String, celsius: i64 },
+        "hall-server-rebooting" => Rebooting { node: String, kernel: String },
+        "hall-server-bad-kernel" => BadKernel { node: String, kernel: String },
+        "hall-server-other-kernel" => OtherKernel { kernel: String },
+        "hall-server-unreported" => Unreported { node: String, part: &'static str },
+        "hall-server-awaits-part" => AwaitsPart { node: String, part: &'static str },
+        "hall-server-awaits-technician" => AwaitsTechnician { node: String, part: &'static str, ahead: usize },
+        "hall-server-in-repair" => InRepair { node: String, part: &'static str, left: SimDuration },
+        "hall-server-report" => Report {},
+        "hall-server-order" => Order { delivery: SimDuration },
+        "hall-server-await-repair" => AwaitRepair {},
     }
 }
 
@@ -38,7 +38,7 @@ pub(in crate::diagnosis) fn outage(cluster: &Cluster, name: &str) -> Option<Verd
     let place = Unit::Rack(rack.number).to_string();
 
     if let Some(supply) = dead_supply(hall, rack) {
-        let finding = Finding::NoPower { node, rack: place, supply: supply.to_string() };
+        let finding = Finding::NoPower { node, supply: supply.to_string() };
         return Some(Verdict::unwell(finding).because_of(Subject::Equipment(supply)));
     }
     if rack.thermal == Thermal::ShutDown {
@@ -97,8 +97,10 @@ fn kernel_problem(cluster: &Cluster, hall: &Hall, server: &Server) -> Option<Ver
             let command = format!("dcim patch {good} {node}");
 
             let reboot = report(cluster, &node, ServerState::Rebooting.as_str());
-            let verdict = Verdict::unwell(Finding::BadKernel { node, kernel })
-                .blame(reboot.map(|(id, _)| Culprit::Action(id)));
+            let reboot = reboot.map(|(id, _)| Culprit::Action(id));
+            let patch = command_with(cluster, &["patch", &kernel]);
+            let verdict =
+                Verdict::unwell(Finding::BadKernel { node, kernel }).blame(patch.or(reboot));
             Some(verdict.remedy(Remedy::commands(Finding::OtherKernel { kernel: good }, command)))
         }
         _ => None,

@@ -40,10 +40,10 @@ fn a_server_names_the_pdu_that_broke() {
     assert_snapshot!(lab.why("node/r2-1"), @"
     Unwell
     node/r2-1: r2-1 is NotReady: its heartbeats do not arrive.
-    machine/r2-1: r2-1 has no power: it stands in rack-2, and gets none from pdu-2.
+    machine/r2-1: r2-1 gets no power from pdu-2.
     pdu-2: The power distribution unit pdu-2 has failed. It serves 2 servers.
-    note: Its last heartbeat was 1m4s ago.
-    note: Its Pods are evicted when their toleration runs out, by default 5 minutes after it became NotReady.
+    note: The last heartbeat of r2-1 was 1m4s ago.
+    note: The Pods of r2-1 are evicted when their toleration runs out, by default 5 minutes after it became NotReady.
     root: fault EquipmentDown pdu-2
     remedy: Repair pdu-2.
       EquipmentUp pdu-2
@@ -69,7 +69,7 @@ fn a_pdu_stays_off_after_a_blackout() {
     lab.fault(Fault::EquipmentUp { unit: "feed-a".into() });
     assert_snapshot!(lab.why("machine/r1-1"), @"
     Unwell
-    machine/r1-1: r1-1 has no power: it stands in rack-1, and gets none from pdu-1.
+    machine/r1-1: r1-1 gets no power from pdu-1.
     pdu-1: pdu-1 went off in the blackout. The power is back, but it stays off until somebody switches it on.
     root: fault EquipmentDown feed-b
     remedy: Switch on cooling-1, pdu-1.
@@ -84,7 +84,7 @@ fn somebody_has_switched_a_rack_off() {
     lab.sh("dcim power off rack-1");
     assert_snapshot!(lab.why("machine/r1-1"), @"
     Unwell
-    machine/r1-1: r1-1 has no power: it stands in rack-1, and gets none from rack-1.
+    machine/r1-1: r1-1 gets no power from rack-1.
     rack-1: rack-1 is switched off. It serves 2 servers.
     root: hall report r1-1
     remedy: Switch on rack-1.

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use podlab_cluster::{Cluster, ClusterNode, ComponentName, ControlPlaneProblem};
 
-use super::host::{anywhere, is_reachable, machine, ssh, stop_of};
+use super::host::{anywhere, is_reachable, machine, node_key, ssh, stop_of};
 use crate::diagnosis::control_plane::{self, certificates, skew};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
@@ -16,6 +16,8 @@ findings! {
         "kubelet-all-healthy" => AllHealthy { count: usize },
         "kubelet-machine-down" => MachineDown { node: Arc<str> },
         "kubelet-stopped" => Stopped { node: Arc<str> },
+        "kubelet-node-deleted" => NodeDeleted { node: Arc<str> },
+        "kubelet-restart" => Restart {},
         "kubelet-start" => Start {},
         "kubelet-without-api" => WithoutApi { node: Arc<str> },
     }
@@ -29,6 +31,7 @@ pub(in crate::diagnosis) fn examine(cluster: &Cluster, host: &ClusterNode) -> Ve
 
     let version = host.config.version.to_string();
     silence(cluster, host)
+        .or_else(|| unregistered(cluster, &host.name))
         .or_else(|| skew::problem(cluster, ComponentName::Kubelet, &host.name))
         .unwrap_or_else(|| Verdict::healthy(Finding::Healthy { node, version }))
 }
@@ -67,4 +70,14 @@ pub(super) fn silence(cluster: &Cluster, host: &ClusterNode) -> Option<Verdict> 
         return Some(verdict.because_of(anywhere(ComponentName::KubeApiserver)));
     }
     certificates::problem(cluster, ComponentName::Kubelet, &node)
+}
+
+/// A Node that was deleted although its kubelet runs, which registers only when it starts.
+pub(in crate::diagnosis) fn unregistered(cluster: &Cluster, name: &str) -> Option<Verdict> {
+    let key = node_key(name);
+    cluster.node(name).filter(|host| is_running(host) && cluster.object(&key).is_none())?;
+
+    let remedy = Remedy::commands(Finding::Restart {}, ssh(name, "systemctl restart kubelet"));
+    let verdict = Verdict::unwell(Finding::NodeDeleted { node: name.into() });
+    Some(verdict.rooted_in(Culprit::deletion(cluster, &key)?).remedy(remedy))
 }

@@ -14,7 +14,7 @@ use super::{kube_proxy, kubelet, machine as computer, plugin};
 use crate::diagnosis::lookup::{kubectl, read};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
-use crate::diagnosis::{Field, Health, Remedy, Subject, control_plane};
+use crate::diagnosis::{Field, Health, Remedy, control_plane};
 
 findings! {
     enum Finding {
@@ -25,8 +25,8 @@ findings! {
         "node-looks-ready" => LooksReady { node: String, grace: SimDuration },
         "node-stays-ready" => StaysReady { node: String },
         "node-silent" => Silent { node: String },
-        "node-last-heartbeat" => LastHeartbeat { ago: SimDuration },
-        "node-evicts-later" => EvictsLater {},
+        "node-last-heartbeat" => LastHeartbeat { node: String, ago: SimDuration },
+        "node-evicts-later" => EvictsLater { node: String },
         "node-not-ready" => NotReady { node: String },
         "node-without-range" => WithoutRange { node: String },
         "node-becoming-ready" => BecomingReady { node: String, message: String },
@@ -83,10 +83,11 @@ fn silent(cluster: &Cluster, node: &Node, host: &ClusterNode) -> Option<Verdict>
 
     let lease = read::<Lease>(cluster, "kube-node-lease", name);
     let renewed = lease.as_deref().and_then(renew_time).map(|at| time::sim_time(at.0));
-    let heartbeat = renewed.map(|at| Finding::LastHeartbeat { ago: cluster.now().since(at) });
+    let heartbeat = renewed
+        .map(|at| Finding::LastHeartbeat { node: name.into(), ago: cluster.now().since(at) });
     let is_evicting = node.taints().iter().any(is_lifecycle_eviction);
     let verdict = Verdict::unwell(finding).note_if(heartbeat).because_of(suspect);
-    Some(verdict.note_if(is_evicting.then_some(Finding::EvictsLater {})))
+    Some(verdict.note_if(is_evicting.then_some(Finding::EvictsLater { node: name.into() })))
 }
 
 fn not_ready(cluster: &Cluster, node: &Node, host: &ClusterNode) -> Option<Verdict> {
@@ -163,7 +164,7 @@ fn unwell_component(cluster: &Cluster, host: &ClusterNode) -> Option<Verdict> {
         control_plane::broken_on(cluster, name)?
     };
 
-    let suspect: Subject = component_on(component, name);
+    let suspect = component_on(component, name);
     let finding = Finding::ComponentUnwell { node: name.into(), component };
     Some(Verdict::unwell(finding).because_of(suspect))
 }

@@ -24,7 +24,7 @@ fn a_sound_node_is_healthy_even_with_a_taint() {
     let subjects = ["node/node-1", "machine/node-1", "kubelet", "kubelet/node-1", "kube-proxy"];
     assert_snapshot!(subjects.map(|subject| lab.why(subject)).concat(), @"
     Healthy
-    node/node-1: node-1 is Ready, and runs 0 Pods.
+    node/node-1: node-1 is Ready, and runs no Pod.
     note: Its taints keep away Pods that do not tolerate them: team=shop:NoSchedule.
     Healthy
     machine/node-1: node-1 has power, a sound network, and enough disk and memory.
@@ -44,7 +44,7 @@ fn a_node_without_power_is_unwell_before_kubernetes_notices() {
     Unwell
     node/node-1: node-1 still shows Ready, but its heartbeats have stopped. Kubernetes notices 50s after the last one.
     machine/node-1: node-1 has lost its power.
-    note: Its last heartbeat was 13s ago.
+    note: The last heartbeat of node-1 was 13s ago.
     root: fault NodeDown node-1
     remedy: Power node-1 on.
       NodeUp node-1
@@ -56,8 +56,8 @@ fn a_node_without_power_is_unwell_before_kubernetes_notices() {
     Unwell
     node/node-1: node-1 is NotReady: its heartbeats do not arrive.
     machine/node-1: node-1 has lost its power.
-    note: Its last heartbeat was 1m13s ago.
-    note: Its Pods are evicted when their toleration runs out, by default 5 minutes after it became NotReady.
+    note: The last heartbeat of node-1 was 1m13s ago.
+    note: The Pods of node-1 are evicted when their toleration runs out, by default 5 minutes after it became NotReady.
     root: fault NodeDown node-1
     remedy: Power node-1 on.
       NodeUp node-1
@@ -94,7 +94,7 @@ fn a_bad_link_does_not_show_in_the_status() {
     let lab = after(Fault::LossyNetwork { nodes: vec![node()], percent: 30 }, 1);
     assert_snapshot!(lab.why("node/node-1"), @"
     Unwell
-    node/node-1: node-1 shows Ready, but its machine has a problem that the status does not show.
+    node/node-1: node-1 shows Ready, but its machine has a problem.
     machine/node-1: The link of node-1 loses 30% of the packets of its Pods.
     root: fault LossyNetwork node-1 (30 %)
     remedy: Repair the network.
@@ -132,8 +132,8 @@ fn a_service_of_the_machine_was_stopped_by_a_command_or_a_fault() {
     Unwell
     node/node-1: node-1 is NotReady: its heartbeats do not arrive.
     kubelet/node-1: The kubelet on node-1 is stopped. Its containers run on, but nothing starts, stops or reports them.
-    note: Its last heartbeat was 1m4s ago.
-    note: Its Pods are evicted when their toleration runs out, by default 5 minutes after it became NotReady.
+    note: The last heartbeat of node-1 was 1m4s ago.
+    note: The Pods of node-1 are evicted when their toleration runs out, by default 5 minutes after it became NotReady.
     root: kubelet stop node-1
     remedy: Start the kubelet.
       $ ssh node-1 systemctl start kubelet
@@ -202,7 +202,7 @@ fn a_full_disk_names_what_has_filled_it() {
     assert_snapshot!(lab.why("node/node-1"), @"
     Unwell
     node/node-1: node-1 has DiskPressure: its kubelet evicts Pods, and a taint keeps new ones away.
-    machine/node-1: node-1 has only 3Gi of its 50Gi of disk left. /var/log/debug.log takes 47Gi.
+    machine/node-1: node-1 is short of disk space: 3Gi of 50Gi are left. /var/log/debug.log takes 47Gi.
     note: The kubelet evicts Pods while imagefs.available is below 7.5Gi.
     root: node-1:/var/log/debug.log
     remedy: Remove /var/log/debug.log, if nobody needs it.
@@ -213,7 +213,7 @@ fn a_full_disk_names_what_has_filled_it() {
     let lab = after(Fault::FillDisk { node: node() }, 1);
     assert_snapshot!(lab.why("machine/node-1"), @"
     Unwell
-    machine/node-1: node-1 has only 0 of its 50Gi of disk left. Something that is no Pod has taken 49.9Gi.
+    machine/node-1: node-1 is short of disk space: 0 of 50Gi are left. Something outside the Pods has taken 49.9Gi.
     note: The kubelet evicts Pods while imagefs.available is below 7.5Gi.
     root: fault FillDisk node-1
     remedy: Delete what has filled the disk.
@@ -224,7 +224,7 @@ fn a_full_disk_names_what_has_filled_it() {
     let lab = after(Fault::FillInodes { node: node() }, 1);
     assert_snapshot!(lab.why("machine/node-1"), @"
     Unwell
-    machine/node-1: node-1 has only 0 of its 3276800 inodes left. Something that is no Pod has taken 3276603.
+    machine/node-1: node-1 is short of inodes: 0 of 3276800 are left. Something outside the Pods has taken 3276603.
     note: The kubelet evicts Pods while imagefs.inodesFree is below 163840.
     root: fault FillInodes node-1
     remedy: Delete the small files that have taken the inodes.
@@ -245,7 +245,7 @@ fn a_shortage_names_the_pod_that_uses_the_most() {
     assert_snapshot!(lab.why("node/node-1"), @r#"
     Unwell
     node/node-1: node-1 has DiskPressure: its kubelet evicts Pods, and a taint keeps new ones away.
-    machine/node-1: node-1 has only 2.9Gi of its 50Gi of disk left. pod/hog uses the most: 47Gi.
+    machine/node-1: node-1 is short of disk space: 2.9Gi of 50Gi are left. pod/hog uses the most: 47Gi.
     note: The kubelet evicts Pods while imagefs.available is below 7.5Gi.
     root: pod/hog .spec.containers[0].resources.limits["ephemeral-storage"] = absent
     remedy: Give pod/hog a request and a limit of ephemeral-storage, so that it cannot take the whole node.
@@ -289,6 +289,20 @@ fn a_kubelet_is_too_new_for_the_api_server() {
     root: node-1:/usr/bin/kubelet
     remedy: Install the kubelet v1.35.2, after draining the node. In an upgrade the control plane goes first.
       $ ssh node-1 apt-get install -y --allow-downgrades kubelet=1.35.2-1.1
+      $ ssh node-1 systemctl restart kubelet
+      cured after 1s
+    ");
+}
+
+#[test]
+fn a_deleted_node_comes_back_when_its_kubelet_restarts() {
+    let mut lab = Lab::new();
+    lab.sh("kubectl delete node node-1");
+    assert_snapshot!(lab.why("node/node-1"), @"
+    Unwell
+    node/node-1: The Node node-1 was deleted. Its kubelet runs on, but registers only when it starts.
+    root: the deletion of node/node-1
+    remedy: Restart the kubelet.
       $ ssh node-1 systemctl restart kubelet
       cured after 1s
     ");

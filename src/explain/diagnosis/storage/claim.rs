@@ -8,7 +8,7 @@ use podlab_model::core::{PersistentVolume, PersistentVolumeClaim};
 use podlab_model::{Kind, Meta, ObjectKey, Pod, claim, well_known};
 
 use super::source::Source;
-use super::{binding, has_only_own_finalizers, key_of, persistent, source, space};
+use super::{binding, has_only_own_finalizers, key_of, origin, persistent, source, space};
 use crate::diagnosis::lookup::{in_namespace, kubectl, read};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::node::host::{anywhere, pod_key};
@@ -37,7 +37,7 @@ pub(super) fn examine(cluster: &Cluster, claim: &Arc<PersistentVolumeClaim>) -> 
         return leaving(cluster, claim);
     }
     if let Some(verdict) = obstacle(cluster, claim) {
-        return Some(verdict);
+        return Some(origin::lift(cluster, claim, verdict));
     }
 
     let key = key_of(&**claim);

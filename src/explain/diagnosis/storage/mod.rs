@@ -3,7 +3,7 @@
 //! | file | what it looks at |
 //! |---|---|
 //! | `mount` | one volume of a Pod; start here |
-//! | `claim`, with `binding` and `mismatch` | a claim, and why it has no volume |
+//! | `claim`, with `binding`, `mismatch` and `origin` | a claim, and why it has no volume |
 //! | `provisioning`, `driver` | a class, and the driver that makes, attaches and mounts disks |
 //! | `persistent`, `source` | a PersistentVolume, and the disk or the path behind a volume |
 //! | `placement` | the nodes on which a volume can be used |
@@ -17,6 +17,7 @@ mod claim;
 mod driver;
 mod mismatch;
 mod mount;
+mod origin;
 mod persistent;
 mod placement;
 mod provisioning;

@@ -2,15 +2,18 @@
 
 use podlab_cluster::{Cluster, ComponentName};
 use podlab_controllers::volume_binder::matching::{capacity, volume_phase};
+use podlab_kubectl::words::quoted;
 use podlab_model::core::PersistentVolume;
 use podlab_model::{Kind, Meta, ObjectKey, well_known};
+use serde_json::Value;
 
 use super::source::Source;
 use super::{claim, has_only_own_finalizers, key_of, placement, source};
+use crate::diagnosis::lookup::{kubectl, read};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::node::host::anywhere;
 use crate::diagnosis::verdict::Verdict;
-use crate::diagnosis::{Field, Remedy};
+use crate::diagnosis::{Field, Message, Remedy};
 
 findings! {
     enum Finding {
@@ -112,4 +115,35 @@ fn leaving(cluster: &Cluster, persistent: &PersistentVolume) -> Option<Verdict> 
     }
     let root = claim::deletion_request(cluster, &volume);
     Some(verdict.rooted_in(root).remedy(Remedy::advice(Finding::DeleteClaim { claim })))
+}
+
+/// Like [`Remedy::set`], for a field that may be one of a bound volume. Its protection would keep
+/// `kubectl replace --force` waiting for ever.
+pub(super) fn rewrite(
+    advice: impl Into<Message>,
+    cluster: &Cluster,
+    field: &Field,
+    value: Value,
+) -> Remedy {
+    let key = &field.object;
+    let volume = read::<PersistentVolume>(cluster, "", &key.name);
+    let bound =
+        volume.filter(|it| key.kind == Kind::PersistentVolume && volume_phase(it) == "Bound");
+    let Some(volume) = bound else { return Remedy::set(advice, cluster, field, value) };
+
+    // With any other policy the disk could go with the object.
+    if policy(&volume) != "Retain" {
+        return Remedy::advice(advice);
+    }
+    let filter = quoted(&format!("{} = {value} | del(.metadata.resourceVersion)", field.path()));
+    let commands = [
+        format!("{} -o json | jq {filter} > volume.json", kubectl("get", key)),
+        format!("{} --wait=false", kubectl("delete", key)),
+        format!(
+            r#"{} --type=merge -p '{{"metadata":{{"finalizers":null}}}}'"#,
+            kubectl("patch", key)
+        ),
+        "kubectl create -f volume.json".to_owned(),
+    ];
+    Remedy::commands(advice, commands.join("\n"))
 }

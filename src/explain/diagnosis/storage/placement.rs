@@ -16,9 +16,9 @@ use serde_json::json;
 use super::{attachment, claim, key_of, mismatch, persistent, provisioning};
 use crate::diagnosis::lookup::{kubectl, read};
 use crate::diagnosis::message::findings;
-use crate::diagnosis::node::host::pod_key;
+use crate::diagnosis::node::host::{node_key, pod_key};
 use crate::diagnosis::verdict::Verdict;
-use crate::diagnosis::{Field, Message, Remedy};
+use crate::diagnosis::{Culprit, Field, Message, Remedy};
 use crate::volume_chain::VolumeChain;
 
 findings! {
@@ -30,7 +30,7 @@ findings! {
         "volume-nodes-unwell" => NodesUnwell { holder: ObjectKey, nodes: Vec<String>, count: usize },
         "volume-nodes-excluded" => NodesExcluded { holder: ObjectKey, nodes: Vec<String>, field: &'static str },
         "volume-wrong-node" => WrongNode { holder: ObjectKey, nodes: Vec<String>, node: String },
-        "volume-other-zone" => OtherZone { zone: String, node: String, own: String },
+        "volume-other-zone" => OtherZone { zone: String, node: String },
         "volume-follow" => Follow { field: &'static str },
         "volume-select-zone" => SelectZone { zone: String },
         "volume-scheduler-bypassed" => Bypassed { claim: ObjectKey },
@@ -102,17 +102,23 @@ pub(super) fn unreachable(cluster: &Cluster, persistent: &PersistentVolume) -> O
 
     let known: SortedSet<&str> = nodes.iter().filter_map(|node| node.meta().label(&key)).collect();
     let values: Vec<String> = known.iter().map(|value| (*value).to_owned()).collect();
+    let deletion = Culprit::deletion(cluster, &node_key(&wanted));
+    let has_existed =
+        deletion.is_some() || (key != HOSTNAME_LABEL && persistent::claim_of(persistent).is_some());
     let remedy = match closest(&wanted, known.iter().copied()) {
-        // The data of a volume that has been used is where it is.
-        Some(near) if persistent::claim_of(persistent).is_none() || key == HOSTNAME_LABEL => {
-            Remedy::set(Finding::UseValue { value: near.into() }, cluster, &field, json!(near))
-        }
+        // The data of a node that is gone is not on one with a similar name.
+        Some(near) if !has_existed => persistent::rewrite(
+            Finding::UseValue { value: near.into() },
+            cluster,
+            &field,
+            json!(near),
+        ),
         _ => Remedy::advice(Finding::RestoreNode {}),
     };
 
     let verdict = Verdict::unwell(Finding::NoNode { volume, wanted: format!("{key}={wanted}") });
     let note = (!values.is_empty()).then_some(Finding::NodeValues { key, values });
-    Some(verdict.note_if(note).at_field(field).remedy(remedy))
+    Some(verdict.note_if(note).rooted_in(deletion.unwrap_or(Culprit::Field(field))).remedy(remedy))
 }
 
 /// Why the scheduler finds no node for the volume. Whether a node has room is not looked at.
@@ -218,7 +224,7 @@ pub(super) fn misplaced(chain: &VolumeChain<'_>, pod: &Pod) -> Option<Verdict> {
     let field = Field::new(&pod_key(pod), "/spec/nodeSelector").child(ZONE_LABEL);
     let remedy =
         reschedule(cluster, pod, Finding::SelectZone { zone: zone.clone() }, &field, &zone);
-    let finding = Finding::OtherZone { zone, node: name.into(), own: format!("{own:?}") };
+    let finding = Finding::OtherZone { zone, node: name.into() };
     Some(Verdict::unwell(finding).at_field(field).remedy(remedy))
 }
 

@@ -9,7 +9,7 @@ use podlab_storage::VolumeSpec;
 use podlab_storage::disks::{DiskId, DiskType};
 use serde_json::{Value, json};
 
-use super::{driver, key_of};
+use super::{driver, key_of, persistent};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::node::host::ssh;
 use crate::diagnosis::verdict::Verdict;
@@ -170,7 +170,7 @@ fn missing_disk(cluster: &Cluster, source: &Source, disk: &DiskId) -> Verdict {
 
     let field = source.field_at(pointer);
     let remedy = value.map(|value| {
-        Remedy::set(Finding::UseDisk { disk: value.into() }, cluster, &field, json!(value))
+        persistent::rewrite(Finding::UseDisk { disk: value.into() }, cluster, &field, json!(value))
     });
     let note = (!disks.is_empty()).then(|| Finding::Disks { disks: disks.clone() });
     remedy.into_iter().fold(Verdict::unwell(finding).note_if(note).at_field(field), Verdict::remedy)
@@ -229,7 +229,7 @@ fn host_path_problem(
                 let path = format!("/{}", [folders, &[near.to_owned()]].concat().join("/"));
                 let advice = Finding::UsePath { path: path.clone() };
                 verdict = verdict
-                    .remedy(Remedy::set(advice, cluster, &field, json!(path)))
+                    .remedy(persistent::rewrite(advice, cluster, &field, json!(path)))
                     .note(Finding::NearPath { path });
             }
             return Some(remedy.into_iter().fold(verdict.at_field(field), Verdict::remedy));
@@ -238,7 +238,8 @@ fn host_path_problem(
 
     let field = source.field_at("/hostPath/type");
     let right = if is_file { "File" } else { "Directory" };
-    let remedy = Remedy::set(Finding::UseType { kind: right }, cluster, &field, json!(right));
+    let remedy =
+        persistent::rewrite(Finding::UseType { kind: right }, cluster, &field, json!(right));
     let finding = Finding::OtherType { path, node: node.into(), kind: type_, is_file };
     Some(Verdict::unwell(finding).at_field(field).remedy(remedy))
 }

@@ -216,3 +216,22 @@ fn a_snapshot_has_no_class_and_so_its_copy_waits() {
       cured after 2s
     "#);
 }
+
+#[test]
+fn the_class_of_a_statefulset_is_written_in_its_template() {
+    let set = "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {
+        selector: {matchLabels: {app: db}},
+        template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: nginx}]}},
+        volumeClaimTemplates: [{metadata: {name: data}, spec: {storageClassName: fsat,
+          accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]}}";
+    assert_snapshot!(with(&[FAST, set]).why("pvc/data-db-0"), @r#"
+    Unwell
+    persistentvolumeclaim/data-db-0: persistentvolumeclaim/data-db-0 asks for the StorageClass fsat, which does not exist.
+    note: There is storageclass/fast, whose name is nearly the same.
+    note: persistentvolumeclaim/data-db-0 was made from a template in statefulset/db. Correct that too, or the next claim is the same.
+    root: statefulset/db .spec.volumeClaimTemplates[0].spec.storageClassName = "fsat"
+    remedy: Ask for the class fast. That takes a new claim.
+      $ kubectl get persistentvolumeclaim/data-db-0 -o json | jq '.spec.storageClassName = "fast"' | kubectl replace --force -f -
+      cured after 2s
+    "#);
+}

@@ -81,8 +81,8 @@ fn a_node_without_power_does_not_let_go_of_its_disk() {
     volume files: The disk of persistentvolumeclaim/data is still attached to node-1, which cannot confirm that it has unmounted it.
     node/node-1: node-1 is NotReady: its heartbeats do not arrive.
     machine/node-1: node-1 has lost its power.
-    note: Its last heartbeat was 1m13s ago.
-    note: Its Pods are evicted when their toleration runs out, by default 5 minutes after it became NotReady.
+    note: The last heartbeat of node-1 was 1m13s ago.
+    note: The Pods of node-1 are evicted when their toleration runs out, by default 5 minutes after it became NotReady.
     note: Kubernetes detaches it by force 6m0s after the old Pod's object is gone.
     root: fault NodeDown node-1
     remedy: Power node-1 on.
@@ -164,7 +164,7 @@ fn a_disk_is_in_another_zone_or_does_not_exist() {
     let lab = add(cloud(), &[&pod("web", "gcePersistentDisk: {pdName: ledger}", "nodeName: b-1")]);
     assert_snapshot!(why_files(&lab, "web"), @r#"
     Unwell
-    volume files: The disk is in the zone a, and the Pod's node b-1 is in "b". A disk attaches only within its zone.
+    volume files: The disk is in the zone a, and the Pod's node b-1 is not. A disk attaches only within its zone.
     root: pod/web .spec.nodeSelector["topology.kubernetes.io/zone"] = absent
     remedy: Run the Pod in the zone a.
       $ kubectl get pod/web -o json | jq '.spec.nodeSelector["topology.kubernetes.io/zone"] = "a" | del(.spec.nodeName)' | kubectl replace --force -f -
@@ -223,5 +223,22 @@ fn a_type_is_removed_or_its_driver_not_installed() {
     volume files: The CSI driver ebs.csi.aws.com is not installed.
     root: pod/web .spec.volumes[0].awsElasticBlockStore = {"volumeID":"vol-1"}
     remedy: Install the CSI driver ebs.csi.aws.com.
+    "#);
+}
+
+#[test]
+fn a_bound_volume_is_replaced_past_its_protection() {
+    let disk = volume("hostPath: {path: /var/log, type: File}");
+    let lab = with(&[&disk, &claim(""), &pod("web", USES_CLAIM, "")]);
+    assert_snapshot!(why_files(&lab, "web"), @r#"
+    Unwell
+    volume files: The hostPath /var/log on node-2 is a directory, but the volume has the type File.
+    root: persistentvolume/disk .spec.hostPath.type = "File"
+    remedy: Use the type Directory.
+      $ kubectl get persistentvolume/disk -o json | jq '.spec.hostPath.type = "Directory" | del(.metadata.resourceVersion)' > volume.json
+      $ kubectl delete persistentvolume/disk --wait=false
+      $ kubectl patch persistentvolume/disk --type=merge -p '{"metadata":{"finalizers":null}}'
+      $ kubectl create -f volume.json
+      cured after 7s
     "#);
 }
