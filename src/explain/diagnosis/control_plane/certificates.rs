@@ -14,7 +14,11 @@ findings! {
     enum Finding {
         "certificate-serving-expired" => ServingExpired { node: String },
         "certificate-client-expired" => ClientExpired { component: ComponentName, node: String },
-        "certificate-file-missing" => FileMissing { component: ComponentName, node: String, path: &'static str },
+        "certificate-file-missing" => FileMissing {
+            component: ComponentName,
+            node: String,
+            path: &'static str,
+        },
         "certificate-not-reloaded" => NotReloaded { component: ComponentName, node: String },
         "certificate-not-rotated" => NotRotated { path: &'static str },
         "certificate-kubeconfig-expired" => KubeconfigExpired { node: Arc<str> },

@@ -1,4 +1,4 @@
-//! The scheduler and the controller manager: of their instances, the holder of a Lease does the work.
+//! The scheduler and the controller manager, of which the holder of a Lease does the work.
 
 use std::sync::Arc;
 
@@ -14,7 +14,11 @@ use crate::diagnosis::{Culprit, Remedy};
 findings! {
     enum Finding {
         "component-leads" => Leads { component: ComponentName, node: Arc<str> },
-        "component-stands-by" => StandsBy { component: ComponentName, node: Arc<str>, leader: Arc<str> },
+        "component-stands-by" => StandsBy {
+            component: ComponentName,
+            node: Arc<str>,
+            leader: Arc<str>,
+        },
         "component-spares-down" => SparesDown { component: ComponentName, nodes: Vec<String> },
         "component-none-runs" => NoneRuns { component: ComponentName, all: usize },
         "component-without-api" => WithoutApi { component: ComponentName, node: Arc<str> },
@@ -30,11 +34,11 @@ pub(super) fn examine(
     component: ComponentName,
     host: &ControlPlaneNode,
 ) -> Verdict {
-    if let Some(verdict) = process::problem(cluster, component, host) {
-        // A certificate is of no use while no API server would look at it.
-        if has_api(cluster) || !process::is_up(cluster, component, host) {
-            return verdict;
-        }
+    // Its certificate does not matter while no API server would look at it.
+    if let Some(verdict) = process::problem(cluster, component, host)
+        && (has_api(cluster) || !process::is_up(cluster, component, host))
+    {
+        return verdict;
     }
 
     let node = Arc::clone(&host.name);
@@ -102,7 +106,14 @@ fn forbidden(cluster: &Cluster, component: ComponentName) -> Option<Verdict> {
     let object = keys.into_iter().find(|key| cluster.object(key).is_none())?;
     let deletion = Culprit::deletion(cluster, &object)?;
 
-    let remedy = Remedy::advice(Finding::RestorePolicy { object: object.clone() });
+    let advice = Finding::RestorePolicy { object: object.clone() };
+    let remedy = if object.kind == Kind::ClusterRoleBinding {
+        let command =
+            format!("kubectl create clusterrolebinding {name} --clusterrole={name} --user={name}");
+        Remedy::commands(advice, command)
+    } else {
+        Remedy::advice(advice)
+    };
     Some(
         Verdict::unwell(Finding::Forbidden { component, object })
             .rooted_in(deletion)

@@ -5,7 +5,9 @@ use std::sync::Arc;
 use podlab_cluster::{Cluster, ClusterNode, ComponentName, ControlPlaneNode, Fault};
 use podlab_kubectl::words::quoted;
 use podlab_machine::fs::{Directory, Node};
+use podlab_model::Pod;
 
+use crate::diagnosis::lookup::read;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::node::host::{is_reachable, ssh};
 use crate::diagnosis::verdict::Verdict;
@@ -18,7 +20,11 @@ findings! {
         "manifest-move-back" => MoveBack {},
         "manifest-copy" => Copy { other: Arc<str> },
         "manifest-write-again" => WriteAgain { phase: &'static str },
-        "component-cannot-start" => CannotStart { component: ComponentName, node: Arc<str>, error: String },
+        "component-cannot-start" => CannotStart {
+            component: ComponentName,
+            node: Arc<str>,
+            error: String,
+        },
         "manifest-line-changed" => LineChanged { line: usize, text: String, original: String },
         "manifest-line-added" => LineAdded { line: usize, text: String },
         "manifest-restore-line" => RestoreLine { line: usize },
@@ -94,6 +100,22 @@ pub(super) fn find_file(root: &Directory, is_wanted: &dyn Fn(&str) -> bool) -> O
     None
 }
 
+/// A static Pod whose container cannot even be started.
+pub(super) fn crashing(
+    cluster: &Cluster,
+    component: ComponentName,
+    host: &ControlPlaneNode,
+) -> Option<Verdict> {
+    let name = format!("{}-{}", component.as_str(), host.name);
+    let pod = read::<Pod>(cluster, "kube-system", &name)?;
+    let status = pod.container_statuses().first().filter(|status| !status.ready)?;
+
+    let mut states = [&status.state, &status.last_state].into_iter().flatten();
+    let end = states.find_map(|state| state.terminated.as_ref())?;
+    let error = end.message.clone().filter(|_| end.reason.as_deref() == Some("StartError"))?;
+    Some(cannot_start(cluster, component, host, error))
+}
+
 /// Compares the manifest with the one that kubeadm wrote.
 pub(super) fn cannot_start(
     cluster: &Cluster,
@@ -140,7 +162,8 @@ pub(super) fn cannot_start(
 /// The index of the first line that differs, and what is left of both without their common ends.
 fn difference<'a>(new: &'a [&'a str], old: &'a [&'a str]) -> (usize, &'a [&'a str], &'a [&'a str]) {
     let start = new.iter().zip(old).take_while(|(one, other)| one == other).count();
-    let (new, old) = (&new[start..], &old[start..]);
+    let new = &new[start..];
+    let old = &old[start..];
     let end =
         new.iter().rev().zip(old.iter().rev()).take_while(|(one, other)| one == other).count();
     (start, &new[..new.len() - end], &old[..old.len() - end])

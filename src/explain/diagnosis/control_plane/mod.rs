@@ -30,6 +30,19 @@ use super::verdict::Verdict;
 pub(super) use api_server::has_api;
 
 pub(super) fn examine(cluster: &Cluster, component: ComponentName, node: Option<&str>) -> Verdict {
+    let verdict = examine_work(cluster, component, node);
+    let host = match (node, cluster.control_plane_nodes()) {
+        (Some(name), _) => host_named(cluster, name),
+        (None, [only]) => Some(only),
+        (None, _) => None,
+    };
+
+    // podlab does a component's work even if the command of its container is wrong.
+    let sound = host.filter(|_| verdict.health == Health::Healthy);
+    sound.and_then(|host| manifest::crashing(cluster, component, host)).unwrap_or(verdict)
+}
+
+fn examine_work(cluster: &Cluster, component: ComponentName, node: Option<&str>) -> Verdict {
     let Some(name) = node else {
         return match component {
             ComponentName::Etcd => etcd::examine(cluster),
@@ -56,7 +69,7 @@ pub(super) fn examine(cluster: &Cluster, component: ComponentName, node: Option<
 
 /// Whether some instance of a component does its job, or is about to.
 pub(super) fn works(cluster: &Cluster, component: ComponentName) -> bool {
-    examine(cluster, component, None).health != Health::Unwell
+    examine_work(cluster, component, None).health != Health::Unwell
 }
 
 /// A static Pod of the control plane that has a problem of its own on this machine.

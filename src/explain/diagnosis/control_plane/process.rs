@@ -56,6 +56,11 @@ pub(super) fn start_error(
     wanted: ComponentName,
     host: &ControlPlaneNode,
 ) -> Option<String> {
+    // The list of all problems is costly while certificates have expired.
+    if is_up(cluster, wanted, host) {
+        return None;
+    }
+
     cluster.control_plane_problems().into_iter().find_map(|problem| match problem {
         ControlPlaneProblem::CannotStart { component, node, error } => {
             (component == wanted && node == host.name).then_some(error)

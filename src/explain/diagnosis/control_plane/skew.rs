@@ -10,8 +10,18 @@ use crate::diagnosis::{Culprit, Remedy};
 
 findings! {
     enum Finding {
-        "version-too-new" => TooNew { component: ComponentName, node: String, version: String, server: String },
-        "version-too-old" => TooOld { component: ComponentName, node: String, version: String, server: String },
+        "version-too-new" => TooNew {
+            component: ComponentName,
+            node: String,
+            version: String,
+            server: String,
+        },
+        "version-too-old" => TooOld {
+            component: ComponentName,
+            node: String,
+            version: String,
+            server: String,
+        },
         "version-install-kubelet" => InstallKubelet { server: String },
         "version-align" => Align { component: ComponentName, server: String },
     }

@@ -275,3 +275,33 @@ fn certificates_expire_and_are_renewed_one_after_the_other() {
       cured after 1s
     ");
 }
+
+#[test]
+fn a_manifest_names_a_program_that_does_not_exist() {
+    let mut lab = one_master();
+    let edit = "s,bin/kube-scheduler,bin/scheduler,";
+    lab.sh(&format!("ssh master-1 sed -i {edit} {MANIFESTS}/kube-scheduler.yaml; sleep 30"));
+    assert_snapshot!(lab.why("kube-scheduler"), @r#"
+    Unwell
+    kube-scheduler: kube-scheduler on master-1 cannot start: failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: exec: "/usr/local/bin/scheduler": stat /usr/local/bin/scheduler: no such file or directory
+    note: Line 12 of its manifest is `- /usr/local/bin/scheduler`. kubeadm wrote `- /usr/local/bin/kube-scheduler`.
+    root: master-1:/etc/kubernetes/manifests/kube-scheduler.yaml
+    remedy: Correct line 12, or put back what kubeadm wrote.
+      $ ssh master-1 "sed -i '12s|.*|    - /usr/local/bin/kube-scheduler|' /etc/kubernetes/manifests/kube-scheduler.yaml"
+      cured after 17s
+    "#);
+}
+
+#[test]
+fn the_scheduler_has_lost_its_binding() {
+    let mut lab = Lab::new();
+    lab.sh("kubectl delete clusterrolebinding system:kube-scheduler");
+    assert_snapshot!(lab.why("kube-scheduler"), @"
+    Unwell
+    kube-scheduler: kube-scheduler has lost its permissions: clusterrolebinding/system:kube-scheduler was deleted.
+    root: the deletion of clusterrolebinding/system:kube-scheduler
+    remedy: Create clusterrolebinding/system:kube-scheduler again.
+      $ kubectl create clusterrolebinding system:kube-scheduler --clusterrole=system:kube-scheduler --user=system:kube-scheduler
+      cured after 1s
+    ");
+}

@@ -75,8 +75,9 @@ pub(super) fn report<'a>(
 /// The last run of `dcim` with these words among its arguments.
 pub(super) fn command_with(cluster: &Cluster, words: &[&str]) -> Option<Culprit> {
     Culprit::action(cluster, &|cause| {
+        let own = cause.text.split(' ').chain([&*cause.actor]);
         let mut wanted = words.iter().chain(&["dcim"]);
-        cause.verb == "run" && wanted.all(|word| cause.text.split(' ').any(|own| own == *word))
+        cause.verb == "run" && wanted.all(|word| own.clone().any(|own| own == *word))
     })
 }
 

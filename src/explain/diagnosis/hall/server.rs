@@ -22,7 +22,11 @@ findings! {
         "hall-server-other-kernel" => OtherKernel { kernel: String },
         "hall-server-unreported" => Unreported { node: String, part: &'static str },
         "hall-server-awaits-part" => AwaitsPart { node: String, part: &'static str },
-        "hall-server-awaits-technician" => AwaitsTechnician { node: String, part: &'static str, ahead: usize },
+        "hall-server-awaits-technician" => AwaitsTechnician {
+            node: String,
+            part: &'static str,
+            ahead: usize,
+        },
         "hall-server-in-repair" => InRepair { node: String, part: &'static str, left: SimDuration },
         "hall-server-report" => Report {},
         "hall-server-order" => Order { delivery: SimDuration },

@@ -17,10 +17,35 @@ use crate::diagnosis::{Culprit, Field, Remedy};
 
 findings! {
     enum Finding {
-        "machine-short-pod" => Pod { node: Arc<str>, resource: &'static str, free: String, all: String, pod: ObjectKey, used: String },
-        "machine-short-file" => File { node: Arc<str>, resource: &'static str, free: String, all: String, path: String, used: String },
-        "machine-short-images" => Images { node: Arc<str>, free: String, all: String, used: String },
-        "machine-short-other" => Other { node: Arc<str>, resource: &'static str, free: String, all: String, used: String },
+        "machine-short-pod" => Pod {
+            node: Arc<str>,
+            resource: &'static str,
+            free: String,
+            all: String,
+            pod: ObjectKey,
+            used: String,
+        },
+        "machine-short-file" => File {
+            node: Arc<str>,
+            resource: &'static str,
+            free: String,
+            all: String,
+            path: String,
+            used: String,
+        },
+        "machine-short-images" => Images {
+            node: Arc<str>,
+            free: String,
+            all: String,
+            used: String,
+        },
+        "machine-short-other" => Other {
+            node: Arc<str>,
+            resource: &'static str,
+            free: String,
+            all: String,
+            used: String,
+        },
         "machine-threshold" => Threshold { signal: &'static str, amount: String },
         "machine-limit-pod" => LimitPod { resource: &'static str, pod: ObjectKey },
         "machine-remove-file" => RemoveFile { path: String },

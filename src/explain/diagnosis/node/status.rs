@@ -31,7 +31,11 @@ findings! {
         "node-without-range" => WithoutRange { node: String },
         "node-becoming-ready" => BecomingReady { node: String, message: String },
         "node-under-pressure" => UnderPressure { node: String, condition: &'static str },
-        "node-pressure-over" => PressureOver { node: String, condition: &'static str, period: SimDuration },
+        "node-pressure-over" => PressureOver {
+            node: String,
+            condition: &'static str,
+            period: SimDuration,
+        },
         "node-machine-unwell" => MachineUnwell { node: String },
         "node-component-unwell" => ComponentUnwell { node: String, component: ComponentName },
         "node-cordoned" => Cordoned { node: String },

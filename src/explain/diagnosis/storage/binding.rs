@@ -6,6 +6,7 @@ use podlab_cluster::{Cluster, ComponentName};
 use podlab_controllers::volume_binder::matching::{claim_class, default_class, find, volume_class};
 use podlab_model::core::{PersistentVolume, PersistentVolumeClaim};
 use podlab_model::storage::StorageClass;
+use podlab_model::suggest::closest;
 use podlab_model::{Kind, Meta, ObjectKey, well_known};
 use serde_json::json;
 
@@ -64,10 +65,13 @@ pub(super) fn problem(cluster: &Cluster, claim: &PersistentVolumeClaim) -> Optio
         return provisioning::problem(cluster, claim, class);
     }
 
-    // Only a volume that exists can serve it. One of its own class was surely meant for it.
+    // Only a volume that exists can serve it. One with its class, however spelt, was meant for it.
     let nearest = mismatch::nearest(claim, &volumes);
     let is_meant = nearest.is_some_and(|volume| {
-        volume_class(volume) == claim_class(claim) || mismatch::count(volume, claim) == 1
+        let class = volume_class(volume);
+        class == claim_class(claim)
+            || closest(claim_class(claim), [class]).is_some()
+            || mismatch::count(volume, claim) == 1
     });
     let is_typo = class.is_none() && near_miss(cluster, &class_key(claim)).is_some();
     match nearest

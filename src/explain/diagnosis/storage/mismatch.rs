@@ -6,24 +6,52 @@ use podlab_cluster::Cluster;
 use podlab_controllers::volume_binder::matching::{
     capacity, claim_class, is_bound_to, requested, volume_class, volume_phase,
 };
+use podlab_kubectl::words::quoted;
 use podlab_model::core::{PersistentVolume, PersistentVolumeClaim};
 use podlab_model::selector::{format_labels, format_typed};
 use podlab_model::{Meta, ObjectKey, Selector};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::claim::volume_name;
 use super::{key_of, persistent};
+use crate::diagnosis::lookup::kubectl;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Remedy};
 
 findings! {
     enum Finding {
-        "claim-other-class" => Class { claim: ObjectKey, volume: ObjectKey, wanted: String, offered: String },
-        "claim-too-large" => Size { claim: ObjectKey, volume: ObjectKey, wanted: String, offered: String },
-        "claim-other-access" => Access { claim: ObjectKey, volume: ObjectKey, wanted: Vec<String>, offered: Vec<String> },
-        "claim-other-field" => Other { claim: ObjectKey, volume: ObjectKey, field: &'static str, wanted: String, offered: String },
-        "claim-other-labels" => Labels { claim: ObjectKey, volume: ObjectKey, wanted: String, offered: String },
+        "claim-other-class" => Class {
+            claim: ObjectKey,
+            volume: ObjectKey,
+            wanted: String,
+            offered: String,
+        },
+        "claim-too-large" => Size {
+            claim: ObjectKey,
+            volume: ObjectKey,
+            wanted: String,
+            offered: String,
+        },
+        "claim-other-access" => Access {
+            claim: ObjectKey,
+            volume: ObjectKey,
+            wanted: Vec<String>,
+            offered: Vec<String>,
+        },
+        "claim-other-field" => Other {
+            claim: ObjectKey,
+            volume: ObjectKey,
+            field: &'static str,
+            wanted: String,
+            offered: String,
+        },
+        "claim-other-labels" => Labels {
+            claim: ObjectKey,
+            volume: ObjectKey,
+            wanted: String,
+            offered: String,
+        },
         "claim-volume-released" => Released { claim: ObjectKey, volume: ObjectKey },
         "claim-volume-taken" => Taken { claim: ObjectKey, volume: ObjectKey, other: ObjectKey },
         "claim-volume-leaving" => Leaving { claim: ObjectKey, volume: ObjectKey },
@@ -47,7 +75,7 @@ enum Difference {
     Labels,
 }
 
-/// Among equally near volumes, one of the claim's class, and then one that is free, then the largest.
+/// Among equally near volumes, one of the claim's class, then a free one, then the largest.
 pub(super) fn nearest<'a>(
     claim: &PersistentVolumeClaim,
     volumes: &'a [Arc<PersistentVolume>],
@@ -70,10 +98,49 @@ pub(super) fn verdict(
     claim: &PersistentVolumeClaim,
     volume: &PersistentVolume,
 ) -> Option<Verdict> {
-    let all = differences(volume, claim).into_iter();
-    let mut verdicts = all.map(|difference| explain(cluster, claim, volume, difference));
+    let all = differences(volume, claim);
+    let mut verdicts = all.iter().map(|difference| explain(cluster, claim, volume, *difference));
     let first = verdicts.next()?;
-    Some(verdicts.fold(first, |first, other| first.note(other.finding)))
+    let verdict = verdicts.fold(first, |first, other| first.note(other.finding));
+    Some(new_claim(claim, volume, &all).into_iter().fold(verdict, Verdict::remedy))
+}
+
+/// Replaces the claim by one that asks for what the volume has, if that is all that differs.
+fn new_claim(
+    claim: &PersistentVolumeClaim,
+    volume: &PersistentVolume,
+    all: &[Difference],
+) -> Option<Remedy> {
+    let key = key_of(claim);
+    let mut values = Vec::new();
+    let mut filters = Vec::new();
+    for difference in all {
+        let (pointer, value) = offer(volume, *difference)?;
+        values.push(format!("{}: {value}", pointer.rsplit('/').next()?));
+        filters.push(format!("{} = {value}", Field::new(&key, pointer).path()));
+    }
+
+    let get = kubectl("get", &key);
+    let filter = quoted(&filters.join(" | "));
+    let command = format!("{get} -o json | jq {filter} | kubectl replace --force -f -");
+    Some(Remedy::commands(Finding::AskFor { value: values.join(", ") }, command))
+}
+
+/// The field of a claim in which it differs, and the value that the volume has for it.
+fn offer(volume: &PersistentVolume, difference: Difference) -> Option<(&'static str, Value)> {
+    let has = volume.spec.as_ref()?;
+    Some(match difference {
+        Difference::Leaving | Difference::Taken | Difference::Labels => return None,
+        Difference::Class => ("/spec/storageClassName", json!(volume_class(volume))),
+        Difference::Size => {
+            ("/spec/resources/requests/storage", json!(capacity(volume).to_string()))
+        }
+        Difference::Access => ("/spec/accessModes", json!(has.access_modes)),
+        Difference::VolumeMode => ("/spec/volumeMode", json!(has.volume_mode)),
+        Difference::AttributesClass => {
+            ("/spec/volumeAttributesClassName", json!(has.volume_attributes_class_name))
+        }
+    })
 }
 
 /// Source: `FindMatchingVolume` and `checkVolumeSatisfyClaim` of the persistent volume controller.
@@ -115,45 +182,38 @@ fn explain(
     let wants = asking.spec.clone().unwrap_or_default();
     let has = offering.spec.clone().unwrap_or_default();
 
-    let (pointer, value, finding) = match difference {
+    let finding = match difference {
         Difference::Leaving | Difference::Taken => return unavailable(claim, offering),
         Difference::Labels => return other_labels(cluster, asking, offering),
         Difference::Class => {
             let wanted = format!("{:?}", claim_class(asking));
             let offered = format!("{:?}", volume_class(offering));
-            let finding = Finding::Class { claim, volume, wanted, offered };
-            ("storageClassName", json!(volume_class(offering)), finding)
+            Finding::Class { claim, volume, wanted, offered }
         }
         Difference::Size => {
             let wanted = requested(asking).to_string();
             let offered = capacity(offering).to_string();
-            let value = json!(offered);
-            ("resources/requests/storage", value, Finding::Size { claim, volume, wanted, offered })
+            Finding::Size { claim, volume, wanted, offered }
         }
         Difference::Access => {
             let wanted = wants.access_modes.unwrap_or_default();
             let offered = has.access_modes.unwrap_or_default();
-            ("accessModes", json!(offered), Finding::Access { claim, volume, wanted, offered })
+            Finding::Access { claim, volume, wanted, offered }
         }
-        Difference::VolumeMode | Difference::AttributesClass => {
-            let (field, wanted, offered) = if difference == Difference::VolumeMode {
-                ("volumeMode", wants.volume_mode, has.volume_mode)
-            } else {
-                let offered = has.volume_attributes_class_name;
-                ("volumeAttributesClassName", wants.volume_attributes_class_name, offered)
-            };
-            let value = json!(offered);
-            let [wanted, offered] =
-                [wanted, offered].map(|it| format!("{:?}", it.unwrap_or_default()));
-            (field, value, Finding::Other { claim, volume, field, wanted, offered })
+        Difference::VolumeMode => {
+            let wanted = wants.volume_mode.unwrap_or_default();
+            let offered = has.volume_mode.unwrap_or_default();
+            Finding::Other { claim, volume, field: "volumeMode", wanted, offered }
+        }
+        Difference::AttributesClass => {
+            let wanted = format!("{:?}", wants.volume_attributes_class_name.unwrap_or_default());
+            let offered = format!("{:?}", has.volume_attributes_class_name.unwrap_or_default());
+            Finding::Other { claim, volume, field: "volumeAttributesClassName", wanted, offered }
         }
     };
 
-    let field = Field::new(&key_of(asking), format!("/spec/{pointer}"));
-    let name = pointer.rsplit('/').next().unwrap_or(pointer);
-    let advice = Finding::AskFor { value: format!("{name}: {value}") };
-    let remedy = Remedy::set(advice, cluster, &field, value);
-    Verdict::unwell(finding).at_field(field).remedy(remedy)
+    let (pointer, _) = offer(offering, difference).expect("the other differences have returned");
+    Verdict::unwell(finding).at_field(Field::new(&key_of(asking), pointer))
 }
 
 fn unavailable(claim: ObjectKey, offering: &PersistentVolume) -> Verdict {

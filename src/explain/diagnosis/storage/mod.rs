@@ -29,6 +29,7 @@ mod tests;
 
 use podlab_cluster::Cluster;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Resource};
+use serde_json::Value;
 
 use super::any_object;
 use super::verdict::Verdict;
@@ -67,4 +68,9 @@ fn key_of<R: Resource>(object: &R) -> ObjectKey {
 fn has_only_own_finalizers<R: Resource>(object: &R) -> bool {
     let mut finalizers = object.meta().finalizers.iter().flatten();
     finalizers.all(|name| name.contains("kubernetes.io/") || name.starts_with("external-"))
+}
+
+/// Empty for what is no string.
+fn text(value: &Value) -> String {
+    value.as_str().unwrap_or_default().to_owned()
 }

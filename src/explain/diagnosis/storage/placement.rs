@@ -13,7 +13,7 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 use podlab_storage::Driver;
 use serde_json::json;
 
-use super::{attachment, claim, key_of, mismatch, persistent, provisioning};
+use super::{attachment, claim, key_of, mismatch, persistent, provisioning, text};
 use crate::diagnosis::lookup::{kubectl, read};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::node::host::{node_key, pod_key};
@@ -27,10 +27,21 @@ findings! {
         "pv-node-values" => NodeValues { key: String, values: Vec<String> },
         "pv-use-value" => UseValue { value: String },
         "pv-restore-node" => RestoreNode {},
-        "volume-nodes-unwell" => NodesUnwell { holder: ObjectKey, nodes: Vec<String>, count: usize },
-        "volume-nodes-excluded" => NodesExcluded { holder: ObjectKey, nodes: Vec<String>, field: &'static str },
+        "volume-nodes-unwell" => NodesUnwell {
+            holder: ObjectKey,
+            nodes: Vec<String>,
+            count: usize,
+        },
+        "volume-nodes-excluded" => NodesExcluded {
+            holder: ObjectKey,
+            nodes: Vec<String>,
+            field: &'static str,
+        },
         "volume-wrong-node" => WrongNode { holder: ObjectKey, nodes: Vec<String>, node: String },
         "volume-other-zone" => OtherZone { zone: String, node: String },
+        "volume-nodes-full" => NoRoom { holder: ObjectKey, nodes: Vec<String> },
+        "volume-scheduler-says" => Scheduler { message: String },
+        "volume-make-pod-fit" => MakeRoom {},
         "volume-follow" => Follow { field: &'static str },
         "volume-select-zone" => SelectZone { zone: String },
         "volume-scheduler-bypassed" => Bypassed { claim: ObjectKey },
@@ -82,14 +93,11 @@ pub(super) fn unreachable(cluster: &Cluster, persistent: &PersistentVolume) -> O
     let first =
         Field::new(&volume, format!("{AFFINITY}/required/nodeSelectorTerms/0/matchExpressions/0"));
     let (key, wanted, field) = match first.value(cluster) {
-        Some(expression) => {
-            let text = |value: &serde_json::Value| value.as_str().unwrap_or_default().to_owned();
-            (
-                text(&expression["key"]),
-                text(&expression["values"][0]),
-                first.child("values").child("0"),
-            )
-        }
+        Some(expression) => (
+            text(&expression["key"]),
+            text(&expression["values"][0]),
+            first.child("values").child("0"),
+        ),
         None => {
             let zone = persistent.metadata.label(ZONE_LABEL).unwrap_or_default();
             (
@@ -121,7 +129,7 @@ pub(super) fn unreachable(cluster: &Cluster, persistent: &PersistentVolume) -> O
     Some(verdict.note_if(note).rooted_in(deletion.unwrap_or(Culprit::Field(field))).remedy(remedy))
 }
 
-/// Why the scheduler finds no node for the volume. Whether a node has room is not looked at.
+/// Why the scheduler finds no node for the volume.
 pub(super) fn unplaced(chain: &VolumeChain<'_>, pod: &Pod) -> Option<Verdict> {
     let cluster = chain.cluster;
     let (holder, nodes) = match chain.persistent.as_deref() {
@@ -149,8 +157,20 @@ pub(super) fn unplaced(chain: &VolumeChain<'_>, pod: &Pod) -> Option<Verdict> {
             && !node.is_unschedulable()
             && !taints.any(|it| it.key.starts_with("node.kubernetes.io/"))
     });
-    let finding = Finding::NodesUnwell { holder, nodes: names, count: nodes.len() };
-    (!is_usable).then(|| Verdict::unwell(finding).because_of(nodes[0].key()))
+    if !is_usable {
+        let finding = Finding::NodesUnwell { holder, nodes: names, count: nodes.len() };
+        return Some(Verdict::unwell(finding).because_of(nodes[0].key()));
+    }
+
+    let refusal = pod.condition("PodScheduled").filter(|condition| condition.status == "False")?;
+    let note = refusal.message.clone().map(|message| Finding::Scheduler { message });
+    let verdict = Verdict::unwell(Finding::NoRoom { holder: holder.clone(), nodes: names });
+    let verdict = verdict.note_if(note).remedy(Remedy::advice(Finding::MakeRoom {}));
+    Some(if holder.kind == Kind::PersistentVolume {
+        verdict.at_field(Field::new(&holder, AFFINITY))
+    } else {
+        verdict
+    })
 }
 
 /// Where a claim that waits for its first consumer can get a volume, and what says so.

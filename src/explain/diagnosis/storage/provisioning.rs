@@ -30,11 +30,20 @@ findings! {
         "claim-class-unwell" => ClassUnwell { claim: ObjectKey, class: ObjectKey },
         "claim-provisioning" => Provisioning { claim: ObjectKey, driver: String },
         "claim-provisioning-failed" => Failed { claim: ObjectKey, message: String },
-        "claim-access-unsupported" => AccessUnsupported { claim: ObjectKey, mode: String, driver: String },
+        "claim-access-unsupported" => AccessUnsupported {
+            claim: ObjectKey,
+            mode: String,
+            driver: String,
+        },
         "claim-read-write-once" => ReadWriteOnce {},
         "claim-source-missing" => SourceMissing { claim: ObjectKey, source: ObjectKey },
         "claim-source-unready" => SourceUnready { claim: ObjectKey, source: ObjectKey },
-        "claim-source-larger" => SourceLarger { claim: ObjectKey, source: ObjectKey, wanted: String, needed: String },
+        "claim-source-larger" => SourceLarger {
+            claim: ObjectKey,
+            source: ObjectKey,
+            wanted: String,
+            needed: String,
+        },
         "claim-use-source" => UseSource { source: ObjectKey },
         "claim-as-large-as-source" => AsLargeAsSource { needed: String },
     }

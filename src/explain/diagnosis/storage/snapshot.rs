@@ -7,7 +7,7 @@ use podlab_model::custom_kind::kinds_of;
 use podlab_model::{Kind, Meta, Object, ObjectKey};
 use serde_json::{Value, json};
 
-use super::{claim, driver, key_of};
+use super::{claim, driver, key_of, text};
 use crate::diagnosis::any_object::near_note;
 use crate::diagnosis::lookup::{kubectl, near_miss, read};
 use crate::diagnosis::message::findings;
@@ -71,10 +71,6 @@ pub(super) fn examine(cluster: &Cluster, object: &Object) -> Option<Verdict> {
             None => Verdict::progressing(Finding::Taking { snapshot }),
         })
     })
-}
-
-fn text(value: &Value) -> String {
-    value.as_str().unwrap_or_default().to_owned()
 }
 
 fn has_controller(cluster: &Cluster) -> bool {

@@ -29,7 +29,12 @@ findings! {
         "volume-disks" => Disks { disks: Vec<String> },
         "volume-use-disk" => UseDisk { disk: String },
         "volume-path-missing" => PathMissing { path: String, node: String, kind: String },
-        "volume-path-other-type" => OtherType { path: String, node: String, kind: String, is_file: bool },
+        "volume-path-other-type" => OtherType {
+            path: String,
+            node: String,
+            kind: String,
+            is_file: bool,
+        },
         "volume-local-path-missing" => LocalPathMissing { path: String, node: String },
         "volume-near-path" => NearPath { path: String },
         "volume-use-path" => UsePath { path: String },
@@ -119,10 +124,12 @@ pub(super) fn problem(cluster: &Cluster, source: &Source) -> Option<Verdict> {
     }
 
     let volume = source.spec.as_ref();
-    if let Some(csi) = volume.and_then(|volume| volume.spec.csi.as_ref()) {
-        // A driver that runs has been installed, and only then does it look for the disk.
+    let migrated =
+        volume.and_then(|volume| volume.spec.csi.as_ref()).map(|csi| csi.driver.as_str());
+    if let Some(name) = migrated.or(source.fields["csi"]["driver"].as_str()) {
+        // Without its driver, nobody looks for the disk.
         let named = if source.type_name() == "csi" { field.child("driver") } else { field.clone() };
-        if let Some(verdict) = driver::controller_problem(cluster, &csi.driver, &named) {
+        if let Some(verdict) = driver::controller_problem(cluster, name, &named) {
             return Some(verdict);
         }
     }

@@ -235,3 +235,18 @@ fn the_class_of_a_statefulset_is_written_in_its_template() {
       cured after 2s
     "#);
 }
+
+#[test]
+fn a_claim_differs_from_its_volume_in_two_ways() {
+    let disk = volume(&format!("storageClassName: manual, {HOST_PATH}"));
+    let large = claim("storageClassName: manul").replace("1Gi", "2Gi");
+    assert_snapshot!(with(&[&disk, &large]).why("pvc/data"), @r#"
+    Unwell
+    persistentvolumeclaim/data: persistentvolumeclaim/data asks for the class "manul". persistentvolume/disk has the class "manual".
+    note: persistentvolumeclaim/data asks for 2Gi. persistentvolume/disk has only 1Gi.
+    root: persistentvolumeclaim/data .spec.storageClassName = "manul"
+    remedy: Ask for `storageClassName: "manual", storage: "1Gi"`. That takes a new claim.
+      $ kubectl get persistentvolumeclaim/data -o json | jq '.spec.storageClassName = "manual" | .spec.resources.requests.storage = "1Gi"' | kubectl replace --force -f -
+      cured after 2s
+    "#);
+}

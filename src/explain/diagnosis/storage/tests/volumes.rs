@@ -242,3 +242,16 @@ fn a_bound_volume_is_replaced_past_its_protection() {
       cured after 7s
     "#);
 }
+
+#[test]
+fn the_node_of_a_local_volume_has_a_taint() {
+    let mut lab = with(&[&local_volume("node-1"), &claim("")]);
+    lab.sh("kubectl taint node node-1 team=shop:NoSchedule");
+    assert_snapshot!(why_files(&add(lab, &[&pod("web", USES_CLAIM, "")]), "web"), @r#"
+    Unwell
+    volume files: persistentvolume/disk can be used only on node-1, and the Pod does not fit there.
+    note: The scheduler says: 0/2 nodes are available: 1 node(s) didn't match PersistentVolume's node affinity, 1 node(s) had untolerated taint(s). no new claims to deallocate, preemption: 0/2 nodes are available: 2 Preemption is not helpful for scheduling.
+    root: persistentvolume/disk .spec.nodeAffinity = {"required":{"nodeSelectorTerms":[{"matchExpressions":[{"key":"kubernetes.io/hostname","operator":"In","values":["node-1"]}]}]}}
+    remedy: Make the Pod fit there. The volume does not move.
+    "#);
+}
