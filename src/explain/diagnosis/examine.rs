@@ -1,7 +1,7 @@
 //! Hands a subject to its examiner.
 
 use podlab_cluster::Cluster;
-use podlab_model::Object;
+use podlab_model::{Kind, Object};
 
 use super::any_object;
 use super::subject::Subject;
@@ -11,6 +11,10 @@ pub(super) fn examine(cluster: &Cluster, subject: &Subject) -> Verdict {
     match subject {
         Subject::Object(key) => match cluster.object(key) {
             Some(object) => examine_object(cluster, &object),
+            None if key.kind == Kind::Node => {
+                super::node::kubelet::unregistered(cluster, &key.name)
+                    .unwrap_or_else(|| any_object::examine_missing(cluster, key))
+            }
             None => any_object::examine_missing(cluster, key),
         },
 
@@ -18,8 +22,12 @@ pub(super) fn examine(cluster: &Cluster, subject: &Subject) -> Verdict {
 
         Subject::Refusal => not_examined(),
 
-        Subject::Volume { .. } | Subject::Machine(_) => not_examined(),
-        Subject::Component { .. } | Subject::Equipment(_) => not_examined(),
+        Subject::Volume { pod, name } => super::storage::examine_mount(cluster, pod, name),
+        Subject::Machine(name) => super::node::examine_machine(cluster, name),
+        Subject::Component { component, node } => {
+            super::control_plane::examine(cluster, *component, node.as_deref())
+        }
+        Subject::Equipment(unit) => super::hall::examine_equipment(cluster, *unit),
     }
 }
 
@@ -33,6 +41,8 @@ fn examine_object(cluster: &Cluster, object: &Object) -> Verdict {
         // The network
 
         // Nodes and storage
+        Object::Node(node) => super::node::examine_node(cluster, node),
+        _ if super::storage::knows(object) => super::storage::examine(cluster, object),
 
         // Everything else
         _ => any_object::examine(cluster, object),
