@@ -46,6 +46,7 @@ use crate::signal::Signal;
 use crate::spec::{ClusterSpec, NodePool, SpecError};
 use crate::state::Cluster;
 use crate::storage::Storage;
+use crate::trace::last_request::LastRequest;
 use crate::workstation::Workstation;
 
 /// When the hooks of kube-apiserver run after its start, and when the other components come up.
@@ -87,6 +88,8 @@ impl Cluster {
             networking: Networking::new(&spec, seed),
             loads: LoadClients::new(&spec.dns.domain),
             reverse_proxy: ReverseProxy::default(),
+            last_request: LastRequest::default(),
+            rehearsal: None,
             monitoring: Monitoring::default(),
             storage: Storage::new(signing_key(&spec, seed), &spec.disks),
             workstation: Workstation::new(&catalogue),

@@ -27,6 +27,8 @@ use crate::signal::Signal;
 use crate::spec::ClusterSpec;
 use crate::storage::Storage;
 use crate::timeline::Timeline;
+use crate::trace::last_request::LastRequest;
+use crate::trace::rehearsal::Stage;
 use crate::workstation::Workstation;
 
 /// A whole simulated cluster. A clone is a checkpoint, which runs on independently.
@@ -50,6 +52,9 @@ pub struct Cluster {
     pub(crate) networking: Networking,
     pub(crate) loads: LoadClients,
     pub(crate) reverse_proxy: ReverseProxy,
+    pub(crate) last_request: LastRequest,
+    /// Only a copy has one.
+    pub(crate) rehearsal: Option<Box<Stage>>,
     pub(crate) monitoring: Monitoring,
     pub(crate) storage: Storage,
     pub(crate) workstation: Workstation,

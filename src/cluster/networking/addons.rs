@@ -89,6 +89,11 @@ impl NetworkAddons {
         self.processes[index].placement
     }
 
+    /// Of every add-on that was ever started.
+    pub(crate) fn placements(&self) -> impl Iterator<Item = Placement> {
+        self.processes.iter().map(|addon| addon.placement)
+    }
+
     /// Whether the add-on's container still runs.
     pub(crate) fn is_up(&self, index: AddonIndex, nodes: &Nodes) -> bool {
         nodes.is_running(self.placement(index))

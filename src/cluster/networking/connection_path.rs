@@ -32,17 +32,19 @@ pub(crate) struct Sender {
     pub(crate) port: Option<u16>,
 }
 
+/// One way that a connection can take.
 #[derive(Clone, Debug)]
-pub(crate) struct ConnectionPath {
+pub struct ConnectionPath {
     /// kube-proxy's decision; `None` if the connection fails before that.
-    pub(crate) route: Option<Route>,
+    pub route: Option<Route>,
     /// The node whose kube-proxy rules apply.
-    pub(crate) routing_node: Arc<str>,
-    pub(crate) end: PathEnd,
+    pub routing_node: Arc<str>,
+    pub end: PathEnd,
 }
 
+/// Where a connection ends.
 #[derive(Clone, Debug)]
-pub(crate) enum PathEnd {
+pub enum PathEnd {
     /// At a machine that has, or had, this address.
     Arrives(NodeIndex, SocketAddr),
     /// At the API server of this control plane node.
@@ -130,6 +132,32 @@ impl Router<'_> {
         to: SocketAddr,
     ) -> ConnectionPath {
         self.connection_path(protocol, sender, to, &mut self.networking.random.clone())
+    }
+
+    /// The path to each endpoint that the next connection could get.
+    pub(crate) fn all_paths(
+        &self,
+        protocol: &'static str,
+        sender: &Sender,
+        to: SocketAddr,
+    ) -> Vec<ConnectionPath> {
+        let path = self.preview_path(protocol, sender, to);
+        let Some(Route::Chosen(choice)) = &path.route else { return vec![path] };
+
+        let entry = &path.routing_node;
+        let choices = self.networking.services.alternatives(choice, self.now).into_iter();
+        let paths = choices.map(|choice| ConnectionPath {
+            end: self.path_end(
+                protocol,
+                sender,
+                entry,
+                choice.to,
+                choice.masqueraded_by.as_deref(),
+            ),
+            route: Some(Route::Chosen(Box::new(choice))),
+            routing_node: Arc::clone(entry),
+        });
+        paths.collect()
     }
 
     /// Has no side effects, except that choosing a Service endpoint draws from `random`.

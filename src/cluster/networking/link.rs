@@ -27,6 +27,7 @@ use crate::nodes::Placement;
 use crate::nodes::machines::Machines;
 use crate::state::Cluster;
 use crate::timeline::Timeline;
+use crate::trace::rehearsal;
 
 impl Cluster {
     #[must_use]
@@ -75,6 +76,12 @@ impl Cluster {
     }
 
     pub(crate) fn on_hop(&mut self, hop: Hop) {
+        if let Hop::Return { origin, result } = &hop {
+            self.last_request.on_result(*origin, result);
+            if let Some(stage) = &mut self.rehearsal {
+                stage.on_result(*origin, result);
+            }
+        }
         self.with_network(|network| network.on_hop(hop));
     }
 
@@ -83,6 +90,10 @@ impl Cluster {
     }
 
     pub(crate) fn on_outgoing(&mut self, requester: Requester, outgoing: Outgoing) {
+        self.note_request_in_pod(requester, &outgoing);
+        if let Some(stage) = &mut self.rehearsal {
+            stage.on_outgoing(requester, &outgoing);
+        }
         self.with_network(|network| requester.send(outgoing, &mut network.traffic));
     }
 
@@ -152,6 +163,11 @@ impl Cluster {
             }
             Handoff::PortForwardResult { call: tunnels::CALL, connection, outcome, .. } => {
                 self.on_tunnel_done(connection, outcome)
+            }
+            Handoff::PortForwardResult { call: rehearsal::CALL, outcome, .. } => {
+                if let Some(stage) = &mut self.rehearsal {
+                    stage.on_outcome(outcome);
+                }
             }
             Handoff::PortForwardResult { call, connection, port, outcome } => {
                 self.external.on_forwarded(call, connection, port, outcome, self.now);

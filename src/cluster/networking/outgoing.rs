@@ -64,7 +64,7 @@ impl Requester {
         }
     }
 
-    fn origin(self) -> Origin {
+    pub(crate) fn origin(self) -> Origin {
         Origin::Process(self.node, self.id)
     }
 

@@ -4,10 +4,14 @@
 //! A trace follows the path of real requests. Where a rule chooses at random, it shows the endpoint
 //! that the next request would get. The cluster is not modified.
 //!
-//! Reading order: `report`, `request`, `path`, `arrival`.
+//! Reading order: `report`, `request`, `path`, `arrival`. `prober` gives the same steps as
+//! values, `rehearsal` lets a server answer in a copy, and `last_request` remembers the learner's.
 
 mod arrival;
+pub(crate) mod last_request;
 mod path;
+mod prober;
+pub(crate) mod rehearsal;
 mod report;
 mod request;
 
@@ -18,6 +22,10 @@ use crate::networking::connection_path::Router;
 use crate::networking::dns::Resolver;
 use crate::state::Cluster;
 
+pub use crate::networking::connection_path::{ConnectionPath, PathEnd};
+pub use last_request::FailedRequest;
+pub use prober::{LookupFailure, Prober, Resolved};
+pub use rehearsal::{Call, Rehearsal};
 pub use report::{Source, Target, Trace, TraceHop, Waypoint};
 
 /// Asks the router and the resolver what they would do, and puts it into words.

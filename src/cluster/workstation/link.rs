@@ -86,7 +86,8 @@ impl Cluster {
             MachineEventKind::ChannelClosed { channel, sandbox } => {
                 self.on_channel_closed(Peer { machine, sandbox, channel })
             }
-            MachineEventKind::Outgoing { request, what, .. } => {
+            MachineEventKind::Outgoing { request, sandbox, what } => {
+                self.note_request_on_workstation(sandbox, request, &what);
                 self.send_from_workstation(request, what, event.cause)
             }
             _ => {}

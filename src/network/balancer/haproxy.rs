@@ -13,8 +13,8 @@ use podlab_model::Meta;
 
 use super::ingresses::{Ingresses, has_tls_for, match_path_elements, port_of, tls_of};
 use super::routing::{
-    AccessLogEntry, HttpBalancer, RoutingDecision, Upstream, UpstreamError, header, https_url,
-    round_robin,
+    AccessLogEntry, HttpBalancer, Matched, RoutingDecision, Upstream, UpstreamError, header,
+    https_url, round_robin,
 };
 
 /// The `spec.controller` of its IngressClasses.
@@ -148,6 +148,15 @@ impl HttpBalancer for HaProxy {
             tries: TRIES,
             ..Upstream::default()
         }))
+    }
+
+    fn matched(&self, request: &HttpRequest) -> Option<Matched> {
+        let host = header(request, "host").unwrap_or_default();
+        let path = request.path.split('?').next().unwrap_or("/");
+        let found = Ingresses::rule_for(&self.watched.managed(), host, path, |_, rule, path| {
+            match_path_elements(rule, path)
+        });
+        Some(found?.summary(false))
     }
 
     fn error_response(&self, failure: UpstreamError) -> HttpResponse {

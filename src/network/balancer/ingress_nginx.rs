@@ -24,8 +24,8 @@ use super::ingresses::{
 };
 use super::nginx_annotations::Annotations;
 use super::routing::{
-    AccessLogEntry, HttpBalancer, RoutingDecision, Upstream, UpstreamError, header, https_url,
-    round_robin,
+    AccessLogEntry, HttpBalancer, Matched, RoutingDecision, Upstream, UpstreamError, header,
+    https_url, round_robin,
 };
 
 /// The `spec.controller` of its IngressClasses. Source: its default `--controller-class`.
@@ -116,6 +116,12 @@ impl IngressNginx {
                 self.log_lines.push("controller.go:1236] Using default certificate".to_owned());
             }
         }
+    }
+
+    /// A canary Ingress has no rules of its own: it only diverts requests that a main Ingress
+    /// matches.
+    fn canaries_and_others(&self) -> (Vec<Arc<Ingress>>, Vec<Arc<Ingress>>) {
+        self.watched.managed().into_iter().partition(|ingress| Annotations(ingress).is_canary())
     }
 
     /// The matching rule among the non-canary Ingresses.
@@ -266,13 +272,7 @@ impl HttpBalancer for IngressNginx {
         let host = header(request, "host").unwrap_or_default();
         let path = request.path.split('?').next().unwrap_or("/");
 
-        // A canary Ingress has no rules of its own: it only diverts requests that a main Ingress
-        // matches.
-        let (canaries, ingresses): (Vec<_>, Vec<_>) = self
-            .watched
-            .managed()
-            .into_iter()
-            .partition(|ingress| Annotations(ingress).is_canary());
+        let (canaries, ingresses) = self.canaries_and_others();
         let Some(found) = self.find_rule(&ingresses, host, path) else {
             return not_found(&format!("no Ingress has a rule for host {host} and path {path}"));
         };
@@ -319,6 +319,13 @@ impl HttpBalancer for IngressNginx {
             request,
             request_number,
         )
+    }
+
+    fn matched(&self, request: &HttpRequest) -> Option<Matched> {
+        let host = header(request, "host").unwrap_or_default();
+        let path = request.path.split('?').next().unwrap_or("/");
+        let (canaries, ingresses) = self.canaries_and_others();
+        Some(self.find_rule(&ingresses, host, path)?.summary(!canaries.is_empty()))
     }
 
     fn error_response(&self, failure: UpstreamError) -> HttpResponse {

@@ -14,6 +14,7 @@ use podlab_model::{Kind, Meta, Object, Resource, well_known};
 
 use super::backends::{Backends, Port};
 use super::hosts;
+use super::routing::Matched;
 
 /// Informers for Ingresses and the objects that they reference.
 #[derive(Clone, Debug)]
@@ -34,6 +35,17 @@ pub(super) struct MatchedRule {
     /// The rule; none when it is the default backend of the Ingress.
     pub(super) rule: Option<HTTPIngressPath>,
     pub(super) backend: IngressBackend,
+}
+
+impl MatchedRule {
+    pub(super) fn summary(&self, is_split: bool) -> Matched {
+        Matched {
+            namespace: self.ingress.metadata.namespace().to_owned(),
+            name: self.ingress.metadata.name().to_owned(),
+            services: self.backend.service.iter().map(|service| service.name.clone()).collect(),
+            is_split,
+        }
+    }
 }
 
 /// How well a path fits: `Exact` before the others, long ones before short ones.

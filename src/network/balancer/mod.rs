@@ -21,5 +21,7 @@ mod traefik_proxy;
 
 pub use haproxy::HaProxy;
 pub use ingress_nginx::IngressNginx;
-pub use routing::{AccessLogEntry, HttpBalancer, RoutingDecision, Upstream, UpstreamError};
+pub use routing::{
+    AccessLogEntry, HttpBalancer, Matched, RoutingDecision, Upstream, UpstreamError,
+};
 pub use traefik::Traefik;

@@ -17,12 +17,27 @@ pub trait HttpBalancer: Component {
     fn certificate(&self, host: &str) -> Arc<Certificate>;
     /// `request_number` counts the earlier requests; it drives round robin and traffic splitting.
     fn route(&self, request: &HttpRequest, request_number: usize) -> RoutingDecision;
+    /// The rule that [`Self::route`] follows for this request, if there is one.
+    fn matched(&self, _request: &HttpRequest) -> Option<Matched> {
+        None
+    }
     /// The response after the last upstream attempt has failed.
     fn error_response(&self, failure: UpstreamError) -> HttpResponse;
     /// `None` if access logging is off.
     fn access_log_line(&self, entry: &AccessLogEntry<'_>) -> Option<String>;
     /// Drains the controller's other log lines.
     fn take_log_lines(&mut self) -> Vec<String>;
+}
+
+/// The Ingress or HTTPRoute whose rule takes a request.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Matched {
+    pub namespace: String,
+    pub name: String,
+    /// The names of the rule's Services.
+    pub services: Vec<String>,
+    /// Whether successive requests may go to different Services.
+    pub is_split: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -8,7 +8,8 @@ use podlab_machine::cri::{Certificate, HttpRequest, HttpResponse};
 use super::backends::Port;
 use super::routes::Router;
 use super::routing::{
-    AccessLogEntry, HttpBalancer, RoutingDecision, Upstream, UpstreamError, header, round_robin,
+    AccessLogEntry, HttpBalancer, Matched, RoutingDecision, Upstream, UpstreamError, header,
+    round_robin,
 };
 use super::traefik::Traefik;
 
@@ -16,6 +17,20 @@ use super::traefik::Traefik;
 /// timeout.
 const CONNECT_TIMEOUT: SimDuration = SimDuration::from_secs(30);
 const READ_TIMEOUT: SimDuration = SimDuration::from_secs(86_400);
+
+impl Traefik {
+    fn router_for(&self, request: &HttpRequest) -> Option<&Router> {
+        // The routers are in the order of the routes' age, so the older one wins a tie.
+        let mut best: Option<(_, &Router)> = None;
+        for router in self.routers.iter() {
+            let Some(rank) = router.rank(request) else { continue };
+            if best.as_ref().is_none_or(|(known, _)| rank > *known) {
+                best = Some((rank, router));
+            }
+        }
+        best.map(|(_, router)| router)
+    }
+}
 
 impl HttpBalancer for Traefik {
     fn hop_name(&self) -> &'static str {
@@ -37,15 +52,7 @@ impl HttpBalancer for Traefik {
     }
 
     fn route(&self, request: &HttpRequest, request_number: usize) -> RoutingDecision {
-        // The routers are in the order of the routes' age, so the older one wins a tie.
-        let mut best: Option<(_, &Router)> = None;
-        for router in self.routers.iter() {
-            let Some(rank) = router.rank(request) else { continue };
-            if best.as_ref().is_none_or(|(known, _)| rank > *known) {
-                best = Some((rank, router));
-            }
-        }
-        let Some((_, router)) = best else {
+        let Some(router) = self.router_for(request) else {
             let host = header(request, "host").unwrap_or_default();
             let reason = format!(
                 "no HTTPRoute of a listener on {} takes host {host} and path {}",
@@ -108,6 +115,19 @@ impl HttpBalancer for Traefik {
             read_timeout: router.timeout().unwrap_or(READ_TIMEOUT),
             tries: 1,
         }))
+    }
+
+    fn matched(&self, request: &HttpRequest) -> Option<Matched> {
+        let router = self.router_for(request)?;
+        let (namespace, name) = router.route.split_once('/')?;
+        let backends = router.rule.backend_refs.iter().filter(|backend| backend.weight > 0);
+        let services: Vec<String> = backends.map(|backend| backend.to.name.clone()).collect();
+        Some(Matched {
+            namespace: namespace.to_owned(),
+            name: name.to_owned(),
+            is_split: services.len() > 1,
+            services,
+        })
     }
 
     fn error_response(&self, failure: UpstreamError) -> HttpResponse {

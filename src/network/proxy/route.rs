@@ -196,6 +196,30 @@ impl Network {
         }))
     }
 
+    /// Every choice that the same rule could have made for the same client.
+    #[must_use]
+    pub fn alternatives(&self, choice: &Choice, now: SimTime) -> Vec<Choice> {
+        let version = self.programmed(&choice.service, &choice.node, now);
+        let spec = version.and_then(|version| version.service.as_ref()?.spec.as_ref());
+        let mut ports = spec.into_iter().flat_map(|spec| spec.ports.iter().flatten());
+        let port = ports.find(|port| *port.name.as_deref().unwrap_or_default() == *choice.port);
+        let (Some(version), Some(port), Pick::Random | Pick::RoundRobin) =
+            (version, port, choice.pick)
+        else {
+            return vec![choice.clone()];
+        };
+
+        let all = self.candidates(usable_endpoints(version, port), &choice.node, choice.is_local);
+        let choices = all.into_iter().map(|(endpoint, number)| Choice {
+            to: SocketAddr::new(endpoint.ip, number),
+            pod: Arc::clone(&endpoint.pod),
+            // Inside the cluster only a hairpin is masqueraded, and no policy applies to that.
+            masqueraded_by: choice.masqueraded_by.clone().filter(|_| choice.is_external),
+            ..choice.clone()
+        });
+        choices.collect()
+    }
+
     /// The route of a packet that matches no rule.
     fn without_service(&self, to: SocketAddr) -> Route {
         if self.node_by_ip(to.ip()).is_none() && in_range(SERVICE_RANGE, to.ip()) {

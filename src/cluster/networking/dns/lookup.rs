@@ -38,6 +38,11 @@ pub(crate) struct LookupReport {
 }
 
 impl LookupReport {
+    /// The server to which a name server has forwarded the query in vain.
+    pub(crate) fn failed_upstream(&self) -> Option<IpAddr> {
+        self.exchanges.iter().find_map(|exchange| Some(exchange.reply.upstream_error?.0))
+    }
+
     /// The server that the client itself has asked, if it runs in a Pod.
     pub(super) fn responder(&self) -> Option<AddonIndex> {
         self.exchanges.last()?.addon_index
