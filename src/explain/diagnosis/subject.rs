@@ -6,6 +6,8 @@ use std::sync::Arc;
 use podlab_cluster::hall::Unit;
 use podlab_cluster::trace::{Source, Target};
 use podlab_cluster::{Cluster, ComponentName};
+use podlab_model::apiextensions::CustomResourceDefinition;
+use podlab_model::custom_kind::kinds_of;
 use podlab_model::suggest::closest;
 use podlab_model::{Kind, ObjectKey};
 
@@ -87,7 +89,7 @@ impl Subject {
                 names.find(|known| ***known == *name).cloned().map(Self::Load)
             }
             "rack" => find_bare(cluster, &format!("rack-{name}")),
-            _ => match (component_named(kind), Kind::from_word(kind)) {
+            _ => match (component_named(kind), kind_named(cluster, kind)) {
                 (Some(component), _) => find_machine(cluster, name)
                     .map(|node| Self::Component { component, node: Some(node) }),
                 (None, Some(kind)) => {
@@ -108,6 +110,15 @@ impl Subject {
             _ => None,
         }
     }
+}
+
+/// A built-in kind, or one that a CustomResourceDefinition of the cluster adds.
+fn kind_named(cluster: &Cluster, word: &str) -> Option<Kind> {
+    Kind::from_word(word).or_else(|| {
+        let definitions = cluster.all::<CustomResourceDefinition>();
+        let mut kinds = definitions.iter().flat_map(|definition| kinds_of(definition));
+        kinds.find(|kind| kind.info().matches_resource_arg(word))
+    })
 }
 
 fn component_named(name: &str) -> Option<ComponentName> {
