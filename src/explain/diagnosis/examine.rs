@@ -14,7 +14,8 @@ pub(super) fn examine(cluster: &Cluster, subject: &Subject) -> Verdict {
             None => any_object::examine_missing(cluster, key),
         },
 
-        Subject::Request { .. } | Subject::Load(_) => not_examined(),
+        Subject::Request { from, url } => super::network::examine_request(cluster, from, url),
+        Subject::Load(name) => super::network::examine_load(cluster, name),
 
         Subject::Refusal => not_examined(),
 
@@ -30,6 +31,7 @@ fn examine_object(cluster: &Cluster, object: &Object) -> Verdict {
         // Workloads and their limits
 
         // The network
+        _ if super::network::examines(object.kind()) => super::network::examine(cluster, object),
 
         // Nodes and storage
 

@@ -123,6 +123,7 @@ impl Field {
                 is_in("/provisioner") || is_in("/parameters") || is_in("/volumeBindingMode")
             }
             Kind::StatefulSet => is_in("/spec/volumeClaimTemplates") || is_in("/spec/serviceName"),
+            Kind::Custom(_) => self.pointer == "/spec/controllerName",
             Kind::RoleBinding | Kind::ClusterRoleBinding => is_in("/roleRef"),
             _ => false,
         }

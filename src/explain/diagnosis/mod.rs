@@ -20,6 +20,7 @@ mod field;
 mod lab;
 mod lookup;
 mod message;
+mod network;
 mod remedy;
 mod root;
 mod subject;

@@ -1,0 +1,394 @@
+# Findings about Services, Ingresses, Gateways, NetworkPolicies and requests.
+
+## Services
+
+service-works = { $service } works: { $pods ->
+        [one] its only Pod gets
+       *[other] { $ready } of its { $pods } Pods get
+    } its requests.
+service-headless = { $service } is headless: its name resolves to { $ready ->
+        [one] the address of its one ready Pod
+       *[other] the addresses of its { $ready } ready Pods
+    }.
+service-none-ready = { $service } has no ready endpoint: { $pods ->
+        [one] its only Pod is not ready
+       *[other] none of its { $pods } Pods is ready
+    }.
+service-some-unready = Not ready, and so without requests: { $pods }.
+service-several-workloads = The selector { $selector } matches the Pods of several workloads: { $workloads }.
+service-pod-unreachable = { $service } still sends requests to { $pod }, which counts as ready although its machine cannot be reached.
+service-own-endpoints = { $service } has no selector. Its EndpointSlices send requests to { $addresses }.
+service-no-selector = { $service } has no selector, and nobody has given it a ready endpoint.
+service-add-selector = Select the Pods of { $workload }.
+service-add-endpoints = For an address outside the cluster, use a Service without a selector and an EndpointSlice with the label kubernetes.io/service-name={ $name }.
+service-slice-port = The port of { $service } is named { $name }, but its EndpointSlice has only { $names }. They are matched by name.
+service-name-slice-port = Give the port the same name in the Service and in its endpoints.
+service-alias = { $service } is an alias in DNS for { $target }.
+service-alias-is-address = The externalName of { $service } is { $target }. It is looked up as a DNS name, so an IP address does not work.
+service-alias-dangles = { $service } is an alias for { $target }, and that name does not resolve.
+service-alias-in-full = Write the name in full, since no search list applies to it: { $target }.
+endpoints-of-service = { $object } belongs to { $service }, which has { $ready ->
+        [0] no ready endpoint
+        [one] 1 ready endpoint
+       *[other] { $ready } ready endpoints
+    }.
+endpoints-without-service = Nothing uses { $object }: there is no Service { $name } in its namespace.
+endpoints-without-label = Nothing uses { $object }: it lacks the label kubernetes.io/service-name, which names its Service.
+
+## Selectors
+
+selector-no-pod = { $object } selects { $selector }, and no Pod in its namespace has these labels.
+selector-near-miss = { $object } selects { $selector }, which matches no Pod. The nearest is { $workload }, with { $labels }.
+selector-correct = If { $workload } is meant, select { $selector }.
+selector-other-namespace = { $object } is in the namespace { $own }, and the Pods with { $selector } are in { $namespace }. A selector reaches only its own namespace.
+selector-move = Create it in the namespace { $namespace }.
+selector-workload = { $object } has no endpoints: { $workload } has no Pod for it.
+selector-scaled-to-zero = { $object } has no endpoints: { $workload } is scaled to 0 replicas.
+selector-scale-up = Give { $workload } a replica.
+selector-pod-gone = { $object } has no endpoints: { $pod } has ended or is being deleted, and nothing replaces it.
+selector-workload-deleted = { $workload }, which had the Service's name, was deleted.
+
+## Target ports and sockets
+
+target-port-closed = { $service } sends requests to port { $target } of its Pods. { $program } listens on { $ports }.
+target-port-step = { $service } sends requests to port { $target }, which { $pods ->
+        [one] its only ready Pod refuses
+       *[other] is closed in { $failing } of its { $pods } ready Pods
+    }.
+target-port-use = Set targetPort to { $target }.
+target-port-no-name = { $service } sends requests to the port named { $name }, and { $pod } has no port of that name.
+target-port-names = The Pod's ports are named { $names }.
+target-port-declared = The Service asks for the port named { $name }, which { $pod } declares as { $number }.
+target-port-declare = Declare containerPort { $number }.
+target-port-protocol = { $service } forwards { $protocol } to port { $target }. Its Pods listen there for { $heard } only.
+target-port-use-protocol = Set the port's protocol to { $protocol }.
+target-port-strangers = The selector { $selector } of { $service } also matches { $stranger }, which does not listen on port { $target }. Its share of the requests is refused.
+target-port-narrow = Select { $selector }, so that only { $workload } matches.
+socket-loopback = { $program } in { $pod } listens on 127.0.0.1:{ $port }, so only its own Pod can connect.
+socket-bind-source = The address comes from the key { $key } of { $object }.
+socket-bind-all = Let it listen on 0.0.0.0.
+socket-bind-all-and-restart = Let it listen on 0.0.0.0, and restart the Pods so that they read that.
+socket-old-setting = { $name } in { $object } has been changed since, but a container reads its environment only when it starts.
+socket-restart = Restart the Pods.
+socket-other-ports = Nothing in { $pod } listens on port { $port }. { $program } listens on { $ports }.
+socket-none = Nothing in { $pod } listens on port { $port }, or on any other that can be reached from outside.
+socket-leaving = { $pod } is being stopped and has closed port { $port }, but still gets requests.
+socket-no-probe = The Pod has no readiness probe, so it counts as ready as soon as its containers run.
+socket-wait = It has run for only { $age } and may still be starting. A readiness probe would keep requests away until then.
+
+## Stale endpoints and rules
+
+endpoints-stale = The endpoints of { $service } are stale, since no controller manager updates them. Ready Pods that are missing: { $missing }; addresses that are no longer ready: { $gone }.
+endpoints-behind = The Pods of { $service } are ready, but not yet in its EndpointSlices.
+proxy-stale = The rules on { $node } have not been updated for { $age }. They send { $service } to { $old }, but its endpoints are now { $new }.
+proxy-old-ports = The rules on { $node } have not been updated for { $age }, so they still have the old ports of { $service }.
+proxy-no-rules = { $node } has no rules for { $service }: they have not been updated for { $age }, and the Service is newer.
+proxy-behind = kube-proxy on { $node } has yet to program the last change of { $service }.
+
+## LoadBalancers and traffic policies
+
+load-balancer-nobody = { $service } gets no external address: the cluster has no cloud controller and no MetalLB to give it one. Its cluster IP and node ports work.
+load-balancer-pending = { $service } waits for MetalLB to give it an external address.
+load-balancer-use-node-port = Install a load balancer such as MetalLB, or make it a NodePort Service and use a node's address.
+load-balancer-class = { $service } gets no external address: no controller here serves its loadBalancerClass { $class }.
+load-balancer-no-class = Install that controller, or create the Service again without the class.
+load-balancer-no-pool = { $service } gets no external address: MetalLB has no IPAddressPool to assign from.
+load-balancer-add-pool = Create an IPAddressPool in metallb-system, with free addresses of the nodes' network.
+load-balancer-taken = { $service } asks for the address { $address }, which is taken or outside MetalLB's pools: { $ranges }.
+load-balancer-any-address = Let MetalLB choose the address.
+load-balancer-exhausted = { $service } gets no external address: all of MetalLB's are taken ({ $ranges }).
+traffic-policy-local-note = Its { $field } is Local, so requests are dropped at the nodes without one of its Pods: { $nodes }.
+
+## Controllers, backends and certificates
+
+controller-not-installed = { $name } is not installed in this cluster.
+controller-install = Install { $name }.
+controller-down = { $name } does not run: { $workload } has no running Pod.
+controller-scaled-to-zero = { $name } does not run: { $workload } is scaled to 0 replicas.
+controller-no-address = The controller's Service { $service } in { $namespace } has no external address. From outside, only its node ports work: { $ports }.
+backend-step = { $object } sends { $rule } to { $service }, which does not work.
+backend-missing = { $object } sends { $rule } to { $service }, which does not exist.
+backend-use-service = Send the requests to { $service }.
+backend-expose = Create { $service } for the Deployment of that name.
+backend-no-port = { $object } asks for port { $port } of { $service }, which has only { $ports }.
+backend-target-port = { $port } is the Service's targetPort. A backend names the port of the Service itself.
+backend-use-port = Ask for port { $port }.
+tls-no-secret = { $object } takes its certificate from { $secret }, which does not exist.
+tls-use-secret = Use { $secret }.
+tls-create-secret = Create it with kubectl create secret tls { $name } --cert=FILE --key=FILE.
+tls-no-certificate = { $object } takes its certificate from { $secret }, which has no readable one in tls.crt.
+tls-other-names = The certificate of { $holder } is for { $names }, not for { $host }.
+tls-out-of-date = The certificate of { $holder } { $expired ->
+        [yes] has expired
+       *[no] is not valid yet
+    }.
+tls-issue = Replace it with a valid certificate that has { $host } among its subject alternative names.
+
+## Ingresses
+
+ingress-works = { $controller } serves { $ingress }, and its backends are ready: { $rules }.
+ingress-no-class = { $ingress } names no class, so no controller serves it.
+ingress-unknown-class = { $ingress } names the class { $class }, which does not exist, so no controller serves it.
+ingress-classes = The cluster has these IngressClasses: { $classes }.
+ingress-use-class = Name the class { $class }.
+ingress-install = Install an ingress controller and its IngressClass. An Ingress does nothing by itself.
+ingress-unserved = No controller serves { $ingress }, which is of { $class }.
+ingress-class-works = { $controller } runs and serves { $class }.
+ingress-class-foreign = { $class } is for the controller { $controller }, and none of that name runs here.
+ingress-class-near = The name is nearly { $controller }.
+ingress-shadowed = The rule { $rule } of { $ingress } is never used: the older { $older } in { $namespace } has the same one.
+ingress-settle = Remove the rule from one of the two, or give it another host or path.
+
+## Gateways and routes
+
+gateway-class-works = Traefik runs and serves { $class }.
+gateway-class-foreign = { $class } is for the controller { $controller }, and none of that name runs here.
+gateway-class-use = Create the class again for { $controller }.
+gateway-works = { $gateway } listens on { $listeners }, with { $routes ->
+        [0] no route
+        [one] 1 route
+       *[other] { $routes } routes
+    } attached.
+gateway-unknown-class = { $gateway } names the class { $class }, which does not exist, so no controller serves it.
+gateway-use-class = Name the class { $class }.
+gateway-create-class = Create that GatewayClass. For Traefik, its controllerName is { $controller }.
+gateway-unserved = No controller serves { $gateway }, which is of { $class }.
+gateway-port = The listener { $listener } of { $gateway } wants port { $port }. Traefik uses only the ports that it was started with: { $ports }.
+gateway-use-port = Listen on port { $port }.
+gateway-listener = The listener { $listener } of { $gateway } is not valid: { $message }
+gateway-no-status = The controller has not reported on { $object } yet.
+grant-missing = { $object } in { $own } refers to { $target } in { $namespace }, and no ReferenceGrant there allows that.
+grant-create = Allow it with a ReferenceGrant in { $namespace }.
+route-works = { $route } is attached to { $gateways }, and its backends are ready: { $rules }.
+route-no-parent = { $route } names no Gateway in parentRefs, so it gets no requests.
+route-unknown-parent = { $route } wants to attach to { $gateway } in { $namespace }, and there is none.
+route-use-parent = Attach it to { $gateway } in { $namespace }.
+route-parent-step = { $route } gets no requests, since { $gateway } does not work.
+route-no-listener = { $route } asks for the listener { $wanted } of { $gateway }, which has only { $listeners }.
+route-use-listener = Ask for the listener { $listener }.
+route-not-allowed = The listener { $listener } of { $gateway } does not take { $route } from { $namespace }: { $from ->
+        [kinds] it is not for HTTPRoutes
+        [Selector] it allows only namespaces with { $selector }
+       *[Same] it allows only routes of its own namespace
+    }.
+route-allow = Let the listener take routes from { $namespace } too.
+route-label-namespace = Give the namespace { $namespace } these labels.
+route-other-hosts = { $route } is for { $hosts }, but the listener of { $gateway } takes only { $host }.
+route-use-host = Give the route a host name that matches { $host }.
+route-refused = The controller reports { $reason } for { $route }: { $message }
+
+## NetworkPolicies
+
+policy-works = { $policy } is enforced, and selects { $pods ->
+        [0] no Pod yet
+        [one] 1 Pod
+       *[other] { $pods } Pods
+    }.
+policy-direction = { $direction ->
+        [Ingress] Incoming
+       *[Egress] Outgoing
+    } connections are dropped unless { $rules ->
+        [0] another policy
+        [one] its rule or another policy
+       *[other] one of its { $rules } rules or another policy
+    } allows them.
+policy-allows-all = One of its rules is empty, and so allows every { $direction ->
+        [Ingress] incoming
+       *[Egress] outgoing
+    } connection, whatever other policies say.
+policy-blocks-dns = No rule allows DNS, so { $pod } cannot resolve any name.
+policy-peer-matches-nothing = A rule names the Pods with { $selector }, and the policy's namespace has none.
+policy-not-enforced = { $policy } has no effect: { $plugin ->
+        [none] no network plugin is installed
+       *[other] the network plugin, { $plugin }, does not enforce NetworkPolicies
+    }.
+policy-use-plugin = Use a network plugin that enforces them, such as Calico.
+policy-selects-nothing = { $policy } has no effect: no Pod in its namespace matches { $selector }.
+policy-type-missing = The { $direction } rules of { $policy } have no effect, since policyTypes does not list { $direction }.
+policy-add-type = Add { $direction } to policyTypes.
+policy-shuts-service = { $policy } isolates the Pods of { $service }, and no rule lets anybody in on their port { $port }.
+denied-ingress = { $policy } drops the packet: no rule lets { $peer } reach { $pod } on { $protocol } port { $port }.
+denied-egress = { $policy } drops the packet as it leaves { $pod }: no egress rule allows { $protocol } port { $port } of { $peer }.
+denied-dns = { $policy } drops the DNS queries of { $pod }: no egress rule allows UDP port 53 of the name server.
+denied-also-by = These policies select the Pod too, and do not allow it either: { $policies }.
+denied-other-ports = The nearest rule allows only { $ports }.
+denied-service-port = A rule allows port { $port }, which is the Service's. A policy sees the Pod's port, { $target }.
+denied-own-namespace = A rule names the Pods with { $selector }, but without a namespaceSelector that means only those in { $own }. This one is in { $namespace }.
+denied-namespace-labels = A rule names the namespaces with { $selector }. Neither { $namespace } nor any other has these labels.
+denied-pod-labels = A rule names the Pods with { $selector }. { $peer } has { $labels }.
+denied-allow = If this is meant to pass, add a rule for { $peer } and port { $port }.
+denied-allow-dns = Allow port 53, UDP and TCP, to the cluster's DNS.
+denied-allow-port = If this is meant to pass, allow port { $port }.
+denied-allow-namespace = If this is meant to pass, select the namespace { $namespace } in that rule.
+denied-correct-labels = If this is meant to pass, select { $selector } in that rule.
+
+## Requests
+
+request-answered = { $url } answers { $from ->
+        [outside] a client outside the cluster
+       *[other] { $from }
+    } with { $status }, from { $backends }.
+request-arrives = A connection from { $from ->
+        [outside] outside the cluster
+       *[other] { $from }
+    } to { $url } is accepted by { $backends }.
+request-fails = A request from { $from ->
+        [outside] outside the cluster
+       *[other] { $from }
+    } for { $url } { $symptom ->
+        [name] fails: the name does not resolve
+        [refused] is refused
+        [reset] is cut off
+        [route] finds no route to the host
+        [flaky] is often lost or late
+        [tls] fails in the TLS handshake
+        [status] gets { $status }
+       *[timeout] times out
+    }.
+request-share = This concerns { $failing } of { $backends } backends, so some requests get through.
+request-no-sender = No request is sent, since { $from } does not run.
+request-no-url = { $url } is no URL that podlab can follow.
+request-sibling = { $pod } has ended, so the request was followed from { $sibling }.
+request-stand-in = { $pod } has ended, so the request was followed from a node, with the DNS settings of a Pod in { $namespace }. NetworkPolicies may have treated the Pod differently.
+
+## A scenario's clients
+
+load-works = The client { $name } has sent { $requests } requests for { $url } in the last { $window }, and lost none.
+load-recovered = The requests of the client { $name } for { $url } get through again.
+load-idle = The client { $name } has not finished a request for { $url } lately. Nothing is in the way of one.
+load-unknown = There is no client { $name }.
+load-loses = The client { $name } has lost { $lost } of its last { $requests } requests for { $url }: { $outcome ->
+        [name] the name does not resolve
+        [refused] connection refused
+        [reset] connection reset
+        [tls] the certificate is not accepted
+        [status] the answer is an HTTP error
+       *[timeout] they time out
+    }.
+load-waits = The requests of the client { $name } for { $url } will not get through.
+load-lost-earlier = It has lost { $lost } in all, the last one { $ago } ago.
+load-not-now = A request that is sent at this moment gets through.
+load-keeps-connections = It keeps { $connections } connections open. A Service balances connections, not requests, so they stay with their Pods.
+load-pod-left = Requests were lost while { $pod } left { $service }. { $outcome ->
+        [reset] Its process ended before it had answered them.
+       *[other] For a moment the nodes' rules still send requests to a Pod that no longer takes them.
+    }
+load-pre-stop = Give { $workload } a preStop hook that sleeps for a few seconds, so that its Pods serve until every node knows.
+load-drain = Let the server finish its open requests on SIGTERM, within terminationGracePeriodSeconds.
+load-readiness = Give { $workload } a readiness probe, so that a new Pod gets requests only when it can answer them.
+
+## Names
+
+dns-only-for-pods = { $host } is a name in the cluster's DNS, which only Pods use.
+dns-ask-from-pod = Ask from a Pod, or use kubectl port-forward or a NodePort.
+dns-unknown = No name server knows { $host }.
+dns-no-service = { $host } does not resolve: there is no Service { $name } in the namespace { $namespace }.
+dns-other-namespace = { $host } is looked up in the client's namespace, { $own }. { $service } is in { $namespace }.
+dns-near-name = No Service has the name { $host }. The nearest is { $service } in the namespace { $namespace }.
+dns-other-domain = { $host } does not resolve: the cluster's domain is { $domain }.
+dns-use-name = Ask for { $name }.
+dns-expose = Create { $service } for the Deployment of that name.
+dns-no-record = { $host } has no address: { $service } is headless, so only its ready Pods are in DNS.
+dns-not-headless = { $host } does not resolve: Pods get such names from a headless Service, and { $service } has a cluster IP.
+dns-pod-record = { $host } resolves only while { $pod } is a ready endpoint of its Service, and it is not.
+dns-subdomain = { $host } does not resolve: the subdomain of { $pod } is { $subdomain }, not { $name }.
+dns-no-hostname = { $host } does not resolve: a Pod gets such a name only from its fields hostname and subdomain, and { $pod } has no hostname.
+dns-set-hostname = Give the Pod hostname { $hostname } and subdomain { $name }, or use a StatefulSet, which sets both.
+dns-set-subdomain = Set it to { $name }, the name of the Service.
+dns-policy = With dnsPolicy { $policy }, { $pod }{ $policy ->
+        [ClusterFirst] {" "}in its node's network
+       *[other] {""}
+    } asks the name server { $server }, which does not know the cluster's names.
+dns-set-policy = Set dnsPolicy to { $policy }.
+dns-headless-port = { $service } is headless, so nothing turns its port { $port } into the targetPort. Ask for port { $target }.
+name-server-silent = The name server { $server } does not answer.
+name-server-upstream = The cluster's DNS forwards { $host } to { $upstream }, which does not answer, and returns SERVFAIL.
+name-server-fails = The cluster's DNS answers SERVFAIL for { $host }.
+name-server-ignorant = { $service } exists, but the cluster's DNS has no address for { $host }.
+name-server-check-corefile = Check the kubernetes and forward lines of the Corefile, and CoreDNS's log.
+name-server-overloaded = The name server { $pod } gets more queries than it can answer. Each waits for { $wait }.
+name-server-limit = Its CPU limit is { $limit }.
+name-server-search-list = { $host } has fewer dots than ndots, so each lookup first tries { $names } search domains in vain.
+name-server-more-cpu = Lift the name server's CPU limit.
+name-server-fewer-questions = Ask less: end the name with a dot, or lower ndots in the client's dnsConfig.
+name-server-race = The kernel of { $node } has dropped { $lost } DNS queries: the A and the AAAA query race for one conntrack entry. The resolver asks again only after { $timeout }.
+name-server-one-at-a-time = Let the client send the two queries one after the other.
+name-server-local-cache = Run a DNS cache on every node; queries to it bypass conntrack.
+
+## Paths and links
+
+path-conntrack-full = The conntrack table of { $node } is full at { $entries } entries, so its kernel drops new connections.
+path-keep-connections = Let the clients reuse their connections, or raise nf_conntrack_max.
+path-no-port = { $service } has no { $protocol } port { $port }, only { $ports }.
+path-is-target-port = { $port } is the port of its Pods. The Service itself takes requests on { $own }.
+path-is-node-port = { $port } is its node port, which works only at a node's address. The Service itself takes requests on { $own }.
+path-ask-port = Let the client ask port { $port }.
+path-change-port = If the client is right, change the Service's port to { $port }.
+path-change-protocol = Set the port's protocol to { $protocol }.
+path-no-endpoints = The node's rules have no ready endpoint for this port of { $service }.
+path-local-policy = The { $field } of { $service } is Local, and none of its Pods is on { $node }, so that node drops the request.
+path-cluster-policy = Run one of its Pods on that node, or set { $field } to Cluster.
+path-source-ranges = { $service } lets in only { $ranges }, and the client is { $address }.
+path-add-range = If this is meant to pass, add { $range } to loadBalancerSourceRanges.
+path-no-service = No Service has the address { $address }. A Service that is created again gets a new one, which a client has to look up again.
+path-no-route = No machine and no Pod has the address { $address }, and the cluster has no route to anything else.
+path-private = { $owner ->
+        [service] { $address } is a cluster IP, which exists only in the nodes' rules.
+        [pod] { $address } is on the Pod network, to which there is no route from outside.
+       *[nobody] No machine and no load balancer of the cluster has the address { $address }.
+    }
+path-forward = Use kubectl port-forward { $target } 8080:{ $port }, or a NodePort.
+path-unannounced = No node announces { $address }, the external address of { $service }.
+path-no-pod = The request goes to { $address }, and no Pod on { $node } has that address.
+path-machine-port = Nothing listens on port { $port } of { $machine }, and it is no Service's node port there.
+path-node-ports = The cluster has these node ports: { $ports }.
+path-api-down = The API server at { $address } does not run.
+path-loopback = localhost is the client's own Pod or machine, and nothing there listens on port { $port }.
+path-policy-changing = A NetworkPolicy that has just been deleted still drops the packet.
+link-no-power = The request goes to { $machine }, which is switched off.
+link-cut = The request has to pass { $machine }, which is cut off from the network.
+link-segment = { $plugin } only sets routes, which works within one network segment. { $from } and { $target } are in different ones.
+link-encapsulate = Let the network plugin encapsulate its packets, with VXLAN or IP-in-IP.
+link-loss = The link of { $machine } loses { $percent } % of its packets. Each loss costs a second or more.
+link-switch-loss = { $switch }, to which { $machine } is connected, loses { $percent } % of its packets. Each loss costs a second or more.
+link-delay = The link of { $machine } delays every packet by { $delay }, so the client gives up before the answer is back.
+link-mtu = The answer of { $bytes } bytes is lost: Pods send packets of up to { $pods } bytes plus the tunnel's header, and the link of { $machine } carries only { $link }. Small answers pass.
+link-lower-mtu = Lower the MTU of the Pod network, so that its packets fit the link.
+link-repair = Repair the link.
+link-repair-switch = Repair the switch.
+
+## Ingress and Gateway controllers
+
+balancer-plain-port = { $pod } speaks plain HTTP on port { $port }, not TLS.
+balancer-tls-port = { $pod } expects TLS on port { $port }, and the request is plain HTTP.
+balancer-no-tls = { $object } has no tls entry for { $host }, so the controller shows its default certificate.
+balancer-forbidden = An annotation of { $object } lets in only some source addresses, and the controller sees the client as { $address }.
+balancer-answers = The controller itself answers { $status } for the rule of { $object }.
+balancer-passes-on = { $object } passes the request on with the path { $path }. If the server expects another, rewrite it.
+balancer-read-timeout = For { $object } the controller waits only { $timeout }.
+balancer-no-host = The controller answers 404: no { $kind } has a rule for the host { $host }.
+balancer-hosts = There are rules for { $hosts }.
+balancer-near-host = The request is for the host { $host }, and the rule of { $object } is for { $near }.
+balancer-use-host = If the client is right, change the rule's host to { $host }.
+balancer-send-host = Send one of these names, as with curl -H 'Host: { $host }'.
+balancer-no-path = No rule of { $object } for { $host } takes the path { $path }. It has rules only for { $paths }.
+balancer-no-match = { $object } has a rule for { $path }, but it does not apply to this request on port { $port }: it needs another controller, listener, header, method or query.
+balancer-exact = The rule for { $path } is Exact, so it takes nothing below that path.
+balancer-use-prefix = Make { $path } a prefix.
+balancer-use-path = If the client is right, change the rule's path to { $path }.
+
+## Servers
+
+server-status = { $program } in { $pod } answers { $status } for { $path }.
+server-slow = { $program } in { $pod } takes the request for { $path }, and does not answer within { $patience }.
+server-reset = { $program } in { $pod } takes the request for { $path }, and closes the connection without an answer.
+server-no-tls = { $program } in { $pod } does not speak TLS on port { $port }.
+server-use-http = Ask with http://, or give the server a certificate.
+server-says = Its answer: { $text }
+server-logs = Its log: { $text }
+server-busy = It has { $open } requests open.
+server-busier = It has { $open } requests open; the least busy Pod has { $others }.
+server-cpu-limit = It uses all of its CPU limit of { $limit }m.
+server-more-cpu = Raise its CPU limit to { $limit }m.
+server-more-replicas = If it is overloaded, scale { $workload } to { $replicas } replicas.
+server-undo = If this began with the last rollout of { $workload }, undo that.

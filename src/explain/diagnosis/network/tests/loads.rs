@@ -1,0 +1,110 @@
+//! The clients of a scenario.
+
+use insta::assert_snapshot;
+use podlab_cluster::Input;
+use podlab_network::{LoadSource, LoadSpec};
+
+use super::{Lab, web, with_web};
+
+/// Lets `pod/client` send this many requests a second.
+fn with_client(mut lab: Lab, host: &str, rate: u32) -> Lab {
+    let stand = LoadSource::Pod("default".into(), "client".into());
+    let spec = LoadSpec {
+        name: "customers".into(),
+        host: host.into(),
+        rate,
+        stand,
+        ..LoadSpec::default()
+    };
+    let load = lab.cluster.add_load(spec);
+    lab.cluster.submit(Input::StartLoad { load });
+    lab
+}
+
+#[test]
+fn a_client_loses_requests_and_recovers() {
+    let lab = with_client(web(), "web", 2).after("sleep 10");
+    assert_snapshot!(lab.why("load/customers"), @"
+    Healthy
+    load/customers: The client customers has sent 20 requests for http://web in the last 10s, and lost none.
+    ");
+    let lab = lab.after("kubectl set selector svc web app=wbe; sleep 3");
+    assert_snapshot!(lab.why("load/customers"), @r#"
+    Unwell
+    load/customers: The client customers has lost 10 of its last 25 requests for http://web: connection refused.
+    service/web: service/web selects app=wbe, which matches no Pod. The nearest is pod/web, with app=web.
+    root: service/web .spec.selector = {"app":"wbe"}
+    remedy: If pod/web is meant, select app=web.
+      $ kubectl set selector service/web app=web
+      cured after 3s
+    "#);
+}
+
+#[test]
+fn a_server_is_overloaded() {
+    let lab = web().after(
+        "kubectl create deploy shop --image=podlab/web:1 --replicas=0; kubectl set env deploy/shop CAPACITY=1 LATENCY=500ms
+        kubectl scale deploy shop --replicas=1; kubectl expose deploy shop --port=80 --target-port=8080; sleep 2",
+    );
+    assert_snapshot!(with_client(lab, "shop", 3).after("sleep 10").why("load/customers"), @"
+    Unwell
+    load/customers: The client customers has lost 22 of its last 31 requests for http://shop: they time out.
+    pod/shop-785675bf69-g2d59: web in pod/shop-785675bf69-g2d59 takes the request for /, and does not answer within 2s.
+    note: It has 13 requests open.
+    root: deployment/shop .spec.replicas = 1
+    remedy: If it is overloaded, scale deployment/shop to 3 replicas.
+      $ kubectl scale deployment/shop --replicas=3
+      cured after 15s
+    remedy: If this began with the last rollout of deployment/shop, undo that.
+      $ kubectl rollout undo deployment/shop
+      cured after 7s
+    ");
+}
+
+#[test]
+fn a_rollout_loses_requests() {
+    let lab = web().after("kubectl create deploy shop --image=podlab/web:1 --replicas=2; kubectl expose deploy shop --port=80 --target-port=8080; sleep 2");
+    let lab = with_client(lab, "shop", 20)
+        .after("kubectl rollout restart deploy shop; kubectl rollout status deploy shop");
+    assert_snapshot!(lab.why("load/customers"), @"
+    Unwell
+    load/customers: The client customers has lost 5 of its last 100 requests for http://shop: connection refused.
+    service/shop: Requests were lost while pod/shop-6c99c686c8-59jdx left service/shop. For a moment the nodes' rules still send requests to a Pod that no longer takes them.
+    root: deployment/shop .spec.template.spec.containers[0].lifecycle.preStop = absent
+    remedy: Give deployment/shop a preStop hook that sleeps for a few seconds, so that its Pods serve until every node knows.
+    remedy: Give deployment/shop a readiness probe, so that a new Pod gets requests only when it can answer them.
+    ");
+    assert_snapshot!(lab.after("sleep 10").why("load/customers"), @"
+    Healthy
+    load/customers: The client customers has sent 201 requests for http://shop in the last 10s, and lost none.
+    note: It has lost 5 in all, the last one 12s ago.
+    note: Requests were lost while pod/shop-6c99c686c8-59jdx left service/shop. For a moment the nodes' rules still send requests to a Pod that no longer takes them.
+    note: Give deployment/shop a preStop hook that sleeps for a few seconds, so that its Pods serve until every node knows.
+    note: Give deployment/shop a readiness probe, so that a new Pod gets requests only when it can answer them.
+    ");
+}
+
+#[test]
+fn the_kernel_drops_dns_queries() {
+    let lab = with_web(Lab::with(|spec| spec.kube_proxy.dns_race = 30));
+    assert_snapshot!(with_client(lab, "web", 2).after("sleep 10").why("load/customers"), @r#"
+    Unwell
+    load/customers: The client customers has lost 5 of its last 23 requests for http://web: they time out.
+    load/customers: The kernel of node-1 has dropped 6 DNS queries: the A and the AAAA query race for one conntrack entry. The resolver asks again only after 5s.
+    remedy: Let the client send the two queries one after the other.
+      $ kubectl get pod/client -o json | jq '.spec.dnsConfig.options += [{"name":"single-request-reopen"}]' | kubectl replace --force -f -
+      cured after 3s
+    remedy: Run a DNS cache on every node; queries to it bypass conntrack.
+    "#);
+}
+
+#[test]
+fn the_conntrack_table_is_full() {
+    let lab = with_web(Lab::with(|spec| spec.kube_proxy.conntrack_max = 20));
+    assert_snapshot!(with_client(lab, "web", 2).after("sleep 10").why("load/customers"), @"
+    Unwell
+    load/customers: The client customers has lost 10 of its last 20 requests for http://web: they time out.
+    machine/node-1: The conntrack table of node-1 is full at 20 entries, so its kernel drops new connections.
+    remedy: Let the clients reuse their connections, or raise nf_conntrack_max.
+    ");
+}
