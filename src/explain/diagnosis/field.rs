@@ -148,8 +148,10 @@ impl Field {
             filter = format!("{filter} | {JOB_SELECTOR}");
         }
 
+        // The new Pods of a StatefulSet need the names of the old ones, so those go first.
+        let wait = if self.object.kind == Kind::StatefulSet { " --cascade=foreground" } else { "" };
         let get = kubectl("get", &self.object);
-        format!("{get} -o json | jq {} | kubectl replace --force -f -", quoted(&filter))
+        format!("{get} -o json | jq {} | kubectl replace --force{wait} -f -", quoted(&filter))
     }
 
     fn set_image(&self, document: &Value, value: Option<&Value>) -> Option<String> {
