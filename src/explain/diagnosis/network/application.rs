@@ -34,6 +34,7 @@ findings! {
         "server-cpu-limit" => Throttled { limit: u64 },
         "server-more-cpu" => MoreCpu { limit: u64 },
         "server-more-replicas" => MoreReplicas { workload: ObjectKey, replicas: i64 },
+        "server-resolve-again" => Restart { pod: ObjectKey },
         "server-undo" => Undo { workload: ObjectKey },
     }
 }
@@ -156,7 +157,9 @@ impl<'a> Server<'a> {
 
         let verdict = with_last_words(Verdict::unwell(finding), rehearsal);
         let verdict = match self.failed_dependency(cluster, rehearsal) {
-            Some(dependency) => verdict.because_of(dependency),
+            Some(dependency) => {
+                with_restart(cluster, verdict, &pod, rehearsal).because_of(dependency)
+            }
             None if matches!(symptom, Symptom::Status(..500)) => verdict,
             None => self.with_own_cause(cluster, verdict, symptom, least_open),
         };
@@ -248,7 +251,7 @@ impl<'a> Server<'a> {
             return verdict;
         };
         let used = self.node.machine.container_usage(container.id).cpu_milli;
-        let limit = container.config.cpu_limit_milli.filter(|limit| used * 10 >= limit * 9);
+        let limit = container.config.cpu_limit_milli.filter(|limit| used >= limit / 10 * 9);
         let pod = read::<Pod>(cluster, &key.namespace, &key.name);
         let index = pod.and_then(|pod| {
             pod.spec.containers.iter().position(|it| *it.name == *container.config.name)
@@ -256,7 +259,7 @@ impl<'a> Server<'a> {
         let (Some(limit), Some(index)) = (limit, index) else { return verdict };
 
         let field = Field::new(key, format!("/spec/containers/{index}/resources/limits/cpu"));
-        let raised = limit * 4;
+        let raised = limit.saturating_mul(4);
         let remedy = Remedy::set(
             Finding::MoreCpu { limit: raised },
             cluster,
@@ -265,6 +268,29 @@ impl<'a> Server<'a> {
         );
         verdict.note(Finding::Throttled { limit }).at_field(field).remedy(remedy)
     }
+}
+
+/// For a server that dials an address which nothing has, without a lookup: as nginx does, it may
+/// have resolved a name when it started.
+fn with_restart(
+    cluster: &Cluster,
+    verdict: Verdict,
+    pod: &ObjectKey,
+    rehearsal: &Rehearsal,
+) -> Verdict {
+    let network = cluster.network();
+    let mut addresses = rehearsal.calls.iter().filter(|it| !it.has_succeeded).map(|it| it.to.ip());
+    let is_forgotten = addresses.any(|ip| {
+        network.table().by_ip(ip).is_none()
+            && network.node_by_ip(ip).is_none()
+            && network.node_by_pod_ip(ip).is_none()
+    });
+
+    if !is_forgotten || !rehearsal.lookups.is_empty() {
+        return verdict;
+    }
+    let command = socket::restart_command(cluster, pod);
+    verdict.remedy(Remedy::commands(Finding::Restart { pod: pod.clone() }, command))
 }
 
 fn with_more_replicas(cluster: &Cluster, verdict: Verdict, workload: &ObjectKey) -> Verdict {

@@ -1,11 +1,10 @@
 //! The examiners of Services, Ingresses, Gateways, NetworkPolicies and requests.
 //!
-//! | about | modules |
-//! |---|---|
-//! | a Service | `service`, with `selector`, `target_port`, `socket`, `freshness` and `exposure` |
-//! | an Ingress, a Gateway, a route | `ingress`, `gateway`, `route`, with `controller`, `backend` and `tls` |
-//! | a NetworkPolicy | `policy`; `denial` for a packet that it drops |
-//! | a request, a scenario's client | `request`, `load`; they `walk` through `dns`, `name_server`, `path`, `link`, `balancer` (with `no_rule`) and `application` |
+//! - A Service: `service`, with `selector`, `target_port`, `socket`, `freshness` and `exposure`.
+//! - `ingress`, `gateway` and `route`, with `controller`, `backend` and `tls`.
+//! - A NetworkPolicy: `policy`; `denial` for a packet that it drops.
+//! - A `request`, or the `load` of a scenario's client. Both `walk` through `dns` (with
+//!   `name_server`), `path`, `link`, `balancer` (with `no_rule`) and `application`.
 //!
 //! `objects` has what several of them look up.
 

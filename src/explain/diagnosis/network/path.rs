@@ -7,8 +7,9 @@ use podlab_cluster::index::NodeIndex;
 use podlab_cluster::trace::PathEnd;
 use podlab_cluster::{Cluster, ComponentName};
 use podlab_model::core::{Service, ServicePort};
+use podlab_model::discovery::EndpointSlice;
 use podlab_model::metav1::IntOrString;
-use podlab_model::{Kind, ObjectKey};
+use podlab_model::{Kind, Meta, ObjectKey};
 use podlab_network::{BlockReason, Denial, Direction, Route};
 
 use super::denial::{self, Packet, Party};
@@ -17,7 +18,7 @@ use super::objects::{
 };
 use super::walk::{Arrival, Failure, Symptom, Walk, Walked, Way, service_of};
 use super::{freshness, link, service, socket, target_port};
-use crate::diagnosis::lookup::read;
+use crate::diagnosis::lookup::{in_namespace, read};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Health, Remedy, Subject};
@@ -47,6 +48,7 @@ findings! {
         "path-node-ports" => NodePorts { ports: Vec<String> },
         "path-api-down" => ApiDown { address: String },
         "path-loopback" => Loopback { port: u16 },
+        "path-masqueraded" => Masqueraded { node: Arc<str> },
         "path-policy-changing" => PolicyChanging {},
     }
 }
@@ -67,7 +69,7 @@ pub(super) fn is_open(walk: &Walk<'_>, way: &Way) -> bool {
     is_taken && !is_conntrack_full(walk.cluster, &way.path.routing_node)
 }
 
-/// The count falls with every entry that expires, so a table that has just dropped a packet is full.
+/// The count falls with every entry that expires, so one recent drop makes a table full.
 fn is_conntrack_full(cluster: &Cluster, node: &str) -> bool {
     let table = &cluster.network().conntrack;
     let has_just_dropped = table.full_at(node).any(|at| cluster.now().since(at).as_secs() < 5);
@@ -167,7 +169,11 @@ fn denied(walk: &Walk<'_>, protocol: &'static str, way: &Way, denial: &Denial) -
         if denial.direction == Direction::Egress { to.ip() } else { source.unwrap_or(to.ip()) };
 
     let packet = Packet { protocol, port: to.port(), service_port };
-    denial_failure(cluster, denial, &Party::at(cluster, other), &packet)
+    let mut failure = denial_failure(cluster, denial, &Party::at(cluster, other), &packet);
+    if let Some(node) = node.filter(|_| denial.direction == Direction::Ingress) {
+        failure.verdict.notes.push(Finding::Masqueraded { node: Arc::clone(&node.name) }.into());
+    }
+    failure
 }
 
 pub(super) fn denial_failure(
@@ -356,15 +362,27 @@ fn at_machine(walk: &Walk<'_>, way: &Way, node: NodeIndex, to: SocketAddr) -> Bo
 fn with_former_pod(cluster: &Cluster, verdict: Verdict, way: &Way) -> Verdict {
     let Some(Route::Chosen(choice)) = &way.path.route else { return verdict };
     if choice.pod.is_empty() {
-        // Somebody has written the address into a slice by hand.
-        return match service_of(&way.path) {
-            Some(key) if cluster.object(&key).is_some() => {
-                verdict.at_field(Field::new(&key, "/spec/selector"))
-            }
-            _ => verdict,
-        };
+        let (namespace, name) = &choice.service;
+        let field = written_address(cluster, namespace, name, &choice.to.ip().to_string());
+        return field.into_iter().fold(verdict, Verdict::at_field);
     }
     verdict.because_of(ObjectKey::new(Kind::Pod, &*choice.service.0, &*choice.pod))
+}
+
+/// Where somebody has written an address of a Service by hand.
+fn written_address(cluster: &Cluster, namespace: &str, name: &str, ip: &str) -> Option<Field> {
+    // The slices of an Endpoints object only mirror it.
+    let key = ObjectKey::new(Kind::Endpoints, namespace, name);
+    if cluster.object(&key).is_some() {
+        return Some(Field::new(&key, "/subsets"));
+    }
+
+    in_namespace::<EndpointSlice>(cluster, namespace).iter().find_map(|slice| {
+        let mut endpoints = slice.endpoints.iter().flatten();
+        let index = endpoints.position(|it| it.addresses.iter().any(|own| own == ip))?;
+        let key = ObjectKey::new(Kind::EndpointSlice, namespace, slice.metadata.name());
+        Some(Field::new(&key, format!("/endpoints/{index}/addresses")))
+    })
 }
 
 fn closed_on_machine(cluster: &Cluster, machine: Arc<str>, port: u16) -> Box<Failure> {

@@ -1,4 +1,4 @@
-//! Examines a Service: whether it has Pods, whether they are ready, and whether requests reach them.
+//! Examines a Service: whether it has ready Pods, and whether requests reach them.
 
 use std::net::IpAddr;
 use std::sync::Arc;

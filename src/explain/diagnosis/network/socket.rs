@@ -193,7 +193,7 @@ fn opened(text: &str, port: u16) -> Option<String> {
     })
 }
 
-fn restart_command(cluster: &Cluster, pod: &ObjectKey) -> String {
+pub(super) fn restart_command(cluster: &Cluster, pod: &ObjectKey) -> String {
     let workload = workload_of(cluster, pod);
     match workload.kind {
         Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet => {

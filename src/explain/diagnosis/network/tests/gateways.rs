@@ -144,3 +144,15 @@ fn one_of_two_backends_is_missing() {
     root: httproute/shop .spec.rules[0].backendRefs[1].name = "canary"
     "#);
 }
+
+#[test]
+fn a_listener_has_no_certificate() {
+    let https = "port: 443, protocol: HTTPS, tls: {certificateRefs: [{name: door}]}";
+    assert_snapshot!(door(&[("port: 80, protocol: HTTP", https)]).why_url("https://traefik.traefik"), @r#"
+    Unwell
+    https://traefik.traefik: A request from pod/client for https://traefik.traefik fails in the TLS handshake.
+    gateway/door: gateway/door takes its certificate from secret/door, which does not exist.
+    root: gateway/door .spec.listeners[0].tls.certificateRefs[0].name = "door"
+    remedy: Create it with kubectl create secret tls door --cert=FILE --key=FILE.
+    "#);
+}

@@ -150,3 +150,18 @@ fn an_older_ingress_has_the_same_rule() {
     remedy: Remove the rule from one of the two, or give it another host or path.
     "#);
 }
+
+#[test]
+fn the_backend_of_a_canary_is_missing() {
+    let lab = ingress("--class=nginx --rule=/*=web:80").after(
+        "kubectl create ingress next --class=nginx --rule=/*=next:80
+        kubectl annotate ing next nginx.ingress.kubernetes.io/{canary=true,canary-weight=20}",
+    );
+    assert_snapshot!(lab.why_url("http://ingress-nginx-controller.ingress-nginx"), @r#"
+    Unwell
+    http://ingress-nginx-controller.ingress-nginx: A request from pod/client for http://ingress-nginx-controller.ingress-nginx gets 503.
+    ingress/shop: ingress/next sends */ to service/next, which does not exist.
+    note: This concerns 1 of 2 backends, so some requests get through.
+    root: ingress/next .spec.rules[0].http.paths[0].backend.service.name = "next"
+    "#);
+}

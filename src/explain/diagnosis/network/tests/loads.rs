@@ -4,7 +4,7 @@ use insta::assert_snapshot;
 use podlab_cluster::Input;
 use podlab_network::{LoadSource, LoadSpec};
 
-use super::{Lab, web, with_web};
+use super::{Lab, web, with_addons, with_web};
 
 /// Lets `pod/client` send this many requests a second.
 fn with_client(mut lab: Lab, host: &str, rate: u32) -> Lab {
@@ -107,4 +107,26 @@ fn the_conntrack_table_is_full() {
     machine/node-1: The conntrack table of node-1 is full at 20 entries, so its kernel drops new connections.
     remedy: Let the clients reuse their connections, or raise nf_conntrack_max.
     ");
+}
+
+#[test]
+fn the_name_server_is_overloaded() {
+    let lab = with_addons().after(
+        "kubectl scale deploy coredns -n kube-system --replicas=1
+        kubectl set resources deploy coredns -n kube-system --requests=cpu=1m --limits=cpu=1m
+        kubectl rollout status deploy coredns -n kube-system; sleep 8",
+    );
+    let lab = with_client(lab, "web.default.svc.cluster.local", 8).after("sleep 8");
+    assert_snapshot!(lab.why("load/customers"), @r#"
+    Unwell
+    load/customers: The client customers has lost 63 of its last 64 requests for http://web.default.svc.cluster.local: they time out.
+    pod/coredns-859d44d8db-bfl8p: The name server pod/coredns-859d44d8db-bfl8p gets more queries than it can answer. Each waits for 11s.
+    note: Its CPU limit is 1m.
+    note: web.default.svc.cluster.local has fewer dots than ndots, so each lookup first tries 3 search domains in vain.
+    root: deployment/coredns .spec.template.spec.containers[0].resources.limits.cpu = "1m"
+    remedy: Lift the name server's CPU limit.
+      $ kubectl patch deployment/coredns -n kube-system --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/resources/limits/cpu"}]'
+      cured after 15s
+    remedy: Ask less: end the name with a dot, or lower ndots in the client's dnsConfig.
+    "#);
 }

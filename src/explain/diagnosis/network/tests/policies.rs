@@ -132,3 +132,19 @@ fn no_rule_is_near() {
       cured after 1s
     "#);
 }
+
+#[test]
+fn a_node_port_hides_the_client_from_the_policy() {
+    let lab = policy("podSelector: {}, ingress: [{from: [{ipBlock: {cidr: 203.0.113.0/24}}]}]")
+        .after("kubectl create service nodeport door --tcp=80:8080 --node-port=30080; kubectl set selector svc door app=web");
+    assert_snapshot!(lab.why_last("curl -m 1 node-1:30080"), @r#"
+    Unwell
+    http://node-1:30080/: A request from outside the cluster for http://node-1:30080/ times out.
+    networkpolicy/rules: networkpolicy/rules drops the packet: no rule lets node-1 (10.0.1.1) reach pod/web on TCP port 8080.
+    note: node-1 passes the request on with its own address as the source. With externalTrafficPolicy Local, the policy would see the client's.
+    root: networkpolicy/rules .spec.ingress = [{"from":[{"ipBlock":{"cidr":"203.0.113.0/24"}}]}]
+    remedy: If this is meant to pass, add a rule for node-1 (10.0.1.1) and port 8080.
+      $ kubectl patch networkpolicy/rules --type=json -p '[{"op":"add","path":"/spec/ingress/-","value":{"from":[{"ipBlock":{"cidr":"10.0.1.1/32"}}],"ports":[{"port":8080,"protocol":"TCP"}]}}]'
+      cured after 1s
+    "#);
+}

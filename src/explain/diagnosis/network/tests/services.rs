@@ -69,12 +69,15 @@ fn a_service_without_endpoints_names_the_near_miss_of_its_selector() {
       $ kubectl set selector service/web app=web
       cured after 1s
     "#);
-    let lab = web()
-        .after("kubectl create ns shop; kubectl create service clusterip web --tcp=80 -n shop");
-    assert_snapshot!(lab.why("svc/web -n shop"), @r#"
+    let lab = web().after(
+        "kubectl create ns shop; kubectl create service clusterip door --tcp=80 -n shop
+        kubectl set selector svc door app=web -n shop",
+    );
+    assert_snapshot!(lab.why("svc/door -n shop"), @r#"
     Unwell
-    service/web: service/web selects app=web, and no Pod in its namespace has these labels.
-    root: service/web .spec.selector = {"app":"web"}
+    service/door: service/door is in the namespace shop, and the Pods with app=web are in default. A selector reaches only its own namespace.
+    root: service/door .metadata.namespace = "shop"
+    remedy: Create it in the namespace default.
     "#);
 }
 
@@ -243,5 +246,20 @@ fn a_stopped_proxy_keeps_its_old_rules() {
     assert_snapshot!(lab.why("svc/new"), @"
     Unwell
     service/new: node-1 has no rules for service/new: they have not been updated for 6s, and the Service is newer.
+    ");
+}
+
+#[test]
+fn a_ready_pod_does_not_listen_yet() {
+    let lab = web().after(
+        "kubectl run slow --image=podlab/web:1 --env=START_DELAY=10s --port=8080 --expose; sleep 2",
+    );
+    assert_snapshot!(lab.why("svc/slow"), @"
+    Unwell
+    service/slow: service/slow sends requests to port 8080, which its only ready Pod refuses.
+    pod/slow: Nothing in pod/slow listens on port 8080, or on any other that can be reached from outside.
+    note: The Pod has no readiness probe, so it counts as ready as soon as its containers run.
+    remedy: It has run for only 3s and may still be starting. A readiness probe would keep requests away until then.
+      cured after 7s
     ");
 }

@@ -36,12 +36,12 @@ fn endpoints_by_hand_name_an_address_that_nobody_has() {
             "{apiVersion: v1, kind: Endpoints, metadata: {name: db},
               subsets: [{addresses: [{ip: 10.244.1.99}], ports: [{port: 80}]}]}",
         );
-    assert_snapshot!(lab.why_url("http://db"), @"
+    assert_snapshot!(lab.why_url("http://db"), @r#"
     Unwell
     http://db: A request from pod/client for http://db finds no route to the host.
     http://db: The request goes to 10.244.1.99, and no Pod on node-2 has that address.
-    root: service/db .spec.selector = absent
-    ");
+    root: endpoints/db .subsets = [{"addresses":[{"ip":"10.244.1.99"}],"ports":[{"port":80,"protocol":"TCP"}]}]
+    "#);
 }
 
 #[test]
@@ -56,6 +56,9 @@ fn a_proxy_remembers_the_address_of_a_service_that_was_created_again() {
     pod/front: nginx in pod/front takes the request for /, and does not answer within 10s.
     http://10.98.176.129:80/: A request from pod/front for http://10.98.176.129:80/ times out.
     http://10.98.176.129:80/: No Service has the address 10.98.176.129. A Service that is created again gets a new one, which a client has to look up again.
+    remedy: If pod/front has looked that address up when it started, restart it.
+      $ kubectl get pod/front -o json | kubectl replace --force -f -
+      cured after 5s
     ");
 }
 
@@ -73,8 +76,8 @@ fn a_stateful_set_names_another_service() {
     http://db-0.db:8080: db-0.db does not resolve: the subdomain of pod/db-0 is "database", not db.
     root: statefulset/db .spec.serviceName = "database"
     remedy: Set it to db, the name of the Service.
-      $ kubectl get statefulset/db -o json | jq '.spec.serviceName = "db"' | kubectl replace --force -f -
-      NOT CURED: pod/db-0: pod/db-0 was deleted.
+      $ kubectl get statefulset/db -o json | jq '.spec.serviceName = "db"' | kubectl replace --force --cascade=foreground -f -
+      cured after 4s
     "#);
 }
 
