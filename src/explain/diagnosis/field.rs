@@ -127,6 +127,7 @@ impl Field {
                 is_in("/provisioner") || is_in("/parameters") || is_in("/volumeBindingMode")
             }
             Kind::StatefulSet => is_in("/spec/volumeClaimTemplates") || is_in("/spec/serviceName"),
+            Kind::Custom(_) => self.pointer == "/spec/controllerName",
             Kind::RoleBinding | Kind::ClusterRoleBinding => is_in("/roleRef"),
             _ => false,
         }
@@ -151,8 +152,10 @@ impl Field {
             filter = format!("{filter} | {JOB_SELECTOR}");
         }
 
+        // The new Pods of a StatefulSet need the names of the old ones, so those go first.
+        let wait = if self.object.kind == Kind::StatefulSet { " --cascade=foreground" } else { "" };
         let get = kubectl("get", &self.object);
-        format!("{get} -o json | jq {} | kubectl replace --force -f -", quoted(&filter))
+        format!("{get} -o json | jq {} | kubectl replace --force{wait} -f -", quoted(&filter))
     }
 
     fn set_image(&self, document: &Value, value: Option<&Value>) -> Option<String> {

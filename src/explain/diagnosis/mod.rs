@@ -24,6 +24,7 @@ mod lookup;
 mod message;
 mod pod;
 mod node;
+mod network;
 mod remedy;
 mod root;
 mod storage;
