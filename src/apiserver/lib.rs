@@ -14,7 +14,7 @@
 //!
 //! Reading order: [`request`], [`status`], [`effect`], [`server`], `authentication`,
 //! [`authorization`], [`flow_control`], `verbs`, [`admission`], `registry`, `managed_fields`,
-//! `watch`, `bootstrap`, [`standalone`].
+//! `watch`, `bootstrap`, [`standalone`], [`preview`].
 
 pub mod admission;
 mod aggregation;
@@ -41,6 +41,7 @@ mod options;
 mod pack_queue;
 mod pod_interner;
 mod pod_totals;
+pub mod preview;
 mod quota_writes;
 mod registry;
 pub mod request;

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::pod_totals::{self, Totals};
+use crate::preview::Objection;
 use crate::status::{Status, aggregate};
 use podlab_model::core::{Container, LimitRange, LimitRangeItem, PersistentVolumeClaim, PodSpec};
 use podlab_model::metav1::WireQuantity;
@@ -111,6 +112,10 @@ pub(super) fn validate(object: &Object, ctx: &AdmissionCtx<'_>) -> Result<(), Bo
         }
 
         if !errors.is_empty() {
+            ctx.note_objection(&|| Objection::LimitRange {
+                range: Object::from(Arc::clone(&range)).key(),
+                violations: errors.clone(),
+            });
             let name = display_name(object.meta());
             return Err(Box::new(Status::forbidden(object.kind(), name, &aggregate(&errors))));
         }

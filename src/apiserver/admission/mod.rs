@@ -28,15 +28,17 @@ mod storage_object_in_use;
 mod taint_nodes_by_condition;
 pub(super) mod webhook;
 
+use std::cell::RefCell;
 use std::sync::Arc;
 
 use podlab_engine::Stream;
 use podlab_etcd::Store;
 use podlab_model::core::Node;
 use podlab_model::node::NodeExt;
-use podlab_model::{Kind, Meta, Object, Resource};
+use podlab_model::{Kind, Meta, Object, ObjectKey, Resource};
 
 use super::authorization::Authorizer;
+use super::preview::{Objection, Preview};
 use super::registry::display_name;
 use super::request::{Request, Subresource, Verb};
 use super::status::Status;
@@ -79,6 +81,7 @@ pub(super) struct AdmissionCtx<'a> {
     /// The webhook calls made so far for this request.
     pub(super) calls: &'a mut Calls,
     pub(super) cache: Option<&'a mut cache::AdmissionCache>,
+    pub(super) preview: Option<&'a RefCell<Preview>>,
 }
 
 /// Runs mutating admission for a create, or (with `old`) an update.
@@ -90,6 +93,9 @@ pub(super) fn mutate(
     let built_in =
         |object: &mut Object, ctx: &mut AdmissionCtx<'_>| mutate_built_in(object, old, ctx);
     built_in(object, ctx)?;
+    if let Some(preview) = ctx.preview {
+        preview.borrow_mut().object = Some(object.clone());
+    }
     if !ctx.has_dynamic_admission() {
         return Ok(());
     }
@@ -219,6 +225,17 @@ pub(super) fn is_webhook_or_policy_key(key: &str) -> bool {
 }
 
 impl AdmissionCtx<'_> {
+    /// Tells a preview why the request is refused. The first objection is the one that counts.
+    fn note_objection(&self, objection: &dyn Fn() -> Objection) {
+        if let Some(preview) = self.preview {
+            preview.borrow_mut().objection.get_or_insert_with(objection);
+        }
+    }
+
+    fn note_missing(&self, kind: Kind, namespace: &str, name: &str) {
+        self.note_objection(&|| Objection::Missing(ObjectKey::new(kind, namespace, name)));
+    }
+
     /// Whether a webhook or policy may apply. If not, building the admission attributes is skipped.
     fn has_dynamic_admission(&self) -> bool {
         self.has_dynamic_admission && !attributes::is_exempt(self.request.kind)

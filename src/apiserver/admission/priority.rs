@@ -17,6 +17,7 @@ pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box
         "" => default_class(ctx),
         name => match lookup::<PriorityClass>(ctx.store, "", name) {
             None => {
+                ctx.note_missing(Kind::PriorityClass, "", name);
                 return Err(forbidden(
                     pod,
                     &format!("no PriorityClass with name {name} was found"),

@@ -10,12 +10,13 @@ use std::sync::Arc;
 use podlab_engine::{Sort, SortedMap};
 use podlab_model::core::{Container, PodSpec, ResourceQuota};
 use podlab_model::metav1::WireQuantity;
-use podlab_model::{Kind, Meta, Object, Quantity};
+use podlab_model::{Kind, Meta, Object, ObjectKey, Quantity};
 
 pub use super::quota_scopes::applies;
 pub use super::quota_usage::{Usage, usage_of};
 use super::{AdmissionCtx, lookup_all};
 use crate::pod_totals;
+use crate::preview::Objection;
 
 /// The usage that a write adds to one quota.
 #[derive(Clone, Debug)]
@@ -64,7 +65,7 @@ pub(crate) fn charges(
             continue;
         };
 
-        check_required(quota, hard, object)?;
+        check_required(quota, hard, object, ctx)?;
 
         // An update is charged only for what it adds. The controller gives back what it frees.
         let mut delta = limited_usage(Some(hard), &usage);
@@ -76,7 +77,12 @@ pub(crate) fn charges(
         delta.retain(|_, amount| amount.sign() > 0);
         if !delta.is_empty() {
             let charge = Charge { quota: quota.metadata.name().into(), delta };
-            apply_charge(quota, &charge)?;
+            apply_charge(quota, &charge).inspect_err(|_| {
+                ctx.note_objection(&|| Objection::QuotaExceeded {
+                    quota: key_of(quota),
+                    added: charge.delta.clone(),
+                });
+            })?;
             charges.push(charge);
         }
     }
@@ -127,6 +133,10 @@ pub(crate) fn apply_charge(
     ))
 }
 
+fn key_of(quota: &ResourceQuota) -> ObjectKey {
+    ObjectKey::new(Kind::ResourceQuota, quota.metadata.namespace(), quota.metadata.name())
+}
+
 fn amount(map: &BTreeMap<String, WireQuantity>, resource: &str) -> Option<Quantity> {
     Quantity::parse(&map.get(resource)?.0).ok()
 }
@@ -144,6 +154,7 @@ fn check_required(
     quota: &ResourceQuota,
     hard: &BTreeMap<String, WireQuantity>,
     object: &Object,
+    ctx: &AdmissionCtx<'_>,
 ) -> Result<(), String> {
     let Object::Pod(pod) = object else { return Ok(()) };
     if has_pod_level_resources(&pod.spec) {
@@ -158,9 +169,12 @@ fn check_required(
             }
         }
     }
-    if missing.is_empty() {
-        return Ok(());
-    }
+    let Some((_, containers)) = missing.first_key_value() else { return Ok(()) };
+    ctx.note_objection(&|| Objection::QuotaUnspecified {
+        quota: key_of(quota),
+        resources: missing.keys().map(|resource| (*resource).to_owned()).collect(),
+        container: containers[0].to_owned(),
+    });
 
     let details = missing.iter_mut().map(|(resource, containers)| {
         containers.stable_sort();

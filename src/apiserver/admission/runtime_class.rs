@@ -24,6 +24,7 @@ pub(super) fn admit(pod: &mut Pod, ctx: &AdmissionCtx<'_>) -> Result<(), Box<Sta
         };
     };
     let Some(class) = lookup::<RuntimeClass>(ctx.store, "", &class) else {
+        ctx.note_missing(Kind::RuntimeClass, "", &class);
         return Err(forbidden(&format!("pod rejected: RuntimeClass \"{class}\" not found")));
     };
 

@@ -42,6 +42,7 @@ pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box
     spec.service_account = Some(name.clone());
 
     let Some(account) = lookup::<ServiceAccount>(ctx.store, namespace, &name) else {
+        ctx.note_missing(Kind::ServiceAccount, namespace, &name);
         let reason = format!(
             "error looking up service account {namespace}/{name}: serviceaccount \"{name}\" not \
              found"

@@ -6,7 +6,7 @@
 //! cached first try).
 //!
 //! Reading order: this file, `access`, `pending`, `read`, `write`, `limits`, `webhooks`,
-//! `conversions`, `delete_collection`, `event_lease`, `timers`.
+//! `conversions`, `delete_collection`, `event_lease`, `timers`, `preview`.
 
 mod access;
 mod conversions;
@@ -14,6 +14,7 @@ mod delete_collection;
 mod event_lease;
 mod limits;
 mod pending;
+mod preview;
 mod read;
 mod timers;
 mod webhooks;

@@ -11,7 +11,7 @@ use crate::stored::Stored;
 use crate::verbs::{self, CurrentEntry, Reply, Step, Write, WriteCtx};
 use crate::{admission, conversion, quota_writes, storage_key};
 use podlab_engine::{Seed, SimDuration};
-use podlab_etcd::{EtcdError, OpResponse, RequestId, Txn, TxnResponse};
+use podlab_etcd::{EtcdError, OpResponse, RequestId, Store, Txn, TxnResponse};
 use podlab_model::{Kind, Meta, Object};
 
 use super::pending::{Pending, Stage};
@@ -118,6 +118,7 @@ impl ApiServer {
             // The store is ahead of the cache while the server learns of several changes in a row.
             admission_cache: (!has_dynamic_admission && self.applied == ctx.store.revision())
                 .then_some(&mut self.admission_cache),
+            preview: None,
         };
 
         let step = run_verb(&mut write_ctx, current);
@@ -291,7 +292,10 @@ impl ApiServer {
     }
 }
 
-fn run_verb(write_ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<Step, Box<Status>> {
+pub(super) fn run_verb(
+    write_ctx: &mut WriteCtx<'_>,
+    current: &CurrentEntry,
+) -> Result<Step, Box<Status>> {
     let current = &write_ctx.in_requested_version(current)?;
     let request = &write_ctx.inbound.request;
     match (request.verb, request.subresource) {
@@ -339,11 +343,15 @@ fn is_creation(inbound: &Inbound) -> bool {
 }
 
 pub(super) fn cached_entry(inbound: &Inbound, ctx: &Ctx<'_>) -> CurrentEntry {
+    entry_in(ctx.store, inbound)
+}
+
+pub(super) fn entry_in(store: &Store<Stored>, inbound: &Inbound) -> CurrentEntry {
     let request = &inbound.request;
     if request.name.is_empty() || is_creation(inbound) {
         return None;
     }
-    ctx.store.get(&storage_key::text(request.kind, &request.namespace, &request.name)).cloned()
+    store.get(&storage_key::text(request.kind, &request.namespace, &request.name)).cloned()
 }
 
 /// The entry that a failed transaction read from the key.

@@ -20,6 +20,7 @@ pub(super) mod scale;
 mod summary;
 pub(super) mod update;
 
+use std::cell::RefCell;
 use std::sync::Arc;
 
 use podlab_engine::{Cause, CauseId, SimTime, Stream, Trace};
@@ -35,6 +36,7 @@ use super::authorization::Authorizer;
 use super::conversion::{self, Converter};
 use super::effect::Inbound;
 use super::pod_interner::PodInterner;
+use super::preview::{Objection, Preview};
 use super::request::Payload;
 use super::status::Status;
 use super::stored::{Record, Stored};
@@ -68,6 +70,8 @@ pub(super) struct WriteCtx<'a> {
     pub(super) calls: &'a mut Calls,
     /// `None` while it must not be used.
     pub(super) admission_cache: Option<&'a mut AdmissionCache>,
+    /// Where the rules say why they refuse, if the request is only a preview.
+    pub(super) preview: Option<&'a RefCell<Preview>>,
 }
 
 /// The result of a write attempt.
@@ -129,6 +133,7 @@ impl WriteCtx<'_> {
             authorizer: self.authorizer,
             calls: self.calls,
             cache: self.admission_cache.as_deref_mut(),
+            preview: self.preview,
         }
     }
 
@@ -214,7 +219,12 @@ impl WriteCtx<'_> {
         object: &Object,
         old: Option<&Object>,
     ) -> Result<(), Box<Status>> {
-        self.authorizer.check_escalation(object, old, &self.inbound.request, self.store)
+        let checked =
+            self.authorizer.check_escalation(object, old, &self.inbound.request, self.store);
+        if let (Err(_), Some(preview)) = (&checked, self.preview) {
+            preview.borrow_mut().objection = Some(Objection::Escalation);
+        }
+        checked
     }
 
     /// 404 about the object of the request.

@@ -15,6 +15,7 @@ mod restricted;
 use std::fmt;
 
 use crate::field_errors::Errors;
+use crate::preview::Objection;
 use crate::registry::Template;
 use crate::status::Status;
 use podlab_engine::{Sort, SortedMap, SortedSet};
@@ -66,6 +67,10 @@ pub(super) fn validate(
         (Object::Pod(pod), _) => {
             let violations = evaluate(policy.enforce, meta, spec);
             if !violations.is_empty() {
+                ctx.note_objection(&|| Objection::PodSecurity {
+                    level: policy.enforce.to_string(),
+                    checks: violations.iter().map(|violation| violation.reason).collect(),
+                });
                 let reason = format!(
                     "violates PodSecurity \"{}\": {}",
                     policy.enforce,

@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 
 use crate::authentication::service_account;
 use crate::authorization::{self, Decision};
+use crate::preview::Objection;
 use crate::status::{FieldCause, Reason, Status};
 use podlab_model::Meta;
 use podlab_model::admissionregistration::{
@@ -18,7 +19,7 @@ use podlab_model::admissionregistration::{
 };
 use podlab_model::cel::{self, CelAuthorizer, Scope};
 use podlab_model::core::Namespace;
-use podlab_model::{Kind, Object};
+use podlab_model::{Kind, Object, ObjectKey};
 
 use super::attributes::Attributes;
 use super::{AdmissionCtx, lookup, lookup_all, matching};
@@ -94,6 +95,15 @@ fn apply_validation_actions(
     for action in &binding.spec.validation_actions {
         match action.as_str() {
             "Deny" => {
+                ctx.note_objection(&|| Objection::Policy {
+                    policy: ObjectKey::new(Kind::ValidatingAdmissionPolicy, "", policy),
+                    binding: ObjectKey::new(
+                        Kind::ValidatingAdmissionPolicyBinding,
+                        "",
+                        binding_name,
+                    ),
+                    message: message.clone(),
+                });
                 let error = format!(
                     "ValidatingAdmissionPolicy '{policy}' with binding '{binding_name}' denied \
                      request: {message}"

@@ -17,14 +17,15 @@ use std::sync::Arc;
 use podlab_engine::Sort;
 use serde_json::Value;
 
+use crate::preview::WebhookName;
 use crate::status::Status;
 use crate::stored::Stored;
 use crate::{decode, registry};
 use podlab_etcd::Store;
-use podlab_model::Object;
 use podlab_model::admissionregistration::{
     MutatingWebhookConfiguration, ValidatingWebhookConfiguration,
 };
+use podlab_model::{Kind, Object, ObjectKey};
 
 use super::attributes::{Attributes, is_exempt};
 use super::{AdmissionCtx, lookup_all, matching};
@@ -147,7 +148,9 @@ fn ask_mutating_hook(
     round: u8,
     ctx: &mut AdmissionCtx<'_>,
 ) -> Result<Answer, Box<Status>> {
-    if !hook.should_call(attributes, ctx.store)? {
+    if !hook.should_call(attributes, ctx.store)?
+        || hook.is_only_previewed(Kind::MutatingWebhookConfiguration, ctx)
+    {
         return Ok(Answer::NotCalled);
     }
 
@@ -174,7 +177,9 @@ pub(super) fn validate(
     let mut pending = None;
     let hooks = validating_hooks(ctx);
     for hook in &hooks {
-        if !hook.should_call(attributes, ctx.store)? {
+        if !hook.should_call(attributes, ctx.store)?
+            || hook.is_only_previewed(Kind::ValidatingWebhookConfiguration, ctx)
+        {
             continue;
         }
         let key = CallKey::new(hook, false, 0, old);
@@ -213,6 +218,15 @@ fn validating_hooks(ctx: &AdmissionCtx<'_>) -> Vec<Hook> {
 }
 
 impl Hook {
+    /// A preview notes the webhook in place of calling it.
+    fn is_only_previewed(&self, kind: Kind, ctx: &AdmissionCtx<'_>) -> bool {
+        let Some(preview) = ctx.preview else { return false };
+        let configuration = ObjectKey::new(kind, "", Arc::clone(&self.name.configuration));
+        let name = Arc::clone(&self.name.webhook);
+        preview.borrow_mut().webhooks.push(WebhookName { configuration, name });
+        true
+    }
+
     /// Fails if a match condition cannot be evaluated and the webhook fails closed.
     fn should_call(
         &self,
