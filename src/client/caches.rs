@@ -98,6 +98,12 @@ impl Caches {
         }
     }
 
+    /// The newest revision that any informer of a built-in kind has seen.
+    #[must_use]
+    pub fn revision(&self) -> u64 {
+        self.built_in.iter().flatten().map(|informer| informer.revision()).max().unwrap_or(0)
+    }
+
     pub fn stores(&self) -> impl Iterator<Item = &Store> {
         self.built_in
             .iter()

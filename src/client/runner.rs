@@ -4,7 +4,7 @@ use std::any::Any;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use podlab_apiserver::{Body, CallId, Outcome, User};
+use podlab_apiserver::{Body, CallId, Outcome, Reason, Request, Status, User};
 use podlab_engine::{CauseId, SimDuration, SimTime, SortedMap};
 use podlab_model::{Kind, ObjectKey};
 
@@ -37,6 +37,17 @@ pub struct Runner {
     last: Option<(ObjectKey, SimTime)>,
     /// The user for its calls, if it is not that of the process.
     account: Option<Arc<User>>,
+    /// For the keys whose last plan has failed. Only explanations read it.
+    rejections: SortedMap<ObjectKey, Arc<Rejection>>,
+}
+
+/// A call that has failed, and for which the controller tries its key again.
+#[derive(Clone, Debug)]
+pub struct Rejection {
+    /// Without its body, unless the controller reads bodies.
+    pub request: Request,
+    pub status: Box<Status>,
+    pub at: SimTime,
 }
 
 /// A plan in progress.
@@ -73,6 +84,7 @@ impl Runner {
             wake_at: None,
             last: None,
             account: None,
+            rejections: SortedMap::new(),
         }
     }
 
@@ -113,6 +125,12 @@ impl Runner {
     /// The keys that have failed since their last success, and how often.
     pub fn failing(&self) -> impl Iterator<Item = (&ObjectKey, u32)> {
         self.queue.failing()
+    }
+
+    /// The call by which the last plan for a key has failed.
+    #[must_use]
+    pub fn rejection(&self, key: &ObjectKey) -> Option<&Rejection> {
+        self.rejections.get(key).map(|rejection| &**rejection)
     }
 
     /// The key that was reconciled last, and when.
@@ -192,6 +210,16 @@ impl Runner {
         // The first call of a stage that fails decides.
         if verdict != Verdict::Continue && running.verdict == Verdict::Continue {
             running.verdict = verdict;
+
+            // A conflict only says that the cache was a moment behind.
+            if let Err(status) = outcome
+                && !status.is(Reason::Conflict)
+            {
+                let user = Arc::clone(self.account.as_ref().unwrap_or(&call.request.user));
+                let request = Request { user, ..call.request };
+                let rejection = Rejection { request, status: status.clone(), at: ctx.now };
+                self.rejections.insert(key.clone(), Arc::new(rejection));
+            }
         }
 
         running.outstanding -= 1;
@@ -308,6 +336,7 @@ impl Runner {
             self.queue.add_rate_limited(key.clone(), ended.cause, ctx.now);
         } else {
             self.queue.forget(key);
+            self.rejections.remove(key);
             if let Some(delay) = ended.requeue_after {
                 self.queue.add_after(key.clone(), ended.cause, delay, ctx.now);
             }

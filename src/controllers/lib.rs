@@ -61,6 +61,7 @@ use podlab_client::Controller;
 
 pub use manager::ControllerManager;
 pub use options::Options;
+pub use podlab_client::runner::Rejection;
 pub use rollout_status::{BlockingPod, RollingUpdateStatus, RolloutStatus};
 
 /// Every controller, as `--controllers=*` starts them.

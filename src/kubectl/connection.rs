@@ -47,6 +47,12 @@ pub enum ToServer {
         id: u64,
         tunnel: Box<Tunnel>,
     },
+    /// The last message of a command that ends by itself.
+    Exit {
+        code: i32,
+        /// What it has last written to its standard error.
+        error: String,
+    },
 }
 
 /// The server of a kubeconfig.

@@ -12,6 +12,7 @@ use crate::networking::connection_path::Sender;
 use crate::networking::hop::Origin;
 use crate::networking::traffic::Dial;
 use crate::nodes::{Nodes, Placement};
+use crate::state::Cluster;
 
 /// By this flag, servers built on the libraries of Kubernetes are given their certificate.
 const CERTIFICATE_FLAG: &str = "--tls-cert-file";
@@ -20,6 +21,16 @@ const CERTIFICATE_FLAG: &str = "--tls-cert-file";
 pub(super) fn distrust(call: &WebhookCall, nodes: &mut Nodes, now: SimTime) -> Option<String> {
     let certificate = serving_certificate(call.to, nodes, now)?;
     verify_error(&certificate, &call.host, &call.ca_bundle, now)
+}
+
+impl Cluster {
+    /// Why an API server would not trust the webhook at this address, if it would not.
+    #[must_use]
+    pub fn webhook_distrust(&self, to: SocketAddr, host: &str, ca_bundle: &[u8]) -> Option<String> {
+        // Reading a file updates resource accounting, so work on a copy.
+        let certificate = serving_certificate(to, &mut self.nodes.clone(), self.now)?;
+        verify_error(&certificate, host, ca_bundle, self.now)
+    }
 }
 
 /// The connection for a call. It goes directly to the endpoint that the API server has picked.

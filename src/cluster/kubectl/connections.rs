@@ -11,10 +11,11 @@ use podlab_kubelet::{StreamId, StreamInput};
 use podlab_machine::cri::Message;
 
 use super::dial::Dialer;
+use super::refused::CommandLog;
 use super::request_ids::RequestIds;
 use super::requests::Waiting;
 use crate::actor::{ActorId, Role};
-use crate::channels::Peer;
+use crate::channels::{MachineId, Peer};
 use crate::index::NodeIndex;
 use crate::state::Cluster;
 
@@ -36,6 +37,8 @@ pub(super) struct Connection {
     /// The error is why the process has no server.
     pub(super) dialer: Result<Arc<Dialer>, String>,
     pub(super) waiting: Waiting,
+    /// Only for the commands of the workstation.
+    pub(super) log: Option<CommandLog>,
 }
 
 impl Cluster {
@@ -57,6 +60,7 @@ impl Cluster {
                 self.get_api_document(peer, id, &uri, credentials)
             }
             ToServer::Tunnel { id, tunnel } => self.open_tunnel(peer, id, *tunnel, cause),
+            ToServer::Exit { code, error } => self.note_exit(peer, code, &error),
             ToServer::Cancel { id } => {
                 if let Some(call_id) = connection.requests.call_of(id) {
                     self.close_stream(StreamId::of(actor.0, call_id.0), cause);
@@ -82,6 +86,7 @@ impl Cluster {
 
         let is_shown = !podlab_kubectl::commands::is_completion(line);
         let cause = if is_shown { self.record(parent, program, "run", "", line) } else { parent };
+        let is_learners = is_shown && peer.machine == MachineId::Workstation;
         let connections = &mut self.kubectl.connections;
         let connection = Connection {
             actor,
@@ -89,6 +94,7 @@ impl Cluster {
             requests: RequestIds::default(),
             dialer: Err("no configuration has been provided".to_owned()),
             waiting: Waiting::default(),
+            log: is_learners.then(|| CommandLog::new(program, line)),
         };
         connections.open.insert(peer, connection);
         connections.peers.insert(actor, peer);

@@ -17,6 +17,7 @@ use podlab_machine::cri::{Certificate, RecordType};
 use podlab_machine::kernel::Sandbox;
 use podlab_x509::KeyPairError;
 
+use super::refused::Obstacle;
 use crate::actor::ActorId;
 use crate::channels::{MachineId, Peer};
 use crate::control_plane::balancer;
@@ -65,6 +66,8 @@ enum DialError {
     /// Something else listens there.
     NoApiServer,
     UnknownAuthority,
+    /// The server's certificate is out of date.
+    ServerCertificate(String),
     Tls(String),
     Status(Status),
 }
@@ -73,6 +76,7 @@ enum DialError {
 pub(super) struct Refusal {
     pub(super) status: Status,
     pub(super) after: SimDuration,
+    pub(super) obstacle: Obstacle,
 }
 
 impl Dialer {
@@ -135,7 +139,7 @@ impl Cluster {
         result.map_err(|error| {
             // The next request asks the load balancer again.
             self.actors[actor].server = None;
-            Box::new(self.refusal(peer, actor, dialer.server(), error))
+            Box::new(self.refusal(peer, actor, dialer, error))
         })
     }
 
@@ -260,7 +264,7 @@ impl Cluster {
 
         if server.trust != Trust::Anyone {
             if let Some(error) = self.pki.serving_error(index, self.now) {
-                return Err(DialError::Tls(error));
+                return Err(DialError::ServerCertificate(error));
             }
             let address = control_plane_address(index);
             check_name(&server.name, &serving_names(&self.control_plane[index].name, address))?;
@@ -276,13 +280,38 @@ impl Cluster {
         Err(DialError::Status(Status::new(404, Reason::NotFound, message)))
     }
 
-    fn refusal(&self, peer: Peer, actor: ActorId, server: &Server, error: DialError) -> Refusal {
+    fn obstacle(&self, dialer: &Dialer, error: &DialError) -> Obstacle {
+        match (error, &dialer.identity) {
+            (DialError::Refused(to) | DialError::TimedOut(to) | DialError::NoRoute(to), _) => {
+                let machines = self.control_plane.nodes.iter().enumerate();
+                let mut addresses =
+                    machines.map(|(index, _)| control_plane_address(ControlPlaneIndex(index)));
+                let is_host = to.ip() == balancer::ADDRESS || addresses.any(|it| it == to.ip());
+                if is_host && to.port() == API_PORT { Obstacle::Silence } else { Obstacle::Address }
+            }
+            (DialError::ServerCertificate(_), _) => Obstacle::ServerCertificate,
+            (DialError::UnknownAuthority | DialError::Tls(_), _) => Obstacle::Trust,
+            (DialError::Status(status), identity) if status.is(Reason::Unauthorized) => {
+                match identity {
+                    Identity::Signed(one) => Obstacle::ClientCertificateDate(one.valid.1),
+                    _ => Obstacle::ForeignCertificate,
+                }
+            }
+            (DialError::NoSuchHost(_) | DialError::NoApiServer | DialError::Status(_), _) => {
+                Obstacle::Address
+            }
+        }
+    }
+
+    fn refusal(&self, peer: Peer, actor: ActorId, dialer: &Dialer, error: DialError) -> Refusal {
+        let obstacle = self.obstacle(dialer, &error);
+        let server = dialer.server();
         let is_helm = &*self.actors[actor].identity.actor == "helm";
         let url = &server.url;
         let mut after = self.networking.fabric.base_latency() * 2;
 
         let mut message = match error {
-            DialError::Status(status) => return Refusal { status, after },
+            DialError::Status(status) => return Refusal { status, after, obstacle },
             DialError::NoSuchHost(elapsed) => {
                 after += elapsed;
                 self.lookup_error(peer, &url.host, elapsed)
@@ -307,7 +336,7 @@ impl Cluster {
             DialError::UnknownAuthority => {
                 format!("{VERIFICATION}: certificate signed by unknown authority")
             }
-            DialError::Tls(message) => message,
+            DialError::ServerCertificate(message) | DialError::Tls(message) => message,
         };
 
         if let Some(timeout) = server.timeout.filter(|timeout| *timeout < after) {
@@ -317,7 +346,7 @@ impl Cluster {
         if is_helm {
             message = format!("Get \"{}/version\": {message}", url.text.trim_end_matches('/'));
         }
-        Refusal { status: Status::no_connection(message), after }
+        Refusal { status: Status::no_connection(message), after, obstacle }
     }
 
     fn lookup_error(&self, peer: Peer, host: &str, elapsed: SimDuration) -> String {

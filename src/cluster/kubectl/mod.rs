@@ -10,6 +10,7 @@ mod dial;
 mod invocation;
 mod link;
 mod raw;
+mod refused;
 mod request_ids;
 mod requests;
 pub(crate) mod tunnels;
@@ -25,6 +26,7 @@ pub use config_file::ADMIN_KUBECONFIG;
 use config_file::ConfigFile;
 use connections::Connections;
 pub use invocation::RunningInvocation;
+pub use refused::{CommandFailure, Obstacle, RefusedCommand};
 use tunnels::Tunnels;
 
 /// Invocations from this number on belong to a scenario or a fault. They run as the administrator,
@@ -43,6 +45,7 @@ pub(crate) struct Kubectl {
     tunnels: Tunnels,
     /// Files that commands have written for the learner.
     written_files: Vec<(String, String)>,
+    last_refused: Option<Arc<RefusedCommand>>,
 }
 
 impl Kubectl {
@@ -54,6 +57,7 @@ impl Kubectl {
             connections: Connections::default(),
             tunnels: Tunnels::default(),
             written_files: Vec::new(),
+            last_refused: None,
         }
     }
 

@@ -14,6 +14,7 @@ use podlab_machine::cri::Message;
 use super::connections::Connection;
 use super::dial::{DEADLINE, Refusal};
 use super::raw;
+use super::refused::{CommandFailure, Obstacle};
 use crate::channels::Peer;
 use crate::state::Cluster;
 
@@ -43,11 +44,24 @@ impl Cluster {
         let connection = self.api_connection(peer);
         let actor = connection.actor;
         let dialer = connection.dialer.clone().map_err(|message| {
-            Box::new(Refusal { status: Status::no_connection(message), after: SimDuration::ZERO })
+            let status = Status::no_connection(message);
+            let refusal = Refusal { status, after: SimDuration::ZERO, obstacle: Obstacle::Address };
+            self.note_unreached(peer, "", &refusal);
+            Box::new(refusal)
         })?;
 
-        self.dial(peer, actor, &dialer, credentials)?;
+        self.dial(peer, actor, &dialer, credentials)
+            .inspect_err(|refusal| self.note_unreached(peer, &dialer.server().url.text, refusal))?;
         Ok(dialer.server().timeout)
+    }
+
+    fn note_unreached(&mut self, peer: Peer, url: &str, refusal: &Refusal) {
+        let failure = CommandFailure::Unreached {
+            url: url.to_owned(),
+            obstacle: refusal.obstacle,
+            message: refusal.status.message.clone(),
+        };
+        self.note_failure(peer, failure);
     }
 
     pub(super) fn send_api_request(&mut self, peer: Peer, id: u64, mut request: Request) {
@@ -63,6 +77,9 @@ impl Cluster {
         };
         request.user = credentials.user;
         request.bearer = credentials.bearer;
+        if let Some(log) = &mut self.api_connection(peer).log {
+            log.note_request(id, &request);
+        }
 
         // An upgraded connection, as of `exec`, has no deadline.
         if let Some(timeout) = timeout.filter(|_| !request.subresource.is_upgraded()) {
@@ -109,13 +126,14 @@ impl Cluster {
                 return connection.waiting.refusals.remove(&number);
             }
             Incoming::Timer(Timer { purpose: DEADLINE_DUE, number }) => {
-                return self.on_request_deadline(peer, number);
+                self.on_request_deadline(peer, number)?
             }
             other => connection.requests.translate(other)?,
         };
 
-        if let Reply::Response { id, .. } = &reply {
-            connection.waiting.unanswered.remove(id);
+        if let Reply::Response { id, outcome } = &reply {
+            self.api_connection(peer).waiting.unanswered.remove(id);
+            self.note_outcome(peer, *id, outcome);
         }
         Some(reply)
     }

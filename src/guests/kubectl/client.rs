@@ -33,6 +33,7 @@ pub(crate) struct Client {
     /// The steps that the invocation has asked for and that have not been carried out.
     steps: VecDeque<podlab_kubectl::Step>,
     output: OutputQueue,
+    last_error: String,
     /// When each timer of the invocation expires.
     timers: Vec<(u64, SimTime)>,
     system: System,
@@ -90,6 +91,7 @@ impl Client {
             stage: Stage::ReadingInput,
             steps: VecDeque::new(),
             output: OutputQueue::default(),
+            last_error: String::new(),
             timers: Vec::new(),
             system: System::default(),
             stream: None,
@@ -171,7 +173,10 @@ impl Client {
 
         match step {
             Asked::Output { stream: StreamName::Stdout, text } => self.output.print(text),
-            Asked::Output { stream: StreamName::Stderr, text } => self.output.eprint(text),
+            Asked::Output { stream: StreamName::Stderr, text } => {
+                self.last_error.clone_from(&text);
+                self.output.eprint(text);
+            }
             Asked::Request { id, request } => {
                 if let Program::Kubectl = self.program {
                     self.handler = match (request.verb, request.subresource) {
@@ -206,7 +211,11 @@ impl Client {
             Asked::Edit { .. } | Asked::Ssh { .. } => {
                 unreachable!("they are programs of their own")
             }
-            Asked::Exit { code } => return Err(Step::exit(code)),
+            Asked::Exit { code } => {
+                let error = std::mem::take(&mut self.last_error);
+                self.send(ToServer::Exit { code, error }, ctx);
+                return Err(Step::exit(code));
+            }
         }
         Ok(())
     }

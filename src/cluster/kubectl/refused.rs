@@ -1,0 +1,154 @@
+//! Remembers the last command of the workstation that the API has refused, for *why*.
+//!
+//! Nothing in the simulation reads this, so it is no part of any history.
+
+use std::sync::Arc;
+
+use podlab_apiserver::{Outcome, Reason, Request, Status, Verb};
+use podlab_engine::{SimTime, SortedMap};
+
+use crate::channels::Peer;
+use crate::state::Cluster;
+
+/// A command of kubectl or helm that did not get what it asked for.
+#[derive(Clone, Debug)]
+pub struct RefusedCommand {
+    pub at: SimTime,
+    /// `kubectl get pods -n shop`
+    pub line: Arc<str>,
+    pub failure: CommandFailure,
+}
+
+#[derive(Clone, Debug)]
+pub enum CommandFailure {
+    /// An API server has refused the request, which has the credentials that the server saw.
+    Refused { request: Box<Request>, status: Box<Status> },
+    /// No API server has read the request.
+    Unreached {
+        /// The `server` of the kubeconfig.
+        url: String,
+        obstacle: Obstacle,
+        message: String,
+    },
+    /// A manifest has a kind that the server does not serve in that version.
+    UnknownKind { api_version: String, kind: String },
+}
+
+/// What lies between a client and the API.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Obstacle {
+    /// The kubeconfig names no server, or a place where no API server belongs.
+    Address,
+    /// The address is right, but nothing answers there.
+    Silence,
+    /// The server's certificate is not valid at this time.
+    ServerCertificate,
+    /// The client does not trust the server, or cannot load its own key.
+    Trust,
+    /// The client's certificate is valid until this Unix time, or is not valid yet.
+    ClientCertificateDate(i64),
+    /// Another authority has signed the client's certificate.
+    ForeignCertificate,
+}
+
+/// What is known about a running command of the workstation.
+#[derive(Clone, Debug)]
+pub(super) struct CommandLog {
+    line: Arc<str>,
+    unanswered: SortedMap<u64, Request>,
+    last_failure: Option<Arc<RefusedCommand>>,
+}
+
+impl CommandLog {
+    pub(super) fn new(program: &str, arguments: &str) -> Self {
+        let line = format!("{program} {arguments}").into();
+        Self { line, unanswered: SortedMap::new(), last_failure: None }
+    }
+
+    pub(super) fn note_request(&mut self, id: u64, request: &Request) {
+        self.unanswered.insert(id, request.clone());
+    }
+
+    /// `apply` reads an object that it then creates, and helm retries after a conflict.
+    fn note_success(&mut self, request: &Request) {
+        self.last_failure.take_if(|command| match &command.failure {
+            CommandFailure::Refused { request: refused, status } => {
+                let is_creation = request.verb == Verb::Create && request.kind == refused.kind;
+                may_be_expected(status) && (is_creation || request.key() == refused.key())
+            }
+            _ => false,
+        });
+    }
+}
+
+/// Commands provoke these on purpose, so only the exit code tells whether one is a refusal.
+fn may_be_expected(status: &Status) -> bool {
+    matches!(status.reason, Reason::NotFound | Reason::AlreadyExists | Reason::Conflict)
+}
+
+impl Cluster {
+    /// The last command of the workstation that the API has refused, unless the same line has
+    /// succeeded since.
+    #[must_use]
+    pub fn last_refused_command(&self) -> Option<&RefusedCommand> {
+        self.kubectl.last_refused.as_deref()
+    }
+
+    pub(super) fn note_outcome(&mut self, peer: Peer, id: u64, outcome: &Outcome) {
+        let Some(log) = &mut self.api_connection(peer).log else { return };
+        let Some(request) = log.unanswered.remove(&id) else { return };
+        match outcome {
+            Ok(_) => log.note_success(&request),
+            Err(status) => {
+                let request = Box::new(request);
+                self.note_failure(
+                    peer,
+                    CommandFailure::Refused { request, status: status.clone() },
+                );
+            }
+        }
+    }
+
+    pub(super) fn note_failure(&mut self, peer: Peer, failure: CommandFailure) {
+        let at = self.now;
+        let Some(log) = &mut self.api_connection(peer).log else { return };
+        let is_doubtful =
+            matches!(&failure, CommandFailure::Refused { status, .. } if may_be_expected(status));
+        let command = Arc::new(RefusedCommand { at, line: Arc::clone(&log.line), failure });
+
+        // A later 404, as when the command cleans up, must not hide the real refusal.
+        let has_certain = log.last_failure.as_ref().is_some_and(|last| {
+            !matches!(&last.failure, CommandFailure::Refused { status, .. } if may_be_expected(status))
+        });
+        if !(is_doubtful && has_certain) {
+            log.last_failure = Some(Arc::clone(&command));
+        }
+
+        // `drain` tries again until it is interrupted, so a refusal counts before the exit.
+        if !is_doubtful {
+            self.kubectl.last_refused = Some(command);
+        }
+    }
+
+    /// `error` is what the command has last written to its standard error.
+    pub(super) fn note_exit(&mut self, peer: Peer, code: i32, error: &str) {
+        if let Some(failure) = unknown_kind(error).filter(|_| code != 0) {
+            self.note_failure(peer, failure);
+        }
+
+        let Some(log) = self.api_connection(peer).log.take() else { return };
+        if code == 0 {
+            self.kubectl.last_refused.take_if(|command| command.line == log.line);
+        } else if log.last_failure.is_some() {
+            self.kubectl.last_refused = log.last_failure;
+        }
+    }
+}
+
+/// The client finds this out by discovery and sends no request, so only its words tell.
+fn unknown_kind(error: &str) -> Option<CommandFailure> {
+    let (_, rest) = error.split_once("no matches for kind \"")?;
+    let (kind, rest) = rest.split_once("\" in version \"")?;
+    let (api_version, _) = rest.split_once('"')?;
+    Some(CommandFailure::UnknownKind { api_version: api_version.to_owned(), kind: kind.to_owned() })
+}
