@@ -16,7 +16,7 @@ pub(super) fn examine(cluster: &Cluster, subject: &Subject) -> Verdict {
 
         Subject::Request { .. } | Subject::Load(_) => not_examined(),
 
-        Subject::Refusal => not_examined(),
+        Subject::Refusal => super::refusal::command::examine(cluster),
 
         Subject::Volume { .. } | Subject::Machine(_) => not_examined(),
         Subject::Component { .. } | Subject::Equipment(_) => not_examined(),
@@ -28,6 +28,25 @@ fn examine_object(cluster: &Cluster, object: &Object) -> Verdict {
         // Pods
 
         // Workloads and their limits
+        Object::Deployment(_)
+        | Object::ReplicaSet(_)
+        | Object::ReplicationController(_)
+        | Object::StatefulSet(_)
+        | Object::DaemonSet(_)
+        | Object::Job(_)
+        | Object::CronJob(_)
+        | Object::HorizontalPodAutoscaler(_)
+        | Object::PodDisruptionBudget(_)
+        | Object::ResourceQuota(_)
+        | Object::LimitRange(_)
+        | Object::Namespace(_)
+        | Object::MutatingWebhookConfiguration(_)
+        | Object::ValidatingWebhookConfiguration(_)
+        | Object::APIService(_)
+        | Object::CustomResourceDefinition(_)
+        | Object::RoleBinding(_)
+        | Object::ClusterRoleBinding(_)
+        | Object::CertificateSigningRequest(_) => super::workload::examine(cluster, object),
 
         // The network
 

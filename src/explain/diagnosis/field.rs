@@ -11,7 +11,7 @@ use super::lookup::{controller_of, kubectl};
 const MIRROR: &str = "/metadata/annotations/kubernetes.io~1config.mirror";
 
 /// What the API server adds to a Job, and refuses in a new one.
-const JOB_SELECTOR: &str = "del(.spec.selector, .spec.template.metadata.labels\
+pub(super) const JOB_SELECTOR: &str = "del(.spec.selector, .spec.template.metadata.labels\
     [\"controller-uid\", \"batch.kubernetes.io/controller-uid\"])";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -117,7 +117,12 @@ impl Field {
         let is_in = |prefix| self.pointer.starts_with(prefix);
         match self.object.kind {
             Kind::Pod => is_in("/spec") && !self.is_image() && !is_in("/spec/schedulingGates"),
-            Kind::Job => is_in("/spec/template") || is_in("/spec/completions"),
+            // A new deadline is accepted, but does not bring back a Job that has passed the old one.
+            Kind::Job => {
+                is_in("/spec/template")
+                    || is_in("/spec/completions")
+                    || is_in("/spec/activeDeadlineSeconds")
+            }
             Kind::PersistentVolumeClaim => is_in("/spec"),
             Kind::StorageClass => {
                 is_in("/provisioner") || is_in("/parameters") || is_in("/volumeBindingMode")

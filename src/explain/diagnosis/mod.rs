@@ -20,6 +20,7 @@ mod field;
 mod lab;
 mod lookup;
 mod message;
+mod refusal;
 mod remedy;
 mod root;
 mod subject;
@@ -28,6 +29,7 @@ mod tests;
 mod texts;
 mod trial;
 mod verdict;
+mod workload;
 
 use podlab_cluster::Cluster;
 

@@ -1,0 +1,136 @@
+# Findings about requests that the API has refused.
+
+## The learner's command
+
+command-none-refused = The API has refused no command.
+command-refused = The API refused "{ $line }".
+command-unanswered = "{ $line }" reached no API server.
+command-would-pass = What stopped "{ $line }" is gone. Try it again.
+command-no-server = The kubeconfig names no server: { $message }
+command-wrong-address = The kubeconfig names { $url }, and that is not the API server: { $message }
+command-path-broken = The certificate of { $url } is not valid: { $message }
+command-untrusted = The kubeconfig does not fit the server at { $url }: { $message }
+command-certificate-expired = The client certificate in the kubeconfig expired at { $date }.
+command-certificate-early = The client certificate in the kubeconfig is not valid yet.
+command-certificate-foreign = The client certificate in the kubeconfig was not signed by the cluster's authority.
+command-check-kubeconfig = Check the context and its server with "kubectl config view --minify".
+command-new-certificate = Get a new certificate: by a CertificateSigningRequest, or for the administrator by "kubeadm certs renew admin.conf".
+command-version-not-served = The manifest has a { $kind } in { $version }. This cluster serves it in { $served }.
+command-kind-unknown = The cluster has no kind { $kind } in { $version }: no CustomResourceDefinition defines it.
+command-kind-misspelt = The manifest says kind: { $kind }. The kind is spelt { $meant }.
+command-write-version = Write apiVersion: { $served }. Its fields may differ.
+command-install-definition = Install its CustomResourceDefinition first.
+
+## The control plane
+
+server-failed = The request failed in the control plane: { $message }
+server-overloaded = The API server is shedding load. All { $seats } seats of the priority level { $level } are taken, and { $waiting } requests wait.
+server-busiest-user = { $user } has used the most seat time, by the FlowSchema { $schema }.
+server-limit-user = Make the busiest client ask for less, or give it a small priority level of its own.
+
+## Authentication and authorisation
+
+access-bad-token = The API server does not accept the token: { $problem }
+access-no-credentials = The request has no certificate or token that the API server accepts.
+access-new-token = Get a new token with "kubectl create token".
+access-may-not-impersonate = The caller may not act as { $target }: --as needs the verb impersonate.
+access-escalation = { $user } would grant rights that it does not hold itself. RBAC allows that only with the verb bind or escalate.
+access-forbidden = { $user } may not { $verb } { $resource } { $is_namespaced ->
+        [yes] in the namespace { $namespace }
+       *[no] at the cluster scope
+    }.
+access-no-binding = No binding gives { $user } a role that allows { $verb } on { $resource }.
+access-groups = { $user } is in the groups { $groups }.
+access-no-mode-allows = The API server authorises by { $modes }, without RBAC, and none of that allows it.
+access-mode-denies = The authorisation mode { $mode } denies it. { $reason }
+access-webhook-failed = The authorisation webhook could not be asked: { $message }
+access-grant = If the caller is meant to do this, grant this one right.
+grant-role-missing = { $binding } refers to { $role }, which does not exist, so it grants nothing.
+grant-role-of-other-kind = There is { $role }: the same name, but the other kind of role.
+grant-other-namespace = { $binding } grants that, but only in its own namespace, { $namespace }.
+grant-other-subject = { $binding } grants that to the { $named }. The caller is the { $caller }.
+grant-other-verb = { $role } allows { $verbs } on { $resource }, but not { $verb }.
+grant-other-group = { $role } names { $resource } in the API group { $groups }. They are in the group "{ $group }".
+grant-other-resource = { $role } names the resource { $named }. The request needs { $resource }.
+grant-other-name = { $role } allows that only for the { $resource } named { $names }.
+grant-bind-role = Bind { $role }. A roleRef cannot be changed, so the binding is created anew.
+grant-name-subject = Name the { $caller } in the binding.
+grant-add-rule = If the caller is meant to do this, add the rule to { $role }.
+
+## Admission
+
+admission-names-missing = The Pod needs { $object }, which does not exist.
+admission-name-other = Use { $object }.
+admission-create = Create { $object }.
+admission-drop-class = Do without { $object }, or else create it.
+admission-pod-security = The namespace { $namespace } enforces the Pod Security level { $level }. The Pod fails on: { $checks }.
+admission-harden = Run the container without root and without privileges.
+admission-meet-level = Change the Pod so that it meets the level { $level }.
+admission-lower-level = Only if the Pod really needs it, lower the level to { $level }. That holds for every Pod of the namespace.
+admission-policy = { $policy } denies it: { $message }
+admission-policy-binding = { $binding } applies the policy here.
+admission-meet-policy = Change the object so that it meets the policy.
+quota-exceeded = { $quota } limits { $resource } to { $hard }. { $used } is in use, and this needs { $added } more.
+quota-raise = Raise the quota to { $amounts }.
+quota-use-less = Ask for less, or free some of the quota.
+quota-unspecified = { $quota } counts { $resources }, so every container must specify that. The container { $container } does not.
+quota-specify = Specify the resources of the container { $container }.
+quota-give-defaults = Give the namespace a LimitRange with defaults.
+limit-range-bound = { $range } allows { $is_maximum ->
+        [yes] at most
+       *[no] no less than
+    } { $bound } of { $resource } per container. { $container } has a { $is_limit ->
+        [yes] limit
+       *[no] request
+    } of { $amount }.
+limit-range-violated = { $range } refuses it: { $violations }
+limit-range-default-too-low = The container { $container } requests { $request } of { $resource } and has no limit. { $range } gives it the default limit { $limit }, which is less.
+limit-range-keep-within = Keep the container { $container } within the bounds.
+limit-range-set-limit = Give the container { $container } a limit of its own.
+
+## Webhooks, and the Services that the API server calls
+
+called-service-missing = { $caller } is served by { $service } in the namespace { $namespace }, which does not exist.
+called-service-lacks-port = { $caller } is called on port { $port } of { $service }, which has only { $ports }.
+called-service-not-ready = { $caller } is served by { $service } in the namespace { $namespace }, which has no ready endpoint.
+called-service-use = Call { $service } in the namespace { $namespace }.
+called-service-use-port = Call port { $port }.
+webhook-denied = The webhook { $webhook } denies it: { $message }
+webhook-call-failed = The call of the webhook { $webhook } fails: { $message }
+webhook-unknown-host = The webhook { $webhook } is at { $host }, a name that the API server cannot resolve.
+webhook-untrusted = The API server does not trust the webhook { $webhook }: { $problem }
+webhook-broken = The webhook { $webhook } cannot be called, so every request that it matches { $fails_closed ->
+        [yes] is refused
+       *[no] passes unchecked
+    }.
+webhook-fails-closed = With failurePolicy: Fail, a webhook that does not answer refuses every request that it matches.
+webhook-callable = { $object } has { $count ->
+        [one] 1 webhook
+       *[other] { $count } webhooks
+    }, and nothing is in the way of a call.
+webhook-locked-out = This Pod would serve the webhook { $webhook } itself, so it can never come back. Exempt its namespace with a namespaceSelector.
+webhook-comply = Change the object as the webhook demands.
+webhook-ignore-failures = Set failurePolicy: Ignore until the webhook is back. Requests pass unchecked meanwhile.
+webhook-remove = Install the webhook's server. If it is gone for good, delete its configuration.
+webhook-mend-bundle = Give the webhook a valid certificate for its Service, and put that certificate's authority into caBundle.
+
+## The object of the request
+
+request-quoted = The API server says: { $message }
+request-no-namespace = The namespace { $namespace } does not exist.
+request-create-namespace = Create the namespace first.
+request-namespace-terminating = The namespace { $namespace } is being deleted, so nothing can be created in it.
+request-not-in-namespace = There is no { $object } in the namespace { $namespace }. There is one in { $other }.
+request-add-namespace = Run it with -n { $namespace }.
+request-exists = { $object } exists already.
+request-still-exists = The old { $object } is still being deleted, and holds the name until it is gone.
+request-apply-instead = Change it with "kubectl apply", or choose another name.
+request-modified = { $object } has changed since this copy of it was read: its resourceVersion or uid is out of date.
+request-read-again = Read it again and repeat the change, or remove resourceVersion and uid from the manifest.
+request-field-owned = The field { $field } belongs to another manager: { $conflict }.
+request-force-conflicts = Leave the field out, or take it over with --force-conflicts.
+request-immutable = The field { $field } of { $object } cannot be changed once the object exists.
+request-mostly-immutable = Only a few fields in the spec of { $object } can be changed, and this is not one of them.
+request-replace = Delete it and create it anew, as "kubectl replace --force" does. What it runs or stores is lost.
+request-invalid = The field { $field } is not valid. { $problem }
+request-eviction-blocked = { $budget } does not allow the eviction of { $pod }.

@@ -1,0 +1,227 @@
+# Findings about workloads, and the objects that steer or limit them.
+
+## Any workload
+
+workload-ready = { $object } has { $ready ->
+        [one] its 1 Pod
+       *[other] all its { $ready } Pods
+    } ready.
+workload-short = { $object } has { $ready } of { $wanted ->
+        [one] 1 Pod
+       *[other] { $wanted } Pods
+    } ready.
+workload-surplus = { $object } has { $pods ->
+        [one] 1 Pod
+       *[other] { $pods } Pods
+    } and wants only { $wanted }.
+workload-zero = { $object } is scaled to 0, so it has no Pods.
+workload-scale-up = If it should run, scale it up.
+workload-status-stale = The API still shows { $claimed } as ready: it has not noticed yet that a node is gone.
+workload-on-delete = { $old ->
+        [one] 1 Pod of { $object } has
+       *[other] { $old } Pods of { $object } have
+    } the old template. With the strategy OnDelete, a Pod is replaced only when you delete it.
+workload-delete-old = Delete the old Pods.
+controller-absent = No controller manager is at work, so nothing acts on { $object }.
+controller-absent-for-now = No controller manager is at work. Nothing would replace a Pod that is lost.
+controller-cannot-create = The API refuses to create a { $kind } for it.
+controller-refused = The API refuses its controller's request to { $verb } { $resource }.
+controller-backs-off = The last request for { $object } was refused { $ago } ago. It would pass now, but the controller waits longer after each failure.
+controller-wake = Any change of the object makes the controller try at once.
+stale-cache-counts = The controller manager's cache is stale. It believes that { $object } wants { $believed_wanted } Pods and has { $believed }; in etcd it wants { $wanted } and has { $pods }.
+stale-cache-object = The controller manager's cache is stale. What it believes of { $object } and its Pods is not what etcd has.
+stale-cache-ahead = It has seen revision { $seen }, and etcd is back at { $revision }: etcd was restored without --bump-revision. Its watches wait for later revisions and miss every change until then.
+stale-cache-missed = Its watches have missed changes, as they do after a restore of etcd without --bump-revision.
+stale-cache-restart = Restart the controller manager, the scheduler and the kubelets, so that they list everything anew.
+
+## Deployments and ReplicaSets
+
+deployment-rolling = The rollout of { $object } has { $updated } of { $wanted } new Pods ready. { $old ->
+        [one] 1 old Pod still serves
+       *[other] { $old } old Pods still serve
+    }.
+deployment-paused = { $object } is paused, so its template is not rolled out: { $updated } of { $wanted } Pods have it.
+deployment-paused-but-done = It is paused: a change of its template would not be rolled out.
+deployment-resume = Resume the rollout.
+deployment-deadline = It has made no progress for { $deadline }, its deadline. Kubernetes only reports that; it does not roll back.
+deployment-recreate = With the strategy Recreate, no new Pod starts until { $pod } is gone.
+deployment-min-ready = A new Pod counts only once it has been ready for { $time } (minReadySeconds).
+deployment-no-room-to-surge = No Pod may be unavailable, so the rollout needs room for an extra Pod before it removes an old one.
+deployment-replace-first = Let the rollout remove an old Pod first. One Pod fewer serves meanwhile.
+deployment-undo = Go back to revision { $revision }, whose Pods work.
+deployment-overlap = Its selector also matches the Pods of { $other }. Services, budgets and autoscalers that use it count those too.
+replica-set-retired = { $object } has no Pods, as { $owner } wants it.
+replica-set-old-pod = { $pod } still has the image { $image }, not { $wanted }. A new template applies only to Pods that are created later.
+replica-set-delete-old = Delete the old Pods, so that they are created from the new template.
+
+## StatefulSets
+
+stateful-set-waits = It starts its Pods in order, so { $later ->
+        [one] 1 more waits
+       *[other] { $later } more wait
+    } for { $pod }.
+stateful-set-old-pod-stuck = { $pod } has an old template and is not ready. A StatefulSet waits for it to be ready before it updates anything, so it is never replaced.
+stateful-set-delete-pod = Delete { $pod }. It comes back with the same name and claims.
+stateful-set-undo = Go back to the previous revision, and delete the Pod that is stuck.
+stateful-set-updating = { $object } replaces its Pods one by one; { $old } to go.
+stateful-set-partition = { $object } has the partition { $partition }, so { $old ->
+        [one] 1 Pod below it keeps
+       *[other] { $old } Pods below it keep
+    } the old template.
+stateful-set-lower-partition = Lower the partition to 0.
+stateful-set-no-service = The Pods of { $object } are ready but have no DNS names: their headless { $service } does not exist.
+stateful-set-service-not-headless = { $service } is not headless. A StatefulSet's Service should have clusterIP: None.
+stateful-set-create-service = Create the headless { $service }.
+stateful-set-name-service = Name { $service }. That field cannot be changed, so the StatefulSet and its Pods are created anew.
+
+## DaemonSets
+
+daemon-set-no-label = { $object } has no Pods: it asks for nodes with { $label }, and no node has that label.
+daemon-set-no-match = { $object } has no Pods: no node matches its node selector and affinity.
+daemon-set-near-label = { $node } has { $label }, which is nearly the same.
+daemon-set-tainted = { $object } has no Pods: the nodes that it selects are tainted. { $node } has { $taint }, which it does not tolerate.
+daemon-set-leaves-out = It leaves out { $count ->
+        [one] 1 node
+       *[other] { $count } nodes
+    } for a taint that it does not tolerate: { $node } has { $taint }.
+daemon-set-updating = { $object } replaces its Pods node by node; { $old } to go.
+daemon-set-tolerate = Tolerate the taint.
+daemon-set-select = Select { $label }.
+daemon-set-label-node = Label the nodes on which it should run, such as { $node }.
+daemon-set-undo = Go back to the previous revision, whose Pods work.
+
+## Jobs and CronJobs
+
+job-complete = { $object } is complete: { $succeeded ->
+        [one] 1 Pod has
+       *[other] { $succeeded } Pods have
+    } succeeded.
+job-running = { $object } runs { $active ->
+        [one] 1 Pod
+       *[other] { $active } Pods
+    }, and has { $succeeded } of { $wanted } completions.
+job-incomplete = { $object } has { $succeeded } of { $wanted } completions.
+job-retrying = { $failed ->
+        [one] 1 Pod of { $object } has
+       *[other] { $failed } Pods of { $object } have
+    } failed. It tries again up to { $limit } times, and waits longer each time.
+job-backoff-limit = { $object } has failed for good: its Pods failed more often than its backoffLimit of { $limit } allows.
+job-pods-gone = { $restarts_in_place ->
+        [yes] With restartPolicy: OnFailure the Job deletes its Pod when it gives up, and the logs with it
+       *[no] Its failed Pods were deleted, and their logs with them
+    }.
+job-deadline = { $object } has failed for good: it was not done within { $deadline }, its activeDeadlineSeconds, so its Pods were stopped.
+job-failure-policy = { $object } has failed for good, by its podFailurePolicy: { $message }
+job-failed = { $object } has failed for good: { $message }
+job-suspended = { $object } is suspended, so it runs no Pods.
+job-no-parallelism = { $object } has parallelism: 0, so it runs no Pods.
+job-managed-elsewhere = { $object } is managed by { $manager }, so the Job controller leaves it alone.
+job-sidecar = The container { $done } succeeded { $ago } ago, but { $running } still runs. A Pod is complete only when all its containers have ended.
+job-resume = Resume it.
+job-run-one = Set parallelism to 1.
+job-allow-more-time = If the work needs longer, give it more time.
+job-keep-pods = Run it again with restartPolicy: Never, which keeps the failed Pods to look at.
+job-make-sidecar = Make { $container } a sidecar: an init container with restartPolicy: Always, which is stopped when the work is done.
+cron-job-on-schedule = { $object } is on schedule. Its next run is in { $wait }.
+cron-job-suspended = { $object } is suspended, so it starts no Jobs.
+cron-job-never-due = { $object } never runs: no date matches its schedule "{ $schedule }".
+cron-job-overdue = { $object } was due { $ago } ago and has started no Job.
+cron-job-blocked = { $job } has not ended after { $age }, and concurrencyPolicy: Forbid allows only one at a time.
+cron-job-missed = A run that cannot start within { $deadline } seconds is skipped (startingDeadlineSeconds).
+cron-job-last-unwell = The last run of { $object }, { $job }, has not succeeded.
+cron-job-changed = The last run of { $object }, { $job }, has failed. The template has changed since, and the next run is in { $wait }.
+cron-job-resume = Resume it.
+cron-job-end-job = If { $job } hangs, delete it; its work is lost. activeDeadlineSeconds would end such a run by itself.
+cron-job-drop-deadline = Let a late run start anyway.
+
+## Autoscalers
+
+autoscaler-works = { $object } keeps { $target } at { $replicas }, between { $min } and { $max } replicas.
+autoscaler-inactive = { $object } cannot scale.
+autoscaler-no-kind = { $object } targets the kind { $kind } in "{ $version }". The cluster has no such kind that can be scaled.
+autoscaler-no-target = { $object } targets { $target }, which does not exist.
+autoscaler-target-zero = { $object } is switched off while { $target } has 0 replicas.
+autoscaler-twice = { $object } and { $other } both target { $target }, so neither scales it.
+autoscaler-no-request = The container { $container } has no { $resource } request. Utilization is a percentage of the request, so it cannot be computed.
+autoscaler-no-metrics-api = Nothing serves metrics.k8s.io: metrics-server is not installed.
+autoscaler-no-adapter = Its metric comes from { $group }, and no adapter serves that API. metrics-server has only CPU and memory.
+autoscaler-condition = Its last attempt: { $message }
+autoscaler-measuring = { $object } has no measurement yet. A new Pod has metrics only after some tens of seconds.
+autoscaler-at-maximum = { $object } needs more replicas than its maximum of { $max }.
+autoscaler-usage = The Pods use { $current }% of their { $resource } request; the target is { $target }%.
+autoscaler-stabilised = { $object } holds { $replicas } replicas for now. It scales { $is_down ->
+        [yes] down
+       *[no] up
+    } only once the load has been { $is_down ->
+        [yes] low
+       *[no] high
+    } for its whole stabilization window.
+autoscaler-disabled = { $object } would scale { $is_down ->
+        [yes] down
+       *[no] up
+    }, but its behavior has selectPolicy: Disabled for that.
+autoscaler-fights = { $object } and { $writer } both set the replicas of { $target }. { $writer } has overwritten them { $times } times in the last minutes.
+autoscaler-target-short = { $object } has { $target } at { $replicas } replicas, but not all of them work.
+autoscaler-name-target = Target { $target }.
+autoscaler-keep-one = Keep one autoscaler: delete { $other }. One can have several metrics.
+autoscaler-set-request = Give the container a { $resource } request.
+autoscaler-install-server = Install metrics-server.
+autoscaler-raise-maximum = Raise the maximum to { $max }.
+autoscaler-drop-replicas = Leave the number to the autoscaler: remove replicas from the manifest that is applied.
+
+## Budgets and limits
+
+budget-allows = { $object } allows the eviction of { $allowed } of its { $pods ->
+        [one] 1 Pod
+       *[other] { $pods } Pods
+    }.
+budget-selects-nothing = { $object } protects nothing: no Pod matches its selector { $selector }.
+budget-near-label = { $pod } has { $label }, which is nearly the same.
+budget-overlap = { $object } and { $other } both cover { $pod }. A Pod with two budgets cannot be evicted at all.
+budget-used-up = { $object } allows no eviction now: it needs { $needed ->
+        [one] 1 healthy Pod
+       *[other] { $needed } healthy Pods
+    } and has { $healthy }.
+budget-too-strict = { $object } needs { $pods ->
+        [one] 1 healthy Pod
+       *[other] { $pods } healthy Pods
+    }, and there are no more than that. It never allows an eviction, so a drain waits for ever.
+budget-cannot-count = { $object } allows no eviction, because it cannot tell how many Pods there should be: { $message }
+budget-not-counted = { $object } allows no eviction until its controller has counted its Pods.
+budget-select = Select { $label }.
+budget-keep-one = Keep one budget: delete { $other }.
+budget-add-replica = Give { $workload } one replica more than the budget needs.
+budget-allow-one = Let the budget spare one Pod.
+limits-refuse = { $object } keeps { $workload } from creating what it needs.
+limits-quota-usage = { $object } holds back no workload. In use: { $usage }.
+limits-quota-used-up = Nothing is left of { $resources }: the next request for that is refused.
+limits-quota-not-counted = The controller has not yet counted the usage of { $object }.
+
+## Deletions
+
+deletion-waits = { $object } was deleted, and waits for { $remaining }{ $others ->
+        [0] { "" }
+       *[other] { " " }and { $others } more
+    } to go.
+deletion-under-way = { $object } is being deleted.
+deletion-unserved = { $object } was deleted, but stays while { $service } is down: nobody can tell whether that API has objects in it.
+deletion-own-finalizer = { $object } is empty, but stays until the finalizer { $finalizer } is removed from its spec.
+deletion-remove-service = If that API is no longer needed, delete { $service }.
+
+## Extensions of the API, bindings and certificates
+
+extension-unavailable = { $object } is not available, so every request to that API fails.
+extension-cannot-convert = { $object } cannot convert its objects between versions.
+extension-names-taken = { $object } is not served, because another definition has one of its names: { $message }
+binding-grants = { $object } grants { $role } to: { $subjects }.
+binding-no-subjects = { $object } has no subjects, so it grants nothing.
+binding-no-account = { $object } names { $account } in the namespace { $namespace }, which does not exist.
+binding-name-account = Name the ServiceAccount { $account }.
+signing-issued = { $object } has its certificate.
+signing-pending = { $object } from { $user } waits for somebody to approve it.
+signing-denied = { $object } was denied, and that is final.
+signing-failed = The signer has refused { $object }: { $message }
+signing-approved = { $object } is approved, and waits to be signed.
+signing-no-signer = { $object } is approved, but nothing in the cluster signs for { $signer }.
+signing-approve = Check whom the certificate would name, then approve it.
+signing-ask-again = Delete it and create a new request.

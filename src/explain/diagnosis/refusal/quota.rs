@@ -1,0 +1,141 @@
+//! A ResourceQuota refuses: it is used up, or it counts what a container does not specify.
+
+use podlab_apiserver::admission::resource_quota::Usage;
+use podlab_cluster::Cluster;
+use podlab_kubectl::words::quoted;
+use podlab_model::core::ResourceQuota;
+use podlab_model::{ObjectKey, Quantity};
+use serde_json::{Map, Value, json};
+
+use super::{Attempt, namespace_option};
+use crate::diagnosis::lookup::{kubectl, read};
+use crate::diagnosis::message::findings;
+use crate::diagnosis::verdict::Verdict;
+use crate::diagnosis::{Field, Remedy};
+
+findings! {
+    enum Finding {
+        "quota-exceeded" => Exceeded { quota: ObjectKey, resource: String, hard: String, used: String, added: String },
+        "quota-raise" => Raise { amounts: Vec<String> },
+        "quota-use-less" => UseLess {},
+        "quota-unspecified" => Unspecified { quota: ObjectKey, resources: Vec<String>, container: String },
+        "quota-specify" => Specify { container: String },
+        "quota-give-defaults" => GiveDefaults {},
+    }
+}
+
+/// What a remedy proposes for a container that specifies nothing. Its trial shows whether that is
+/// enough.
+const CPU: &str = "100m";
+const MEMORY: &str = "128Mi";
+
+pub(super) fn exceeded(
+    cluster: &Cluster,
+    attempt: &Attempt<'_>,
+    key: &ObjectKey,
+    added: &Usage,
+) -> Option<Verdict> {
+    let quota = read::<ResourceQuota>(cluster, &key.namespace, &key.name)?;
+    let status = quota.status.as_ref()?;
+    let count = i64::try_from(attempt.count.max(1)).ok()?;
+
+    let mut first = None;
+    let mut raised = Map::new();
+    for (resource, amount) in added {
+        let hard = Quantity::try_from(status.hard.as_ref()?.get(resource)?).ok()?;
+        let used = status.used.as_ref().and_then(|used| used.get(resource));
+        let used = used.and_then(|used| Quantity::try_from(used).ok()).unwrap_or(Quantity::ZERO);
+        if used + *amount > hard {
+            first.get_or_insert((resource, hard, used, *amount));
+        }
+
+        let needed = amount.times(count) + used;
+        if needed > hard {
+            raised.insert(resource.clone(), json!(needed.to_string()));
+        }
+    }
+    let (resource, hard, used, added) = first?;
+
+    let amounts = raised.iter().map(|(name, it)| format!("{name}={}", it.as_str().unwrap_or("")));
+    let advice = Finding::Raise { amounts: amounts.collect() };
+    let patch = quoted(&json!({"spec": {"hard": raised}}).to_string());
+    let command = format!("{} --type=merge -p {patch}", kubectl("patch", key));
+
+    let finding = Finding::Exceeded {
+        quota: key.clone(),
+        resource: resource.clone(),
+        hard: hard.to_string(),
+        used: used.to_string(),
+        added: added.to_string(),
+    };
+    let verdict = attempt.because(key.clone(), finding);
+    let verdict = verdict.at_field(Field::new(key, "/spec/hard").child(resource));
+    Some(
+        verdict
+            .remedy(Remedy::commands(advice, command))
+            .remedy(Remedy::advice(Finding::UseLess {})),
+    )
+}
+
+pub(super) fn unspecified(
+    cluster: &Cluster,
+    attempt: &Attempt<'_>,
+    key: &ObjectKey,
+    resources: &[String],
+    container: &str,
+) -> Verdict {
+    let finding = Finding::Unspecified {
+        quota: key.clone(),
+        resources: resources.to_vec(),
+        container: container.to_owned(),
+    };
+    let verdict = attempt.because(key.clone(), finding);
+    let advice = Finding::Specify { container: container.to_owned() };
+
+    let verdict = match resources_field(cluster, attempt, container) {
+        Some(field) => {
+            let value = completed(field.value(cluster).unwrap_or_default(), resources);
+            verdict.remedy(Remedy::set(advice, cluster, &field, value)).at_field(field)
+        }
+        None => verdict.remedy(Remedy::advice(advice)).at_field(Field::new(key, "/spec/hard")),
+    };
+    verdict.remedy(default_limits(&key.namespace))
+}
+
+/// The `resources` of a container, in the template.
+pub(super) fn resources_field(
+    cluster: &Cluster,
+    attempt: &Attempt<'_>,
+    container: &str,
+) -> Option<Field> {
+    let spec = attempt.field("/spec")?.value(cluster)?;
+    ["containers", "initContainers"].into_iter().find_map(|list| {
+        let index = spec[list].as_array()?.iter().position(|it| it["name"] == container)?;
+        attempt.field(&format!("/spec/{list}/{index}/resources"))
+    })
+}
+
+/// Adds what a quota counts: `limits.cpu`, `requests.cpu`, or `cpu` for the request.
+fn completed(mut resources: Value, counted: &[String]) -> Value {
+    for name in counted {
+        let (side, resource) = name.split_once('.').unwrap_or(("requests", name));
+        // A limit must not be below the request.
+        let proposal = match &resources["requests"][resource] {
+            Value::Null => json!(if resource == "cpu" { CPU } else { MEMORY }),
+            request => request.clone(),
+        };
+        if resources[side][resource].is_null() {
+            resources[side][resource] = proposal;
+        }
+    }
+    resources
+}
+
+fn default_limits(namespace: &str) -> Remedy {
+    let range = format!(
+        "{{apiVersion: v1, kind: LimitRange, metadata: {{name: defaults}}, spec: {{limits: \
+         [{{type: Container, default: {{cpu: {CPU}, memory: {MEMORY}}}}}]}}}}"
+    );
+    let command = format!("echo '{range}' | kubectl create{} -f -", namespace_option(namespace));
+    Remedy::commands(Finding::GiveDefaults {}, command)
+}

@@ -1,0 +1,111 @@
+//! HorizontalPodAutoscalers, and the APIService of their metrics.
+
+use std::sync::LazyLock;
+
+use insta::assert_snapshot;
+use podlab_cluster::Addon;
+
+use super::{Lab, after};
+
+const WEB: &str = "kubectl create deployment web --image=nginx
+    kubectl autoscale deployment web --min=1 --max=3 --cpu-percent=50";
+
+fn with_metrics(script: &str, seconds: u64) -> Lab {
+    static LAB: LazyLock<Lab> =
+        LazyLock::new(|| Lab::with(|spec| spec.addons = vec![Addon::MetricsServer]));
+
+    let mut lab = LAB.clone();
+    lab.sh(script);
+    lab.wait(seconds);
+    lab
+}
+
+#[test]
+fn an_autoscaler_needs_its_target_and_metrics_server() {
+    let mut lab = after(WEB, 1);
+    assert_snapshot!(lab.why("hpa/web"), @"
+    Unwell
+    horizontalpodautoscaler/web: horizontalpodautoscaler/web cannot scale.
+    horizontalpodautoscaler/web: Nothing serves metrics.k8s.io: metrics-server is not installed.
+    remedy: Install metrics-server.
+    ");
+
+    lab.sh(r#"kubectl patch hpa web -p '{"spec":{"scaleTargetRef":{"name":"wbe"}}}'"#);
+    assert_snapshot!(lab.why("hpa/web"), @r#"
+    Unwell
+    horizontalpodautoscaler/web: horizontalpodautoscaler/web targets deployment/wbe, which does not exist.
+    note: There is deployment/web, whose name is nearly the same.
+    root: horizontalpodautoscaler/web .spec.scaleTargetRef.name = "wbe"
+    remedy: Target deployment/web.
+      $ kubectl patch horizontalpodautoscaler/web --type=merge -p '{"spec":{"scaleTargetRef":{"name":"web"}}}'
+      NOT CURED: horizontalpodautoscaler/web: Nothing serves metrics.k8s.io: metrics-server is not installed.
+    "#);
+}
+
+#[test]
+fn utilization_needs_a_request() {
+    assert_snapshot!(with_metrics(WEB, 30).why("hpa/web"), @r#"
+    Unwell
+    horizontalpodautoscaler/web: horizontalpodautoscaler/web cannot scale.
+    deployment/web: The container nginx has no cpu request. Utilization is a percentage of the request, so it cannot be computed.
+    root: deployment/web .spec.template.spec.containers[0].resources.requests.cpu = absent
+    remedy: Give the container a cpu request.
+      $ kubectl patch deployment/web --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/resources/requests","value":{"cpu":"100m"}}]'
+      cured after 33s
+    "#);
+}
+
+#[test]
+fn a_custom_metric_needs_an_adapter() {
+    let metric = r#"{"type":"Pods","pods":{"metric":{"name":"hits"},"target":{"type":"AverageValue","averageValue":"5"}}}"#;
+    let patch = format!(r#"kubectl patch hpa web -p '{{"spec":{{"metrics":[{metric}]}}}}'"#);
+    assert_snapshot!(after(&format!("{WEB}; {patch}"), 1).why("hpa/web"), @r#"
+    Unwell
+    horizontalpodautoscaler/web: horizontalpodautoscaler/web cannot scale.
+    horizontalpodautoscaler/web: Its metric comes from custom.metrics.k8s.io, and no adapter serves that API. metrics-server has only CPU and memory.
+    root: horizontalpodautoscaler/web .spec.metrics[0].type = "Pods"
+    "#);
+}
+
+#[test]
+fn an_idle_autoscaler_waits_for_its_window_and_fights_another_writer() {
+    let setup = "kubectl set resources deploy/web --requests=cpu=100m; kubectl scale deploy/web --replicas=3";
+    let mut lab = with_metrics(&format!("{WEB}; {setup}"), 70);
+    assert_snapshot!(lab.why("hpa/web"), @"
+    Progressing
+    horizontalpodautoscaler/web: horizontalpodautoscaler/web holds 3 replicas for now. It scales down only once the load has been low for its whole stabilization window.
+    note: The Pods use 0% of their cpu request; the target is 50%.
+    remedy: Nothing: it only needs time.
+      cured after 259s
+    ");
+
+    lab.sh("for round in 1 2; do kubectl scale deploy/web --replicas=5; sleep 16; done");
+    assert_snapshot!(lab.why("hpa/web"), @"
+    Unwell
+    horizontalpodautoscaler/web: horizontalpodautoscaler/web and kubectl both set the replicas of deployment/web. kubectl has overwritten them 3 times in the last minutes.
+    root: kubectl scale deployments/default/web
+    remedy: Leave the number to the autoscaler: remove replicas from the manifest that is applied.
+    ");
+}
+
+#[test]
+fn an_api_service_that_is_down_holds_an_autoscaler_and_a_namespace() {
+    let script = "kubectl scale deploy/metrics-server -n kube-system --replicas=0
+        kubectl create namespace old; sleep 5; kubectl delete namespace old --wait=false";
+    let lab = with_metrics(&format!("{WEB}; {script}"), 15);
+    assert_snapshot!(lab.why("hpa/web"), @"
+    Unwell
+    horizontalpodautoscaler/web: horizontalpodautoscaler/web cannot scale.
+    apiservice/v1beta1.metrics.k8s.io: apiservice/v1beta1.metrics.k8s.io is not available, so every request to that API fails.
+    apiservice/v1beta1.metrics.k8s.io: v1beta1.metrics.k8s.io is served by service/metrics-server in the namespace kube-system, which has no ready endpoint.
+    ");
+    assert_snapshot!(lab.why("ns/old"), @"
+    Unwell
+    namespace/old: namespace/old was deleted, but stays while apiservice/v1beta1.metrics.k8s.io is down: nobody can tell whether that API has objects in it.
+    apiservice/v1beta1.metrics.k8s.io: apiservice/v1beta1.metrics.k8s.io is not available, so every request to that API fails.
+    apiservice/v1beta1.metrics.k8s.io: v1beta1.metrics.k8s.io is served by service/metrics-server in the namespace kube-system, which has no ready endpoint.
+    remedy: If that API is no longer needed, delete apiservice/v1beta1.metrics.k8s.io.
+      $ kubectl delete apiservice/v1beta1.metrics.k8s.io
+      cured after 1s
+    ");
+}

@@ -1,0 +1,49 @@
+//! Workloads whose controller is absent, or believes what is no longer true.
+
+use insta::assert_snapshot;
+use podlab_cluster::{ComponentName, Fault};
+
+use super::{Lab, after};
+
+const WEB: &str = "kubectl create deployment web --image=nginx --replicas=2
+    kubectl rollout status deployment/web";
+
+#[test]
+fn without_a_controller_manager_nothing_scales() {
+    let mut lab = after(WEB, 0);
+    lab.fault(Fault::StopComponent { component: ComponentName::KubeControllerManager, node: None });
+    assert_snapshot!(lab.why("deploy/web"), @"
+    Healthy
+    deployment/web: deployment/web has all its 2 Pods ready.
+    note: No controller manager is at work. Nothing would replace a Pod that is lost.
+    ");
+
+    lab.sh("kubectl scale deploy/web --replicas=3");
+    assert_snapshot!(lab.why("deploy/web"), @"
+    Unwell
+    deployment/web: deployment/web has 2 of 3 Pods ready.
+    deployment/web: No controller manager is at work, so nothing acts on deployment/web.
+    ");
+}
+
+#[test]
+fn after_a_restore_without_a_bump_the_controller_believes_its_cache() {
+    let mut lab = Lab::with(|spec| spec.control_plane_nodes = true);
+    lab.sh(WEB);
+    lab.sh("ssh master-1 etcdctl snapshot save backup.db
+        kubectl scale deployment web --replicas=3; sleep 120
+        ssh master-1 etcdutl snapshot restore backup.db --data-dir=/var/lib/restored
+        ssh master-1 sed -i s,lib/etcd,lib/restored, /etc/kubernetes/manifests/etcd.yaml
+        sleep 25; kubectl scale deployment web --replicas=4; sleep 5");
+    assert_snapshot!(lab.why("deploy/web"), @"
+    Unwell
+    deployment/web: deployment/web has 2 of 4 Pods ready.
+    kube-controller-manager: The controller manager's cache is stale. It believes that deployment/web wants 3 Pods and has 3; in etcd it wants 4 and has 2.
+    note: It has seen revision 480, and etcd is back at 344: etcd was restored without --bump-revision. Its watches wait for later revisions and miss every change until then.
+    root: ssh run master-1 etcdutl snapshot restore backup.db --data-dir=/var/lib/restored
+    remedy: Restart the controller manager, the scheduler and the kubelets, so that they list everything anew.
+      $ for node in master-1; do ssh $node 'cd /etc/kubernetes/manifests; mv kube-controller-manager.yaml kube-scheduler.yaml ..; sleep 20; mv ../kube-*.yaml .'; done
+      $ for node in master-1 node-1 node-2; do ssh $node systemctl restart kubelet; done
+      cured after 42s
+    ");
+}

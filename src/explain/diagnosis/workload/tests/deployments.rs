@@ -1,0 +1,118 @@
+//! Deployments and ReplicaSets.
+
+use insta::assert_snapshot;
+use podlab_cluster::Fault;
+
+use super::{Lab, after, workload};
+
+const WEB: &str = "kubectl create deployment web --image=nginx --replicas=2
+    kubectl rollout status deployment/web";
+
+#[test]
+fn a_deployment_is_healthy_until_it_is_scaled_to_zero() {
+    let mut lab = after(WEB, 0);
+    assert_snapshot!(lab.why("deploy/web"), @"
+    Healthy
+    deployment/web: deployment/web has all its 2 Pods ready.
+    ");
+
+    lab.sh("kubectl scale deployment web --replicas=0; sleep 3");
+    assert_snapshot!(lab.why("deploy/web"), @"
+    Unwell
+    deployment/web: deployment/web is scaled to 0, so it has no Pods.
+    root: deployment/web .spec.replicas = 0
+    remedy: If it should run, scale it up.
+      $ kubectl scale deployment/web --replicas=1
+      cured after 2s
+    ");
+}
+
+#[test]
+fn a_paused_deployment_does_not_roll_out() {
+    let change = "kubectl rollout pause deploy/web; kubectl set env deploy/web A=1";
+    assert_snapshot!(after(&format!("{WEB}; {change}"), 2).why("deploy/web"), @"
+    Unwell
+    deployment/web: deployment/web is paused, so its template is not rolled out: 0 of 2 Pods have it.
+    root: deployment/web .spec.paused = true
+    remedy: Resume the rollout.
+      $ kubectl rollout resume deployment/web
+      cured after 4s
+    ");
+}
+
+#[test]
+fn a_rollout_that_is_stuck_names_its_pod_and_can_be_undone() {
+    let change = "kubectl patch deploy web -p '{\"spec\":{\"progressDeadlineSeconds\":20}}'
+        kubectl set image deploy/web nginx=nginx:nope";
+    assert_snapshot!(after(&format!("{WEB}; {change}"), 25).why("deploy/web"), @"
+    Unwell
+    deployment/web: The rollout of deployment/web has 0 of 2 new Pods ready. 2 old Pods still serve.
+    pod/web-54cf94d76-4xsgp: The condition Ready of pod/web-54cf94d76-4xsgp is false: containers with unready status: [nginx]
+    note: It has made no progress for 20s, its deadline. Kubernetes only reports that; it does not roll back.
+    remedy: Go back to revision 1, whose Pods work.
+      $ kubectl rollout undo deployment/web --to-revision=1
+      cured after 1s
+    ");
+}
+
+#[test]
+fn a_rollout_without_room_to_surge_can_remove_a_pod_first() {
+    let change = "kubectl create quota pods --hard=pods=2; sleep 1; kubectl set env deploy/web A=1";
+    let lab = after(&format!("{WEB}; {change}"), 3);
+    assert_snapshot!(lab.why("deploy/web"), @r#"
+    Unwell
+    deployment/web: The rollout of deployment/web has 0 of 2 new Pods ready. 2 old Pods still serve.
+    replicaset/web-7cb8bb777b: replicaset/web-7cb8bb777b has 0 of 1 Pod ready.
+    replicaset/web-7cb8bb777b: The API refuses to create a Pod for it.
+    resourcequota/pods: resourcequota/pods limits pods to 2. 2 is in use, and this needs 1 more.
+    note: No Pod may be unavailable, so the rollout needs room for an extra Pod before it removes an old one.
+    root: resourcequota/pods .spec.hard.pods = "2"
+    remedy: Raise the quota to pods=3.
+      $ kubectl patch resourcequota/pods --type=merge -p '{"spec":{"hard":{"pods":"3"}}}'
+      cured after 6s
+    remedy: Ask for less, or free some of the quota.
+    remedy: Let the rollout remove an old Pod first. One Pod fewer serves meanwhile.
+      $ kubectl patch deployment/web --type=merge -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'
+      cured after 24s
+    "#);
+}
+
+#[test]
+fn a_pod_on_a_dead_machine_does_not_count_although_it_is_ready() {
+    let mut lab = after(WEB, 0);
+    lab.fault(Fault::NodeDown { node: "node-1".into() });
+    lab.wait(2);
+
+    let subject = podlab_model::ObjectKey::new(podlab_model::Kind::Deployment, "default", "web");
+    let diagnosis = crate::diagnosis::diagnose(&lab.cluster, &subject.into());
+    assert_snapshot!(crate::diagnosis::lab::english(&diagnosis.symptom().finding), @"deployment/web has 1 of 2 Pods ready.");
+    assert!(diagnosis.notes.iter().any(|note| note.id == "workload-status-stale"));
+}
+
+#[test]
+fn a_replica_set_keeps_the_pods_of_its_old_template() {
+    let mut lab = Lab::new();
+    lab.apply(&workload("ReplicaSet", "web", "", "").replace("nginx", "'nginx:nope'"));
+    lab.sh("sleep 3; kubectl set image rs/web main=nginx; sleep 1");
+    assert_snapshot!(lab.why("rs/web"), @"
+    Unwell
+    replicaset/web: replicaset/web has 0 of 1 Pod ready.
+    pod/web-gjg6r: pod/web-gjg6r still has the image nginx:nope, not nginx. A new template applies only to Pods that are created later.
+    remedy: Delete the old Pods, so that they are created from the new template.
+      $ kubectl delete pod/web-gjg6r
+      cured after 5s
+    ");
+}
+
+#[test]
+fn selectors_that_overlap_are_pointed_out() {
+    let mut lab = Lab::new();
+    let web = workload("Deployment", "web", "", "");
+    lab.apply(&format!("{web}\n---\n{}", web.replace("{name: web}", "{name: canary}")));
+    lab.wait(15);
+    assert_snapshot!(lab.why("deploy/web"), @"
+    Healthy
+    deployment/web: deployment/web has its 1 Pod ready.
+    note: Its selector also matches the Pods of deployment/canary. Services, budgets and autoscalers that use it count those too.
+    ");
+}
