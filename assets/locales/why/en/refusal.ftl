@@ -70,7 +70,7 @@ admission-lower-level = Only if the Pod really needs it, lower the level to { $l
 admission-policy = { $policy } denies it: { $message }
 admission-policy-binding = { $binding } applies the policy here.
 admission-meet-policy = Change the object so that it meets the policy.
-quota-exceeded = { $quota } limits { $resource } to { $hard }. { $used } is in use, and this needs { $added } more.
+quota-exceeded = { $quota } limits { $resource } to { $hard }. With { $used } in use, it refuses { $added } more.
 quota-raise = Raise the quota to { $amounts }.
 quota-use-less = Ask for less, or free some of the quota.
 quota-unspecified = { $quota } counts { $resources }, so every container must specify that. The container { $container } does not.
@@ -90,9 +90,18 @@ limit-range-set-limit = Give the container { $container } a limit of its own.
 
 ## Webhooks, and the Services that the API server calls
 
-called-service-missing = { $caller } is served by { $service } in the namespace { $namespace }, which does not exist.
-called-service-lacks-port = { $caller } is called on port { $port } of { $service }, which has only { $ports }.
-called-service-not-ready = { $caller } is served by { $service } in the namespace { $namespace }, which has no ready endpoint.
+called-service-missing = The { $is_webhook ->
+        [yes] webhook
+       *[no] API
+    } { $caller } is served by { $service } in the namespace { $namespace }, which does not exist.
+called-service-lacks-port = The { $is_webhook ->
+        [yes] webhook
+       *[no] API
+    } { $caller } is called on port { $port } of { $service }, which has only { $ports }.
+called-service-not-ready = The { $is_webhook ->
+        [yes] webhook
+       *[no] API
+    } { $caller } is served by { $service } in the namespace { $namespace }, which has no ready endpoint.
 called-service-use = Call { $service } in the namespace { $namespace }.
 called-service-use-port = Call port { $port }.
 webhook-denied = The webhook { $webhook } denies it: { $message }

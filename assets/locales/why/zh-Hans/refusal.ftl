@@ -60,7 +60,7 @@ admission-lower-level = 只有在 Pod 真的需要时，才把级别降到 { $le
 admission-policy = { $policy } 拒绝了它：{ $message }
 admission-policy-binding = 是 { $binding } 把这个策略应用到这里。
 admission-meet-policy = 修改对象，让它符合策略。
-quota-exceeded = { $quota } 把 { $resource } 限制在 { $hard }。已经用了 { $used }，这次还需要 { $added }。
+quota-exceeded = { $quota } 把 { $resource } 限制在 { $hard }。已经用了 { $used }，所以拒绝再多 { $added }。
 quota-raise = 把配额提高到 { $amounts }。
 quota-use-less = 少要一些，或释放一部分配额。
 quota-unspecified = { $quota } 会统计 { $resources }，所以每个容器都必须写明。容器 { $container } 没有写。
@@ -78,9 +78,18 @@ limit-range-default-too-low = 容器 { $container } 的 { $resource } request �
 limit-range-keep-within = 把容器 { $container } 的资源改到范围之内。
 limit-range-set-limit = 给容器 { $container } 写上自己的 limit。
 
-called-service-missing = { $caller } 由命名空间 { $namespace } 里的 { $service } 提供，但它不存在。
-called-service-lacks-port = { $caller } 调用的是 { $service } 的端口 { $port }，但它只有 { $ports }。
-called-service-not-ready = { $caller } 由命名空间 { $namespace } 里的 { $service } 提供，但它没有就绪的端点。
+called-service-missing = { $is_webhook ->
+        [yes] webhook
+       *[no] API
+    } { $caller } 由命名空间 { $namespace } 里的 { $service } 提供，但它不存在。
+called-service-lacks-port = { $is_webhook ->
+        [yes] webhook
+       *[no] API
+    } { $caller } 指向 { $service } 的端口 { $port }，但它只有 { $ports }。
+called-service-not-ready = { $is_webhook ->
+        [yes] webhook
+       *[no] API
+    } { $caller } 由命名空间 { $namespace } 里的 { $service } 提供，但它没有就绪的端点。
 called-service-use = 改成调用命名空间 { $namespace } 里的 { $service }。
 called-service-use-port = 改成调用端口 { $port }。
 webhook-denied = webhook { $webhook } 拒绝了它：{ $message }

@@ -60,7 +60,7 @@ admission-lower-level = 只有在 Pod 真的需要時，才把等級降到 { $le
 admission-policy = { $policy } 拒絕了它：{ $message }
 admission-policy-binding = 是 { $binding } 把這個政策套用到這裡。
 admission-meet-policy = 修改物件，讓它符合政策。
-quota-exceeded = { $quota } 把 { $resource } 限制在 { $hard }。已經用了 { $used }，這次還需要 { $added }。
+quota-exceeded = { $quota } 把 { $resource } 限制在 { $hard }。已經用了 { $used }，所以拒絕再多 { $added }。
 quota-raise = 把配額提高到 { $amounts }。
 quota-use-less = 少要一些，或釋出一部分配額。
 quota-unspecified = { $quota } 會計算 { $resources }，所以每個容器都必須寫明。容器 { $container } 沒有寫。
@@ -78,9 +78,18 @@ limit-range-default-too-low = 容器 { $container } 的 { $resource } request �
 limit-range-keep-within = 把容器 { $container } 的資源改到範圍之內。
 limit-range-set-limit = 給容器 { $container } 寫上自己的 limit。
 
-called-service-missing = { $caller } 由命名空間 { $namespace } 裡的 { $service } 提供，但它不存在。
-called-service-lacks-port = { $caller } 呼叫的是 { $service } 的連接埠 { $port }，但它只有 { $ports }。
-called-service-not-ready = { $caller } 由命名空間 { $namespace } 裡的 { $service } 提供，但它沒有就緒的端點。
+called-service-missing = { $is_webhook ->
+        [yes] webhook
+       *[no] API
+    } { $caller } 由命名空間 { $namespace } 裡的 { $service } 提供，但它不存在。
+called-service-lacks-port = { $is_webhook ->
+        [yes] webhook
+       *[no] API
+    } { $caller } 指向 { $service } 的連接埠 { $port }，但它只有 { $ports }。
+called-service-not-ready = { $is_webhook ->
+        [yes] webhook
+       *[no] API
+    } { $caller } 由命名空間 { $namespace } 裡的 { $service } 提供，但它沒有就緒的端點。
 called-service-use = 改成呼叫命名空間 { $namespace } 裡的 { $service }。
 called-service-use-port = 改成呼叫連接埠 { $port }。
 webhook-denied = webhook { $webhook } 拒絕了它：{ $message }

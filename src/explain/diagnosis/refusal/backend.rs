@@ -1,6 +1,7 @@
 //! The Service by which the API server calls a webhook or an aggregated API.
 
 use std::net::{IpAddr, SocketAddr};
+use std::sync::Arc;
 
 use podlab_cluster::Cluster;
 use podlab_model::core::Service;
@@ -16,9 +17,9 @@ use crate::diagnosis::{Culprit, Field, Remedy};
 
 findings! {
     enum Finding {
-        "called-service-missing" => Missing { caller: String, service: ObjectKey, namespace: String },
-        "called-service-lacks-port" => LacksPort { caller: String, service: ObjectKey, port: i64, ports: Vec<String> },
-        "called-service-not-ready" => NotReady { caller: String, service: ObjectKey, namespace: String },
+        "called-service-missing" => Missing { caller: String, is_webhook: bool, service: ObjectKey, namespace: String },
+        "called-service-lacks-port" => LacksPort { caller: String, is_webhook: bool, service: ObjectKey, port: i64, ports: Vec<String> },
+        "called-service-not-ready" => NotReady { caller: String, is_webhook: bool, service: ObjectKey, namespace: String },
         "called-service-use" => Use { service: ObjectKey, namespace: String },
         "called-service-use-port" => UsePort { port: i32 },
     }
@@ -50,7 +51,11 @@ impl Backend {
         Some(Self { caller: caller.to_owned(), reference, service, port })
     }
 
-    pub(super) fn slices(&self, cluster: &Cluster) -> Vec<std::sync::Arc<EndpointSlice>> {
+    fn is_webhook(&self) -> bool {
+        self.reference.object.kind != Kind::APIService
+    }
+
+    pub(super) fn slices(&self, cluster: &Cluster) -> Vec<Arc<EndpointSlice>> {
         let mut slices = in_namespace::<EndpointSlice>(cluster, &self.service.namespace);
         let name = Some(&*self.service.name);
         slices.retain(|slice| slice.metadata.label(well_known::SERVICE_NAME_LABEL) == name);
@@ -96,7 +101,8 @@ impl Backend {
         let ports: Vec<i32> = ports.map(|port| port.port).collect();
         if ports.is_empty() || ports.iter().any(|port| i64::from(*port) == self.port) {
             let namespace = service.namespace.to_string();
-            let finding = Finding::NotReady { caller, service, namespace };
+            let finding =
+                Finding::NotReady { caller, is_webhook: self.is_webhook(), service, namespace };
             return Some(symptom.clone().then(about, finding).because_of(self.service.clone()));
         }
 
@@ -104,13 +110,20 @@ impl Backend {
         let remedy =
             Remedy::set(Finding::UsePort { port: ports[0] }, cluster, &field, json!(ports[0]));
         let ports = ports.iter().map(ToString::to_string).collect();
-        let finding = Finding::LacksPort { caller, service, port: self.port, ports };
+        let finding = Finding::LacksPort {
+            caller,
+            is_webhook: self.is_webhook(),
+            service,
+            port: self.port,
+            ports,
+        };
         Some(symptom.clone().then(about, finding).at_field(field).remedy(remedy))
     }
 
     fn missing(&self, cluster: &Cluster, symptom: Verdict) -> Verdict {
         let finding = Finding::Missing {
             caller: self.caller.clone(),
+            is_webhook: self.is_webhook(),
             service: self.service.clone(),
             namespace: self.service.namespace.to_string(),
         };

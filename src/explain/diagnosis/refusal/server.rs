@@ -51,8 +51,7 @@ fn answers(cluster: &Cluster, node: &ControlPlaneNode) -> bool {
 /// Why nothing answers at a URL of the cluster; `None` if something does by now.
 pub(super) fn silent_part(cluster: &Cluster, url: &str) -> Option<Subject> {
     let nodes = cluster.control_plane_nodes();
-    let is_named = |node: &&ControlPlaneNode| url.contains(&format!("//{}:", node.name));
-    match nodes.iter().find(is_named) {
+    match nodes.iter().find(|node| url.contains(&format!("//{}:", node.name))) {
         Some(node) if !answers(cluster, node) => {
             Some(component(ComponentName::KubeApiserver, Some(node)))
         }

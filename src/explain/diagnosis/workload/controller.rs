@@ -7,7 +7,7 @@ use podlab_controllers::Rejection;
 use podlab_controllers::pod_template::PodTemplate;
 use podlab_engine::SimDuration;
 use podlab_model::core::PodTemplateSpec;
-use podlab_model::{Kind, Object, ObjectKey};
+use podlab_model::{Kind, Meta, Object, ObjectKey};
 
 use crate::diagnosis::lookup::kubectl;
 use crate::diagnosis::message::findings;
@@ -19,7 +19,7 @@ findings! {
     enum Finding {
         "controller-absent" => Absent { object: ObjectKey },
         "controller-absent-for-now" => AbsentForNow {},
-        "controller-cannot-create" => CannotCreate { kind: String },
+        "controller-cannot-create" => CannotCreate { object: ObjectKey, kind: String },
         "controller-refused" => Refused { verb: String, resource: String },
         "controller-backs-off" => BacksOff { object: ObjectKey, ago: SimDuration },
         "controller-wake" => Wake {},
@@ -111,17 +111,21 @@ fn refused(
     }
 
     let step = if is_creation {
-        Finding::CannotCreate { kind: request.kind.name().to_owned() }
+        Finding::CannotCreate { object: key.clone(), kind: request.kind.name().to_owned() }
     } else {
         let verb = request.verb.as_str().to_owned();
         Finding::Refused { verb, resource: request.kind.group_resource() }
     };
+    // The count of a Deployment's ReplicaSet only repeats that of the Deployment.
+    let is_part = key.kind == Kind::ReplicaSet && object.meta().controller().is_some();
+    let seen =
+        if is_part { Verdict::unwell(step) } else { unwell(symptom).then(key.clone(), step) };
     let attempt = Attempt {
         request: &request,
         status: &rejection.status,
         at: rejection.at,
         sender: key.clone().into(),
-        symptom: unwell(symptom).then(key.clone(), step),
+        symptom: seen,
         template: (request.kind == Kind::Pod).then(|| Field::new(&key, "/spec/template")),
         count: wanted.count,
     };

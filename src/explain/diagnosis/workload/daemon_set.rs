@@ -109,7 +109,7 @@ fn waits_for(
     let Some(pod) = unready.or(pods.terminating()) else { return symptom };
     let verdict = symptom.because_of(key_of(pod));
     let is_new = pod.is_active() && !old.0.iter().any(|it| Arc::ptr_eq(it, pod));
-    if is_new && old.ready(cluster) > 0 {
+    if is_new && old.ready(cluster) > 0 && pods::is_in_trouble(cluster, pod) {
         return verdict
             .remedy(Remedy::commands(Finding::Undo {}, kubectl("rollout undo", &object.key())));
     }

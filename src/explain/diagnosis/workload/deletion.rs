@@ -60,9 +60,10 @@ pub(super) fn examine(cluster: &Cluster, object: &Object) -> Option<Verdict> {
         Object::Namespace(_) => empty_namespace(cluster, object),
         _ => None,
     };
-    let foreign = || held_by_finalizers(cluster, object).filter(|_| has_foreign_finalizer(object));
-    let absent = || controller::absent(cluster, object, &under_way);
-    Some(held.or_else(foreign).or_else(absent).unwrap_or(under_way))
+    let verdict = held
+        .or_else(|| held_by_finalizers(cluster, object).filter(|_| has_foreign_finalizer(object)))
+        .or_else(|| controller::absent(cluster, object, &under_way));
+    Some(verdict.unwrap_or(under_way))
 }
 
 /// One that no controller of Kubernetes removes.

@@ -110,6 +110,9 @@ impl<'a> Rollout<'a> {
         }
         if let Some(pod) = self.new.unready(cluster) {
             let is_full = self.is_crowded_out(pod);
+            if !is_full && !pods::is_in_trouble(cluster, pod) {
+                return symptom.because_of(key_of(pod));
+            }
             return self.with_ways_out(symptom.because_of(key_of(pod)), is_full);
         }
 
@@ -160,20 +163,14 @@ impl<'a> Rollout<'a> {
             return verdict.note(Finding::NoRoomToSurge {}).remedy(remedy);
         }
 
-        // A rollout that has only just begun is no reason to go back.
-        let youngest = self.view.new.as_ref().map(|set| set.metadata.created_at());
-        let is_young = youngest.is_some_and(|at| self.cluster.now().since(at) < SETTLING_TIME);
         let working = self.view.old.iter().find(|set| Some(set.metadata.uid()) == owner_of(pod));
-        let Some(working) = working.filter(|_| !is_young) else { return verdict };
+        let Some(working) = working else { return verdict };
 
         let revision = annotations::revision(working);
         let command = format!("{} --to-revision={revision}", kubectl("rollout undo", &key));
         verdict.remedy(Remedy::commands(Finding::Undo { revision }, command))
     }
 }
-
-/// Most Pods are ready within this time.
-const SETTLING_TIME: SimDuration = SimDuration::from_secs(10);
 
 fn owner_of(pod: &Pod) -> Option<&str> {
     pod.metadata.controller().map(|owner| owner.uid.as_str())

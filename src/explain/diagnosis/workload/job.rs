@@ -4,20 +4,21 @@ use std::sync::Arc;
 
 use podlab_cluster::Cluster;
 use podlab_controllers::job::{backoff, conditions};
-use podlab_engine::SimDuration;
+use podlab_engine::{CauseId, SimDuration};
 use podlab_kubectl::words::quoted;
 use podlab_model::batch::{Job, JobCondition, JobSpec};
-use podlab_model::{Object, ObjectKey, Pod, PodPhase, time};
+use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, PodPhase, time};
 use serde_json::json;
 
 use super::controller::{self, Wanted};
 use super::pods::{Pods, count, key_of};
 use super::stale_cache;
+use crate::CauseDetail;
 use crate::diagnosis::field::JOB_SELECTOR;
 use crate::diagnosis::lookup::{controller_of, kubectl};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
-use crate::diagnosis::{Field, Remedy};
+use crate::diagnosis::{Culprit, Field, Remedy};
 
 findings! {
     enum Finding {
@@ -27,6 +28,7 @@ findings! {
         "job-retrying" => Retrying { object: ObjectKey, failed: usize, limit: i32 },
         "job-backoff-limit" => BackoffLimit { object: ObjectKey, limit: i32 },
         "job-pods-gone" => PodsGone { restarts_in_place: bool },
+        "job-container-failed" => ContainerFailed { pod: ObjectKey, code: i32, reason: String },
         "job-deadline" => Deadline { object: ObjectKey, deadline: SimDuration },
         "job-failure-policy" => FailurePolicy { object: ObjectKey, message: String },
         "job-failed" => Failed { object: ObjectKey, message: String },
@@ -107,8 +109,6 @@ fn last_ended(pods: &Pods) -> Option<&Arc<Pod>> {
 }
 
 fn is_outlasted(cluster: &Cluster, failed: &Pod, pods: &Pods) -> bool {
-    use podlab_model::Meta;
-
     let Some(end) = backoff::finished_at(failed) else { return false };
     let lasted = end.since(failed.metadata.created_at());
     let mut running = pods.0.iter().filter(|pod| pod.is_active());
@@ -122,7 +122,8 @@ fn failed(
     failure: &JobCondition,
     pods: &Pods,
 ) -> Verdict {
-    let field = Field::new(&object, "/spec");
+    let key = object.clone();
+    let field = Field::new(&key, "/spec");
     let message = failure.message.clone().unwrap_or_default();
     let failed_pods = pods.only(&|pod| pod.has_phase(PodPhase::Failed));
 
@@ -151,8 +152,36 @@ fn failed(
     let policy = spec.template.spec.as_ref().and_then(|spec| spec.restart_policy.as_deref());
     let restarts_in_place = policy == Some("OnFailure");
     let verdict = verdict.note(Finding::PodsGone { restarts_in_place });
-    let verdict = verdict.at_field(field.child("backoffLimit"));
+    let verdict = match first_failure(cluster, &key) {
+        Some((finding, exit)) => verdict.then(key, finding).rooted_in(Culprit::Action(exit)),
+        None => verdict.at_field(field.child("backoffLimit")),
+    };
     if restarts_in_place { verdict.remedy(Remedy::advice(Finding::KeepPods {})) } else { verdict }
+}
+
+/// How a container of a Pod that is gone has failed. The last exit may be only that of its deletion,
+/// so this is the first since the Job was created.
+fn first_failure(cluster: &Cluster, job: &ObjectKey) -> Option<(Finding, CauseId)> {
+    let trace = cluster.trace();
+    let path = job.path();
+    let prefix = ObjectKey::new(Kind::Pod, job.namespace.clone(), format!("{}-", job.name)).path();
+
+    let mut first = None;
+    for (id, cause) in trace.iter().rev() {
+        if cause.verb == "create" && *cause.object == *path {
+            break;
+        }
+        if cause.object.starts_with(&prefix)
+            && let Some(CauseDetail::ContainerExited { code, reason }) = trace.detail(id)
+            && let Some(pod) = ObjectKey::from_path(&cause.object).filter(|_| *code != 0)
+        {
+            first = Some((
+                Finding::ContainerFailed { pod, code: *code, reason: (*reason).to_owned() },
+                id,
+            ));
+        }
+    }
+    first
 }
 
 /// Its spec tells the controller to start no Pod.

@@ -3,12 +3,14 @@
 use std::sync::Arc;
 
 use podlab_cluster::Cluster;
+use podlab_engine::SimDuration;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 
+use crate::diagnosis::examine::examine;
 use crate::diagnosis::lookup::{in_namespace, kubectl};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
-use crate::diagnosis::{Field, Remedy};
+use crate::diagnosis::{Field, Health, Remedy};
 
 findings! {
     enum Finding {
@@ -25,6 +27,8 @@ findings! {
 
 /// A remedy names no more Pods than this.
 const NAMED_MAX: usize = 10;
+/// Most Pods are ready within this time.
+const STARTING_TIME: SimDuration = SimDuration::from_secs(60);
 
 #[derive(Clone, Default)]
 pub(super) struct Pods(pub(super) Vec<Arc<Pod>>);
@@ -70,6 +74,12 @@ pub(super) fn works(cluster: &Cluster, pod: &Pod) -> bool {
     let node = pod.node_name();
     let is_lost = cluster.node(node).is_some_and(|it| !it.is_on || cluster.is_partitioned(node));
     pod.is_active() && pod.is_ready() && !is_lost
+}
+
+/// Whether a Pod that does not work is past merely starting. Only then is a rollout worth undoing.
+pub(super) fn is_in_trouble(cluster: &Cluster, pod: &Pod) -> bool {
+    cluster.now().since(pod.metadata.created_at()) > STARTING_TIME
+        || examine(cluster, &key_of(pod).into()).health == Health::Unwell
 }
 
 pub(super) fn key_of(pod: &Pod) -> ObjectKey {

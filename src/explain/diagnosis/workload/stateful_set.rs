@@ -122,7 +122,10 @@ impl Set<'_> {
 
         // The update that would repair it waits for it to be ready first.
         let is_lost = self.cluster.node(pod.node_name()).is_some_and(|node| !node.is_on);
-        let is_stuck = pod.is_active() && !is_lost && self.is_old(pod);
+        let is_stuck = pod.is_active()
+            && !is_lost
+            && self.is_old(pod)
+            && pods::is_in_trouble(self.cluster, pod);
         if is_stuck && is_ordered && !self.is_held_by_partition(pod) {
             return controller::unwell(&symptom)
                 .then(key.clone(), Finding::OldPodStuck { pod: key.clone() })
@@ -138,7 +141,11 @@ impl Set<'_> {
 
         let older_works =
             self.pods.0.iter().any(|it| self.is_old(it) && pods::works(self.cluster, it));
-        if older_works && pod.is_active() && !self.is_old(pod) {
+        if older_works
+            && pod.is_active()
+            && !self.is_old(pod)
+            && pods::is_in_trouble(self.cluster, pod)
+        {
             let commands = format!("{}\n{delete}", kubectl("rollout undo", &self.object.key()));
             verdict = verdict.remedy(Remedy::commands(Finding::Undo {}, commands));
         }

@@ -29,8 +29,7 @@ fn a_pod_needs_its_account_and_its_classes() {
     assert_snapshot!(deploy(&mut lab, "serviceAccountName: robto,", ""), @r#"
     Unwell
     deployment/web: deployment/web has 0 of 1 Pod ready.
-    replicaset/web-74d64b6787: replicaset/web-74d64b6787 has 0 of 1 Pod ready.
-    replicaset/web-74d64b6787: The API refuses to create a Pod for it.
+    replicaset/web-74d64b6787: The API refuses to create a Pod for replicaset/web-74d64b6787.
     serviceaccount/robto: The Pod needs serviceaccount/robto, which does not exist.
     note: There is serviceaccount/robot, whose name is nearly the same.
     root: deployment/web .spec.template.spec.serviceAccountName = "robto"
@@ -41,8 +40,7 @@ fn a_pod_needs_its_account_and_its_classes() {
     assert_snapshot!(deploy(&mut Lab::new(), "priorityClassName: gold,", ""), @r#"
     Unwell
     deployment/web: deployment/web has 0 of 1 Pod ready.
-    replicaset/web-7f7fc776d7: replicaset/web-7f7fc776d7 has 0 of 1 Pod ready.
-    replicaset/web-7f7fc776d7: The API refuses to create a Pod for it.
+    replicaset/web-7f7fc776d7: The API refuses to create a Pod for replicaset/web-7f7fc776d7.
     priorityclass/gold: The Pod needs priorityclass/gold, which does not exist.
     root: deployment/web .spec.template.spec.priorityClassName = "gold"
     remedy: Do without priorityclass/gold, or else create it.
@@ -58,8 +56,7 @@ fn a_quota_on_cpu_needs_requests() {
     assert_snapshot!(deploy(&mut lab, "", ""), @r#"
     Unwell
     deployment/web: deployment/web has 0 of 1 Pod ready.
-    replicaset/web-6b975fb8b9: replicaset/web-6b975fb8b9 has 0 of 1 Pod ready.
-    replicaset/web-6b975fb8b9: The API refuses to create a Pod for it.
+    replicaset/web-6b975fb8b9: The API refuses to create a Pod for replicaset/web-6b975fb8b9.
     resourcequota/compute: resourcequota/compute counts limits.memory, requests.cpu, so every container must specify that. The container main does not.
     root: deployment/web .spec.template.spec.containers[0].resources = {}
     remedy: Specify the resources of the container main.
@@ -80,9 +77,8 @@ fn a_controller_that_has_failed_for_long_has_to_be_woken() {
     assert_snapshot!(lab.why("deploy/web"), @r#"
     Unwell
     deployment/web: deployment/web has 0 of 1 Pod ready.
-    replicaset/web-7887448d46: replicaset/web-7887448d46 has 0 of 1 Pod ready.
-    replicaset/web-7887448d46: The API refuses to create a Pod for it.
-    resourcequota/none: resourcequota/none limits pods to 0. 0 is in use, and this needs 1 more.
+    replicaset/web-7887448d46: The API refuses to create a Pod for replicaset/web-7887448d46.
+    resourcequota/none: resourcequota/none limits pods to 0. With 0 in use, it refuses 1 more.
     root: resourcequota/none .spec.hard.pods = "0"
     remedy: Raise the quota to pods=1.
       $ kubectl patch resourcequota/none --type=merge -p '{"spec":{"hard":{"pods":"1"}}}'
@@ -109,8 +105,7 @@ fn a_limit_range_bounds_a_container_and_gives_it_defaults() {
     assert_snapshot!(deploy(&mut lab, "", "resources: {limits: {cpu: 1}},"), @r#"
     Unwell
     deployment/web: deployment/web has 0 of 1 Pod ready.
-    replicaset/web-db47774bc: replicaset/web-db47774bc has 0 of 1 Pod ready.
-    replicaset/web-db47774bc: The API refuses to create a Pod for it.
+    replicaset/web-db47774bc: The API refuses to create a Pod for replicaset/web-db47774bc.
     limitrange/limits: limitrange/limits allows at most 500m of cpu per container. main has a limit of 1.
     root: deployment/web .spec.template.spec.containers[0].resources = {"limits":{"cpu":"1"}}
     remedy: Keep the container main within the bounds.
@@ -122,8 +117,7 @@ fn a_limit_range_bounds_a_container_and_gives_it_defaults() {
     assert_snapshot!(deploy(&mut lab, "", "resources: {requests: {cpu: 300m}},"), @r#"
     Unwell
     deployment/web: deployment/web has 0 of 1 Pod ready.
-    replicaset/web-599cddcf44: replicaset/web-599cddcf44 has 0 of 1 Pod ready.
-    replicaset/web-599cddcf44: The API refuses to create a Pod for it.
+    replicaset/web-599cddcf44: The API refuses to create a Pod for replicaset/web-599cddcf44.
     limitrange/limits: The container main requests 300m of cpu and has no limit. limitrange/limits gives it the default limit 200m, which is less.
     root: limitrange/limits .spec.limits = [{"default":{"cpu":"200m"},"defaultRequest":{"cpu":"200m"},"type":"Container"}]
     remedy: Give the container main a limit of its own.
@@ -139,8 +133,7 @@ fn pod_security_names_the_checks_that_fail() {
     assert_snapshot!(deploy(&mut lab, "", ""), @r#"
     Unwell
     deployment/web: deployment/web has 0 of 1 Pod ready.
-    replicaset/web-6b975fb8b9: replicaset/web-6b975fb8b9 has 0 of 1 Pod ready.
-    replicaset/web-6b975fb8b9: The API refuses to create a Pod for it.
+    replicaset/web-6b975fb8b9: The API refuses to create a Pod for replicaset/web-6b975fb8b9.
     namespace/default: The namespace default enforces the Pod Security level restricted. The Pod fails on: allowPrivilegeEscalation != false, unrestricted capabilities, runAsNonRoot != true, seccompProfile.
     root: namespace/default .metadata.labels["pod-security.kubernetes.io/enforce"] = "restricted"
     remedy: Run the container without root and without privileges.
@@ -165,8 +158,7 @@ fn a_policy_is_named_with_its_binding() {
     assert_snapshot!(deploy(&mut lab, "", ""), @r#"
     Unwell
     deployment/web: deployment/web has 0 of 1 Pod ready.
-    replicaset/web-6b975fb8b9: replicaset/web-6b975fb8b9 has 0 of 1 Pod ready.
-    replicaset/web-6b975fb8b9: The API refuses to create a Pod for it.
+    replicaset/web-6b975fb8b9: The API refuses to create a Pod for replicaset/web-6b975fb8b9.
     validatingadmissionpolicy/teams: validatingadmissionpolicy/teams denies it: every Pod needs a team
     note: validatingadmissionpolicybinding/all applies the policy here.
     root: validatingadmissionpolicy/teams .spec.validations = [{"expression":"'team' in object.metadata.labels","message":"every Pod needs a team"}]

@@ -11,7 +11,7 @@ use crate::diagnosis::lab::Lab;
 impl Lab {
     /// Runs a command that has to fail, and asks why.
     #[track_caller]
-    fn why_refused(&mut self, command: &str) -> String {
+    pub(in crate::diagnosis) fn why_refused(&mut self, command: &str) -> String {
         let (code, output) = self.try_sh(command);
         assert_ne!(code, 0, "{command}\n{output}");
         self.why_of(&Subject::Refusal)

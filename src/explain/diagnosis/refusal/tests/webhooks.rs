@@ -50,7 +50,7 @@ fn a_webhook_denies_or_is_called_on_the_wrong_port() {
     assert_snapshot!(lab.why("validatingwebhookconfiguration/guard"), @r#"
     Unwell
     validatingwebhookconfiguration/guard: The webhook pods.example.com cannot be called, so every request that it matches is refused.
-    validatingwebhookconfiguration/guard: pods.example.com is called on port 8443 of service/guard, which has only 443.
+    validatingwebhookconfiguration/guard: The webhook pods.example.com is called on port 8443 of service/guard, which has only 443.
     root: validatingwebhookconfiguration/guard .webhooks[0].clientConfig.service.port = 8443
     remedy: Call port 443.
       $ kubectl patch validatingwebhookconfiguration/guard --type=json -p '[{"op":"replace","path":"/webhooks/0/clientConfig/service/port","value":443}]'
@@ -66,9 +66,8 @@ fn a_webhook_without_a_server_refuses_every_pod() {
     assert_snapshot!(lab.why("deploy/web"), @r#"
     Unwell
     deployment/web: deployment/web has 0 of 1 Pod ready.
-    replicaset/web-7887448d46: replicaset/web-7887448d46 has 0 of 1 Pod ready.
-    replicaset/web-7887448d46: The API refuses to create a Pod for it.
-    validatingwebhookconfiguration/guard: pods.example.com is served by service/nobody in the namespace default, which does not exist.
+    replicaset/web-7887448d46: The API refuses to create a Pod for replicaset/web-7887448d46.
+    validatingwebhookconfiguration/guard: The webhook pods.example.com is served by service/nobody in the namespace default, which does not exist.
     note: With failurePolicy: Fail, a webhook that does not answer refuses every request that it matches.
     root: validatingwebhookconfiguration/guard .webhooks[0].clientConfig.service = {"name":"nobody","namespace":"default","path":"/validate","port":443}
     remedy: Install the webhook's server. If it is gone for good, delete its configuration.
@@ -84,9 +83,8 @@ fn a_webhook_can_lock_out_its_own_pod() {
     assert_snapshot!(lab.why("deploy/guard"), @r#"
     Unwell
     deployment/guard: deployment/guard has 0 of 1 Pod ready.
-    replicaset/guard-6f956ddd77: replicaset/guard-6f956ddd77 has 0 of 1 Pod ready.
-    replicaset/guard-6f956ddd77: The API refuses to create a Pod for it.
-    validatingwebhookconfiguration/guard: pods.example.com is served by service/guard in the namespace default, which has no ready endpoint.
+    replicaset/guard-6f956ddd77: The API refuses to create a Pod for replicaset/guard-6f956ddd77.
+    validatingwebhookconfiguration/guard: The webhook pods.example.com is served by service/guard in the namespace default, which has no ready endpoint.
     note: This Pod would serve the webhook pods.example.com itself, so it can never come back. Exempt its namespace with a namespaceSelector.
     remedy: Set failurePolicy: Ignore until the webhook is back. Requests pass unchecked meanwhile.
       $ kubectl patch validatingwebhookconfiguration/guard --type=json -p '[{"op":"replace","path":"/webhooks/0/failurePolicy","value":"Ignore"}]'

@@ -97,15 +97,31 @@ fn an_api_service_that_is_down_holds_an_autoscaler_and_a_namespace() {
     Unwell
     horizontalpodautoscaler/web: horizontalpodautoscaler/web cannot scale.
     apiservice/v1beta1.metrics.k8s.io: apiservice/v1beta1.metrics.k8s.io is not available, so every request to that API fails.
-    apiservice/v1beta1.metrics.k8s.io: v1beta1.metrics.k8s.io is served by service/metrics-server in the namespace kube-system, which has no ready endpoint.
+    apiservice/v1beta1.metrics.k8s.io: The API v1beta1.metrics.k8s.io is served by service/metrics-server in the namespace kube-system, which has no ready endpoint.
     ");
     assert_snapshot!(lab.why("ns/old"), @"
     Unwell
     namespace/old: namespace/old was deleted, but stays while apiservice/v1beta1.metrics.k8s.io is down: nobody can tell whether that API has objects in it.
     apiservice/v1beta1.metrics.k8s.io: apiservice/v1beta1.metrics.k8s.io is not available, so every request to that API fails.
-    apiservice/v1beta1.metrics.k8s.io: v1beta1.metrics.k8s.io is served by service/metrics-server in the namespace kube-system, which has no ready endpoint.
+    apiservice/v1beta1.metrics.k8s.io: The API v1beta1.metrics.k8s.io is served by service/metrics-server in the namespace kube-system, which has no ready endpoint.
     remedy: If that API is no longer needed, delete apiservice/v1beta1.metrics.k8s.io.
       $ kubectl delete apiservice/v1beta1.metrics.k8s.io
       cured after 1s
     ");
+}
+
+#[test]
+fn an_autoscaler_at_its_maximum_needs_a_higher_one() {
+    let metric = r#"{"type":"Resource","resource":{"name":"memory","target":{"type":"Utilization","averageUtilization":50}}}"#;
+    let setup = format!(
+        r#"kubectl set resources deploy/web --requests=memory=1Mi
+        kubectl patch hpa web -p '{{"spec":{{"metrics":[{metric}]}}}}'"#
+    );
+    let lab = with_metrics(&format!("{WEB}; {setup}"), 100);
+
+    // More replicas do not lower the memory of each, so there is no cure to try.
+    let key =
+        podlab_model::ObjectKey::new(podlab_model::Kind::HorizontalPodAutoscaler, "default", "web");
+    let diagnosis = crate::diagnosis::diagnose(&lab.cluster, &key.into());
+    assert_snapshot!(crate::diagnosis::lab::english(&diagnosis.cause().finding), @"horizontalpodautoscaler/web needs more replicas than its maximum of 3.");
 }

@@ -136,8 +136,9 @@ fn a_cron_job_is_as_well_as_its_last_job() {
     Unwell
     cronjob/tick: The last run of cronjob/tick, job/tick-29460001, has not succeeded.
     job/tick-29460001: job/tick-29460001 has failed for good: its Pods failed more often than its backoffLimit of 0 allows.
+    job/tick-29460001: A container of pod/tick-29460001-6rhsl ended with exit code 1 (Error).
     note: With restartPolicy: OnFailure the Job deletes its Pod when it gives up, and the logs with it.
-    root: cronjob/tick .spec.jobTemplate.spec.backoffLimit = 0
+    root: kubelet node-2 container exited pods/default/tick-29460001-6rhsl
     remedy: Run it again with restartPolicy: Never, which keeps the failed Pods to look at.
     ");
 }

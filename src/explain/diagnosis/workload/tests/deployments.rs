@@ -62,9 +62,8 @@ fn a_rollout_without_room_to_surge_can_remove_a_pod_first() {
     assert_snapshot!(lab.why("deploy/web"), @r#"
     Unwell
     deployment/web: The rollout of deployment/web has 0 of 2 new Pods ready. 2 old Pods still serve.
-    replicaset/web-7cb8bb777b: replicaset/web-7cb8bb777b has 0 of 1 Pod ready.
-    replicaset/web-7cb8bb777b: The API refuses to create a Pod for it.
-    resourcequota/pods: resourcequota/pods limits pods to 2. 2 is in use, and this needs 1 more.
+    replicaset/web-7cb8bb777b: The API refuses to create a Pod for replicaset/web-7cb8bb777b.
+    resourcequota/pods: resourcequota/pods limits pods to 2. With 2 in use, it refuses 1 more.
     note: No Pod may be unavailable, so the rollout needs room for an extra Pod before it removes an old one.
     root: resourcequota/pods .spec.hard.pods = "2"
     remedy: Raise the quota to pods=3.

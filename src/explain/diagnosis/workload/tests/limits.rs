@@ -23,8 +23,7 @@ fn a_budget_that_needs_every_pod_never_allows_an_eviction() {
       cured after 1s
     "#);
 
-    lab.sh("kubectl create pdb second --selector=app=web --max-unavailable=1
-        kubectl create pdb typo --selector=app=wbe --max-unavailable=1; sleep 1");
+    lab.sh("kubectl create pdb second --selector=app=web --max-unavailable=1; sleep 1");
     assert_snapshot!(lab.why("pdb/second"), @r#"
     Unwell
     poddisruptionbudget/second: poddisruptionbudget/second and poddisruptionbudget/web both cover pod/web-7887448d46-4bs8k. A Pod with two budgets cannot be evicted at all.
@@ -33,6 +32,10 @@ fn a_budget_that_needs_every_pod_never_allows_an_eviction() {
       $ kubectl delete poddisruptionbudget/web
       cured after 1s
     "#);
+
+    lab.sh(
+        "kubectl delete pdb --all; kubectl create pdb typo --selector=app=wbe --max-unavailable=1",
+    );
     assert_snapshot!(lab.why("pdb/typo"), @r#"
     Unwell
     poddisruptionbudget/typo: poddisruptionbudget/typo protects nothing: no Pod matches its selector app=wbe.
@@ -40,7 +43,7 @@ fn a_budget_that_needs_every_pod_never_allows_an_eviction() {
     root: poddisruptionbudget/typo .spec.selector = {"matchLabels":{"app":"wbe"}}
     remedy: Select app=web.
       $ kubectl patch poddisruptionbudget/typo --type=merge -p '{"spec":{"selector":{"matchLabels":{"app":"web"}}}}'
-      NOT CURED: poddisruptionbudget/typo: poddisruptionbudget/typo and poddisruptionbudget/second both cover pod/web-7887448d46-4bs8k. A Pod with two budgets cannot be evicted at all.
+      cured after 1s
     "#);
 }
 
@@ -57,9 +60,8 @@ fn a_quota_is_unwell_only_while_it_refuses_a_workload() {
     assert_snapshot!(lab.why("quota/pods"), @r#"
     Unwell
     resourcequota/pods: resourcequota/pods keeps replicaset/web-7887448d46 from creating what it needs.
-    replicaset/web-7887448d46: replicaset/web-7887448d46 has 2 of 4 Pods ready.
-    replicaset/web-7887448d46: The API refuses to create a Pod for it.
-    resourcequota/pods: resourcequota/pods limits pods to 2. 2 is in use, and this needs 1 more.
+    replicaset/web-7887448d46: The API refuses to create a Pod for replicaset/web-7887448d46.
+    resourcequota/pods: resourcequota/pods limits pods to 2. With 2 in use, it refuses 1 more.
     root: resourcequota/pods .spec.hard.pods = "2"
     remedy: Raise the quota to pods=4.
       $ kubectl patch resourcequota/pods --type=merge -p '{"spec":{"hard":{"pods":"4"}}}'

@@ -4,6 +4,7 @@ mod autoscalers;
 mod batch;
 mod control_plane;
 mod deployments;
+mod indirect;
 mod limits;
 mod sets;
 

@@ -1,0 +1,150 @@
+//! Causes that lie some way from their symptom.
+
+use insta::assert_snapshot;
+
+use super::{Lab, after, workload};
+
+#[test]
+fn a_quota_may_refuse_a_claim_a_replica_set_or_a_job() {
+    let hard = "requests.storage=1Gi,count/replicasets.apps=0,count/jobs.batch=0";
+    let mut lab = after(&format!("kubectl create quota small --hard={hard}"), 1);
+    let claims = "volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 5Gi}}}}],";
+    lab.apply(&workload("StatefulSet", "db", claims, ""));
+    lab.sh("kubectl create deployment web --image=nginx
+        kubectl create cronjob tick --image=busybox --schedule='* * * * *' -- true; sleep 40");
+
+    assert_snapshot!(cause(&lab, "sts/db"), @"resourcequota/small limits requests.storage to 1Gi. With 0 in use, it refuses 5Gi more.");
+    assert_snapshot!(lab.why("deploy/web"), @"
+    Progressing
+    deployment/web: deployment/web has 0 of 1 Pod ready.
+    remedy: Nothing: it only needs time.
+      NOT CURED: deployment/web: deployment/web has 0 of 1 Pod ready.
+    ");
+    assert_snapshot!(lab.why("cronjob/tick"), @r#"
+    Unwell
+    cronjob/tick: cronjob/tick was due 6s ago and has started no Job.
+    cronjob/tick: The API refuses to create a Job for cronjob/tick.
+    resourcequota/small: resourcequota/small limits count/jobs.batch to 0. With 0 in use, it refuses 1 more.
+    root: resourcequota/small .spec.hard["count/jobs.batch"] = "0"
+    remedy: Raise the quota to count/jobs.batch=1.
+      $ kubectl patch resourcequota/small --type=merge -p '{"spec":{"hard":{"count/jobs.batch":"1"}}}'
+      cured after 5s
+    remedy: Ask for less, or free some of the quota.
+    "#);
+}
+
+/// The last link, without any trial.
+fn cause(lab: &Lab, text: &str) -> String {
+    use crate::diagnosis::{Subject, diagnose, lab::english};
+
+    let subject =
+        Subject::find(&lab.cluster, text, "default", podlab_cluster::trace::Source::Outside);
+    english(&diagnose(&lab.cluster, &subject.unwrap()).cause().finding)
+}
+
+#[test]
+fn a_controller_may_lose_its_own_rights() {
+    let script = "kubectl delete clusterrolebinding system:controller:replicaset-controller
+        kubectl create deployment web --image=nginx";
+    assert_snapshot!(cause(&after(script, 2), "deploy/web"), @"No binding gives system:serviceaccount:kube-system:replicaset-controller a role that allows update on replicasets.apps/status.");
+}
+
+#[test]
+fn a_daemon_set_on_the_host_network_violates_the_baseline() {
+    let mut lab = after("kubectl label ns default pod-security.kubernetes.io/enforce=baseline", 0);
+    lab.apply(&workload("DaemonSet", "agent", "", "hostNetwork: true,"));
+    lab.wait(1);
+    assert_snapshot!(lab.why("ds/agent"), @r#"
+    Unwell
+    daemonset/agent: daemonset/agent has 0 of 2 Pods ready.
+    daemonset/agent: The API refuses to create a Pod for daemonset/agent.
+    namespace/default: The namespace default enforces the Pod Security level baseline. The Pod fails on: host namespaces.
+    root: namespace/default .metadata.labels["pod-security.kubernetes.io/enforce"] = "baseline"
+    remedy: Change the Pod so that it meets the level baseline.
+    remedy: Only if the Pod really needs it, lower the level to privileged. That holds for every Pod of the namespace.
+      $ kubectl label namespace/default pod-security.kubernetes.io/enforce=privileged --overwrite
+      cured after 5s
+    "#);
+}
+
+#[test]
+fn a_replication_controller_names_a_runtime_class_that_is_missing() {
+    let mut lab = Lab::new();
+    lab.apply(
+        "{apiVersion: v1, kind: ReplicationController, metadata: {name: web}, spec: {template: {metadata: {labels: {app: web}},
+          spec: {runtimeClassName: gvisor, containers: [{name: main, image: nginx}]}}}}",
+    );
+    lab.wait(1);
+    assert_snapshot!(lab.why("rc/web"), @r#"
+    Unwell
+    replicationcontroller/web: replicationcontroller/web has 0 of 1 Pod ready.
+    replicationcontroller/web: The API refuses to create a Pod for replicationcontroller/web.
+    runtimeclass/gvisor: The Pod needs runtimeclass/gvisor, which does not exist.
+    root: replicationcontroller/web .spec.template.spec.runtimeClassName = "gvisor"
+    remedy: Do without runtimeclass/gvisor, or else create it.
+      $ kubectl patch replicationcontroller/web --type=merge -p '{"spec":{"template":{"spec":{"runtimeClassName":null}}}}'
+      cured after 5s
+    "#);
+}
+
+#[test]
+fn a_definition_waits_for_the_finalizer_of_an_instance() {
+    let mut lab = Lab::new();
+    lab.apply(
+        "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: things.x.io}, spec: {group: x.io,
+          scope: Namespaced, names: {kind: Thing, plural: things},
+          versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}",
+    );
+    lab.wait(2);
+    lab.apply("{apiVersion: x.io/v1, kind: Thing, metadata: {name: a, finalizers: [x.io/keep]}}");
+    lab.sh("kubectl delete crd things.x.io --wait=false; sleep 3");
+    assert_snapshot!(lab.why("crd/things.x.io"), @r#"
+    Unwell
+    customresourcedefinition/things.x.io: customresourcedefinition/things.x.io was deleted, and waits for thing/a to go.
+    thing/a: thing/a was deleted, but stays until its finalizers are removed: x.io/keep.
+    root: thing/a .metadata.finalizers = ["x.io/keep"]
+    remedy: Bring back the controller that removes the finalizer. If there is none, remove it yourself; whatever it was to clean up stays behind.
+      $ kubectl patch thing/a --type=merge -p '{"metadata":{"finalizers":null}}'
+      cured after 3s
+    "#);
+}
+
+#[test]
+fn a_budget_cannot_count_pods_without_a_controller() {
+    let script = "kubectl run solo --image=nginx; kubectl wait --for=condition=Ready pod/solo
+        kubectl create pdb solo --selector=run=solo --max-unavailable=1";
+    assert_snapshot!(after(script, 2).why("pdb/solo"), @r#"
+    Unwell
+    poddisruptionbudget/solo: poddisruptionbudget/solo needs 0 healthy Pods, and there are no more than that. It never allows an eviction, so a drain waits for ever.
+    root: poddisruptionbudget/solo .spec.maxUnavailable = 1
+    remedy: Let the budget spare one Pod.
+      $ kubectl patch poddisruptionbudget/solo --type=merge -p '{"spec":{"maxUnavailable":1}}'
+      NOT CURED: poddisruptionbudget/solo: poddisruptionbudget/solo needs 0 healthy Pods, and there are no more than that. It never allows an eviction, so a drain waits for ever.
+    "#);
+}
+
+#[test]
+fn commands_meet_a_missing_api_a_field_manager_and_a_fixed_spec() {
+    let mut lab =
+        after("kubectl run solo --image=nginx; kubectl create cm a --from-literal=k=1", 0);
+    lab.try_sh("kubectl top pods");
+    assert_snapshot!(lab.why_of(&crate::diagnosis::Subject::Refusal), @r#"
+    Unwell
+    command: The API refused "kubectl top pods".
+    apiservice/v1beta1.metrics.k8s.io: apiservice/v1beta1.metrics.k8s.io does not exist.
+    "#);
+
+    let manifest = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {k: two}}";
+    assert_snapshot!(lab.why_refused(&format!("echo '{manifest}' | kubectl apply --server-side -f -")), @r#"
+    Unwell
+    command: The API refused "kubectl apply --server-side -f -".
+    configmap/a: The field .data.k belongs to another manager: conflict with "kubectl-create" using v1.
+    remedy: Leave the field out, or take it over with --force-conflicts.
+    "#);
+    assert_snapshot!(lab.why_refused(r#"kubectl patch pod solo -p '{"spec":{"restartPolicy":"Never"}}'"#), @r#"
+    Unwell
+    command: The API refused "kubectl patch pod solo -p '{"spec":{"restartPolicy":"Never"}…".
+    pod/solo: Only a few fields in the spec of pod/solo can be changed, and this is not one of them.
+    remedy: Delete it and create it anew, as "kubectl replace --force" does. What it runs or stores is lost.
+    "#);
+}
