@@ -62,6 +62,18 @@ struct Running {
     verdict: Verdict,
     /// The worst verdict of the whole plan.
     worst: Verdict,
+    /// Whether a call has been noted as a [`Rejection`]. Later failures tend to follow from it.
+    is_rejected: bool,
+}
+
+/// A conflict only says that the cache was a moment behind, and a controller that goes on after an
+/// object was there or gone has expected that.
+fn is_rejection(status: &Status, has_failed_plan: bool) -> bool {
+    match status.reason {
+        Reason::Conflict => false,
+        Reason::NotFound | Reason::AlreadyExists => has_failed_plan,
+        _ => true,
+    }
 }
 
 impl Runner {
@@ -210,16 +222,17 @@ impl Runner {
         // The first call of a stage that fails decides.
         if verdict != Verdict::Continue && running.verdict == Verdict::Continue {
             running.verdict = verdict;
+        }
 
-            // A conflict only says that the cache was a moment behind.
-            if let Err(status) = outcome
-                && !status.is(Reason::Conflict)
-            {
-                let user = Arc::clone(self.account.as_ref().unwrap_or(&call.request.user));
-                let request = Request { user, ..call.request };
-                let rejection = Rejection { request, status: status.clone(), at: ctx.now };
-                self.rejections.insert(key.clone(), Arc::new(rejection));
-            }
+        if let Err(status) = outcome
+            && !running.is_rejected
+            && is_rejection(status, verdict != Verdict::Continue)
+        {
+            running.is_rejected = true;
+            let user = Arc::clone(self.account.as_ref().unwrap_or(&call.request.user));
+            let request = Request { user, ..call.request };
+            let rejection = Rejection { request, status: status.clone(), at: ctx.now };
+            self.rejections.insert(key.clone(), Arc::new(rejection));
         }
 
         running.outstanding -= 1;
@@ -270,8 +283,15 @@ impl Runner {
         let verdict = if plan.failed { Verdict::Retry } else { Verdict::Continue };
         let stages = plan.stages.into();
         let requeue_after = plan.requeue_after;
-        let running =
-            Running { stages, requeue_after, cause, outstanding: 0, verdict, worst: verdict };
+        let running = Running {
+            stages,
+            requeue_after,
+            cause,
+            outstanding: 0,
+            verdict,
+            worst: verdict,
+            is_rejected: false,
+        };
         self.running.insert(key.clone(), running);
         self.advance(&key, ctx);
     }
