@@ -187,6 +187,8 @@ budget-too-strict = { $object } needs { $pods ->
         [one] 1 healthy Pod
        *[other] { $pods } healthy Pods
     }, and there are no more than that. It never allows an eviction, so a drain waits for ever.
+budget-bare-pods = { $object } allows no eviction: its Pods have no controller, so it cannot tell how many there should be.
+budget-use-number = Give such Pods a budget with a plain number for minAvailable, or run them by a Deployment.
 budget-cannot-count = { $object } allows no eviction, because it cannot tell how many Pods there should be: { $message }
 budget-not-counted = { $object } allows no eviction until its controller has counted its Pods.
 budget-select = Select { $label }.

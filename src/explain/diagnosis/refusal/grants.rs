@@ -24,6 +24,8 @@ findings! {
         "grant-other-group" => OtherGroup { role: ObjectKey, groups: Vec<String>, resource: String, group: String },
         "grant-other-resource" => OtherResource { role: ObjectKey, named: String, resource: String },
         "grant-other-name" => OtherName { role: ObjectKey, names: Vec<String>, resource: String },
+        "grant-binding-deleted" => BindingDeleted { binding: ObjectKey, account: String },
+        "grant-bind-again" => BindAgain {},
         "grant-bind-role" => BindRole { role: ObjectKey },
         "grant-name-subject" => NameSubject { caller: String },
         "grant-add-rule" => AddRule { role: ObjectKey },
@@ -155,9 +157,31 @@ pub(super) fn near_miss(
 
     let missing_role = here.iter().find_map(|binding| binding.missing_role(cluster, Some(symptom)));
     missing_role
+        .or_else(|| lost_controller_binding(cluster, action, symptom))
         .or_else(|| others.iter().find_map(|it| other_subject(cluster, it, action, symptom)))
         .or_else(|| here.iter().find_map(|it| other_rule(cluster, it, action, symptom)))
         .or_else(|| elsewhere.iter().find_map(|it| other_namespace(it, action, symptom)))
+}
+
+/// Each controller has an account, and a role and a binding that are named after it.
+fn lost_controller_binding(
+    cluster: &Cluster,
+    action: &Attributes<'_>,
+    symptom: &Verdict,
+) -> Option<Verdict> {
+    let ("kube-system", account) = account_of(&action.user.name)? else { return None };
+    let name = format!("system:controller:{account}");
+    let binding = ObjectKey::new(Kind::ClusterRoleBinding, "", name.as_str());
+    let deletion =
+        Culprit::deletion(cluster, &binding).filter(|_| cluster.object(&binding).is_none())?;
+
+    let command = format!(
+        "kubectl create clusterrolebinding {name} --clusterrole={name} \
+         --serviceaccount=kube-system:{account}"
+    );
+    let remedy = Remedy::commands(Finding::BindAgain {}, command);
+    let finding = Finding::BindingDeleted { binding: binding.clone(), account: account.to_owned() };
+    Some(symptom.clone().then(binding, finding).rooted_in(deletion).remedy(remedy))
 }
 
 fn other_namespace(

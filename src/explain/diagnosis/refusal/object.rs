@@ -48,6 +48,13 @@ pub(super) fn explain(
     if metrics::is_metrics(request.kind) && preview.refusal.is_some() {
         return autoscaler::metrics_api_fault(cluster, &attempt.sender, &attempt.symptom);
     }
+    // `kubectl top` looks for the API before it asks it.
+    if request.kind == Kind::APIService
+        && *request.name == *metrics::API_SERVICE
+        && attempt.status.is(Reason::NotFound)
+    {
+        return autoscaler::metrics_api_fault(cluster, &attempt.sender, &attempt.symptom);
+    }
     if attempt.lacks_body() {
         return Some(quote(cluster, attempt, attempt.status));
     }

@@ -22,6 +22,8 @@ findings! {
         "budget-overlap" => Overlap { object: ObjectKey, other: ObjectKey, pod: ObjectKey },
         "budget-used-up" => UsedUp { object: ObjectKey, needed: usize, healthy: usize },
         "budget-too-strict" => TooStrict { object: ObjectKey, pods: usize },
+        "budget-bare-pods" => BarePods { object: ObjectKey },
+        "budget-use-number" => UseNumber {},
         "budget-cannot-count" => CannotCount { object: ObjectKey, message: String },
         "budget-not-counted" => NotCounted { object: ObjectKey },
         "budget-select" => Select { label: String },
@@ -131,6 +133,12 @@ fn allows_nothing(
             Some(suspect) => verdict.because_of(suspect),
             None => verdict,
         };
+    }
+
+    if expected == 0 {
+        let field = Field::new(&key, "/spec");
+        let verdict = Verdict::unwell(Finding::BarePods { object: key });
+        return verdict.at_field(field).remedy(Remedy::advice(Finding::UseNumber {}));
     }
 
     let minimum = budget.spec.as_ref().and_then(|spec| spec.min_available.as_ref());

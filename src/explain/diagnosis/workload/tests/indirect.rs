@@ -3,6 +3,8 @@
 use insta::assert_snapshot;
 
 use super::{Lab, after, workload};
+use crate::diagnosis::lab::english;
+use crate::diagnosis::{Subject, diagnose};
 
 #[test]
 fn a_quota_may_refuse_a_claim_a_replica_set_or_a_job() {
@@ -14,12 +16,17 @@ fn a_quota_may_refuse_a_claim_a_replica_set_or_a_job() {
         kubectl create cronjob tick --image=busybox --schedule='* * * * *' -- true; sleep 40");
 
     assert_snapshot!(cause(&lab, "sts/db"), @"resourcequota/small limits requests.storage to 1Gi. With 0 in use, it refuses 5Gi more.");
-    assert_snapshot!(lab.why("deploy/web"), @"
-    Progressing
+    assert_snapshot!(lab.why("deploy/web"), @r#"
+    Unwell
     deployment/web: deployment/web has 0 of 1 Pod ready.
-    remedy: Nothing: it only needs time.
-      NOT CURED: deployment/web: deployment/web has 0 of 1 Pod ready.
-    ");
+    deployment/web: The API refuses to create a ReplicaSet for deployment/web.
+    resourcequota/small: resourcequota/small limits count/replicasets.apps to 0. With 0 in use, it refuses 1 more.
+    root: resourcequota/small .spec.hard["count/replicasets.apps"] = "0"
+    remedy: Raise the quota to count/replicasets.apps=1.
+      $ kubectl patch resourcequota/small --type=merge -p '{"spec":{"hard":{"count/replicasets.apps":"1"}}}'
+      cured after 6s
+    remedy: Ask for less, or free some of the quota.
+    "#);
     assert_snapshot!(lab.why("cronjob/tick"), @r#"
     Unwell
     cronjob/tick: cronjob/tick was due 6s ago and has started no Job.
@@ -35,8 +42,6 @@ fn a_quota_may_refuse_a_claim_a_replica_set_or_a_job() {
 
 /// The last link, without any trial.
 fn cause(lab: &Lab, text: &str) -> String {
-    use crate::diagnosis::{Subject, diagnose, lab::english};
-
     let subject =
         Subject::find(&lab.cluster, text, "default", podlab_cluster::trace::Source::Outside);
     english(&diagnose(&lab.cluster, &subject.unwrap()).cause().finding)
@@ -46,7 +51,17 @@ fn cause(lab: &Lab, text: &str) -> String {
 fn a_controller_may_lose_its_own_rights() {
     let script = "kubectl delete clusterrolebinding system:controller:replicaset-controller
         kubectl create deployment web --image=nginx";
-    assert_snapshot!(cause(&after(script, 2), "deploy/web"), @"No binding gives system:serviceaccount:kube-system:replicaset-controller a role that allows update on replicasets.apps/status.");
+    assert_snapshot!(after(script, 2).why("deploy/web"), @"
+    Unwell
+    deployment/web: deployment/web has 0 of 1 Pod ready.
+    replicaset/web-7887448d46: The API refuses to create a Pod for replicaset/web-7887448d46.
+    replicaset/web-7887448d46: system:serviceaccount:kube-system:replicaset-controller may not create pods in the namespace default.
+    clusterrolebinding/system:controller:replicaset-controller: clusterrolebinding/system:controller:replicaset-controller was deleted, so replicaset-controller has lost its rights.
+    root: the deletion of clusterrolebinding/system:controller:replicaset-controller
+    remedy: Create the binding again.
+      $ kubectl create clusterrolebinding system:controller:replicaset-controller --clusterrole=system:controller:replicaset-controller --serviceaccount=kube-system:replicaset-controller
+      cured after 5s
+    ");
 }
 
 #[test]
@@ -115,11 +130,9 @@ fn a_budget_cannot_count_pods_without_a_controller() {
         kubectl create pdb solo --selector=run=solo --max-unavailable=1";
     assert_snapshot!(after(script, 2).why("pdb/solo"), @r#"
     Unwell
-    poddisruptionbudget/solo: poddisruptionbudget/solo needs 0 healthy Pods, and there are no more than that. It never allows an eviction, so a drain waits for ever.
-    root: poddisruptionbudget/solo .spec.maxUnavailable = 1
-    remedy: Let the budget spare one Pod.
-      $ kubectl patch poddisruptionbudget/solo --type=merge -p '{"spec":{"maxUnavailable":1}}'
-      NOT CURED: poddisruptionbudget/solo: poddisruptionbudget/solo needs 0 healthy Pods, and there are no more than that. It never allows an eviction, so a drain waits for ever.
+    poddisruptionbudget/solo: poddisruptionbudget/solo allows no eviction: its Pods have no controller, so it cannot tell how many there should be.
+    root: poddisruptionbudget/solo .spec = {"maxUnavailable":1,"selector":{"matchLabels":{"run":"solo"}}}
+    remedy: Give such Pods a budget with a plain number for minAvailable, or run them by a Deployment.
     "#);
 }
 
@@ -128,10 +141,11 @@ fn commands_meet_a_missing_api_a_field_manager_and_a_fixed_spec() {
     let mut lab =
         after("kubectl run solo --image=nginx; kubectl create cm a --from-literal=k=1", 0);
     lab.try_sh("kubectl top pods");
-    assert_snapshot!(lab.why_of(&crate::diagnosis::Subject::Refusal), @r#"
+    assert_snapshot!(lab.why_of(&Subject::Refusal), @r#"
     Unwell
     command: The API refused "kubectl top pods".
-    apiservice/v1beta1.metrics.k8s.io: apiservice/v1beta1.metrics.k8s.io does not exist.
+    command: Nothing serves metrics.k8s.io: metrics-server is not installed.
+    remedy: Install metrics-server.
     "#);
 
     let manifest = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {k: two}}";
