@@ -283,6 +283,7 @@ why-command = your last command
 why-about = { $name }: { $text }
 why-source = Where it comes from
 why-root-field = { $object } has { $path }: { $value }
+why-root-secret = The value of { $path } in { $object }
 why-root-absent = { $object } has no { $path }
 why-root-deletion = The deletion of { $object }
 why-root-file = The file { $path } on { $machine }

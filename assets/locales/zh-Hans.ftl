@@ -261,6 +261,7 @@ why-command = 你的上一条命令
 why-about = { $name }：{ $text }
 why-source = 问题从哪里来
 why-root-field = { $object } 的 { $path } 是 { $value }
+why-root-secret = { $object } 里 { $path } 的值
 why-root-absent = { $object } 没有设置 { $path }
 why-root-deletion = { $object } 被删除
 why-root-file = { $machine } 上的文件 { $path }

@@ -261,6 +261,7 @@ why-command = 你的上一個指令
 why-about = { $name }：{ $text }
 why-source = 問題從哪裡來
 why-root-field = { $object } 的 { $path } 是 { $value }
+why-root-secret = { $object } 裡 { $path } 的值
 why-root-absent = { $object } 沒有設定 { $path }
 why-root-deletion = { $object } 被刪除
 why-root-file = { $machine } 上的檔案 { $path }

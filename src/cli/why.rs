@@ -157,7 +157,7 @@ fn root(reader: &Reader<'_>, root: &Root) -> Value {
             "kind": "field",
             "object": field.object.to_string(),
             "path": field.path(),
-            "value": field.value(reader.cluster),
+            "value": field.value(reader.cluster).filter(|_| !field.is_secret()),
         }),
         Culprit::Deletion(key) => json!({"kind": "deletion", "object": key.to_string()}),
         Culprit::File { machine, path } => {

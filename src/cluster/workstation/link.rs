@@ -50,8 +50,13 @@ impl Cluster {
         self.wake_workstation();
     }
 
-    /// Records that the process behind a channel runs a command, and whether the scenario has
-    /// started it.
+    /// Whether the process behind a channel belongs to a script of the scenario.
+    pub(crate) fn is_of_scenario(&self, peer: Peer) -> bool {
+        peer.machine == MachineId::Workstation
+            && self.workstation.script_behind(peer).is_some_and(|it| it >= SCRIPTED_INVOCATIONS)
+    }
+
+    /// Records that the process behind a channel runs a command.
     pub(crate) fn record_command(
         &mut self,
         peer: Peer,
@@ -59,9 +64,7 @@ impl Cluster {
         program: &str,
         line: &str,
     ) -> CauseId {
-        let is_of_scenario = peer.machine == MachineId::Workstation
-            && self.workstation.script_behind(peer).is_some_and(|it| it >= SCRIPTED_INVOCATIONS);
-        if !is_of_scenario {
+        if !self.is_of_scenario(peer) {
             return self.record(parent, program, "run", "", line);
         }
 

@@ -11,7 +11,7 @@ use super::lookup::{controller_of, kubectl};
 const MIRROR: &str = "/metadata/annotations/kubernetes.io~1config.mirror";
 
 /// What the API server adds to a Job, and refuses in a new one.
-const JOB_SELECTOR: &str = "del(.spec.selector, .spec.template.metadata.labels\
+pub(super) const JOB_SELECTOR: &str = "del(.spec.selector, .spec.template.metadata.labels\
     [\"controller-uid\", \"batch.kubernetes.io/controller-uid\"])";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -55,6 +55,12 @@ impl Field {
     #[must_use]
     pub fn value(&self, cluster: &Cluster) -> Option<Value> {
         cluster.object(&self.object)?.to_value().pointer(&self.pointer).cloned()
+    }
+
+    /// Whether its value must not be shown: an answer may be on a projector.
+    #[must_use]
+    pub fn is_secret(&self) -> bool {
+        self.object.kind == Kind::Secret && self.pointer.starts_with("/data")
     }
 
     /// The field that somebody wrote: that of the outermost template which still has this value.
@@ -117,7 +123,12 @@ impl Field {
         let is_in = |prefix| self.pointer.starts_with(prefix);
         match self.object.kind {
             Kind::Pod => is_in("/spec") && !self.is_image() && !is_in("/spec/schedulingGates"),
-            Kind::Job => is_in("/spec/template") || is_in("/spec/completions"),
+            // A new deadline is accepted, but does not bring back a Job that has passed the old one.
+            Kind::Job => {
+                is_in("/spec/template")
+                    || is_in("/spec/completions")
+                    || is_in("/spec/activeDeadlineSeconds")
+            }
             Kind::PersistentVolumeClaim => is_in("/spec"),
             Kind::PersistentVolume => {
                 let mutable = ["/spec/claimRef", "/spec/persistentVolumeReclaimPolicy"];

@@ -22,9 +22,10 @@ mod hall;
 mod lab;
 mod lookup;
 mod message;
-mod pod;
-mod node;
 mod network;
+mod node;
+mod pod;
+mod refusal;
 mod remedy;
 mod root;
 mod storage;
@@ -35,6 +36,7 @@ mod tests;
 mod texts;
 mod trial;
 mod verdict;
+mod workload;
 
 use podlab_cluster::Cluster;
 

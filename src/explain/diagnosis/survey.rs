@@ -41,6 +41,12 @@ pub fn unwell(cluster: &Cluster, count: usize) -> Vec<Subject> {
 
 /// The learner's last command or request that has failed.
 #[must_use]
-pub fn last_failure(_cluster: &Cluster) -> Option<Subject> {
-    None
+pub fn last_failure(cluster: &Cluster) -> Option<Subject> {
+    let refused_at = cluster.last_refused_command().map(|command| command.at);
+    match cluster.last_failed_request() {
+        Some(request) if refused_at.is_none_or(|at| at < request.at) => {
+            Some(Subject::Request { from: request.from.clone(), url: request.url.clone() })
+        }
+        _ => refused_at.map(|_| Subject::Refusal),
+    }
 }

@@ -85,6 +85,7 @@ impl Reader<'_> {
         let object = ("object", field.object.to_string().into());
         let path = ("path", field.path().trim_start_matches('.').to_owned().into());
         match field.value(self.cluster) {
+            Some(_) if field.is_secret() => self.locale.with("why-root-secret", &[object, path]),
             Some(value) => {
                 let value = ("value", shortened(&value.to_string()).into());
                 self.locale.with("why-root-field", &[object, path, value])
