@@ -47,13 +47,16 @@ impl CommandSpec {
         Flags::from_words(self.path, &declared, words)
     }
 
-    /// Whether `words` begin with the path. Only its last word may be an alias.
+    /// Whether `words` begin with the path. Its last word may be an alias, and so may that of
+    /// the group `create service`, which has no row of its own.
     fn is_named_by(&self, words: &[String]) -> bool {
         let parts: Vec<&str> = self.path.split(' ').collect();
         let last = parts.len() - 1;
         words.len() >= parts.len()
             && parts.iter().zip(words).enumerate().all(|(index, (part, word))| {
-                part == word || index == last && self.aliases.contains(&word.as_str())
+                let is_group_alias = *part == "service" && word == "svc";
+                let is_alias = index == last && self.aliases.contains(&word.as_str());
+                part == word || is_alias || is_group_alias
             })
     }
 }

@@ -310,7 +310,7 @@ fn create_knows_the_commonest_kinds() {
             "priorityclass.scheduling.k8s.io/gold created\n",
         ),
         ("create ns shop", "namespace/shop created\n"),
-        ("create service nodeport one --tcp=80:8080 --node-port=30080", "service/one created\n"),
+        ("create svc nodeport one --tcp=80:8080 --node-port=30080", "service/one created\n"),
         (
             "create service nodeport two --tcp=80:8080 --node-port=30080",
             "error: failed to create NodePort service: Service \"two\" is invalid: spec.ports[0].nodePort: Invalid value: 30080: \
