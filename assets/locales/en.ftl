@@ -287,6 +287,7 @@ why-root-secret = The value of { $path } in { $object }
 why-root-absent = { $object } has no { $path }
 why-root-deletion = The deletion of { $object }
 why-root-file = The file { $path } on { $machine }
+why-root-fault = The injected fault { $fault }
 why-root-action = At the root: { $what }
 why-at = That was at { $at }.
 why-by-scenario = That is how the scenario begins.

@@ -265,6 +265,7 @@ why-root-secret = { $object } 里 { $path } 的值
 why-root-absent = { $object } 没有设置 { $path }
 why-root-deletion = { $object } 被删除
 why-root-file = { $machine } 上的文件 { $path }
+why-root-fault = 故意制造的故障 { $fault }
 why-root-action = 根源：{ $what }
 why-at = 发生在 { $at }。
 why-by-scenario = 场景一开始就是这样。

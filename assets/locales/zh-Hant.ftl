@@ -265,6 +265,7 @@ why-root-secret = { $object } 裡 { $path } 的值
 why-root-absent = { $object } 沒有設定 { $path }
 why-root-deletion = { $object } 被刪除
 why-root-file = { $machine } 上的檔案 { $path }
+why-root-fault = 故意製造的故障 { $fault }
 why-root-action = 根源：{ $what }
 why-at = 發生在 { $at }。
 why-by-scenario = 情境一開始就是這樣。

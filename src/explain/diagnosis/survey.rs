@@ -3,8 +3,7 @@
 use podlab_cluster::Cluster;
 use podlab_model::{Kind, Meta};
 
-use super::examine::examine;
-use super::{Health, Subject};
+use super::{Health, Subject, diagnose};
 
 /// What people deploy and call, with the nodes last: those are more often a cause than a symptom.
 const KINDS: [Kind; 12] = [
@@ -35,7 +34,7 @@ pub fn unwell(cluster: &Cluster, count: usize) -> Vec<Subject> {
     });
 
     let subjects = loads.chain(objects);
-    let unwell = subjects.filter(|subject| examine(cluster, subject).health == Health::Unwell);
+    let unwell = subjects.filter(|subject| diagnose(cluster, subject).health == Health::Unwell);
     unwell.take(count).collect()
 }
 

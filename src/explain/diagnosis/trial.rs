@@ -61,6 +61,8 @@ enum Goal {
         owner: Option<ObjectKey>,
         /// Whether the object is being deleted, so that it is cured when it is gone.
         is_leaving: bool,
+        /// Whether the problem to cure is itself a minor one.
+        is_minor: bool,
     },
     Succeeds {
         subject: Subject,
@@ -173,9 +175,10 @@ impl Trial {
             Goal::Healthy { subject, is_leaving: true, .. } if is_gone(&self.copy, subject) => {
                 return true;
             }
-            Goal::Healthy { .. } => {
-                let judged = self.goal.judged(&self.copy);
-                return examine(&self.copy, &judged).health == Health::Healthy;
+            Goal::Healthy { is_minor, .. } => {
+                let tolerates_minor = !*is_minor;
+                let verdict = examine(&self.copy, &self.goal.judged(&self.copy));
+                return verdict.health == Health::Healthy || verdict.is_minor && tolerates_minor;
             }
             Goal::Succeeds { script, running: None, .. } => script.clone(),
             Goal::Succeeds { running, .. } => {
@@ -219,7 +222,8 @@ impl Goal {
         let object = subject.key().and_then(|key| cluster.object(key));
         let is_leaving = object.is_some_and(|object| object.meta().is_terminating());
         let owner = subject.key().and_then(|key| outermost_controller(cluster, key));
-        Self::Healthy { subject, owner, is_leaving }
+        let is_minor = examine(cluster, &subject).is_minor;
+        Self::Healthy { subject, owner, is_leaving, is_minor }
     }
 
     /// The subject, or its owner once that has replaced it.

@@ -16,6 +16,7 @@ pub(super) struct Verdict {
     pub(super) notes: Vec<Message>,
     pub(super) because: Because,
     pub(super) remedies: Vec<Remedy>,
+    pub(super) is_minor: bool,
 }
 
 /// Where the chain goes on.
@@ -49,6 +50,7 @@ impl Verdict {
             notes: Vec::new(),
             because: Because::Unknown,
             remedies: Vec::new(),
+            is_minor: false,
         }
     }
 
@@ -82,6 +84,12 @@ impl Verdict {
 
     pub(super) fn rooted_in(mut self, culprit: Culprit) -> Self {
         self.because = Because::Root(culprit);
+        self
+    }
+
+    /// Marks a problem that many live with. It does not count against the cure of another one.
+    pub(super) fn minor(mut self) -> Self {
+        self.is_minor = true;
         self
     }
 

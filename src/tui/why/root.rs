@@ -75,10 +75,17 @@ impl Reader<'_> {
             ),
             Culprit::Action(cause) => {
                 let action = chain(self.cluster, *cause).into_iter().next();
-                let what = action.map(|action| self.cause_sentence(&action, None));
-                self.locale.with("why-root-action", &[("what", what.unwrap_or_default().into())])
+                self.action_sentence(&action.expect("an examiner has found it in the trace"))
             }
         }
+    }
+
+    fn action_sentence(&self, action: &WhyLink) -> String {
+        if Actor::named(&action.actor) == Actor::Fault {
+            let fault = format!("{} {}", action.verb, action.object);
+            return self.locale.sentence("why-root-fault", &[("fault", fault.trim_end())]);
+        }
+        self.locale.sentence("why-root-action", &[("what", &self.cause_sentence(action, None))])
     }
 
     fn field_sentence(&self, field: &Field) -> String {
@@ -130,7 +137,14 @@ impl Reader<'_> {
         // A controller that acts because of somebody's command acts on its own decision.
         let is_component = matches!(Actor::named(&last.actor), Actor::Kubelet { .. })
             || last.actor.starts_with("kube-");
-        let origin = if is_component { Origin::Cluster } else { Origin::of(self, &first) };
+        let origin = match is_component {
+            // It creates the objects of add-ons when the cluster boots.
+            true if &*last.actor == "kube-apiserver" && last.at < self.arrived_at => {
+                Origin::Scenario
+            }
+            true => Origin::Cluster,
+            false => Origin::of(self, &first),
+        };
         Some(Deed { origin, first, last })
     }
 

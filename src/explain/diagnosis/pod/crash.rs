@@ -14,6 +14,7 @@ use super::site::{Member, field_of, is_component, last_words, latest_warning, no
 use super::{command, creation, memory, probe, variation};
 use crate::Actor;
 use crate::diagnosis::Health;
+use crate::diagnosis::field::Field;
 use crate::diagnosis::lookup::kubectl;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
@@ -258,6 +259,13 @@ fn wrong_architecture(member: Member<'_>, instance: &Instance) -> Option<Verdict
     })
 }
 
+/// The variable that has this port as its value, as `PORT` often does.
+fn port_variable(member: Member<'_>, port: u16) -> Option<Field> {
+    let port = port.to_string();
+    let index = member.spec.env.as_ref()?.iter().position(|it| it.value.as_ref() == Some(&port))?;
+    Some(member.field(&format!("/env/{index}")))
+}
+
 /// A port that the container opens when it is alone, and that another one holds.
 fn port_taken(member: Member<'_>, stage: &Stage, span: SimDuration) -> Option<Verdict> {
     let site = member.site;
@@ -284,7 +292,7 @@ fn port_taken(member: Member<'_>, stage: &Stage, span: SimDuration) -> Option<Ve
     let verdict = if sandbox.id == own {
         let other = holder.config.name.to_string();
         Verdict::unwell(CrashFinding::PortOfSibling { container, port, other })
-            .at_field(member.program_field())
+            .at_field(port_variable(member, port).unwrap_or_else(|| member.program_field()))
     } else {
         let other = ObjectKey::new(Kind::Pod, &*sandbox.config.namespace, &*sandbox.config.name);
         Verdict::unwell(CrashFinding::PortOfNeighbour { container, port, other })

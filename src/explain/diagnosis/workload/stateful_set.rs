@@ -207,7 +207,7 @@ impl Set<'_> {
         };
 
         let verdict = Verdict::unwell(finding).note_if(near_note(cluster, &service)).remedy(remedy);
-        Some(verdict.rooted_in(deletion.unwrap_or(Culprit::Field(field))))
+        Some(verdict.rooted_in(deletion.unwrap_or(Culprit::Field(field))).minor())
     }
 
     fn headless_service(&self, service: &ObjectKey) -> Remedy {

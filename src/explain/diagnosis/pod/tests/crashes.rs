@@ -30,7 +30,7 @@ fn a_crashing_container_is_unwell_also_while_it_runs() {
     pod/app: The container app ends with exit code 1 after 3s, and has been restarted 2 times.
     note: The last words of app: crasher: fatal: connection refused
     root: pod/app .spec.containers[0].image = "podlab/crasher"
-    remedy: Mend what the program complains of. Its whole log: kubectl logs pod/app -c app --previous
+    remedy: Fix what the program complains of. Its whole log: kubectl logs pod/app -c app --previous
     "#);
 
     for _ in 0..30 {
@@ -134,7 +134,7 @@ fn an_init_container_fails() {
     pod/app: The init container migrate ends with exit code 1 as soon as it starts, and has been restarted 2 times.
     note: The last words of migrate: cat: can't open '/schema.sql': No such file or directory
     root: pod/app .spec.initContainers[0].command = ["cat","/schema.sql"]
-    remedy: Mend what the program complains of. Its whole log: kubectl logs pod/app -c migrate
+    remedy: Fix what the program complains of. Its whole log: kubectl logs pod/app -c migrate
     "#);
 }
 
