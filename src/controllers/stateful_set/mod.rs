@@ -208,7 +208,9 @@ impl StatefulSetController {
             );
         }
 
-        let Some(set) = controller_of::<StatefulSet>(object, caches) else { return };
+        let Some(set) = controller_of::<StatefulSet>(object, caches) else {
+            return enqueue_successor(delta, caches, enqueue);
+        };
         let key = key_of(Kind::StatefulSet, &set.metadata);
 
         // No event marks the moment at which a ready Pod becomes available, so a sync is timed for
@@ -368,6 +370,19 @@ impl Sync {
                 Verdict::Retry
             }
         }
+    }
+}
+
+/// A Pod of an earlier set of the same name keeps the new set from creating its own, until it is
+/// gone. Kubernetes gets there by retrying the creation; podlab does not retry after AlreadyExists.
+fn enqueue_successor(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
+    let object = delta.object();
+    let Some(owner) = object.meta().controller().filter(|_| delta.is_removal()) else { return };
+
+    if owner.kind == Kind::StatefulSet.name()
+        && let Some(set) = caches.get::<StatefulSet>(object.namespace(), &owner.name)
+    {
+        enqueue.add(key_of(Kind::StatefulSet, &set.metadata));
     }
 }
 

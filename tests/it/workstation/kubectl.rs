@@ -172,3 +172,14 @@ fn diff_finds_nothing_after_apply() {
     exit 1
     "#);
 }
+
+#[test]
+fn a_stateful_set_that_is_replaced_gets_its_pod_once_the_old_one_is_gone() {
+    let mut cluster = cluster();
+    let script = "kubectl create deployment db --image=nginx --dry-run=client -o json |
+            jq '.kind = \"StatefulSet\" | del(.spec.strategy, .status)' > set.json
+        kubectl create -f set.json > /dev/null; sleep 8
+        kubectl replace --force -f set.json > /dev/null; sleep 10
+        kubectl get statefulset db -o jsonpath='{.status.readyReplicas}'";
+    assert_eq!(sh(&mut cluster, script), "1");
+}
