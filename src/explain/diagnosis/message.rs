@@ -24,6 +24,16 @@ pub enum Value {
     Number(i64),
 }
 
+impl Message {
+    /// Whether both quote the same error. Unlike a name, that has a colon and a space in it.
+    pub(super) fn quotes_the_same_as(&self, other: &Self) -> bool {
+        let is_quotation = |value: &Value| matches!(value, Value::Text(it) if it.contains(": "));
+        let mut quotations =
+            self.values.iter().map(|(_, value)| value).filter(|it| is_quotation(it));
+        quotations.any(|own| other.values.iter().any(|(_, value)| value == own))
+    }
+}
+
 /// Declares the findings of an examiner: an enum, its conversion to a [`Message`], and a test that
 /// every language has each text and uses only the values that it is given.
 macro_rules! findings {

@@ -148,6 +148,8 @@ fn add(diagnosis: &mut Diagnosis, about: &Subject, verdict: Verdict) -> Because 
 
     diagnosis.links.push(Link { subject: about.clone(), finding: verdict.finding });
     diagnosis.links.extend(verdict.further);
+    // Two examiners may quote the same message.
+    diagnosis.notes.retain(|old| !verdict.notes.iter().any(|new| new.quotes_the_same_as(old)));
     diagnosis.notes.splice(0..0, verdict.notes);
     diagnosis.remedies.splice(0..0, verdict.remedies);
     verdict.because

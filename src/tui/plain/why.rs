@@ -44,11 +44,11 @@ fn offers(reader: &Reader<'_>) -> Vec<Block> {
 
 #[must_use]
 pub fn answer_blocks(reader: &Reader<'_>, answer: &Answer) -> Vec<Block> {
-    answer.rows(reader).into_iter().map(|row| block(reader, row)).collect()
+    answer.rows(reader).into_iter().flat_map(|row| blocks(reader, row)).collect()
 }
 
-fn block(reader: &Reader<'_>, row: Row) -> Block {
-    match row {
+fn blocks(reader: &Reader<'_>, row: Row) -> Vec<Block> {
+    let block = match row {
         Row::Title { subject, status, .. } => {
             Block::Text(format!("{subject}  {status}").trim_end().to_owned())
         }
@@ -61,7 +61,8 @@ fn block(reader: &Reader<'_>, row: Row) -> Block {
             None if text.is_empty() => Block::Text(format!("  {name}")),
             None => Block::Text(format!("  {name}: {text}")),
         },
-        Row::Command(line) => Block::command(line),
+        Row::Command(commands) => return commands.lines().map(Block::command).collect(),
         Row::Moment { clock, text, .. } => Block::Text(format!("{clock:>10}  {text}")),
-    }
+    };
+    vec![block]
 }

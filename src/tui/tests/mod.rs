@@ -28,6 +28,7 @@ mod node_shell;
 mod shell;
 mod story;
 mod users;
+mod why;
 
 const SMALL: (u16, u16) = (80, 24);
 const LARGE: (u16, u16) = (120, 36);

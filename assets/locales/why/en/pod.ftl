@@ -269,6 +269,8 @@ disable-service-links = Set enableServiceLinks to false.
 set-variable = Set { $variable }, to its real value.
 rename-variable = Call the variable { $variable }.
 correct-variable = Give { $variable } a value that works, or remove it.
+secret-ends-in-line-break = The value of { $key } in { $secret } ends with a line break, as echo without -n leaves one. The program gets it as part of the value.
+remove-line-break = Store the value without the line break.
 correct-files = Correct the files in { $object }. If the mount hides files that the program needs, use subPath.
 correct-mount = Check what the volume holds, and who may write to it. A mount hides what the image has at that path.
 

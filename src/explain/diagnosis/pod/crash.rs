@@ -80,11 +80,16 @@ pub(super) fn examine(member: Member<'_>, instance: &Instance, exit: &Exit) -> O
 
     let verdict =
         if restarts { Verdict::progressing(interrupted) } else { Verdict::unwell(interrupted) };
+    Some(with_fault_behind(member, exit, verdict))
+}
+
+/// Roots a verdict in the injected fault that has led to an exit, if one has.
+pub(super) fn with_fault_behind(member: Member<'_>, exit: &Exit, verdict: Verdict) -> Verdict {
     let mut causes = member.cluster().trace().chain(exit.cause);
-    Some(match causes.find(|(_, cause)| Actor::named(&cause.actor) == Actor::Fault) {
+    match causes.find(|(_, cause)| Actor::named(&cause.actor) == Actor::Fault) {
         Some((fault, _)) => verdict.rooted_in(Culprit::Action(fault)),
         None => verdict,
-    })
+    }
 }
 
 /// The kubelet's own words about the hook give way to those of the back-off, but the Event stays.
@@ -237,6 +242,10 @@ fn has_same_end(one: &Instance, other: &Instance) -> bool {
 fn unexplained(member: Member<'_>, instance: &Instance, verdict: Verdict) -> Verdict {
     if let Some(variation) = variation::named_in_log(member, instance) {
         return variation.add_to(verdict);
+    }
+
+    if let Some(verdict) = super::line_break::blame(member, &verdict) {
+        return verdict;
     }
 
     let logs = kubectl("logs", &member.site.key());

@@ -9,7 +9,7 @@
 //! | `container` | has containers, each of which is handed to one of the following |
 //! | `image`, `creation`, `command` | has one that cannot be pulled, created or started |
 //! | `init`, `dependency` | has one that waits, or needs a server that does not answer |
-//! | `crash`, with `variation`, `memory` | has one that has ended |
+//! | `crash`, with `variation`, `memory`, `line_break` | has one that has ended |
 //! | `probe`, with `probe_failure` | has one whose probe fails |
 //! | `running` | has containers that are all well |
 //! | `terminating`, `ended` | is on its way out, or has ended for good |
@@ -28,6 +28,7 @@ mod ended;
 mod fit_remedies;
 mod image;
 mod init;
+mod line_break;
 mod memory;
 mod neighbours;
 mod obstacle;

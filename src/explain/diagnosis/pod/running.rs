@@ -9,6 +9,7 @@ use podlab_kubelet::container::slot::Role;
 use podlab_machine::ExitReason;
 use serde_json::{Value, json};
 
+use super::crash;
 use super::probe;
 use super::site::{Member, Site, field_of, last_probe_warning, last_words, one_line};
 use crate::diagnosis::lookup::kubectl;
@@ -86,7 +87,8 @@ fn restarted(member: Member<'_>) -> Option<Verdict> {
     let container = member.name();
     let restarts = member.restarts();
     let finding = RunningFinding::Restarted { container, restarts, ago, why, code: exit.code };
-    Some(Verdict::healthy(finding).note_if(note))
+    let verdict = Verdict::healthy(finding).note_if(note);
+    Some(crash::with_fault_behind(member, exit, verdict))
 }
 
 fn closed_gate(site: Site<'_>) -> Option<Verdict> {

@@ -187,3 +187,16 @@ fn a_container_that_was_killed_once_is_healthy_again() {
     pod/app: The Pod is ready, but app has been restarted once, 5s ago: a signal ended it, with exit code 137.
     ");
 }
+
+#[test]
+fn a_password_with_a_line_break_is_pointed_out() {
+    let mut lab = Lab::new();
+    lab.sh("echo tulip > password; kubectl create secret generic db --from-file=password");
+    lab.apply(&pod(
+        "volumes: [{name: db, secret: {secretName: db}}], containers: [{name: app, image: busybox, \
+         command: [sh, -c, 'test $(wc -c < /db/password) = 5 && exec sleep 999; echo denied; exit 1'], \
+         volumeMounts: [{name: db, mountPath: /db}]}]",
+    ));
+    lab.wait(15);
+    assert_snapshot!(lab.why("pod/app"), @"");
+}
