@@ -227,6 +227,11 @@ fn endpoints_are_stale_while_the_controller_manager_is_down() {
     assert_snapshot!(lab.why("svc/web"), @"
     Unwell
     service/web: The endpoints of service/web are stale, since no controller manager updates them. Ready Pods that are missing: 1; addresses that are no longer ready: 0.
+    kube-controller-manager: kube-controller-manager on master-1 is stopped.
+    root: fault StopComponent kube-controller-manager on every machine
+    remedy: Start kube-controller-manager.
+      StartComponent kube-controller-manager on master-1
+      cured after 17s
     ");
 }
 
@@ -242,10 +247,20 @@ fn a_stopped_proxy_keeps_its_old_rules() {
     Unwell
     http://web: A request from pod/client for http://web finds no route to the host.
     service/web: The rules on node-1 have not been updated for 6s. They send service/web to 10.244.1.2, but its endpoints are now 10.244.1.3.
+    kube-proxy/node-1: kube-proxy on node-1 stopped 6s ago. Its rules stay as they were then, whatever has become of the Pods.
+    root: fault StopComponent kube-proxy on node-1
+    remedy: Start kube-proxy.
+      $ ssh node-1 systemctl start kube-proxy
+      cured after 1s
     ");
     assert_snapshot!(lab.why("svc/new"), @"
     Unwell
     service/new: node-1 has no rules for service/new: they have not been updated for 6s, and the Service is newer.
+    kube-proxy/node-1: kube-proxy on node-1 stopped 6s ago. Its rules stay as they were then, whatever has become of the Pods.
+    root: fault StopComponent kube-proxy on node-1
+    remedy: Start kube-proxy.
+      $ ssh node-1 systemctl start kube-proxy
+      cured after 1s
     ");
 }
 

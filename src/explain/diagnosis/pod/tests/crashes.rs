@@ -91,11 +91,14 @@ fn a_container_ends_without_its_server() {
     let mut lab = Lab::new();
     lab.sh("kubectl create service clusterip db --tcp=8080");
     let spec = container("image: busybox, command: [sh, -c, 'wget -qO- db:8080 && sleep 1000']");
-    assert_snapshot!(lab.why_pod(&spec, 20), @"
+    assert_snapshot!(lab.why_pod(&spec, 20), @r#"
     Unwell
     pod/app: The container app ends with exit code 1. It needs db:8080, which does not answer.
+    http://db:8080: A request from pod/app for http://db:8080 is refused.
+    service/db: service/db selects app=db, and no Pod in its namespace has these labels.
     note: The last words of app: wget: can't connect to remote host (10.97.225.255): Connection refused
-    ");
+    root: service/db .spec.selector = {"app":"db"}
+    "#);
 }
 
 #[test]
@@ -120,6 +123,8 @@ fn an_init_container_waits_for_a_name() {
     assert_snapshot!(lab.why_pod(spec, 20), @"
     Unwell
     pod/app: The init container wait waits for db, and that name does not resolve.
+    http://db:5432: A request from pod/app for http://db:5432 fails: the name does not resolve.
+    http://db:5432: db does not resolve: there is no Service db in the namespace default.
     note: The last words of wait: nc: bad address 'db'
     ");
 }
@@ -185,6 +190,7 @@ fn a_container_that_was_killed_once_is_healthy_again() {
     assert_snapshot!(lab.why("pod/app"), @"
     Healthy
     pod/app: The Pod is ready, but app has been restarted once, 5s ago: a signal ended it, with exit code 137.
+    root: fault KillContainer default/app
     ");
 }
 
@@ -198,5 +204,15 @@ fn a_password_with_a_line_break_is_pointed_out() {
          volumeMounts: [{name: db, mountPath: /db}]}]",
     ));
     lab.wait(15);
-    assert_snapshot!(lab.why("pod/app"), @"");
+    assert_snapshot!(lab.why("pod/app"), @r#"
+    Unwell
+    pod/app: The container app ends with exit code 1 as soon as it starts, and has been restarted 2 times.
+    secret/db: The value of password in secret/db ends with a line break, as echo without -n leaves one. The program gets it as part of the value.
+    note: The last words of app: denied
+    root: secret/db .data.password = "dHVsaXAK"
+    remedy: Store the value without the line break.
+      $ kubectl get secret/db -o json | jq '.data.password |= (@base64d | rtrimstr("\n") | @base64)' | kubectl replace -f -
+      $ kubectl get pod/app -o json | kubectl replace --force -f -
+      cured after 5s
+    "#);
 }

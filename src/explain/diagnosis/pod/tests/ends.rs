@@ -16,13 +16,27 @@ fn the_node_is_off_and_the_status_is_stale() {
     assert_snapshot!(lab.why("pod/app"), @"
     Unwell
     pod/app: The Pod does not run: its node node-1 is off.
+    node/node-1: node-1 still shows Ready, but its heartbeats have stopped. Kubernetes notices 50s after the last one.
+    machine/node-1: node-1 has lost its power.
+    note: The last heartbeat of node-1 was 3s ago.
     note: The Pod's status is stale: it still says Running and Ready.
+    root: fault NodeDown node-1
+    remedy: Power node-1 on.
+      NodeUp node-1
+      cured after 3s
     ");
 
     lab.sh("kubectl delete pod app --wait=false");
     assert_snapshot!(lab.why("pod/app"), @"
     Unwell
     pod/app: The Pod was deleted, and stays Terminating until the kubelet of node-1 confirms that it has stopped.
+    node/node-1: node-1 still shows Ready, but its heartbeats have stopped. Kubernetes notices 50s after the last one.
+    machine/node-1: node-1 has lost its power.
+    note: The last heartbeat of node-1 was 3s ago.
+    root: fault NodeDown node-1
+    remedy: Power node-1 on.
+      NodeUp node-1
+      cured after 2s
     remedy: Only if the node is off for certain, delete the Pod by force. Otherwise it may run twice, and damage its data.
       $ kubectl delete pod/app --force --grace-period=0
       cured after 1s
@@ -39,7 +53,14 @@ fn the_kubelet_is_stopped() {
     assert_snapshot!(lab.why("pod/app"), @"
     Unwell
     pod/app: The Pod's containers still run, but the kubelet of node-1 does not. Nobody probes or restarts them.
+    node/node-1: node-1 still shows Ready, but its heartbeats have stopped. Kubernetes notices 50s after the last one.
+    kubelet/node-1: The kubelet on node-1 is stopped. Its containers run on, but nothing starts, stops or reports them.
+    note: The last heartbeat of node-1 was 3s ago.
     note: The Pod's status is stale: it still says Running and Ready.
+    root: fault StopComponent kubelet on every machine
+    remedy: Start the kubelet.
+      $ ssh node-1 systemctl start kubelet
+      cured after 1s
     ");
 }
 
@@ -51,7 +72,12 @@ fn the_network_plugin_is_broken() {
     assert_snapshot!(lab.why_pod(spec, 5), @r#"
     Unwell
     pod/app: The Pod cannot start: the network plugin of node-1 does not give it a network.
-    note: The latest Event FailedCreatePodSandBox says: plugin type="flannel" failed (add): loadFlannelSubnetEnv failed: open /run/flannel/subnet.env: no such file or directory
+    machine/node-1: The network plugin flannel is broken on node-1. Running Pods keep their network; new ones get none.
+    note: The plugin says: plugin type="flannel" failed (add): loadFlannelSubnetEnv failed: open /run/flannel/subnet.env: no such file or directory
+    root: fault BreakNetworkPlugin node-1
+    remedy: Set the network plugin of node-1 up again. In this cluster it has no Pod that could be restarted.
+      MendNetworkPlugin node-1
+      cured after 12s
     "#);
 }
 

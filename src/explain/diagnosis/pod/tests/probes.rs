@@ -167,6 +167,8 @@ fn a_probe_depends_on_another_server() {
     assert_snapshot!(why(fields, 20), @"
     Unwell
     pod/app: The readiness probe depends on db, and that name does not resolve.
+    http://db:8080: A request from pod/app for http://db:8080 fails: the name does not resolve.
+    http://db:8080: db does not resolve: there is no Service db in the namespace default.
     ");
 }
 

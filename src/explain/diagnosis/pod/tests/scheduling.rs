@@ -104,7 +104,12 @@ fn the_only_fitting_node_is_cordoned() {
     assert_snapshot!(lab.why_pod(spec, 2), @"
     Unwell
     pod/app: The Pod would fit on node-2, but that node is cordoned.
+    node/node-2: node-2 is cordoned: its Pods run on, and no new Pod is scheduled there.
     note: The scheduler says: 0/2 nodes are available: 1 node(s) didn't match Pod's node affinity/selector, 1 node(s) were unschedulable.
+    root: node/node-2 .spec.unschedulable = true
+    remedy: Uncordon it, if its maintenance is over.
+      $ kubectl uncordon node/node-2
+      cured after 3s
     ");
 }
 
@@ -167,7 +172,12 @@ fn a_claim_does_not_exist() {
     assert_snapshot!(lab.why_pod(spec, 2), @r#"
     Unwell
     pod/app: The Pod gets no node because of its volume data.
+    volume data: The volume data names persistentvolumeclaim/data, which does not exist.
     note: The scheduler says: 0/2 nodes are available: persistentvolumeclaim "data" not found.
+    root: pod/app .spec.volumes[0].persistentVolumeClaim.claimName = "data"
+    remedy: Create the claim, here with 1Gi. Its volume begins empty.
+      $ echo '{"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"data","namespace":"default"},"spec":{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}' | kubectl create -f -
+      NOT CURED: persistentvolumeclaim/data: persistentvolumeclaim/data names no StorageClass, the cluster has no default one, and no volume fits.
     "#);
 }
 
@@ -209,6 +219,11 @@ fn the_scheduler_is_stopped() {
     assert_snapshot!(lab.why_pod(spec, 2), @"
     Unwell
     pod/app: The Pod has no node, because no scheduler is at work on it.
+    kube-scheduler: kube-scheduler on master-1 is stopped.
+    root: fault StopComponent kube-scheduler on every machine
+    remedy: Start kube-scheduler.
+      StartComponent kube-scheduler on master-1
+      cured after 20s
     ");
 }
 

@@ -99,6 +99,7 @@ fn a_pod_has_come_back_with_its_node() {
     assert_snapshot!(lab.why("pod/app"), @"
     Healthy
     pod/app: The Pod is ready, but app has been restarted once, 1m5s ago: its node went down.
+    root: fault NodeDown node-1
     ");
 }
 

@@ -147,5 +147,10 @@ fn a_server_that_does_not_answer_is_told_from_a_wrong_address() {
     assert_snapshot!(lab.why_refused("kubectl get pods"), @r#"
     Unwell
     command: "kubectl get pods" reached no API server.
+    kube-apiserver: kube-apiserver on master-1 is stopped.
+    root: fault StopComponent kube-apiserver on every machine
+    remedy: Start kube-apiserver.
+      StartComponent kube-apiserver on master-1
+      cured after 1s
     "#);
 }

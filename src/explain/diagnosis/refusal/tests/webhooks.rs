@@ -85,6 +85,7 @@ fn a_webhook_can_lock_out_its_own_pod() {
     deployment/guard: deployment/guard has 0 of 1 Pod ready.
     replicaset/guard-6f956ddd77: The API refuses to create a Pod for replicaset/guard-6f956ddd77.
     validatingwebhookconfiguration/guard: The webhook pods.example.com is served by service/guard in the namespace default, which has no ready endpoint.
+    service/guard: service/guard has no endpoints: deployment/guard has no Pod for it.
     note: This Pod would serve the webhook pods.example.com itself, so it can never come back. Exempt its namespace with a namespaceSelector.
     remedy: Set failurePolicy: Ignore until the webhook is back. Requests pass unchecked meanwhile.
       $ kubectl patch validatingwebhookconfiguration/guard --type=json -p '[{"op":"replace","path":"/webhooks/0/failurePolicy","value":"Ignore"}]'

@@ -98,12 +98,22 @@ fn an_api_service_that_is_down_holds_an_autoscaler_and_a_namespace() {
     horizontalpodautoscaler/web: horizontalpodautoscaler/web cannot scale.
     apiservice/v1beta1.metrics.k8s.io: apiservice/v1beta1.metrics.k8s.io is not available, so every request to that API fails.
     apiservice/v1beta1.metrics.k8s.io: The API v1beta1.metrics.k8s.io is served by service/metrics-server in the namespace kube-system, which has no ready endpoint.
+    service/metrics-server: service/metrics-server has no endpoints: deployment/metrics-server is scaled to 0 replicas.
+    root: deployment/metrics-server .spec.replicas = 0
+    remedy: Give deployment/metrics-server a replica.
+      $ kubectl scale deployment/metrics-server -n kube-system --replicas=1
+      NOT CURED: deployment/web: The container nginx has no cpu request. Utilization is a percentage of the request, so it cannot be computed.
     ");
     assert_snapshot!(lab.why("ns/old"), @"
     Unwell
     namespace/old: namespace/old was deleted, but stays while apiservice/v1beta1.metrics.k8s.io is down: nobody can tell whether that API has objects in it.
     apiservice/v1beta1.metrics.k8s.io: apiservice/v1beta1.metrics.k8s.io is not available, so every request to that API fails.
     apiservice/v1beta1.metrics.k8s.io: The API v1beta1.metrics.k8s.io is served by service/metrics-server in the namespace kube-system, which has no ready endpoint.
+    service/metrics-server: service/metrics-server has no endpoints: deployment/metrics-server is scaled to 0 replicas.
+    root: deployment/metrics-server .spec.replicas = 0
+    remedy: Give deployment/metrics-server a replica.
+      $ kubectl scale deployment/metrics-server -n kube-system --replicas=1
+      cured after 33s
     remedy: If that API is no longer needed, delete apiservice/v1beta1.metrics.k8s.io.
       $ kubectl delete apiservice/v1beta1.metrics.k8s.io
       cured after 1s

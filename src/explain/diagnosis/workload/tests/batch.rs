@@ -18,22 +18,28 @@ fn job(spec: &str, script: &str, more: &str, seconds: u64) -> Lab {
 
 #[test]
 fn a_job_that_has_reached_its_back_off_limit_hands_over_to_its_pod() {
-    assert_snapshot!(job("backoffLimit: 0,", "exit 3", "", 15).why("job/work"), @"
+    assert_snapshot!(job("backoffLimit: 0,", "exit 3", "", 15).why("job/work"), @r#"
     Unwell
     job/work: job/work has failed for good: its Pods failed more often than its backoffLimit of 0 allows.
-    pod/work-gjg6r: The condition Ready of pod/work-gjg6r is false:
-    ");
+    pod/work-gjg6r: The container main ends with exit code 3 as soon as it starts.
+    note: The Pod has failed for good. The kubelet does not start it again.
+    root: job/work .spec.template.spec.containers[0].command = ["sh","-c","exit 3"]
+    remedy: Fix what the program complains of. Its whole log: kubectl logs pod/work-gjg6r -c main
+    "#);
 }
 
 #[test]
 fn a_failure_policy_ends_a_job_at_once() {
     let policy =
         "podFailurePolicy: {rules: [{action: FailJob, onExitCodes: {operator: In, values: [3]}}]},";
-    assert_snapshot!(job(policy, "exit 3", "", 15).why("job/work"), @"
+    assert_snapshot!(job(policy, "exit 3", "", 15).why("job/work"), @r#"
     Unwell
     job/work: job/work has failed for good, by its podFailurePolicy: Container main for pod default/work-gjg6r failed with exit code 3 matching FailJob rule at index 0
-    pod/work-gjg6r: The condition Ready of pod/work-gjg6r is false:
-    ");
+    pod/work-gjg6r: The container main ends with exit code 3 as soon as it starts.
+    note: The Pod has failed for good. The kubelet does not start it again.
+    root: job/work .spec.template.spec.containers[0].command = ["sh","-c","exit 3"]
+    remedy: Fix what the program complains of. Its whole log: kubectl logs pod/work-gjg6r -c main
+    "#);
 }
 
 #[test]

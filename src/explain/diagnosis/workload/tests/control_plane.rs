@@ -23,6 +23,11 @@ fn without_a_controller_manager_nothing_scales() {
     Unwell
     deployment/web: deployment/web has 2 of 3 Pods ready.
     deployment/web: No controller manager is at work, so nothing acts on deployment/web.
+    kube-controller-manager: kube-controller-manager on master-1 is stopped.
+    root: fault StopComponent kube-controller-manager on every machine
+    remedy: Start kube-controller-manager.
+      StartComponent kube-controller-manager on master-1
+      cured after 19s
     ");
 }
 

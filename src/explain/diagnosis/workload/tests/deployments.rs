@@ -44,15 +44,20 @@ fn a_paused_deployment_does_not_roll_out() {
 fn a_rollout_that_is_stuck_names_its_pod_and_can_be_undone() {
     let change = "kubectl patch deploy web -p '{\"spec\":{\"progressDeadlineSeconds\":20}}'
         kubectl set image deploy/web nginx=nginx:nope";
-    assert_snapshot!(after(&format!("{WEB}; {change}"), 25).why("deploy/web"), @"
+    assert_snapshot!(after(&format!("{WEB}; {change}"), 25).why("deploy/web"), @r#"
     Unwell
     deployment/web: The rollout of deployment/web has 0 of 2 new Pods ready. 2 old Pods still serve.
-    pod/web-54cf94d76-4xsgp: The condition Ready of pod/web-54cf94d76-4xsgp is false: containers with unready status: [nginx]
+    pod/web-54cf94d76-4xsgp: The image cannot be pulled: nginx has no tag nope.
+    note: Among its tags are alpine, 1.30, 1.29, 1.28, 1.27 … (+36).
     note: It has made no progress for 20s, its deadline. Kubernetes only reports that; it does not roll back.
+    root: deployment/web .spec.template.spec.containers[0].image = "nginx:nope"
+    remedy: Use the image nginx:alpine.
+      $ kubectl set image deployment/web nginx=nginx:alpine
+      cured after 8s
     remedy: Go back to revision 1, whose Pods work.
       $ kubectl rollout undo deployment/web --to-revision=1
       cured after 1s
-    ");
+    "#);
 }
 
 #[test]

@@ -15,15 +15,21 @@ fn database(spec: &str) -> Lab {
 fn a_stateful_set_never_replaces_an_old_pod_that_is_not_ready() {
     let mut lab = database("");
     lab.sh("kubectl set image sts/db main=nginx:nope; sleep 10");
-    assert_snapshot!(lab.why("sts/db"), @"
+    assert_snapshot!(lab.why("sts/db"), @r#"
     Unwell
     statefulset/db: statefulset/db has 1 of 2 Pods ready.
-    pod/db-1: The condition Ready of pod/db-1 is false: containers with unready status: [main]
+    pod/db-1: The image cannot be pulled: nginx has no tag nope.
+    note: Among its tags are alpine, 1.30, 1.29, 1.28, 1.27 … (+36).
+    root: statefulset/db .spec.template.spec.containers[0].image = "nginx:nope"
+    remedy: Use the image nginx:alpine.
+      $ kubectl set image statefulset/db main=nginx:alpine
+      $ kubectl delete pod/db-1
+      cured after 11s
     remedy: Go back to the previous revision, and delete the Pod that is stuck.
       $ kubectl rollout undo statefulset/db
       $ kubectl delete pod/db-1
       cured after 4s
-    ");
+    "#);
 
     lab.sh("kubectl set image sts/db main=nginx:1.27; sleep 5");
     assert_snapshot!(lab.why("sts/db"), @"
