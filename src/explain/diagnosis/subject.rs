@@ -71,7 +71,8 @@ impl Subject {
         from: Source,
     ) -> Result<Self, SubjectError> {
         if text.contains("://") {
-            Target::parse(text).ok_or_else(|| SubjectError::BadUrl(text.to_owned()))?;
+            let address = text.strip_prefix("tcp://").unwrap_or(text);
+            Target::parse(address).ok_or_else(|| SubjectError::BadUrl(text.to_owned()))?;
             return Ok(Self::Request { from, url: text.to_owned() });
         }
 

@@ -12,14 +12,15 @@ use podlab_model::ObjectKey;
 
 use super::prompt::Prompt;
 use super::ui_command::{TimeCommand, UiCommand};
-use super::{Cover, Screen, ScreenName, object_actions};
+use super::{Screen, ScreenName, object_actions};
 use crate::action::Action;
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
+use crate::typeset::line_wrap;
+use crate::typeset::shell_wrap::ShellWrap;
 use crate::why::{Answer, Mark, Reader, Row};
 use crate::widget::{pane, scroll, text};
 
-const COVER: Cover = Cover::Box { width: 94, height: 94 };
 /// A trial handles this many signals between two frames: a few milliseconds of work.
 const SIGNALS_PER_FRAME: u64 = 800;
 
@@ -146,6 +147,8 @@ fn lines(
     };
 
     match row {
+        // The frame has the name already.
+        Row::Title { status, .. } if status.is_empty() => Vec::new(),
         Row::Title { subject, status, meaning } => {
             let symbol = format!("{} ", theme.symbol(*meaning));
             let pieces = [(symbol, *meaning), (subject.clone(), Meaning::Accent)];
@@ -156,19 +159,8 @@ fn lines(
         Row::Item(text, meaning) => hang(theme.pick("• ", "* "), text, *meaning),
         Row::Detail(text, meaning) => hang("  ", text, *meaning),
         Row::Root(text) => hang(theme.pick("● ", "o "), text, Meaning::Warning),
-        Row::Link { name, text, .. } => {
-            let arrow = if is_selected { theme.pointer(true) } else { theme.pick("↓", "v") };
-            let meaning = if is_selected { Meaning::Selected } else { Meaning::Key };
-            let mut lines = hang(&format!("{arrow} "), name, meaning);
-            lines.extend(hang("  ", text, Meaning::Text));
-            lines
-        }
-        Row::Command(commands) => {
-            let head = if is_selected { theme.pointer(true) } else { " " };
-            let meaning = if is_selected { Meaning::Selected } else { Meaning::Key };
-            let each = commands.lines().flat_map(|line| hang(&format!("{head} $ "), line, meaning));
-            each.collect()
-        }
+        Row::Link { name, text, .. } => link_lines(context, name, text, is_selected, columns),
+        Row::Command(commands) => command_lines(context, commands, is_selected, columns),
         Row::Moment { mark, clock, text } => {
             let mark = match mark {
                 Mark::Latest => theme.pick("●", "o"),
@@ -179,6 +171,58 @@ fn lines(
             hang(&format!("{mark} {clock:>10}  "), text, Meaning::Text)
         }
     }
+}
+
+fn link_lines(
+    context: &ScreenContext<'_>,
+    name: &str,
+    finding: &str,
+    is_selected: bool,
+    columns: usize,
+) -> Vec<Line<'static>> {
+    let theme = context.theme;
+    let arrow = if is_selected { theme.pointer(true) } else { theme.pick("↓", "v") };
+    let meaning = if is_selected { Meaning::Selected } else { Meaning::Key };
+
+    // Many findings begin with the name, which is then said once.
+    let rest = match finding.strip_prefix(name) {
+        Some(rest) => rest.to_owned(),
+        None if finding.is_empty() => String::new(),
+        None => format!(": {finding}"),
+    };
+    let pieces = [(name.to_owned(), context.style(meaning)), (rest, context.style(Meaning::Text))];
+
+    let mut lines = Vec::new();
+    for mut row in line_wrap::wrap(&pieces, columns.saturating_sub(2)) {
+        let head = if lines.is_empty() { format!("{arrow} ") } else { "  ".to_owned() };
+        row.insert(0, (head, context.style(Meaning::Muted)));
+        lines.push(text::spans(row));
+    }
+    lines
+}
+
+/// A command that is too long is continued with a backslash, so that it can be copied.
+fn command_lines(
+    context: &ScreenContext<'_>,
+    commands: &str,
+    is_selected: bool,
+    columns: usize,
+) -> Vec<Line<'static>> {
+    let pointer = context.theme.pointer(is_selected);
+    let meaning = if is_selected { Meaning::Selected } else { Meaning::Key };
+    let room = columns.saturating_sub(4).max(1);
+
+    let mut lines = Vec::new();
+    for command in commands.lines() {
+        let rows = ShellWrap::default().rows(command, room);
+        let rows = rows.unwrap_or_else(|| text::wrap(command, room));
+        for (index, row) in rows.into_iter().enumerate() {
+            // Further rows bring their own indentation, where a shell allows that.
+            let head = if index == 0 { format!("{pointer} $ ") } else { String::new() };
+            lines.push(context.spans(vec![(head, Meaning::Muted), (row, meaning)]));
+        }
+    }
+    lines
 }
 
 /// Wraps a text behind a head; further lines are indented to its width.
@@ -204,10 +248,6 @@ impl Screen for WhyScreen {
 
     fn title(&self, context: &ScreenContext<'_>) -> String {
         format!("{} {}", context.text("key-why"), self.subject)
-    }
-
-    fn cover(&self, _context: &ScreenContext<'_>) -> Cover {
-        COVER
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {

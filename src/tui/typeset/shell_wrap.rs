@@ -31,7 +31,7 @@ struct Letter {
 
 /// Takes the lines of one script in order.
 #[derive(Default)]
-pub(super) struct ShellWrap {
+pub(crate) struct ShellWrap {
     here_document: Option<HereDocument>,
 }
 
@@ -46,7 +46,7 @@ impl ShellWrap {
     }
 
     /// The rows of the next line; `None` if no backslash can continue it.
-    pub(super) fn rows(&mut self, line: &str, columns: usize) -> Option<Vec<String>> {
+    pub(crate) fn rows(&mut self, line: &str, columns: usize) -> Option<Vec<String>> {
         let letters = match self.here_document.take_if(|it| it.end == line.trim()) {
             Some(_) => return None,
             None if let Some(document) = &self.here_document => {

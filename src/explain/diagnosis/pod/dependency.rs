@@ -100,7 +100,12 @@ fn failure(member: Member<'_>, call: &Call) -> Option<FailedCall> {
         return None;
     }
 
-    let scheme = if call.is_secure { "https" } else { "http" };
+    let scheme = match (call.is_secure, call.port) {
+        (true, _) => "https",
+        // It has connected, and sent no HTTP request.
+        (false, Some(_)) if call.path.is_empty() => "tcp",
+        (false, _) => "http",
+    };
     let url = format!("{scheme}://{}:{port}{}", call.host, path.trim_end_matches('/'));
     let target = if is_lookup { call.host.clone() } else { format!("{}:{port}", call.host) };
     Some(FailedCall { target, is_lookup, subject: Subject::Request { from, url } })
