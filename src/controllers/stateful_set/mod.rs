@@ -377,7 +377,7 @@ impl Sync {
 /// gone. Kubernetes gets there by retrying the creation; podlab does not retry after AlreadyExists.
 fn enqueue_successor(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
     let object = delta.object();
-    let Some(owner) = object.meta().controller().filter(|_| delta.is_removal()) else { return };
+    let Some(owner) = object.controller().filter(|_| delta.is_removal()) else { return };
 
     if owner.kind == Kind::StatefulSet.name()
         && let Some(set) = caches.get::<StatefulSet>(object.namespace(), &owner.name)
