@@ -8,7 +8,7 @@ use podlab_engine::Sort;
 use podlab_kubectl::words::quoted;
 use podlab_model::core::Event;
 use podlab_model::suggest::closest;
-use podlab_model::{Kind, Meta, Object, ObjectKey, Resource};
+use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource};
 
 pub(super) use crate::volume_chain::read;
 
@@ -26,6 +26,25 @@ pub(super) fn controller_of(cluster: &Cluster, object: &Object) -> Option<Object
     let namespace = if kind.is_namespaced() { object.namespace() } else { "" };
     let key = ObjectKey::new(kind, namespace, owner.name.as_str());
     cluster.object(&key).is_some_and(|found| found.meta().uid() == owner.uid).then_some(key)
+}
+
+pub(super) fn owner_of(cluster: &Cluster, key: &ObjectKey) -> Option<ObjectKey> {
+    controller_of(cluster, &cluster.object(key)?)
+}
+
+/// The outermost controller of an object, or else the object itself. Pod, Job and CronJob are the
+/// longest line; owners of other kinds may form a circle.
+pub(super) fn workload_of(cluster: &Cluster, key: &ObjectKey) -> ObjectKey {
+    let Some(owner) = owner_of(cluster, key) else { return key.clone() };
+    owner_of(cluster, &owner).unwrap_or(owner)
+}
+
+pub(super) fn pod_key(pod: &Pod) -> ObjectKey {
+    ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name())
+}
+
+pub(super) fn node_key(name: &str) -> ObjectKey {
+    ObjectKey::new(Kind::Node, "", name)
 }
 
 /// The Warnings about an object, the latest first. Those about an earlier object of the same name

@@ -6,7 +6,7 @@ use podlab_engine::{SimDuration, SimTime};
 use podlab_model::{Kind, Meta, ObjectKey};
 
 use super::examine::examine;
-use super::lookup::controller_of;
+use super::lookup::workload_of;
 use super::remedy::{Change, Remedy};
 use super::subject::Subject;
 use super::{Health, Link, diagnose};
@@ -221,7 +221,8 @@ impl Goal {
 
         let object = subject.key().and_then(|key| cluster.object(key));
         let is_leaving = object.is_some_and(|object| object.meta().is_terminating());
-        let owner = subject.key().and_then(|key| outermost_controller(cluster, key));
+        let owner = subject.key().map(|key| workload_of(cluster, key));
+        let owner = owner.filter(|owner| Some(owner) != subject.key());
         let is_minor = examine(cluster, &subject).is_minor;
         Self::Healthy { subject, owner, is_leaving, is_minor }
     }
@@ -249,11 +250,4 @@ fn is_replaced(cluster: &Cluster, subject: &Subject) -> bool {
         Some(pod) => pod.is_terminal() || pod.metadata.is_terminating(),
         None => matches!(key.kind, Kind::Job | Kind::ReplicaSet),
     }
-}
-
-fn outermost_controller(cluster: &Cluster, key: &ObjectKey) -> Option<ObjectKey> {
-    let owner_of = |key: &ObjectKey| controller_of(cluster, &cluster.object(key)?);
-    // Pod, Job and CronJob are the longest line; owners of other kinds may form a circle.
-    let owner = owner_of(key)?;
-    Some(owner_of(&owner).unwrap_or(owner))
 }

@@ -87,6 +87,11 @@ impl Verdict {
         self
     }
 
+    /// Ends the chain at a culprit, if the trace knows one.
+    pub(super) fn blame(self, culprit: Option<Culprit>) -> Self {
+        culprit.into_iter().fold(self, Self::rooted_in)
+    }
+
     /// Marks a problem that many live with. It does not count against the cure of another one.
     pub(super) fn minor(mut self) -> Self {
         self.is_minor = true;

@@ -12,10 +12,10 @@ use podlab_machine::cri::{HttpRequest, HttpResponse, SocketOutcome};
 use podlab_machine::kernel::Sandbox;
 use podlab_model::{Kind, Meta, ObjectKey, Pod, well_known};
 
-use super::objects::{sandbox_key, workload_of};
+use super::objects::sandbox_key;
 use super::walk::{Failure, Symptom, Walk, Way};
 use super::{link, socket, tls};
-use crate::diagnosis::lookup::{controller_of, kubectl, read};
+use crate::diagnosis::lookup::{controller_of, kubectl, read, workload_of};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Remedy, Subject};

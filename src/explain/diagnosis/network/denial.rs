@@ -13,10 +13,10 @@ use podlab_network::verdict::in_range;
 use podlab_network::{CLUSTER_DNS, Denial, Direction};
 use serde_json::{Value, json};
 
-use super::objects::{own_labels, pod_key};
+use super::objects::own_labels;
 use super::policy::{Rule, peers_name, rules_field, rules_of, selects};
 use super::selector::{Likeness, corrected};
-use crate::diagnosis::lookup::read;
+use crate::diagnosis::lookup::{pod_key, read};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Remedy};

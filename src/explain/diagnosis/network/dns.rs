@@ -12,10 +12,10 @@ use podlab_model::{Kind, Meta, ObjectKey, Pod};
 use podlab_network::CLUSTER_DNS;
 
 use super::denial::{Packet, Party};
-use super::objects::{is_headless, pod_key, ports_of, sandbox_key, selected_pods, target_in};
+use super::objects::{is_headless, ports_of, sandbox_key, selected_pods, target_in};
 use super::walk::{Failure, Symptom, Walk};
 use super::{name_server, path, service};
-use crate::diagnosis::lookup::{in_namespace, near_miss, read};
+use crate::diagnosis::lookup::{in_namespace, near_miss, pod_key, read, workload_of};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Field, Health, Message, Remedy};
@@ -280,7 +280,7 @@ fn other_subdomain(cluster: &Cluster, host: String, pod: &Pod, name: Arc<str>) -
     let subdomain = format!("{:?}", pod.full_spec().subdomain.as_deref().unwrap_or_default());
     let advice = Finding::SetSubdomain { name: Arc::clone(&name) };
 
-    let workload = super::objects::workload_of(cluster, &key);
+    let workload = workload_of(cluster, &key);
     let field = match workload.kind {
         Kind::StatefulSet => Field::new(&workload, "/spec/serviceName"),
         _ => Field::new(&key, "/spec/subdomain"),

@@ -82,7 +82,7 @@ pub(super) fn impaired(cluster: &Cluster, machine: Arc<str>) -> Box<Failure> {
         let repair = Fault::LossySwitch { rack: rack.number, percent: 0 };
         let verdict =
             Verdict::unwell(finding).remedy(Remedy::repair(Finding::RepairSwitch {}, repair));
-        let verdict = at_fault(cluster, verdict, "LossySwitch", &switch);
+        let verdict = verdict.blame(Culprit::fault(cluster, &["LossySwitch"], &switch));
         return Failure::at(Symptom::Flaky, Subject::Equipment(unit), verdict);
     }
 
@@ -95,7 +95,7 @@ pub(super) fn impaired(cluster: &Cluster, machine: Arc<str>) -> Box<Failure> {
     Failure::at(
         symptom,
         Subject::Machine(Arc::clone(&name)),
-        at_fault(cluster, verdict, fault, &name),
+        verdict.blame(Culprit::fault(cluster, &[fault], &name)),
     )
 }
 
@@ -114,16 +114,10 @@ pub(super) fn too_large(walk: &Walk<'_>, server: &Arc<str>, bytes: u64) -> Optio
     let mut verdict =
         Verdict::unwell(Finding::Mtu { bytes, machine: Arc::clone(machine), link, pods });
     if link < ETHERNET_MTU {
-        verdict = at_fault(cluster, verdict, "SmallPackets", machine)
+        verdict = verdict
+            .blame(Culprit::fault(cluster, &["SmallPackets"], machine))
             .remedy(Remedy::repair(Finding::Repair {}, Fault::Heal));
     }
     let verdict = verdict.remedy(Remedy::advice(Finding::LowerMtu {}));
     Some(Failure::at(Symptom::Timeout, Subject::Machine(Arc::clone(machine)), verdict))
-}
-
-fn at_fault(cluster: &Cluster, verdict: Verdict, name: &str, target: &str) -> Verdict {
-    match Culprit::fault(cluster, &[name], target) {
-        Some(fault) => verdict.rooted_in(fault),
-        None => verdict,
-    }
 }

@@ -9,11 +9,11 @@ use podlab_model::core::Service;
 use podlab_model::{Kind, ObjectKey};
 use podlab_network::{Load, LoadSource, LoadStats, Outcome};
 
-use super::objects::{pod_key, selected_pods, workload_of};
+use super::objects::selected_pods;
 use super::request::{no_sender, with_failure};
 use super::walk::{Failure, Symptom, Walk, Walked, http_request};
 use super::{dns, name_server};
-use crate::diagnosis::lookup::read;
+use crate::diagnosis::lookup::{pod_key, read, workload_of};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Remedy, Subject};

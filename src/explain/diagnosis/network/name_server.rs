@@ -9,8 +9,9 @@ use podlab_model::{Kind, ObjectKey};
 use podlab_network::CLUSTER_DNS;
 use serde_json::json;
 
-use super::objects::{chain, sandbox_key, workload_of};
+use super::objects::{chain, sandbox_key};
 use super::walk::{Failure, Symptom, Walk};
+use crate::diagnosis::lookup::workload_of;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Remedy};

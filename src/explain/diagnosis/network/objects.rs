@@ -11,7 +11,7 @@ use podlab_model::selector::Labels;
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Selector, custom_kind, well_known};
 
 use crate::diagnosis::Subject;
-use crate::diagnosis::lookup::{controller_of, in_namespace, read};
+use crate::diagnosis::lookup::{in_namespace, read};
 use crate::diagnosis::verdict::Verdict;
 use crate::inspect::sandboxes_of;
 
@@ -38,10 +38,6 @@ pub(super) fn chain(first: Verdict, subject: impl Into<Subject>, next: Verdict) 
     joined
 }
 
-pub(super) fn pod_key(pod: &Pod) -> ObjectKey {
-    ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name())
-}
-
 pub(super) fn sandbox_key(sandbox: &Sandbox) -> ObjectKey {
     ObjectKey::new(Kind::Pod, &*sandbox.config.namespace, &*sandbox.config.name)
 }
@@ -57,16 +53,6 @@ pub(super) fn sandbox_of<'c>(
     key: &'c ObjectKey,
 ) -> Option<&'c Sandbox> {
     sandboxes_of(&cluster.node(pod.node_name())?.machine, key).find(|sandbox| sandbox.is_ready)
-}
-
-/// The outermost controller of a Pod, or the Pod itself.
-pub(super) fn workload_of(cluster: &Cluster, pod: &ObjectKey) -> ObjectKey {
-    let Some(owner) = owner_of(cluster, pod) else { return pod.clone() };
-    owner_of(cluster, &owner).unwrap_or(owner)
-}
-
-fn owner_of(cluster: &Cluster, key: &ObjectKey) -> Option<ObjectKey> {
-    controller_of(cluster, &cluster.object(key)?)
 }
 
 /// The Pods that a selector matches, without those that have ended.

@@ -13,11 +13,11 @@ use serde_json::json;
 
 use super::denial::{self, Packet, Party};
 use super::objects::{
-    declared_ports, gets_requests, pod_key, pods_matching, ports_of, protocol_of, selected_pods,
+    declared_ports, gets_requests, pods_matching, ports_of, protocol_of, selected_pods,
     service_key, target_in,
 };
 use super::selector::{self, Candidate, Likeness};
-use crate::diagnosis::lookup::in_namespace;
+use crate::diagnosis::lookup::{in_namespace, pod_key};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Message, Remedy};

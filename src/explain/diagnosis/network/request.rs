@@ -8,10 +8,10 @@ use podlab_engine::SimDuration;
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 
 use super::link;
-use super::objects::{chain, pod_key};
+use super::objects::chain;
 use super::walk::{Failure, Symptom, Walk, http_request};
 use crate::diagnosis::Subject;
-use crate::diagnosis::lookup::{in_namespace, read};
+use crate::diagnosis::lookup::{in_namespace, pod_key, read, workload_of};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 
@@ -126,7 +126,7 @@ fn is_sibling(cluster: &Cluster, pod: &Pod, name: &str) -> bool {
     let Some(owner) = pod.metadata.controller() else { return false };
     let stem = name.split('-').next().unwrap_or(name);
     owner.name.starts_with(stem) && {
-        let workload = super::objects::workload_of(cluster, &pod_key(pod));
+        let workload = workload_of(cluster, &pod_key(pod));
         name.starts_with(&format!("{}-", workload.name))
     }
 }

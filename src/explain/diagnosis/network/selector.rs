@@ -9,8 +9,8 @@ use podlab_model::suggest::closest;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Selector};
 use serde_json::json;
 
-use super::objects::{namespace_flag, own_labels, pod_key, selector_of, service_key, workload_of};
-use crate::diagnosis::lookup::{in_namespace, kubectl};
+use super::objects::{namespace_flag, own_labels, selector_of, service_key};
+use crate::diagnosis::lookup::{in_namespace, kubectl, pod_key, workload_of};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Field, Remedy};

@@ -11,12 +11,11 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, well_known};
 use podlab_network::Endpoint;
 
 use super::objects::{
-    gets_requests, is_headless, pod_key, ports_of, selected_pods, selector_of, service_key,
-    workload_of,
+    gets_requests, is_headless, ports_of, selected_pods, selector_of, service_key,
 };
 use super::{dns, exposure, freshness, link, policy, request, selector, target_port};
 use crate::diagnosis::any_object::near_note;
-use crate::diagnosis::lookup::{in_namespace, kubectl};
+use crate::diagnosis::lookup::{in_namespace, kubectl, pod_key, workload_of};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Health, Remedy};

@@ -9,8 +9,8 @@ use podlab_model::suggest::edit_distance;
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 use serde_json::json;
 
-use super::objects::{pod_key, sandbox_key, workload_of};
-use crate::diagnosis::lookup::{kubectl, read};
+use super::objects::sandbox_key;
+use crate::diagnosis::lookup::{kubectl, pod_key, read, workload_of};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Remedy};

@@ -11,10 +11,11 @@ use podlab_model::suggest::closest;
 use podlab_model::{Meta, ObjectKey, Pod};
 
 use super::objects::{
-    chain, declared_ports, is_headless, own_labels, pod_key, ports_of, protocol_of, sandbox_of,
-    selector_of, service_key, target_in, workload_of,
+    chain, declared_ports, is_headless, own_labels, ports_of, protocol_of, sandbox_of, selector_of,
+    service_key, target_in,
 };
 use super::{selector, socket};
+use crate::diagnosis::lookup::{pod_key, workload_of};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Remedy};

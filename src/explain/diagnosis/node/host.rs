@@ -4,29 +4,9 @@ use podlab_cluster::{Cluster, ComponentName};
 use podlab_engine::CauseId;
 use podlab_kubectl::words::quoted;
 use podlab_machine::fs::{Directory, Node};
-use podlab_model::{Kind, Meta, ObjectKey, Pod};
 
 use crate::Actor;
-use crate::diagnosis::verdict::Verdict;
-use crate::diagnosis::{Culprit, Subject};
-
-impl Verdict {
-    /// Ends the chain at a culprit, if the trace knows one.
-    pub(in crate::diagnosis) fn blame(self, culprit: Option<Culprit>) -> Self {
-        match culprit {
-            Some(culprit) => self.rooted_in(culprit),
-            None => self,
-        }
-    }
-}
-
-pub(in crate::diagnosis) fn node_key(name: &str) -> ObjectKey {
-    ObjectKey::new(Kind::Node, "", name)
-}
-
-pub(in crate::diagnosis) fn pod_key(pod: &Pod) -> ObjectKey {
-    ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name())
-}
+use crate::diagnosis::Subject;
 
 pub(in crate::diagnosis) fn machine(name: &str) -> Subject {
     Subject::Machine(name.into())

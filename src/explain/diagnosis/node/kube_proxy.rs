@@ -6,8 +6,8 @@ use podlab_cluster::{Cluster, ClusterNode, ComponentName};
 use podlab_engine::SimDuration;
 use podlab_model::{Kind, Meta, ObjectKey};
 
-use super::host::{is_fault, is_reachable, machine, pod_key, ssh, stop_of};
-use crate::diagnosis::lookup::kubectl;
+use super::host::{is_fault, is_reachable, machine, ssh, stop_of};
+use crate::diagnosis::lookup::{kubectl, pod_key};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Remedy};

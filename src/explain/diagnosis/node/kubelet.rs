@@ -4,8 +4,9 @@ use std::sync::Arc;
 
 use podlab_cluster::{Cluster, ClusterNode, ComponentName, ControlPlaneProblem};
 
-use super::host::{anywhere, is_reachable, machine, node_key, ssh, stop_of};
+use super::host::{anywhere, is_reachable, machine, ssh, stop_of};
 use crate::diagnosis::control_plane::{self, certificates, skew};
+use crate::diagnosis::lookup::node_key;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Remedy};

@@ -7,8 +7,7 @@ use podlab_model::apps::DaemonSet;
 use podlab_model::core::PodSpec;
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 
-use super::host::pod_key;
-use crate::diagnosis::lookup::kubectl;
+use crate::diagnosis::lookup::{kubectl, pod_key};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Remedy};

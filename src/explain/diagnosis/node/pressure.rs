@@ -10,7 +10,8 @@ use podlab_machine::Machine;
 use podlab_machine::fs::Node;
 use podlab_model::ObjectKey;
 
-use super::host::{Heaviest, bytes_of, heaviest, pod_key, size, ssh};
+use super::host::{Heaviest, bytes_of, heaviest, size, ssh};
+use crate::diagnosis::lookup::pod_key;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Field, Remedy};

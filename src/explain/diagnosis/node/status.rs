@@ -9,9 +9,9 @@ use podlab_model::node::NodeExt;
 use podlab_model::well_known::{NOT_READY_TAINT, OUT_OF_SERVICE_TAINT, UNREACHABLE_TAINT};
 use podlab_model::{Meta, time};
 
-use super::host::{anywhere, component_on, is_reachable, machine, node_key};
+use super::host::{anywhere, component_on, is_reachable, machine};
 use super::{kube_proxy, kubelet, machine as computer, plugin};
-use crate::diagnosis::lookup::{kubectl, read};
+use crate::diagnosis::lookup::{kubectl, node_key, read};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Health, Remedy, control_plane};

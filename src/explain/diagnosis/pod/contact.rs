@@ -8,9 +8,9 @@ use podlab_model::time::sim_time;
 use podlab_model::{Meta, Pod};
 use serde_json::json;
 
-use super::site::{age_of, field_of, node_key};
+use super::site::{age_of, field_of};
 use crate::diagnosis::any_object::near_note;
-use crate::diagnosis::lookup::{near_miss, read};
+use crate::diagnosis::lookup::{near_miss, node_key, read};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::root::Culprit;

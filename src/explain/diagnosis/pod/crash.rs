@@ -10,12 +10,12 @@ use serde_json::json;
 
 use super::dependency::{self, Need};
 use super::rehearsal::{Rehearsal, Stage};
-use super::site::{Member, field_of, is_component, last_words, latest_warning, node_key, one_line};
+use super::site::{Member, field_of, is_component, last_words, latest_warning, one_line};
 use super::{command, creation, memory, probe, variation};
 use crate::Actor;
 use crate::diagnosis::Health;
 use crate::diagnosis::field::Field;
-use crate::diagnosis::lookup::kubectl;
+use crate::diagnosis::lookup::{kubectl, node_key};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::root::Culprit;

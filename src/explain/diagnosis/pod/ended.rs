@@ -8,10 +8,10 @@ use podlab_model::node::NodeExt;
 use podlab_model::{Meta, Pod};
 
 use super::container;
-use super::site::{Site, field_of, key_of, node_key, one_line};
+use super::site::{Site, field_of, one_line};
 use crate::diagnosis::Health;
 use crate::diagnosis::field::Field;
-use crate::diagnosis::lookup::{kubectl, read};
+use crate::diagnosis::lookup::{kubectl, node_key, pod_key, read};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::subject::Subject;
@@ -120,7 +120,7 @@ fn by_reason(
     if pod.metadata.controller().is_none() {
         return verdict;
     }
-    verdict.remedy(Remedy::commands(EndFinding::Delete {}, kubectl("delete", &key_of(pod))))
+    verdict.remedy(Remedy::commands(EndFinding::Delete {}, kubectl("delete", &pod_key(pod))))
 }
 
 fn evicted(cluster: &Cluster, pod: &Pod, message: String) -> Verdict {
@@ -188,7 +188,7 @@ pub(super) fn disruption(cluster: &Cluster, pod: &Pod) -> Option<EndFinding> {
     let condition = pod.condition("DisruptionTarget").filter(|it| it.status == "True")?;
     let reason = condition.reason.clone().unwrap_or_default();
     if reason == "PreemptionByScheduler"
-        && let Some((preemptor, info)) = cluster.recent_preemption(&key_of(pod))
+        && let Some((preemptor, info)) = cluster.recent_preemption(&pod_key(pod))
     {
         return Some(EndFinding::Preempted {
             preemptor,

@@ -9,8 +9,8 @@ use serde_json::{Value, json};
 
 use super::neighbours::{host_port_field, term_field};
 use super::obstacle::{CONDITION_TAINTS, CONTROL_PLANE_TAINT, Case};
-use super::site::{field_of, node_key};
-use crate::diagnosis::lookup::kubectl;
+use super::site::field_of;
+use crate::diagnosis::lookup::{kubectl, node_key};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::verdict::Verdict;

@@ -12,8 +12,9 @@ use podlab_scheduler::plugins::pod_topology_spread::REASON_LABEL;
 
 use super::obstacle::Case;
 use super::shortage;
-use super::site::{field_of, key_of};
+use super::site::field_of;
 use crate::diagnosis::field::Field;
+use crate::diagnosis::lookup::pod_key;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 
@@ -45,7 +46,7 @@ pub(super) fn host_port(case: &Case<'_>, nodes: &[&NodeInfo]) -> Option<Verdict>
     let (port, holder) = case.info.demand.host_ports.iter().find_map(|own| {
         let mut others = node.pods.iter();
         let holder = others.find(|it| it.demand.host_ports.iter().any(|it| it.conflicts(own)))?;
-        Some((own.port, key_of(&holder.pod)))
+        Some((own.port, pod_key(&holder.pod)))
     })?;
 
     let node = Arc::clone(&node.name);
@@ -110,7 +111,7 @@ fn wants_partner(case: &Case<'_>, term: &Term, nodes: &[&NodeInfo], field: Field
     }
 
     let selector = term.selector.to_string();
-    match partner(case, term).map(|other| key_of(&other.pod)) {
+    match partner(case, term).map(|other| pod_key(&other.pod)) {
         Some(partner) => {
             Verdict::unwell(NeighbourFinding::PartnerElsewhere { selector, key, partner })
                 .at_field(field)
@@ -128,7 +129,7 @@ fn avoided(case: &Case<'_>) -> Option<Verdict> {
             terms.find(|(_, it)| it.matches(case.pod, &case.snapshot.namespaces))?;
         let selector = term.selector.to_string();
         let finding = NeighbourFinding::Avoided {
-            other: key_of(&other.pod),
+            other: pod_key(&other.pod),
             selector,
             key: term.key.clone(),
         };

@@ -17,9 +17,10 @@ use podlab_scheduler::plugins::taint_toleration::untolerated;
 use podlab_scheduler::{PodInfo, Scheduler, Snapshot};
 use serde_json::json;
 
-use super::site::{field_of, node_key, one_line};
+use super::site::{field_of, one_line};
 use super::{fit_remedies, neighbours, shortage, unscheduled};
 use crate::diagnosis::field::Field;
+use crate::diagnosis::lookup::node_key;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::verdict::Verdict;

@@ -9,10 +9,10 @@ use podlab_model::suggest::closest;
 use podlab_model::{Kind, Meta, Object, ObjectKey};
 use serde_json::json;
 
-use super::site::{Member, Site, field_of, owner_of};
+use super::site::{Member, Site, field_of};
 use crate::diagnosis::any_object::near_note;
 use crate::diagnosis::field::Field;
-use crate::diagnosis::lookup::{kubectl, near_miss};
+use crate::diagnosis::lookup::{kubectl, near_miss, owner_of};
 use crate::diagnosis::message::{Message, findings};
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::root::Culprit;

@@ -94,7 +94,7 @@ fn restarted(member: Member<'_>) -> Option<Verdict> {
 fn closed_gate(site: Site<'_>) -> Option<Verdict> {
     let mut gates = site.pod.spec.readiness_gates.iter().flatten().enumerate();
     let (index, gate) = gates.find(|(_, it)| {
-        !site.pod.condition(&it.condition_type).is_some_and(|it| it.status == "True")
+        site.pod.condition(&it.condition_type).is_none_or(|it| it.status != "True")
     })?;
 
     let gate = gate.condition_type.clone();

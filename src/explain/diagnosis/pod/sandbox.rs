@@ -6,9 +6,9 @@ use podlab_engine::SimDuration;
 use podlab_model::core::{Node, Volume};
 
 use super::references;
-use super::site::{Site, latest_warning, node_key};
+use super::site::{Site, latest_warning};
 use crate::diagnosis::field::Field;
-use crate::diagnosis::lookup::{read, warnings};
+use crate::diagnosis::lookup::{node_key, read, warnings};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::subject::Subject;

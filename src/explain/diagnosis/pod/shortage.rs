@@ -10,9 +10,9 @@ use podlab_scheduler::plugins::node_resources_fit::shortages;
 use serde_json::json;
 
 use super::obstacle::Case;
-use super::site::{field_of, key_of, owner_of};
+use super::site::field_of;
 use crate::diagnosis::field::Field;
-use crate::diagnosis::lookup::kubectl;
+use crate::diagnosis::lookup::{kubectl, owner_of, pod_key};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::verdict::Verdict;
@@ -212,7 +212,7 @@ fn largest_tenant<'a>(
 
 /// The outermost controller of a Pod, or else the Pod.
 fn workload_of(case: &Case<'_>, pod: &Pod) -> ObjectKey {
-    let key = key_of(pod);
+    let key = pod_key(pod);
     let owner = owner_of(case.cluster, &key).filter(|owner| owner.kind != Kind::Node);
     owner.map_or(key, |owner| owner_of(case.cluster, &owner).unwrap_or(owner))
 }

@@ -8,10 +8,10 @@ use podlab_machine::kernel::Container as Instance;
 use podlab_machine::{LogStream, Machine};
 use podlab_model::core::Container;
 use podlab_model::time::sim_time;
-use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
+use podlab_model::{Meta, Object, ObjectKey, Pod};
 
 use crate::diagnosis::field::Field;
-use crate::diagnosis::lookup::{controller_of, warnings};
+use crate::diagnosis::lookup::{pod_key, warnings};
 use crate::diagnosis::message::findings;
 
 findings! {
@@ -56,7 +56,7 @@ impl<'c> Site<'c> {
     }
 
     pub(super) fn key(self) -> ObjectKey {
-        key_of(self.pod)
+        pod_key(self.pod)
     }
 
     pub(super) fn machine(self) -> &'c Machine {
@@ -129,16 +129,8 @@ impl<'c> Member<'c> {
     }
 }
 
-pub(super) fn key_of(pod: &Pod) -> ObjectKey {
-    ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name())
-}
-
 pub(super) fn field_of(pod: &Pod, pointer: &str) -> Field {
-    Field::new(&key_of(pod), pointer)
-}
-
-pub(super) fn node_key(name: &str) -> ObjectKey {
-    ObjectKey::new(Kind::Node, "", name)
+    Field::new(&pod_key(pod), pointer)
 }
 
 pub(super) fn age_of(cluster: &Cluster, pod: &Pod) -> SimDuration {
@@ -162,7 +154,7 @@ fn warning_until(
     reasons: &[&str],
     end: SimTime,
 ) -> Option<Quotation> {
-    let object: Object = cluster.object(&key_of(pod))?;
+    let object: Object = cluster.object(&pod_key(pod))?;
     warnings(cluster, &object).iter().find_map(|event| {
         let reason = event.reason.clone().filter(|reason| reasons.contains(&reason.as_str()))?;
         let is_in_time = event.last_timestamp.as_ref().is_none_or(|at| sim_time(at.0) <= end);
@@ -206,11 +198,6 @@ pub(super) fn one_line(text: &str) -> String {
         Some((end, _)) => format!("{}…", &line[..end]),
         None => line,
     }
-}
-
-/// The controller of an object, if both exist.
-pub(super) fn owner_of(cluster: &Cluster, key: &ObjectKey) -> Option<ObjectKey> {
-    controller_of(cluster, &cluster.object(key)?)
 }
 
 /// Whether its image stands for a component of the cluster, such as CoreDNS.

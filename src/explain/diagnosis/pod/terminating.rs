@@ -7,10 +7,10 @@ use podlab_machine::{SignalOutcome, SignalSender};
 use podlab_model::time::sim_time;
 use podlab_model::{Meta, Pod};
 
-use super::site::{Member, Site, field_of, key_of, latest_warning};
+use super::site::{Member, Site, field_of, latest_warning};
 use super::{contact, ended};
 use crate::diagnosis::any_object::held_by_finalizers;
-use crate::diagnosis::lookup::kubectl;
+use crate::diagnosis::lookup::{kubectl, pod_key};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::subject::Subject;
@@ -55,18 +55,18 @@ fn held(cluster: &Cluster, pod: &Pod) -> Option<Verdict> {
         let verdict = Verdict::progressing(TerminatingFinding::AwaitsJob {});
         return Some(verdict.because_of(Subject::Component { component, node: None }));
     }
-    held_by_finalizers(cluster, &cluster.object(&key_of(pod))?)
+    held_by_finalizers(cluster, &cluster.object(&pod_key(pod))?)
 }
 
 fn on_node(cluster: &Cluster, pod: &Pod) -> Option<Verdict> {
     let node = pod.node_name().to_owned();
     if let Some(lost) = contact::lost(cluster, pod) {
-        let force = format!("{} --force --grace-period=0", kubectl("delete", &key_of(pod)));
+        let force = format!("{} --force --grace-period=0", kubectl("delete", &pod_key(pod)));
         let verdict = Verdict::unwell(TerminatingFinding::Unconfirmed { node })
             .remedy(Remedy::commands(TerminatingFinding::Force {}, force));
         return Some(match lost.because {
             Because::Of(subject) => verdict.because_of(subject),
-            _ => verdict.then(key_of(pod), lost.finding),
+            _ => verdict.then(pod_key(pod), lost.finding),
         });
     }
 
@@ -108,7 +108,7 @@ fn still_runs(member: Member<'_>) -> Verdict {
     };
 
     if left > GRACE_MAX {
-        let command = format!("{} --grace-period=1", kubectl("delete", &key_of(pod)));
+        let command = format!("{} --grace-period=1", kubectl("delete", &pod_key(pod)));
         let remedy = Remedy::commands(TerminatingFinding::Shorten {}, command);
         return Verdict::unwell(finding).at_field(root.unwrap_or(grace)).remedy(remedy);
     }

@@ -9,9 +9,9 @@ use podlab_scheduler::{AttemptOutcome, Scheduler};
 use serde_json::json;
 
 use super::obstacle;
-use super::site::{age_of, field_of, key_of, one_line};
+use super::site::{age_of, field_of, one_line};
 use crate::diagnosis::Health;
-use crate::diagnosis::lookup::read;
+use crate::diagnosis::lookup::{pod_key, read};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::subject::Subject;
@@ -88,7 +88,7 @@ fn preempts(cluster: &Cluster, pod: &Pod) -> Option<Verdict> {
     let mut leaving = cluster.pods_on(&node);
     leaving.retain(|other| other.metadata.is_terminating() && other.priority() < pod.priority());
 
-    let first = key_of(leaving.first()?);
+    let first = pod_key(leaving.first()?);
     let victims = leaving.iter().map(|other| other.metadata.name().to_owned()).collect();
     Some(Verdict::progressing(WaitFinding::Preempts { node, victims }).because_of(first))
 }
@@ -113,7 +113,7 @@ fn fits(cluster: &Cluster, pod: &Pod, is_queued: bool) -> Verdict {
 }
 
 pub(super) fn held_by_volume(pod: &Pod, volume: String) -> Verdict {
-    let subject = Subject::Volume { pod: key_of(pod), name: volume.clone() };
+    let subject = Subject::Volume { pod: pod_key(pod), name: volume.clone() };
     Verdict::unwell(WaitFinding::Volume { volume }).because_of(subject)
 }
 

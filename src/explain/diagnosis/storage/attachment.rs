@@ -15,9 +15,9 @@ use serde_json::json;
 
 use super::source::Source;
 use super::{driver, has_only_own_finalizers, key_of, placement, source};
-use crate::diagnosis::lookup::{controller_of, read};
+use crate::diagnosis::lookup::{node_key, owner_of, pod_key, read};
 use crate::diagnosis::message::findings;
-use crate::diagnosis::node::host::{anywhere, is_reachable, node_key, pod_key};
+use crate::diagnosis::node::host::{anywhere, is_reachable};
 use crate::diagnosis::node::kubelet;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Remedy};
@@ -175,10 +175,6 @@ pub(super) fn shared_by_workload(
     let remedy = Remedy::set(Finding::OneReplica {}, cluster, &replicas, json!(1));
     let verdict = verdict.then(workload.clone(), Finding::ReplicasShare { workload });
     Some(verdict.at_field(replicas).remedy(remedy))
-}
-
-fn owner_of(cluster: &Cluster, key: &ObjectKey) -> Option<ObjectKey> {
-    controller_of(cluster, &cluster.object(key)?)
 }
 
 /// A VolumeAttachment. `None` if only a foreign finalizer is left to speak of.

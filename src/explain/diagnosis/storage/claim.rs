@@ -9,9 +9,9 @@ use podlab_model::{Kind, Meta, ObjectKey, Pod, claim, well_known};
 
 use super::source::Source;
 use super::{binding, has_only_own_finalizers, key_of, origin, persistent, source, space};
-use crate::diagnosis::lookup::{in_namespace, kubectl, read};
+use crate::diagnosis::lookup::{in_namespace, kubectl, pod_key, read};
 use crate::diagnosis::message::findings;
-use crate::diagnosis::node::host::{anywhere, pod_key};
+use crate::diagnosis::node::host::anywhere;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Field, Remedy};
 use crate::volume_chain::{ChainStart, VolumeChain};

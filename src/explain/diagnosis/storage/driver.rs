@@ -8,8 +8,9 @@ use podlab_storage::Driver;
 use podlab_storage::driver::Service;
 
 use super::key_of;
+use crate::diagnosis::lookup::pod_key;
 use crate::diagnosis::message::findings;
-use crate::diagnosis::node::host::{is_reachable, machine, pod_key};
+use crate::diagnosis::node::host::{is_reachable, machine};
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Field, Remedy};
 

@@ -6,9 +6,8 @@ use podlab_model::core::PersistentVolumeClaim;
 use podlab_model::{Meta, ObjectKey, Pod, claim};
 
 use super::key_of;
-use crate::diagnosis::lookup::{in_namespace, read};
+use crate::diagnosis::lookup::{in_namespace, pod_key, read};
 use crate::diagnosis::message::findings;
-use crate::diagnosis::node::host::pod_key;
 use crate::diagnosis::verdict::{Because, Verdict};
 use crate::diagnosis::{Culprit, Field};
 

@@ -14,9 +14,8 @@ use podlab_storage::Driver;
 use serde_json::json;
 
 use super::{attachment, claim, key_of, mismatch, persistent, provisioning, text};
-use crate::diagnosis::lookup::{kubectl, read};
+use crate::diagnosis::lookup::{kubectl, node_key, pod_key, read};
 use crate::diagnosis::message::findings;
-use crate::diagnosis::node::host::{node_key, pod_key};
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Field, Message, Remedy};
 use crate::volume_chain::VolumeChain;

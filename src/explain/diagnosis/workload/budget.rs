@@ -8,8 +8,8 @@ use podlab_model::{Meta, Object, ObjectKey, Pod, Selector, selector};
 use serde_json::json;
 
 use super::controller;
-use super::pods::{self, Pods, count, key_of};
-use crate::diagnosis::lookup::{controller_of, in_namespace, kubectl};
+use super::pods::{self, Pods, count};
+use crate::diagnosis::lookup::{controller_of, in_namespace, kubectl, pod_key};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Remedy};
@@ -95,7 +95,7 @@ fn selects_nothing(cluster: &Cluster, key: ObjectKey, budget: &Budget, all: &Pod
     let label = format!("{name}={has}");
     let advice = Finding::Select { label: label.clone() };
     let remedy = Remedy::set(advice, cluster, &field.child("matchLabels").child(name), json!(has));
-    verdict.note(Finding::NearLabel { pod: key_of(pod), label }).remedy(remedy)
+    verdict.note(Finding::NearLabel { pod: pod_key(pod), label }).remedy(remedy)
 }
 
 /// The API refuses to evict a Pod that has two budgets.
@@ -105,7 +105,7 @@ fn overlap(cluster: &Cluster, key: &ObjectKey, pods: &Pods) -> Option<Verdict> {
     let (other, pod) = others.find_map(|other| {
         let selector = selector_of(&other);
         let pod = pods.0.iter().find(|pod| selector.matches(pod.metadata.label_map()))?;
-        Some((Object::from(other).key(), key_of(pod)))
+        Some((Object::from(other).key(), pod_key(pod)))
     })?;
 
     let remedy =
@@ -129,7 +129,7 @@ fn allows_nothing(
     if needed < expected {
         let healthy = count(status.current_healthy.unwrap_or(0));
         let verdict = Verdict::progressing(Finding::UsedUp { object: key, needed, healthy });
-        return match pods.unready(cluster).map(|pod| key_of(pod)).or(workload) {
+        return match pods.unready(cluster).map(|pod| pod_key(pod)).or(workload) {
             Some(suspect) => verdict.because_of(suspect),
             None => verdict,
         };

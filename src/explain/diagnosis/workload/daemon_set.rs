@@ -17,9 +17,9 @@ use podlab_model::{Meta, Object, ObjectKey};
 use serde_json::json;
 
 use super::controller::{self, Wanted};
-use super::pods::{self, Pods, key_of};
+use super::pods::{self, Pods};
 use super::stale_cache;
-use crate::diagnosis::lookup::{in_namespace, kubectl};
+use crate::diagnosis::lookup::{in_namespace, kubectl, pod_key};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Remedy};
@@ -107,7 +107,7 @@ fn waits_for(
     }
 
     let Some(pod) = unready.or(pods.terminating()) else { return symptom };
-    let verdict = symptom.because_of(key_of(pod));
+    let verdict = symptom.because_of(pod_key(pod));
     let is_new = pod.is_active() && !old.0.iter().any(|it| Arc::ptr_eq(it, pod));
     if is_new && old.ready(cluster) > 0 && pods::is_in_trouble(cluster, pod) {
         return verdict

@@ -11,9 +11,9 @@ use podlab_model::{Meta, Object, ObjectKey, Pod, Selector};
 use serde_json::json;
 
 use super::controller::{self, Wanted};
-use super::pods::{self, Pods, count, key_of};
+use super::pods::{self, Pods, count};
 use super::stale_cache;
-use crate::diagnosis::lookup::{in_namespace, kubectl};
+use crate::diagnosis::lookup::{in_namespace, kubectl, pod_key};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Remedy};
@@ -111,9 +111,9 @@ impl<'a> Rollout<'a> {
         if let Some(pod) = self.new.unready(cluster) {
             let is_full = self.is_crowded_out(pod);
             if !is_full && !pods::is_in_trouble(cluster, pod) {
-                return symptom.because_of(key_of(pod));
+                return symptom.because_of(pod_key(pod));
             }
-            return self.with_ways_out(symptom.because_of(key_of(pod)), is_full);
+            return self.with_ways_out(symptom.because_of(pod_key(pod)), is_full);
         }
 
         let objects = view.new.is_none().then(|| revision::new_replica_set(view).into());
@@ -132,8 +132,8 @@ impl<'a> Rollout<'a> {
         }
         match self.old.terminating().filter(|_| !bounds::is_rolling(&view.deployment)) {
             Some(pod) => symptom
-                .then(object.key(), Finding::Recreate { pod: key_of(pod) })
-                .because_of(key_of(pod)),
+                .then(object.key(), Finding::Recreate { pod: pod_key(pod) })
+                .because_of(pod_key(pod)),
             None => symptom.note_if(min_ready(&view.deployment)),
         }
     }

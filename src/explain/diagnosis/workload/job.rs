@@ -11,11 +11,11 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, PodPhase, time};
 use serde_json::json;
 
 use super::controller::{self, Wanted};
-use super::pods::{Pods, count, key_of};
+use super::pods::{Pods, count};
 use super::stale_cache;
 use crate::CauseDetail;
 use crate::diagnosis::field::JOB_SELECTOR;
-use crate::diagnosis::lookup::{controller_of, kubectl};
+use crate::diagnosis::lookup::{controller_of, kubectl, pod_key};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Field, Remedy};
@@ -86,12 +86,12 @@ pub(super) fn examine(cluster: &Cluster, object: &Object, job: &Job) -> Verdict 
         // A new try that has outlasted the failed one is probably past what that failed at.
         if !is_outlasted(cluster, pod, &pods) {
             return Verdict::unwell(Finding::Retrying { object: key, failed, limit })
-                .because_of(key_of(pod));
+                .because_of(pod_key(pod));
         }
     }
 
     if let Some(pod) = pods.unready(cluster) {
-        return symptom.because_of(key_of(pod));
+        return symptom.because_of(pod_key(pod));
     }
     if pods.active() > 0 {
         let active = pods.active();
@@ -146,7 +146,7 @@ fn failed(
 
     let verdict = Verdict::unwell(finding);
     if let Some(pod) = last_ended(&failed_pods) {
-        return verdict.because_of(key_of(pod));
+        return verdict.because_of(pod_key(pod));
     }
 
     let policy = spec.template.spec.as_ref().and_then(|spec| spec.restart_policy.as_deref());
@@ -231,7 +231,7 @@ fn sidecar(cluster: &Cluster, job: &Object, pod: &Pod, symptom: &Verdict) -> Opt
         None => Remedy::commands(advice, command),
     };
 
-    let finding = Finding::Sidecar { pod: key_of(pod), done, ago, running: running.name.clone() };
+    let finding = Finding::Sidecar { pod: pod_key(pod), done, ago, running: running.name.clone() };
     let field = Field::new(&job.key(), format!("/spec/template/spec/containers/{index}/name"));
-    Some(controller::unwell(symptom).then(key_of(pod), finding).at_field(field).remedy(remedy))
+    Some(controller::unwell(symptom).then(pod_key(pod), finding).at_field(field).remedy(remedy))
 }

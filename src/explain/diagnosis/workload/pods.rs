@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use podlab_cluster::Cluster;
 use podlab_engine::SimDuration;
-use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
+use podlab_model::{Meta, Object, ObjectKey, Pod};
 
 use crate::diagnosis::examine::examine;
-use crate::diagnosis::lookup::{in_namespace, kubectl};
+use crate::diagnosis::lookup::{in_namespace, kubectl, pod_key};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Health, Remedy};
@@ -79,11 +79,7 @@ pub(super) fn works(cluster: &Cluster, pod: &Pod) -> bool {
 /// Whether a Pod that does not work is past merely starting. Only then is a rollout worth undoing.
 pub(super) fn is_in_trouble(cluster: &Cluster, pod: &Pod) -> bool {
     cluster.now().since(pod.metadata.created_at()) > STARTING_TIME
-        || examine(cluster, &key_of(pod).into()).health == Health::Unwell
-}
-
-pub(super) fn key_of(pod: &Pod) -> ObjectKey {
-    ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name())
+        || examine(cluster, &pod_key(pod).into()).health == Health::Unwell
 }
 
 /// A number of a spec or a status, which validation keeps from being negative.
@@ -131,7 +127,7 @@ pub(super) fn scaled_to_zero(object: &Object) -> Verdict {
 /// With the strategy `OnDelete`, these Pods keep the old template.
 pub(super) fn kept_until_deleted(object: &Object, old: &Pods) -> Verdict {
     let key = object.key();
-    let commands: Vec<_> = old.0.iter().map(|pod| kubectl("delete", &key_of(pod))).collect();
+    let commands: Vec<_> = old.0.iter().map(|pod| kubectl("delete", &pod_key(pod))).collect();
     let remedy = match commands.len() {
         ..=NAMED_MAX => Remedy::commands(Finding::DeleteOld {}, commands.join("\n")),
         _ => Remedy::advice(Finding::DeleteOld {}),

@@ -5,10 +5,10 @@ use podlab_model::core::PodTemplateSpec;
 use podlab_model::{Meta, Object, ObjectKey, Pod};
 
 use super::controller::{self, Wanted};
-use super::pods::{self, Pods, key_of};
+use super::pods::{self, Pods};
 use super::stale_cache;
 use crate::diagnosis::Remedy;
-use crate::diagnosis::lookup::{controller_of, kubectl};
+use crate::diagnosis::lookup::{controller_of, kubectl, pod_key};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 
@@ -53,11 +53,11 @@ pub(super) fn examine(cluster: &Cluster, object: &Object) -> Verdict {
         Some(finding) => {
             let old = pods.only(&|pod| template.is_some_and(|it| old_image(pod, it).is_some()));
             let commands: Vec<_> =
-                old.0.iter().take(5).map(|it| kubectl("delete", &key_of(it))).collect();
+                old.0.iter().take(5).map(|it| kubectl("delete", &pod_key(it))).collect();
             let remedy = Remedy::commands(Finding::DeleteOld {}, commands.join("\n"));
-            controller::unwell(&symptom).then(key_of(pod), finding).remedy(remedy)
+            controller::unwell(&symptom).then(pod_key(pod), finding).remedy(remedy)
         }
-        None => symptom.because_of(key_of(pod)),
+        None => symptom.because_of(pod_key(pod)),
     }
 }
 
@@ -75,7 +75,7 @@ fn old_image(pod: &Pod, template: &PodTemplateSpec) -> Option<Finding> {
     let (has, wanted) = pairs.find(|(has, wanted)| has.image != wanted.image)?;
     let is_bare = pod.metadata.label(podlab_model::well_known::POD_TEMPLATE_HASH_LABEL).is_none();
     (is_bare && pod.is_active()).then_some(Finding::OldPod {
-        pod: key_of(pod),
+        pod: pod_key(pod),
         image: has.image.clone()?,
         wanted: wanted.image.clone()?,
     })

@@ -8,6 +8,7 @@ use podlab_model::{Meta, Object, ObjectKey, Pod};
 
 use super::controller;
 use super::pods::{self, Pods};
+use crate::diagnosis::lookup::pod_key;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::refusal::written_at;
 use crate::diagnosis::verdict::Verdict;
@@ -50,12 +51,12 @@ pub(super) fn examine(
 
     let unknown =
         pods.0.iter().find(|pod| caches.get::<Pod>(&key.namespace, pod.metadata.name()).is_none());
-    let phantom = believed_pods.0.iter().find(|pod| cluster.object(&pods::key_of(pod)).is_none());
+    let phantom = believed_pods.0.iter().find(|pod| cluster.object(&pod_key(pod)).is_none());
     let is_outdated = believed.is_none_or(|it| it.meta().revision() != object.meta().revision());
     let mut differing = unknown
         .into_iter()
         .chain(phantom)
-        .map(|pod| pods::key_of(pod))
+        .map(|pod| pod_key(pod))
         .chain(is_outdated.then(|| key.clone()));
     let is_stale =
         differing.any(|key| is_ahead || cluster.now().since(written_at(cluster, &key)) > LAG_MAX);

@@ -13,10 +13,10 @@ use podlab_model::{Kind, Object, ObjectKey, Pod};
 use serde_json::json;
 
 use super::controller::{self, Wanted};
-use super::pods::{self, Pods, count, key_of};
+use super::pods::{self, Pods, count};
 use super::stale_cache;
 use crate::diagnosis::any_object::near_note;
-use crate::diagnosis::lookup::{kubectl, near_miss, read};
+use crate::diagnosis::lookup::{kubectl, near_miss, pod_key, read};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Field, Remedy};
@@ -116,7 +116,7 @@ impl Set<'_> {
     }
 
     fn waits_for(&self, pod: &Pod, symptom: Verdict) -> Verdict {
-        let key = key_of(pod);
+        let key = pod_key(pod);
         let is_ordered = self.spec.pod_management_policy.as_deref() != Some("Parallel");
         let delete = kubectl("delete", &key);
 

@@ -43,7 +43,7 @@ impl Lab {
     fn why_pending(&self) -> String {
         let mut pods = self.cluster.all::<podlab_model::Pod>().into_iter();
         let pending = pods.find(|pod| pod.node_name().is_empty()).unwrap();
-        self.why_of(&super::site::key_of(&pending).into())
+        self.why_of(&crate::diagnosis::lookup::pod_key(&pending).into())
     }
 }
 
