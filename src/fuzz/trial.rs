@@ -2,7 +2,9 @@
 
 use std::sync::Arc;
 
+use podlab_cluster::ComponentName;
 use podlab_engine::history::Divergence;
+use podlab_explain::diagnosis::{self, Subject};
 use podlab_model::Kind;
 use podlab_scenario::Scenario;
 use podlab_scenario::history::history;
@@ -95,9 +97,28 @@ fn check(
     }
 
     let session = player.finish();
+    ask_why(session.cluster());
     check_replay(&session)?;
     settling::check(&session, &arrival, &is_overgrown)
         .map_err(|Unsettled(reason)| Finding::Unsettled(reason))
+}
+
+/// Whatever state the steps have left, *why* must answer about it without a panic.
+fn ask_why(cluster: &Cluster) {
+    /// Objects of one kind are much alike.
+    const OBJECTS_OF_A_KIND: usize = 12;
+
+    let kinds = Kind::all().filter(|kind| kind.is_stored());
+    let objects = kinds.flat_map(|kind| cluster.objects(kind).into_iter().take(OBJECTS_OF_A_KIND));
+    let mut subjects: Vec<Subject> = objects.map(|object| object.key().into()).collect();
+
+    subjects
+        .extend(ComponentName::ALL.map(|component| Subject::Component { component, node: None }));
+    subjects.extend(cluster.loads().iter().map(|load| Subject::Load(Arc::clone(&load.spec.name))));
+    subjects.extend(diagnosis::last_failure(cluster));
+    for subject in &subjects {
+        let _answer = diagnosis::diagnose(cluster, subject);
+    }
 }
 
 /// The attempt, written and read again, must give the same history and terminals.
