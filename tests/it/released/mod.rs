@@ -37,7 +37,13 @@ fn grades(lines: &str) -> Vec<Value> {
 /// The rows of a CSV without the last two columns: notes and file.
 fn results(csv: &str) -> Vec<&str> {
     let rows = csv.trim_start_matches('\u{feff}').split_terminator(".jsonl\n");
-    rows.map(|row| row.rsplitn(3, ',').last().unwrap()).collect()
+    rows.map(|row| without_last_cell(without_last_cell(row))).collect()
+}
+
+/// A cell with a comma in it is quoted.
+fn without_last_cell(row: &str) -> &str {
+    let separator = if row.ends_with('"') { ",\"" } else { "," };
+    row.rsplit_once(separator).unwrap().0
 }
 
 #[test]
