@@ -1,6 +1,8 @@
 //! *Why* on a symptom reaches the cause that was planted: for every fault, every incident of a
 //! night, every exam task about something broken, and the start of every lesson.
 
+use std::collections::BTreeSet;
+
 use podlab::engine::SimDuration;
 use podlab::scenario::{Run, draw, fault_syntax};
 use podlab::tui::plain::Block;
@@ -134,7 +136,7 @@ const INCIDENTS: [(&str, &str); 12] = [
 /// Four nights in a row have every incident once.
 #[test]
 fn an_incident_is_found_from_the_customers_errors() {
-    let mut seen = Vec::new();
+    let mut seen = BTreeSet::new();
     let nights = sweep(1, 4);
     for night in 1..=nights {
         let scenario = draw::find(&draw::night_name(night as u64)).unwrap();
@@ -146,12 +148,10 @@ fn an_incident_is_found_from_the_customers_errors() {
             let (words, root) = INCIDENTS.iter().find(|it| explanation.contains(it.0)).unwrap();
             let found = ask(&run, &format!("load/{}", task.load.as_ref().unwrap()));
             assert!(found.root.contains(root), "{explanation}\n{}\n{}", found.problem, found.root);
-            seen.push(words);
+            seen.insert(words);
         }
     }
 
-    seen.sort_unstable();
-    seen.dedup();
     assert_eq!(seen.len(), 3 * nights);
 }
 
