@@ -10,7 +10,7 @@
 //! | `image`, `creation`, `command` | has one that cannot be pulled, created or started |
 //! | `init`, `dependency` | has one that waits, or needs a server that does not answer |
 //! | `crash`, with `variation`, `memory`, `line_break` | has one that has ended |
-//! | `probe`, with `probe_failure` | has one whose probe fails |
+//! | `probe`, with `probe_failure`, `metrics_server` | has one whose probe fails |
 //! | `running` | has containers that are all well |
 //! | `terminating`, `ended` | is on its way out, or has ended for good |
 //!
@@ -30,6 +30,7 @@ mod image;
 mod init;
 mod line_break;
 mod memory;
+mod metrics_server;
 mod neighbours;
 mod obstacle;
 mod probe;

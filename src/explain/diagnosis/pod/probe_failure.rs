@@ -12,7 +12,7 @@ use serde_json::json;
 use super::attempt::{Answer, Check};
 use super::rehearsal::{Rehearsal, Stage};
 use super::site::{is_component, last_words, one_line};
-use super::{command, references, variation};
+use super::{command, metrics_server, references, variation};
 use crate::diagnosis::Health;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
@@ -199,6 +199,10 @@ fn bad_status(
 
     // A component is ready once it has read the API, which it cannot in a rehearsal.
     if status >= 500 && is_component(instance) {
+        if let Some(cause) = metrics_server::blame_certificates(check.member, instance, &verdict) {
+            return cause.note_if(last_words(instance));
+        }
+
         let is_starting = check.member.lifetime(instance) < SYNC_MAX;
         let health = if is_starting { Health::Progressing } else { Health::Unwell };
         let verdict = Verdict { health, ..verdict }.note_if(last_words(instance));
