@@ -205,8 +205,11 @@ fn missing_service(cluster: &Cluster, (host, port): (&str, u16), own: Arc<str>) 
     let named = service_named(host, &own)
         .filter(|key| read::<Namespace>(cluster, "", &key.namespace).is_some());
     let deleted = named.clone().filter(|key| Culprit::deletion(cluster, key).is_some());
+    let expose = named.as_ref().and_then(|key| service::expose_command(cluster, key, port));
 
-    if let Some(meant) = service_meant(cluster, host, &own).filter(|_| deleted.is_none()) {
+    // The name is no mistake if it had a Service, or if a Deployment is waiting for one.
+    let is_intended = deleted.is_some() || expose.is_some();
+    if let Some(meant) = service_meant(cluster, host, &own).filter(|_| !is_intended) {
         let namespace = Arc::clone(&meant.namespace);
         let name = if namespace == own {
             meant.name.to_string()
@@ -223,7 +226,7 @@ fn missing_service(cluster: &Cluster, (host, port): (&str, u16), own: Arc<str>) 
     let Some(key) = named else { return Verdict::unwell(Finding::Unknown { host: text }) };
     let ObjectKey { name, namespace, .. } = key.clone();
     let mut verdict = Verdict::unwell(Finding::NoService { host: text, name, namespace });
-    if let Some(command) = service::expose_command(cluster, &key, port) {
+    if let Some(command) = expose {
         verdict = verdict.remedy(Remedy::commands(Finding::Expose { service: key }, command));
     }
     match deleted {

@@ -34,6 +34,20 @@ fn a_name_is_misspelt_or_in_another_namespace() {
 }
 
 #[test]
+fn a_deployment_without_its_service_is_no_wrong_namespace() {
+    let lab = web()
+        .after("kubectl create ns shop; kubectl -n shop create deploy web --image=nginx; sleep 9");
+    assert_snapshot!(lab.why_url("http://web.shop"), @"
+    Unwell
+    http://web.shop: A request from pod/client for http://web.shop fails: the name does not resolve.
+    http://web.shop: web.shop does not resolve: there is no Service web in the namespace shop.
+    remedy: Create service/web for the Deployment of that name.
+      $ kubectl expose deployment/web -n shop --port=80
+      cured after 1s
+    ");
+}
+
+#[test]
 fn the_service_of_a_name_was_deleted() {
     let lab = web().after("kubectl create deploy db --image=podlab/web:1; kubectl expose deploy db --port=8080; kubectl delete svc db; sleep 2");
     assert_snapshot!(lab.why_url("http://db:8080"), @"
