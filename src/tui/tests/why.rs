@@ -31,14 +31,13 @@ fn a_remedy_is_tried_between_frames_while_time_stands_still() {
      podlab  › Full but idle › deployments › why deployment/web
      1 Lesson  2 Topology  3 deployments  4 Events  6 Scheduler
     ╭ why deployment/web ──────────────────────────────────────────────────────────╮
-    │ ✘ deployment/web                                                             ┃
     │ deployment/web has 0 of 1 Pod ready.                                         ┃
     │ pod/web-bf8d8c599-chlvf: The Pod requests 1 cpu. The most that is free on a  ┃
     │ node that could take it is 500m, on node-1.                                  ┃
     │ • On those nodes, deployment/reports has requested 4500m cpu.                ┃
     │ • The scheduler says: 0/4 nodes are available: 1 node(s) had untolerated     ┃
     │   taint(s), 3 Insufficient cpu.                                              ┃
-    │                                                                              │
+    │                                                                              ┃
     │ Where it comes from                                                          │
     │ ↓ pod/web-bf8d8c599-chlvf                                                    │
     │ ● deployment/web has                                                         │
@@ -48,7 +47,8 @@ fn a_remedy_is_tried_between_frames_while_time_stands_still() {
     │ What would have to be different                                              │
     │ • Request 500m cpu, if that is enough for the program.                       │
     │   Tried in a copy of the cluster: the problem is gone after 4s.              │
-    │   $ kubectl patch deployment/web --type=json -p                              │
+    │   $ kubectl patch deployment/web --type=json -p \                            │
+    │     '[{"op":"replace","path":"/spec/template/spec/containers/0/'\            │
     ╰──────────────────────────────────────────────────────────────────────────────╯
      ‖ paused  0:00.000  1×  ●──────────────────────────────────────────── 0:00.000
      ? help  space resume  enter open  tab next object  ; shell  esc back  w why

@@ -15,7 +15,35 @@ fn podlab(arguments: &[&str]) -> (i32, String) {
 #[test]
 fn the_answer_has_the_problem_its_root_a_tried_cure_and_the_history() {
     let (code, text) = podlab(&["why", "--in", "hello-pod", "pod/greeter"]);
-    assert_snapshot!(text, @"");
+    assert_snapshot!(text, @r#"
+    pod/greeter  CrashLoopBackOff
+    The container greeter does its work and ends with exit code 0. But its restartPolicy is Always, so the kubelet starts it again: 2 times so far.
+    - The last words of greeter: Good morning
+
+    Where it comes from
+    pod/greeter has spec.restartPolicy: "Always"
+      That is how the scenario begins.
+
+    What would have to be different
+    - If it is meant to run once, set restartPolicy to OnFailure or Never.
+      Tried in a copy of the cluster: the problem is gone after 4s.
+      kubectl get pod/greeter -o json | jq '.spec.restartPolicy = "OnFailure"' | kubectl replace --force -f -
+    - If it is meant to stay, give it a command that keeps running in the foreground. Work that ends belongs in a Job.
+
+    What Kubernetes says
+    - CrashLoopBackOff: back-off 20s restarting failed container=greeter pod=greeter_default(60404187-6b4f-47e8-8117-d86964386a38)
+
+    What led to this, newest first
+     -0:15.952  the kubelet on node-2 reports a new status for it
+     -0:17.613  the kubelet on node-2 sees a container exit in it: exit code 0 (Completed)
+     -0:17.613  the kubelet on node-2 starts its container greeter: busybox:1.36
+     -0:28.619  and 2 times before that
+     -0:29.995  the kubelet on node-2 syncs it
+     -0:29.999  the scheduler binds it to node-2
+     -0:30.002  kubectl creates it
+     -0:30.004  the manifests of this scenario are applied
+    and that is how the scenario begins
+    "#);
     assert_eq!(code, 1);
 
     let in_script = podlab(&["sh", "--in", "hello-pod", "-c", "why greeter | sed -n 2p"]);
@@ -34,7 +62,88 @@ fn the_answer_as_json() {
     let (code, text) = podlab(&["why", "--in", "pending-cpu", "deploy/web", "-o", "json"]);
     let mut answer: Value = serde_json::from_str(&text).unwrap();
     answer["history"].as_array_mut().unwrap().truncate(1);
-    assert_snapshot!(serde_json::to_string_pretty(&answer).unwrap(), @"");
+    assert_snapshot!(serde_json::to_string_pretty(&answer).unwrap(), @r#"
+    {
+      "chain": [
+        {
+          "namespace": "default",
+          "reason": "workload-short",
+          "subject": "deployment/web",
+          "text": "deployment/web has 0 of 1 Pod ready.",
+          "values": {
+            "object": "deployment/web",
+            "ready": 0,
+            "wanted": 1
+          }
+        },
+        {
+          "namespace": "default",
+          "reason": "pod-requests-too-much",
+          "subject": "pod/web-bf8d8c599-chlvf",
+          "text": "The Pod requests 1 cpu. The most that is free on a node that could take it is 500m, on node-1.",
+          "values": {
+            "free": "500m",
+            "node": "node-1",
+            "resource": "cpu",
+            "wanted": "1"
+          }
+        }
+      ],
+      "health": "unwell",
+      "history": [
+        {
+          "seconds": -29.981143,
+          "text": "kube-controller-manager update status deployments/default/web"
+        }
+      ],
+      "namespace": "default",
+      "notes": [
+        {
+          "reason": "room-taken-by",
+          "text": "On those nodes, deployment/reports has requested 4500m cpu.",
+          "values": {
+            "amount": "4500m",
+            "owner": "deployment/reports",
+            "pods": 3,
+            "resource": "cpu"
+          }
+        },
+        {
+          "reason": "scheduler-says",
+          "text": "The scheduler says: 0/4 nodes are available: 1 node(s) had untolerated taint(s), 3 Insufficient cpu.",
+          "values": {
+            "message": "0/4 nodes are available: 1 node(s) had untolerated taint(s), 3 Insufficient cpu."
+          }
+        }
+      ],
+      "problem": "deployment/web has 0 of 1 Pod ready. pod/web-bf8d8c599-chlvf: The Pod requests 1 cpu. The most that is free on a node that could take it is 500m, on node-1.",
+      "remedies": [
+        {
+          "command": "kubectl patch deployment/web --type=json -p '[{\"op\":\"replace\",\"path\":\"/spec/template/spec/containers/0/resources/requests/cpu\",\"value\":\"500m\"}]'",
+          "reason": "request-less",
+          "text": "Request 500m cpu, if that is enough for the program.",
+          "trial": {
+            "outcome": "cured",
+            "seconds": 4
+          },
+          "values": {
+            "amount": "500m",
+            "resource": "cpu"
+          }
+        }
+      ],
+      "root": {
+        "kind": "field",
+        "object": "deployment/web",
+        "origin": "scenario",
+        "path": ".spec.template.spec.containers[0].resources.requests.cpu",
+        "seconds": -30.003557,
+        "text": "deployment/web has spec.template.spec.containers[0].resources.requests.cpu: \"1\"",
+        "value": "1"
+      },
+      "subject": "deployment/web"
+    }
+    "#);
     assert_eq!(code, 1);
 }
 
@@ -53,5 +162,27 @@ fn what_is_healthy_says_so_and_bad_input_is_refused() {
         let head = text.split("\n\n").next().unwrap().trim_end();
         transcript += &format!("$ why {}\n{head}\n[exit {code}]\n", question.join(" "));
     }
-    assert_snapshot!(transcript, @"");
+    assert_snapshot!(transcript, @r#"
+    $ why node/node-1
+    node/node-1  healthy
+    node-1 is Ready, and runs no Pod.
+    [exit 0]
+    $ why pod/greter
+    error: there is no pod/greter; did you mean pod/greeter?
+    [exit 2]
+    $ why thing/x
+    error: there is no kind "thing"
+    [exit 2]
+    $ why pod/greeter --from outside
+    error: --from says who requests a URL, and there is no URL
+    [exit 2]
+    $ why --after kubectl get nothing pod/greeter
+    error: --after "kubectl get nothing" ended with exit code 1:
+    error: the server doesn't have a resource type "nothing"
+    [exit 2]
+    $ why 
+    error: These are unwell. Ask about one:
+      why pod/greeter
+    [exit 2]
+    "#);
 }

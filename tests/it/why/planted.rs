@@ -169,17 +169,23 @@ fn an_exam_task_about_something_broken_is_found_from_its_symptom() {
         ("deployment/web -n myrtle", "configMapKeyRef"),
         ("deployment/web -n olive", "resourcequota/"),
         ("service/web -n teak", "service/web has spec."),
+        ("load/teak", "service/web has spec."),
+        ("deployment/green -n cedar", "spec.replicas: 0"),
+        ("persistentvolumeclaim/archive -n zelkova", "spec.storageClassName"),
     ];
     for (question, root) in tasks {
         let found = ask(&run, question);
         assert!(found.root.contains(root), "{question}: {}\n{}", found.problem, found.root);
     }
 
-    // No other task has anything that is broken.
-    for question in unwell(&run) {
+    // What else is unwell is a client whose Service the learner has to create.
+    let mut others = unwell(&run);
+    others.retain(|question| {
         let namespace = question.rsplit(' ').next().unwrap();
-        assert!(tasks.iter().any(|task| task.0.ends_with(namespace)), "{question}");
-    }
+        !tasks.iter().any(|task| task.0.ends_with(namespace))
+    });
+    assert_eq!(others, ["load/spruce"]);
+    assert!(ask(&run, "load/spruce").problem.contains("there is no Service web"));
 }
 
 /// The lessons that begin with something broken: the question, and words of its root. Where nobody
@@ -196,7 +202,7 @@ const LESSONS: &[(&str, &str, &str)] = &[
     ("heapster", "deployment/heapster", "spec.replicas: 0"),
     ("hello-pod", "pod/greeter", "spec.restartPolicy: \"Always\""),
     ("hot-pod", "load/brokers", "balances connections, not requests"),
-    ("hpa", "hpa/shop", "containers[1].resources.requests.cpu"),
+    ("hpa", "hpa/shop", "Each kubelet has signed its own"),
     ("image-pull", "deployment/vault", "has no spec.template.spec.imagePullSecrets"),
     ("jobs", "job/migrate", "needs the variable DATABASE"),
     ("new-door", "load/readers", "spec.gatewayClassName: \"traefik\""),

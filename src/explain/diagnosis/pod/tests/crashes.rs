@@ -123,8 +123,8 @@ fn an_init_container_waits_for_a_name() {
     assert_snapshot!(lab.why_pod(spec, 20), @"
     Unwell
     pod/app: The init container wait waits for db, and that name does not resolve.
-    http://db:5432: A request from pod/app for http://db:5432 fails: the name does not resolve.
-    http://db:5432: db does not resolve: there is no Service db in the namespace default.
+    tcp://db:5432: A request from pod/app for tcp://db:5432 fails: the name does not resolve.
+    tcp://db:5432: db does not resolve: there is no Service db in the namespace default.
     note: The last words of wait: nc: bad address 'db'
     ");
 }

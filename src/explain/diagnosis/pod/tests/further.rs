@@ -13,8 +13,8 @@ fn a_server_waits_for_its_database_before_it_listens() {
     assert_snapshot!(why(fields, 20), @"
     Unwell
     pod/app: The container app waits for db, and that name does not resolve.
-    http://db:5432: A request from pod/app for http://db:5432 fails: the name does not resolve.
-    http://db:5432: db does not resolve: there is no Service db in the namespace default.
+    tcp://db:5432: A request from pod/app for tcp://db:5432 fails: the name does not resolve.
+    tcp://db:5432: db does not resolve: there is no Service db in the namespace default.
     ");
 }
 
@@ -214,8 +214,8 @@ fn a_liveness_probe_depends_on_another_server() {
     assert_snapshot!(why(fields, 15), @"
     Unwell
     pod/app: The liveness probe depends on db, and that name does not resolve.
-    http://db:5432: A request from pod/app for http://db:5432 fails: the name does not resolve.
-    http://db:5432: db does not resolve: there is no Service db in the namespace default.
+    tcp://db:5432: A request from pod/app for tcp://db:5432 fails: the name does not resolve.
+    tcp://db:5432: db does not resolve: there is no Service db in the namespace default.
     note: The kubelet kills a container that keeps failing this probe.
     ");
 }
@@ -227,8 +227,8 @@ fn a_client_of_redis_gives_up() {
     assert_snapshot!(why(fields, 25), @"
     Unwell
     pod/app: The container app ends with exit code 1. It needs cache, and that name does not resolve.
-    http://cache:6379: A request from pod/app for http://cache:6379 fails: the name does not resolve.
-    http://cache:6379: cache does not resolve: there is no Service cache in the namespace default.
+    tcp://cache:6379: A request from pod/app for tcp://cache:6379 fails: the name does not resolve.
+    tcp://cache:6379: cache does not resolve: there is no Service cache in the namespace default.
     note: The last words of app: Could not connect to Redis at cache:6379: Name or service not known
     ");
 }
