@@ -6,7 +6,7 @@ use podlab_apiserver::authorization::rbac::rule::{allows, or_empty};
 use podlab_cluster::Cluster;
 use podlab_model::rbac::{PolicyRule, RoleRef, Subject as Grantee};
 use podlab_model::suggest::closest;
-use podlab_model::{Kind, Object, ObjectKey};
+use podlab_model::{Kind, Meta, Object, ObjectKey};
 use serde_json::json;
 
 use crate::diagnosis::any_object::near_note;
@@ -39,6 +39,8 @@ pub(in crate::diagnosis) struct Binding {
     pub(in crate::diagnosis) grantees: Vec<Grantee>,
     /// `None` if the role does not exist.
     rules: Option<Vec<PolicyRule>>,
+    /// Whether the API server has created it.
+    is_default: bool,
 }
 
 impl Binding {
@@ -59,12 +61,14 @@ impl Binding {
             _ => None,
         };
         let grantees = grantees.clone().unwrap_or_default();
-        Some(Self { key: object.key(), role, grantees, rules })
+        let is_default = object.meta().label("kubernetes.io/bootstrapping").is_some();
+        Some(Self { key: object.key(), role, grantees, rules, is_default })
     }
 
     /// Those of Kubernetes itself are not what somebody got wrong.
     pub(in crate::diagnosis) fn is_built_in(&self) -> bool {
-        self.key.name.starts_with("system:")
+        // The driver of podlab's own disks has bindings without the label, and no ServiceAccount.
+        self.is_default || ["system:", "podlab-disk"].iter().any(|it| self.key.name.starts_with(it))
     }
 
     fn applies_in(&self, namespace: &str) -> bool {

@@ -1,9 +1,11 @@
 //! Workloads whose controller is absent, or believes what is no longer true.
 
 use insta::assert_snapshot;
-use podlab_cluster::{ComponentName, Fault};
+use podlab_cluster::{Addon, ComponentName, Fault};
+use podlab_model::Kind;
 
 use super::{Lab, after};
+use crate::diagnosis::Health;
 
 const WEB: &str = "kubectl create deployment web --image=nginx --replicas=2
     kubectl rollout status deployment/web";
@@ -51,4 +53,21 @@ fn after_a_restore_without_a_bump_the_controller_believes_its_cache() {
       $ for node in master-1 node-1 node-2; do ssh $node systemctl restart kubelet; done
       cured after 42s
     ");
+}
+
+#[test]
+fn nothing_of_a_fresh_cluster_is_unwell() {
+    let mut lab = Lab::with(|spec| {
+        spec.control_plane_nodes = true;
+        spec.addons =
+            vec![Addon::MetricsServer, Addon::CoreDns, Addon::KubeProxy, Addon::IngressNginx];
+    });
+    lab.wait(45);
+
+    let others = [Kind::Pod, Kind::Node, Kind::Event];
+    let kinds = Kind::all().filter(|kind| kind.is_stored() && !others.contains(kind));
+    for object in kinds.flat_map(|kind| lab.cluster.objects(kind)) {
+        let verdict = super::super::examine(&lab.cluster, &object);
+        assert_eq!(verdict.health, Health::Healthy, "{:?}", verdict.finding);
+    }
 }
