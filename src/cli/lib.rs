@@ -17,6 +17,7 @@ mod cleanup;
 mod compat;
 pub mod completions;
 mod crash_notes;
+pub mod disk_folder;
 pub mod environment;
 mod escaping_writer;
 pub mod event_loop;

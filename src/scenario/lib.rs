@@ -21,6 +21,7 @@ pub mod draw;
 mod exported_manifest;
 pub mod fault_syntax;
 mod field_suggestion;
+pub mod folder;
 pub mod goal;
 mod goal_parts;
 pub mod goals;
@@ -51,6 +52,7 @@ mod unmet;
 pub mod words;
 
 pub use command::{Command, CommandError};
+pub use folder::{Folder, FolderError};
 pub use goal_parts::GoalPart;
 pub use lesson::Lesson;
 pub use lesson_action::LessonAction;

@@ -1,0 +1,108 @@
+//! A folder on the disk as a [`Folder`]. Files are read when they are asked for, and a link is
+//! followed only within the folder.
+
+use std::fs;
+use std::io;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use podlab_model::limits::FOLDER_ENTRIES;
+use podlab_scenario::Folder;
+use podlab_scenario::folder::{EntryKind, FileStore, FolderEntry, FolderProblem};
+
+use super::failure::Failure;
+use super::files::read_file;
+
+/// # Errors
+/// When there is no folder at that path.
+pub fn open(path: &Path) -> Result<Folder, Failure> {
+    let name = path.display().to_string();
+    let root = path.canonicalize().ok().filter(|root| root.is_dir());
+    let root = root.ok_or_else(|| Failure::input(format!("{name}: no such folder")))?;
+    Ok(Folder::new(if name == "." { "" } else { &name }, Arc::new(Disk { root })))
+}
+
+struct Disk {
+    /// Without links.
+    root: PathBuf,
+}
+
+impl Disk {
+    /// The path behind all links.
+    fn resolve(&self, path: &str) -> Result<PathBuf, FolderProblem> {
+        let real = self.root.join(path).canonicalize().map_err(problem)?;
+        if real.starts_with(&self.root) { Ok(real) } else { Err(FolderProblem::Outside) }
+    }
+}
+
+impl FileStore for Disk {
+    fn kind(&self, path: &str) -> Option<EntryKind> {
+        match self.resolve(path) {
+            Ok(real) if real.is_dir() => Some(EntryKind::Folder),
+            Err(FolderProblem::Missing) => None,
+            // A link that leads out counts as a file, so that reading it says what is wrong.
+            Ok(_) | Err(_) => Some(EntryKind::File),
+        }
+    }
+
+    fn entries(&self, path: &str) -> Result<Vec<FolderEntry>, FolderProblem> {
+        let folder = self.resolve(path)?;
+        let mut entries = Vec::new();
+
+        for entry in fs::read_dir(&folder).map_err(problem)? {
+            let name = entry.map_err(problem)?.file_name().to_string_lossy().into_owned();
+            let inner = podlab_scenario::folder::join(path, &name);
+            let is_loop = self.resolve(&inner).is_ok_and(|real| folder.starts_with(real));
+
+            if !is_loop && let Some(kind) = self.kind(&inner) {
+                entries.push(FolderEntry { name, kind });
+            }
+            if entries.len() > FOLDER_ENTRIES {
+                return Err(FolderProblem::TooManyEntries);
+            }
+        }
+        Ok(entries)
+    }
+
+    fn read(&self, path: &str) -> Result<Vec<u8>, FolderProblem> {
+        let real = self.resolve(path)?;
+
+        // Opening a named pipe would wait for a writer.
+        if !real.is_file() {
+            return Err(FolderProblem::Unreadable("it is not an ordinary file".to_owned()));
+        }
+        read_file(&real).map_err(problem)
+    }
+}
+
+fn problem(error: io::Error) -> FolderProblem {
+    match error.kind() {
+        io::ErrorKind::NotFound | io::ErrorKind::NotADirectory => FolderProblem::Missing,
+        _ => FolderProblem::Unreadable(error.to_string()),
+    }
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use std::os::unix::fs::symlink;
+
+    use super::*;
+
+    #[test]
+    fn a_link_is_followed_only_within_the_folder() {
+        let parent = tempfile::tempdir().unwrap();
+        let root = parent.path().join("lesson");
+        fs::create_dir(&root).unwrap();
+        fs::write(parent.path().join("private"), "private").unwrap();
+        fs::write(root.join("own"), "own").unwrap();
+        symlink("own", root.join("inner")).unwrap();
+        symlink("..", root.join("up")).unwrap();
+        symlink(".", root.join("loop")).unwrap();
+
+        let folder = open(&root).unwrap();
+
+        assert_eq!(folder.files().unwrap(), ["inner", "own", "up"]);
+        assert_eq!(folder.text("inner").unwrap(), "own");
+        assert_eq!(folder.text("up/private").unwrap_err().problem, FolderProblem::Outside);
+    }
+}
