@@ -400,6 +400,19 @@
     cpu: {idle: 2m}
     signals: {TERM: {exit: 0, after: 20ms}, INT: {exit: 0, after: 20ms}}
 
+- name: rancher/local-path-provisioner
+  about: Gives each claim of its class a folder on a node.
+  tags: [v0.0.32]
+  versions: ["v0.0.20-40"]
+  size: 21000000
+  entrypoint: [local-path-provisioner]
+  programs:
+  - path: /usr/bin/local-path-provisioner
+    component: local-path-provisioner
+    memory: {start: 10Mi}
+    cpu: {idle: 1m}
+    signals: {TERM: {exit: 0, after: 20ms}, INT: {exit: 0, after: 20ms}}
+
 - name: registry.k8s.io/kube-proxy
   about: kube-proxy; it reads its mode from its configuration file when it starts.
   tags: [v1.36.2]

@@ -13,9 +13,10 @@ use crate::nodes::Placement;
 use crate::state::Cluster;
 
 const SNAPSHOT_CONTROLLER: &str = "snapshot-controller";
+const LOCAL_PATH: &str = "local-path-provisioner";
 /// Component names in the image catalogue.
-pub(crate) const COMPONENTS: [&str; 3] =
-    [Driver::GcePd.name(), Driver::AwsEbs.name(), SNAPSHOT_CONTROLLER];
+pub(crate) const COMPONENTS: [&str; 4] =
+    [Driver::GcePd.name(), Driver::AwsEbs.name(), SNAPSHOT_CONTROLLER, LOCAL_PATH];
 
 #[derive(Clone)]
 pub(crate) struct Storage {
@@ -72,6 +73,9 @@ impl Cluster {
             Some(driver) => (driver.name(), ControllerProcess::driver(driver)),
             None if machine.component_of(container) == Some(SNAPSHOT_CONTROLLER) => {
                 (SNAPSHOT_CONTROLLER, ControllerProcess::snapshot_controller())
+            }
+            None if machine.component_of(container) == Some(LOCAL_PATH) => {
+                (LOCAL_PATH, ControllerProcess::local_path())
             }
             // The kubelet finds node plugins by itself.
             None => return,

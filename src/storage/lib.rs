@@ -19,6 +19,7 @@ pub mod backend;
 pub mod disk_spec;
 pub mod disks;
 pub mod driver;
+mod local_path;
 pub mod plugin;
 pub mod process;
 mod requests;

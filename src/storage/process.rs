@@ -8,6 +8,7 @@ use podlab_model::custom_kind::{is_established, kinds_of};
 
 use super::disks::Disks;
 use super::driver::Driver;
+use super::local_path::LocalPath;
 use super::sidecar::Sidecars;
 use super::snapshot::{self, SnapshotController};
 
@@ -44,6 +45,11 @@ impl ControllerProcess {
     #[must_use]
     pub fn snapshot_controller() -> Self {
         Self::new(Runner::new(0, Box::new(SnapshotController)))
+    }
+
+    #[must_use]
+    pub fn local_path() -> Self {
+        Self::new(Runner::new(0, Box::new(LocalPath)))
     }
 
     fn new(runner: Runner) -> Self {

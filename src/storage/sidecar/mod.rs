@@ -3,7 +3,7 @@
 
 mod attacher;
 mod data_source;
-mod provisioner;
+pub(crate) mod provisioner;
 mod resizer;
 mod snapshotter;
 

@@ -25,7 +25,7 @@ use crate::volume_spec::VolumeSpec;
 
 const MIGRATED_TO: &str = "pv.kubernetes.io/migrated-to";
 
-pub(super) fn is_bound(claim: &PersistentVolumeClaim) -> bool {
+pub(crate) fn is_bound(claim: &PersistentVolumeClaim) -> bool {
     claim
         .spec
         .as_ref()
@@ -33,7 +33,7 @@ pub(super) fn is_bound(claim: &PersistentVolumeClaim) -> bool {
         .is_some_and(|name| !name.is_empty())
 }
 
-fn class_of<'a>(
+pub(crate) fn class_of<'a>(
     claim: &PersistentVolumeClaim,
     caches: &'a Caches,
 ) -> Option<&'a Arc<StorageClass>> {
@@ -181,7 +181,7 @@ fn create_volume(
         // The volume is born reserved for its claim, so the binder cannot give it to another.
         claim_ref: Some(reference(&Object::from(Arc::clone(claim)))),
         mount_options: class.mount_options.clone(),
-        node_affinity: zone.map(|zone| zone_affinity(driver.topology_key(), zone)),
+        node_affinity: zone.map(|zone| label_affinity(driver.topology_key(), zone)),
         persistent_volume_reclaim_policy: Some(
             class.reclaim_policy.clone().unwrap_or_else(|| "Delete".to_owned()),
         ),
@@ -226,11 +226,11 @@ fn with_source(driver: Driver, provisioner: &str, handle: String) -> PersistentV
     volume
 }
 
-fn zone_affinity(key: &str, zone: &str) -> VolumeNodeAffinity {
+pub(crate) fn label_affinity(key: &str, value: &str) -> VolumeNodeAffinity {
     let requirement = NodeSelectorRequirement {
         key: key.into(),
         operator: "In".into(),
-        values: Some(vec![zone.into()]),
+        values: Some(vec![value.into()]),
     };
     let term = NodeSelectorTerm { match_expressions: Some(vec![requirement]), match_fields: None };
     VolumeNodeAffinity { required: Some(NodeSelector { node_selector_terms: vec![term] }) }
