@@ -7,6 +7,9 @@ use serde::{Deserialize, Serialize};
 use podlab_model::{Kind, Object, yaml};
 use podlab_network::CLUSTER_DOMAIN;
 
+/// Rancher's local-path-provisioner, with its StorageClass.
+pub(crate) const LOCAL_PATH: &str = include_str!("../../assets/addons/local-path.yaml");
+
 /// An add-on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]

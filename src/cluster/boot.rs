@@ -38,9 +38,7 @@ use crate::monitoring::Monitoring;
 use crate::networking::Networking;
 use crate::networking::load_clients::LoadClients;
 use crate::networking::reverse_proxy::ReverseProxy;
-use crate::nodes::hardware::{
-    control_plane_address, control_plane_pool, kubelet_config, machine_config, worker_address,
-};
+use crate::nodes::hardware::{control_plane_pool, kubelet_config, machine_config};
 use crate::nodes::node::ClusterNode;
 use crate::nodes::{Nodes, Placement};
 use crate::pki::Pki;
@@ -49,7 +47,7 @@ use crate::spec::{ClusterSpec, NodePool, SpecError};
 use crate::state::Cluster;
 use crate::storage::Storage;
 use crate::trace::last_request::LastRequest;
-use crate::workstation::Workstation;
+use crate::workstation::{self, Workplace, WorkstationState};
 
 /// When the hooks of kube-apiserver run after its start, and when the other components come up.
 const HOOKS_DELAY: SimDuration = SimDuration::from_millis(5);
@@ -67,6 +65,7 @@ impl Cluster {
         recording: Recording,
     ) -> Result<Self, SpecError> {
         spec.check()?;
+        spec.add_defaults_of_profile();
         if spec.is_bare() {
             // No network plugin is built into a bare machine.
             spec.network.get_or_insert_default();
@@ -99,7 +98,8 @@ impl Cluster {
             rehearsal: None,
             monitoring: Monitoring::default(),
             storage: Storage::new(signing_key(&spec, seed), &spec.disks),
-            workstation: Workstation::new(&catalogue),
+            workstation: WorkstationState::default(),
+            workplace: Workplace::own(workstation::NAME, &catalogue),
             kubectl: Kubectl::new(spec.kubeconfig()),
             external: ExternalClients::default(),
             limits: Limits::default(),
@@ -140,6 +140,7 @@ impl Cluster {
 
         cluster.add_nodes(&catalogue);
         cluster.leave_machines_bare();
+        cluster.set_up_profile();
         cluster.write_host_files()?;
         cluster.build_hall();
         let groups = ["system:masters"];
@@ -193,6 +194,7 @@ impl Cluster {
 
             self.control_plane.nodes.push(ControlPlaneNode {
                 name: name.as_str().into(),
+                address: self.spec.control_plane_address(ControlPlaneIndex(index)),
                 etcd,
                 server,
                 scheduler: (scheduler, new_scheduler(self.spec.scheduler.as_ref())),
@@ -286,13 +288,16 @@ impl Cluster {
         if spec.control_plane_nodes {
             for (index, name) in spec.control_plane_names().enumerate() {
                 let mut pool = control_plane_pool();
+                if spec.profile.is_some() && spec.worker_count() == 0 {
+                    pool.taints.clear();
+                }
                 pool.labels
                     .extend(spec.hall.iter().flat_map(|hall| hall.control_plane_labels(index)));
                 let manifests =
                     self.control_plane[ControlPlaneIndex(index)].installation(&spec).manifests();
                 self.add_node(
                     &name,
-                    control_plane_address(ControlPlaneIndex(index)),
+                    spec.control_plane_address(ControlPlaneIndex(index)),
                     &pool,
                     &manifests,
                     catalogue,
@@ -303,7 +308,7 @@ impl Cluster {
         let mut number = 0;
         for pool in spec.pools() {
             for name in pool.names() {
-                self.add_node(&name, worker_address(number), &pool, &[], catalogue);
+                self.add_node(&name, spec.worker_address(number), &pool, &[], catalogue);
                 number += 1;
             }
         }
@@ -337,7 +342,7 @@ impl Cluster {
             drop(machine.preload_image(&manifest.image));
             manifest.install(&mut machine);
         }
-        if !manifests.is_empty() {
+        if !manifests.is_empty() && self.spec.profile.is_none() {
             ssh::install_etcdctl_variables(&mut machine);
         }
         for image in &pool.images {

@@ -81,7 +81,7 @@ impl Cluster {
     /// Call [`Self::wake_machine`] after giving it work.
     pub(crate) fn machine_mut(&mut self, id: MachineId) -> &mut Machine {
         match id {
-            MachineId::Workstation => self.workstation.machine_mut(),
+            MachineId::Workstation => self.workstation_machine_mut(),
             MachineId::Node(node) => &mut self.nodes[node].machine,
         }
     }

@@ -20,12 +20,17 @@ use crate::control_plane::server_options::ApiServerSpec;
 use crate::hall::HallSpec;
 pub use crate::host::kubeadm::setup::Setup;
 pub use crate::node_pool::{NodePool, parse_taint};
+use crate::profile::{self, Profile};
 use crate::users::UserSpec;
 
 /// The machines of a cluster and how it is set up.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct ClusterSpec {
+    /// Gives the cluster the names, addresses and add-ons of another playground, for scenarios that
+    /// were written for it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub profile: Option<Profile>,
     /// The number of control plane nodes: 1, 3 or 5. Each runs etcd, kube-apiserver, kube-scheduler
     /// and kube-controller-manager.
     pub control_planes: u32,
@@ -159,6 +164,7 @@ pub struct Delays {
 impl Default for ClusterSpec {
     fn default() -> Self {
         Self {
+            profile: None,
             control_planes: 1,
             control_plane_nodes: true,
             control_plane_setup: Vec::new(),
@@ -204,6 +210,8 @@ pub enum SpecError {
     Born(String),
     #[error("controlPlaneSetup: {0}")]
     Setup(&'static str),
+    #[error("profile: {0}")]
+    Profile(&'static str),
     #[error("hall: {0}")]
     Hall(String),
     #[error("version: {0}")]
@@ -254,13 +262,20 @@ pub enum SpecError {
 
 impl ClusterSpec {
     pub fn control_plane_names(&self) -> impl Iterator<Item = String> + '_ {
-        (1..=self.control_planes).map(|number| format!("master-{number}"))
+        (1..=self.control_planes).map(|number| match self.profile {
+            Some(Profile::Killercoda) => profile::CONTROL_PLANE.to_owned(),
+            None => format!("master-{number}"),
+        })
     }
 
     /// The pools of `nodes`, then the racks of the hall if it is valid.
     pub fn pools(&self) -> impl Iterator<Item = NodePool> {
         let hall = self.hall.iter().filter(|hall| hall.check(self.control_planes).is_ok());
-        self.nodes.iter().cloned().chain(hall.flat_map(HallSpec::pools))
+        let pools = match self.profile {
+            Some(profile) => profile.workers(&self.nodes),
+            None => self.nodes.clone(),
+        };
+        pools.into_iter().chain(hall.flat_map(HallSpec::pools))
     }
 
     pub fn worker_names(&self) -> impl Iterator<Item = String> {
@@ -313,6 +328,7 @@ impl ClusterSpec {
             return Err(SpecError::EtcdQuota(self.etcd_quota.clone()));
         }
 
+        self.check_profile()?;
         self.server_options().map_err(SpecError::ApiServer)?;
         self.check_users()?;
         if let Some(config) = &self.scheduler {

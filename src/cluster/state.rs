@@ -30,7 +30,7 @@ use crate::storage::Storage;
 use crate::timeline::Timeline;
 use crate::trace::last_request::LastRequest;
 use crate::trace::rehearsal::Stage;
-use crate::workstation::Workstation;
+use crate::workstation::{Workplace, WorkstationState};
 
 /// A whole simulated cluster. A clone is a checkpoint, which runs on independently.
 #[derive(Clone)]
@@ -59,7 +59,8 @@ pub struct Cluster {
     pub(crate) rehearsal: Option<Box<Stage>>,
     pub(crate) monitoring: Monitoring,
     pub(crate) storage: Storage,
-    pub(crate) workstation: Workstation,
+    pub(crate) workstation: WorkstationState,
+    pub(crate) workplace: Workplace,
     pub(crate) kubectl: Kubectl,
     pub(crate) external: ExternalClients,
     pub(crate) limits: Limits,

@@ -102,6 +102,9 @@ impl ClusterSpec {
         let group = if has_rbac { CLUSTER_ADMINS } else { User::MASTERS };
 
         let mut config = Kubeconfig::admin_in(group, "default");
+        if self.profile.is_some() {
+            config = config.with_context_named(crate::profile::CONTEXT);
+        }
         for user in &self.users {
             config.add(&user.name, user.auth_info(), user.namespace());
         }

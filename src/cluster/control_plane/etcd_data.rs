@@ -12,7 +12,6 @@ use super::launch::failure::{Failure, Form};
 use super::node::ControlPlaneNode;
 use super::static_pod::StaticPod;
 use crate::index::ControlPlaneIndex;
-use crate::nodes::hardware::control_plane_address;
 use crate::nodes::node::ClusterNode;
 use crate::spec::ClusterSpec;
 
@@ -116,7 +115,7 @@ impl Disks {
         let store = Store::restored(&Store::new(), last.filter(|last| *last > 1));
 
         let group = members.peers.new_group();
-        let id = members.peers.add(&control_plane_address(host).to_string(), group);
+        let id = members.peers.add(&members.hosts[host].address.to_string(), group);
         Member::bootstrap(id, &[id], store, *members.hosts[host].etcd.raft().settings(), seed)
     }
 
@@ -153,7 +152,7 @@ impl Disks {
         let store = Store::restored(snapshot, restore.bump.map(|bump| bump.min(Restore::BUMP_MAX)));
 
         // A restore for a single member counts as this machine's, whatever address it names.
-        let address = control_plane_address(host).to_string();
+        let address = members.hosts[host].address.to_string();
         if let [only] = &mut restore.peers[..] {
             only.clone_from(&address);
         }
@@ -219,7 +218,7 @@ fn joining_member(
     let source = running.max_by_key(|other| (other.etcd.is_leader(), other.etcd.raft().applied()));
     let configuration = source.ok_or(DataError::NoPeer)?.etcd.raft().configuration();
 
-    let address = control_plane_address(host).to_string();
+    let address = members.hosts[host].address.to_string();
     match configuration.members().find(|id| members.peers.get(*id).address == address) {
         None => Err(DataError::NotAdded),
         Some(id) if members.peers.get(id).host.is_some() => Err(DataError::AlreadyStarted(id)),

@@ -8,7 +8,7 @@ use super::ControlPlaneNodes;
 use super::node::ControlPlaneNode;
 use crate::index::ControlPlaneIndex;
 use crate::networking::fabric::Fabric;
-use crate::nodes::hardware::control_plane_address;
+use crate::spec::ClusterSpec;
 
 /// Every member that there ever was. IDs count from 1 and are never reused.
 #[derive(Clone, Debug)]
@@ -48,9 +48,9 @@ impl EtcdSummary {
 }
 
 impl Peers {
-    pub(crate) fn new(count: u32) -> Self {
-        let all = (0..count as usize).map(ControlPlaneIndex).map(|host| Peer {
-            address: control_plane_address(host).to_string(),
+    pub(crate) fn new(spec: &ClusterSpec) -> Self {
+        let all = (0..spec.control_planes as usize).map(ControlPlaneIndex).map(|host| Peer {
+            address: spec.control_plane_address(host).to_string(),
             group: 0,
             host: Some(host),
             is_removed: false,

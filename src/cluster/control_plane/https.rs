@@ -20,7 +20,6 @@ use crate::actor::ActorId;
 use crate::control_plane::discovery;
 use crate::index::ControlPlaneIndex;
 use crate::networking::hop::Origin;
-use crate::nodes::hardware::control_plane_address;
 use crate::pki::Pki;
 use crate::pki::files::serving_names;
 use crate::state::Cluster;
@@ -252,7 +251,7 @@ fn over_tls(
     pki: &Pki,
     servers: &ControlPlaneNodes,
 ) -> OutgoingResult {
-    let names = serving_names(&servers[server].name, control_plane_address(server));
+    let names = serving_names(&servers[server].name, servers[server].address);
     let certificate = Certificate {
         subject: "CN=kube-apiserver".to_owned(),
         issuer: "CN=kubernetes".to_owned(),

@@ -15,7 +15,6 @@ use super::static_pods::COMPONENTS;
 use super::{Etcd, first_objects};
 use crate::actor::{ActorId, Role};
 use crate::index::ControlPlaneIndex;
-use crate::nodes::hardware::control_plane_address;
 use crate::state::Cluster;
 
 /// A machine's place among the members of etcd.
@@ -63,7 +62,7 @@ impl Cluster {
         }
         self.control_plane.etcd_disks.founded = None;
 
-        let servers = vec![control_plane_address(host)];
+        let servers = vec![self.control_plane[host].address];
         self.control_plane.bootstrap = Bootstrap::new(servers, first_objects(&self.spec));
         let hooks = self.hooks_actor();
         self.transport().stop_actor(hooks);
@@ -106,7 +105,7 @@ impl Cluster {
 
     /// The member that has this machine's address, whether it has started or not.
     pub(crate) fn etcd_seat_of(&self, host: ControlPlaneIndex) -> Option<Seat> {
-        let address = control_plane_address(host).to_string();
+        let address = self.control_plane[host].address.to_string();
         let configuration = self.etcd_summary().configuration;
         let peers = &self.control_plane.etcd_peers;
         let id = configuration.members().find(|id| peers.get(*id).address == address)?;
@@ -117,9 +116,8 @@ impl Cluster {
     pub(crate) fn etcd_initial_cluster(&self) -> String {
         let hosts = self.control_plane.nodes.iter_enumerated();
         let members = hosts.filter(|(index, _)| self.etcd_seat_of(*index).is_some());
-        let entries = members.map(|(index, host)| {
-            format!("{}=https://{}:2380", host.name, control_plane_address(index))
-        });
+        let entries =
+            members.map(|(_, host)| format!("{}=https://{}:2380", host.name, host.address));
         entries.collect::<Vec<_>>().join(",")
     }
 

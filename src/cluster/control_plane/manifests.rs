@@ -16,7 +16,6 @@ use super::etcd_data::DATA_DIR;
 use super::static_pods::COMPONENTS;
 use crate::fault::ComponentName;
 use crate::index::ControlPlaneIndex;
-use crate::nodes::hardware::control_plane_address;
 use crate::pki::files::{MANAGER_CONF, SCHEDULER_CONF};
 use crate::spec::ClusterSpec;
 
@@ -121,7 +120,7 @@ impl Installation<'_> {
 
     fn metadata(self, component: ComponentName) -> Value {
         let name = component.as_str();
-        let address = control_plane_address(self.host);
+        let address = self.spec.control_plane_address(self.host);
         let labels = json!({"component": name, "tier": "control-plane"});
         let mut metadata = json!({"name": name, "namespace": "kube-system", "labels": labels});
 
@@ -165,14 +164,14 @@ impl Installation<'_> {
     }
 
     fn etcd_flags(self) -> String {
-        let address = control_plane_address(self.host);
+        let address = self.spec.control_plane_address(self.host);
         let names: Vec<String> = self.spec.control_plane_names().take(self.host.0 + 1).collect();
         let name = &names[self.host.0];
 
         // A member that has joined lists those that were there before it.
         let mut members = Vec::new();
         for (index, name) in names.iter().enumerate() {
-            let address = control_plane_address(ControlPlaneIndex(index));
+            let address = self.spec.control_plane_address(ControlPlaneIndex(index));
             members.push(format!("{name}=https://{address}:2380"));
         }
         let members = members.join(",");
@@ -194,7 +193,7 @@ impl Installation<'_> {
     }
 
     fn server_flags(self) -> String {
-        let address = control_plane_address(self.host);
+        let address = self.spec.control_plane_address(self.host);
         let domain = &self.spec.dns.domain;
         let modes: Vec<_> = self.spec.authorization.iter().map(|mode| mode.as_str()).collect();
         let modes = match modes[..] {
@@ -253,7 +252,7 @@ impl Installation<'_> {
         };
         let scheme = if component == ComponentName::Etcd { "HTTP" } else { "HTTPS" };
         let host = match component {
-            ComponentName::KubeApiserver => control_plane_address(self.host).to_string(),
+            ComponentName::KubeApiserver => self.spec.control_plane_address(self.host).to_string(),
             _ => LOOPBACK.to_owned(),
         };
 

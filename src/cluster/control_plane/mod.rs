@@ -60,7 +60,6 @@ use crate::control_plane::open_requests::OpenRequests;
 use crate::index::{ControlPlaneIndex, EtcdIndex, IndexVec};
 use crate::networking::fabric::Fabric;
 use crate::networking::plugins;
-use crate::nodes::hardware::control_plane_address;
 use crate::spec::ClusterSpec;
 
 pub(crate) type ControlPlaneNodes = IndexVec<ControlPlaneIndex, ControlPlaneNode>;
@@ -93,14 +92,15 @@ fn first_objects(spec: &ClusterSpec) -> Vec<Object> {
     let plugin = spec.network.as_ref().and_then(|network| network.plugin);
     let mut objects: Vec<_> = plugin.into_iter().flat_map(plugins::objects).collect();
     objects.extend(spec.addons.iter().flat_map(|addon| addon.objects(&spec.dns.domain)));
+    objects.extend(spec.profile.into_iter().flat_map(crate::Profile::objects));
     objects.extend(spec.users.iter().filter_map(crate::UserSpec::binding));
     objects
 }
 
 impl ControlPlane {
     pub(crate) fn new(spec: &ClusterSpec) -> Self {
-        let addresses =
-            (0..spec.joined_control_planes()).map(ControlPlaneIndex).map(control_plane_address);
+        let addresses = (0..spec.joined_control_planes())
+            .map(|index| spec.control_plane_address(ControlPlaneIndex(index)));
 
         Self {
             nodes: IndexVec::default(),
@@ -110,7 +110,7 @@ impl ControlPlane {
             open_requests: OpenRequests::default(),
             https_clients: https::HttpsClients::default(),
             version: spec.release(None),
-            etcd_peers: Peers::new(spec.control_planes),
+            etcd_peers: Peers::new(spec),
             etcd_disks: etcd_data::Disks::default(),
             effect_buffers: EffectBuffers::default(),
             etcdctl: Etcdctl::default(),
@@ -127,7 +127,7 @@ impl ControlPlane {
     }
 
     pub(crate) fn find_by_ip(&self, ip: IpAddr) -> Option<ControlPlaneIndex> {
-        self.nodes.indices().find(|index| control_plane_address(*index) == ip)
+        self.nodes.position(|node| node.address == ip)
     }
 
     /// Whether the load balancer sends new connections to this server.

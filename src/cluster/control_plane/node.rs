@@ -1,6 +1,7 @@
 //! A control plane node: etcd, kube-apiserver, kube-scheduler and kube-controller-manager on one
 //! machine.
 
+use std::net::IpAddr;
 use std::sync::Arc;
 
 use podlab_apiserver::{ApiServer, Stored};
@@ -22,6 +23,7 @@ use crate::spec::ClusterSpec;
 #[derive(Clone)]
 pub struct ControlPlaneNode {
     pub name: Arc<str>,
+    pub(crate) address: IpAddr,
     pub etcd: Member<Stored>,
     pub server: ApiServer,
     pub scheduler: (ActorId, Scheduler),

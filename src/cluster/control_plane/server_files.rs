@@ -17,7 +17,6 @@ use crate::fault::ComponentName;
 use crate::index::ControlPlaneIndex;
 use crate::networking::connection_path::EXTERNAL_IP;
 use crate::networking::hop::Origin;
-use crate::nodes::hardware::control_plane_address;
 use crate::state::Cluster;
 
 const SERVER: ComponentName = ComponentName::KubeApiserver;
@@ -74,7 +73,7 @@ impl Cluster {
 
     /// The address of the machine from which a request comes.
     pub(super) fn source_of(&self, inbound: &Inbound, server: ControlPlaneIndex) -> IpAddr {
-        let own = control_plane_address(server);
+        let own = self.control_plane[server].address;
         // A one-way request has no connection, but the name of a kubelet tells its machine.
         if inbound.caller == Caller::NOBODY {
             let node = node_identity(&inbound.request.user);

@@ -15,7 +15,7 @@ use super::{scp, ssh};
 use crate::channels::Peer;
 use crate::index::NodeIndex;
 use crate::state::Cluster;
-use crate::workstation::install_profile;
+use crate::workstation::{self, install_profile};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SshServers {
@@ -110,7 +110,7 @@ impl Cluster {
         Ok(FromSshServer::LoggedIn)
     }
 
-    fn user_space_of(&mut self, node: NodeIndex) -> ContainerId {
+    pub(crate) fn user_space_of(&mut self, node: NodeIndex) -> ContainerId {
         let known = self.sshd.user_spaces.get(&node).copied();
         let existing = known.and_then(|id| self.nodes[node].machine.container(id));
         if let Some(container) = existing.filter(|found| found.state == ContainerState::Running) {
@@ -124,7 +124,11 @@ impl Cluster {
         }
 
         let mut env = ssh::variables(&self.nodes[node].machine);
-        env.push(("TERM".to_owned(), "xterm-256color".to_owned()));
+        if self.has_workstation_on(node) {
+            env.extend(workstation::variables());
+        } else {
+            env.push(("TERM".to_owned(), "xterm-256color".to_owned()));
+        }
 
         let config = &self.nodes[node].config;
         let environment =
@@ -199,6 +203,7 @@ impl Cluster {
             self.sshd.sessions.remove(&client);
             self.send_to(client, Message::new(self.closed_by(node)));
         }
+        self.stop_workstation_on(node);
         self.remove_user_space(node);
     }
 }

@@ -10,9 +10,9 @@ use podlab_kubectl::kubeconfig::{FileError, Host, Issuer, Kubeconfig};
 use podlab_kubectl::workspace;
 use podlab_machine::fs::{Directory, File, Node, path};
 
-use crate::control_plane::balancer;
 use crate::pki::kubeconfig::{self, Validity};
 use crate::pki::{self, YEAR};
+use crate::profile;
 use crate::state::Cluster;
 use crate::workstation::HOME;
 
@@ -49,7 +49,7 @@ impl Cluster {
 
     /// Where there is no cluster yet, the learner has to fetch a kubeconfig.
     pub(crate) fn remove_learners_kubeconfig(&mut self) {
-        self.workstation.machine_mut().host_files_mut().remove(&["root", ".kube"]);
+        self.workstation_machine_mut().host_files_mut().remove(&["root", ".kube"]);
         self.follow_kubeconfig_file();
     }
 
@@ -60,11 +60,15 @@ impl Cluster {
     }
 
     fn kubeconfig_text(&self, config: &Kubeconfig, valid: Validity) -> String {
-        config.to_text(&Issuer {
-            server: balancer::URL,
+        let issuer = Issuer {
+            server: &self.spec.server_url(),
             authority: self.pki.authority(),
             issue: &|user| kubeconfig::issue(user, valid),
-        })
+        };
+        match self.spec.profile {
+            Some(_) => config.to_text_for(profile::CLUSTER, &issuer),
+            None => config.to_text(&issuer),
+        }
     }
 
     /// If the learner has put a file in the place of a folder, nothing is written.
@@ -72,7 +76,7 @@ impl Cluster {
         let mut file = File::new(text, 0o600);
         file.meta.modified = self.now;
 
-        let root = self.workstation.machine_mut().host_files_mut();
+        let root = self.workstation_machine_mut().host_files_mut();
         let parts = behind_links(root, name);
         if !matches!(root.get(&parts), Some(Node::Directory(_))) {
             drop(root.put(&parts, Node::File(file)));
@@ -86,12 +90,12 @@ impl Cluster {
     }
 
     fn read_kubeconfig_file(&self) -> Option<Arc<Vec<u8>>> {
-        read(self.workstation.machine().host_files(), LEARNERS)
+        read(self.workstation().machine().host_files(), LEARNERS)
     }
 
     /// Makes the value follow the file. To be called when the workstation's files may have changed.
     pub(crate) fn follow_kubeconfig_file(&mut self) {
-        let root = self.workstation.machine().host_files();
+        let root = self.workstation().machine().host_files();
         let is_same = |(name, seen): &Reading| {
             read(root, name).as_ref().map(Arc::as_ptr) == seen.as_ref().map(Arc::as_ptr)
         };

@@ -15,7 +15,7 @@ use super::refused::CommandLog;
 use super::request_ids::RequestIds;
 use super::requests::Waiting;
 use crate::actor::{ActorId, Role};
-use crate::channels::{MachineId, Peer};
+use crate::channels::Peer;
 use crate::index::NodeIndex;
 use crate::state::Cluster;
 
@@ -87,8 +87,7 @@ impl Cluster {
         let is_shown = !podlab_kubectl::commands::is_completion(line);
         let cause =
             if is_shown { self.record_command(peer, parent, program, line) } else { parent };
-        let is_learners =
-            is_shown && peer.machine == MachineId::Workstation && !self.is_of_scenario(peer);
+        let is_learners = is_shown && self.is_on_workstation(peer) && !self.is_of_scenario(peer);
         let connections = &mut self.kubectl.connections;
         let connection = Connection {
             actor,

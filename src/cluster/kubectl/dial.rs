@@ -24,7 +24,6 @@ use crate::control_plane::balancer;
 use crate::index::ControlPlaneIndex;
 use crate::networking::connection_path::{API_PORT, PathEnd, Sender};
 use crate::networking::dns::{Resolver, stub};
-use crate::nodes::hardware::control_plane_address;
 use crate::pki::files::serving_names;
 use crate::pki::{self, kubeconfig};
 use crate::state::Cluster;
@@ -145,7 +144,7 @@ impl Cluster {
 
     fn sandbox_of_peer(&self, peer: Peer) -> Option<&Sandbox> {
         match peer.machine {
-            MachineId::Workstation => self.workstation.machine().sandbox(peer.sandbox),
+            MachineId::Workstation => self.workstation().machine().sandbox(peer.sandbox),
             MachineId::Node(node) => self.nodes[node].machine.sandbox(peer.sandbox),
         }
     }
@@ -266,7 +265,7 @@ impl Cluster {
             if let Some(error) = self.pki.serving_error(index, self.now) {
                 return Err(DialError::ServerCertificate(error));
             }
-            let address = control_plane_address(index);
+            let address = self.control_plane[index].address;
             check_name(&server.name, &serving_names(&self.control_plane[index].name, address))?;
         }
         if !dialer.trusts_cluster {
@@ -283,10 +282,8 @@ impl Cluster {
     fn obstacle(&self, dialer: &Dialer, error: &DialError) -> Obstacle {
         match (error, &dialer.identity) {
             (DialError::Refused(to) | DialError::TimedOut(to) | DialError::NoRoute(to), _) => {
-                let machines = self.control_plane.nodes.iter().enumerate();
-                let mut addresses =
-                    machines.map(|(index, _)| control_plane_address(ControlPlaneIndex(index)));
-                let is_host = to.ip() == balancer::ADDRESS || addresses.any(|it| it == to.ip());
+                let is_host = to.ip() == balancer::ADDRESS
+                    || self.control_plane.find_by_ip(to.ip()).is_some();
                 if is_host && to.port() == API_PORT { Obstacle::Silence } else { Obstacle::Address }
             }
             (DialError::ServerCertificate(_), _) => Obstacle::ServerCertificate,

@@ -14,7 +14,6 @@ use crate::channels::Peer;
 use crate::external::streams::refused_text;
 use crate::index::{ControlPlaneIndex, NodeIndex};
 use crate::networking::hop::Origin;
-use crate::nodes::hardware::control_plane_address;
 use crate::proxy_backend::{self, Backend};
 use crate::state::Cluster;
 
@@ -139,7 +138,7 @@ impl Cluster {
         let key = ObjectKey::new(Kind::Pod, backend.namespace.as_str(), backend.pod.as_str());
         let Ok(Some((node, sandbox))) = self.sandbox_of(&key, None) else { return Err(if_refused) };
 
-        let from = control_plane_address(ControlPlaneIndex(0));
+        let from = self.control_plane[ControlPlaneIndex(0)].address;
         Ok(Entrance { node, sandbox, port: backend.port, from, if_refused })
     }
 

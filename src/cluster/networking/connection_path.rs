@@ -14,7 +14,6 @@ use crate::control_plane::{ControlPlane, balancer};
 use crate::index::{AddonIndex, ControlPlaneIndex, NodeIndex};
 use crate::networking::Networking;
 use crate::nodes::Nodes;
-use crate::nodes::hardware::control_plane_address;
 use crate::nodes::node::ClusterNode;
 
 /// Where API servers listen. Source: kube-apiserver's default `--secure-port`.
@@ -108,7 +107,8 @@ impl Router<'_> {
     }
 
     pub(crate) fn address_of(&self, machine: &str) -> Option<IpAddr> {
-        let control_plane = self.control_plane.find(machine).map(control_plane_address);
+        let control_plane =
+            self.control_plane.find(machine).map(|it| self.control_plane[it].address);
         let node = self.nodes.find(machine).map(|node| self.nodes[node].config.address);
         node.or(control_plane).or((machine == balancer::NAME).then_some(balancer::ADDRESS))
     }
@@ -121,7 +121,7 @@ impl Router<'_> {
         let answering = self.control_plane.nodes.iter_enumerated().find(|(_, server)| {
             server.is_server_running() && self.networking.fabric.can_reach("", &server.name)
         });
-        control_plane_address(answering.map_or(ControlPlaneIndex(0), |(index, _)| index))
+        self.control_plane[answering.map_or(ControlPlaneIndex(0), |(index, _)| index)].address
     }
 
     /// The path that the next connection would take. It leaves the random stream as it is.
@@ -324,11 +324,12 @@ impl Router<'_> {
         }
 
         let policy = service.spec.as_ref().and_then(|spec| spec.external_traffic_policy.as_deref());
+        let has_workers = self.nodes.len() > self.control_plane.nodes.len();
         let announcer = self.nodes.iter().find(|node| {
             let name = &node.name;
             node.is_on
                 && self.networking.fabric.can_reach("", name)
-                && self.control_plane.find(name).is_none()
+                && (!has_workers || self.control_plane.find(name).is_none())
                 && (policy != Some("Local")
                     || version
                         .endpoints

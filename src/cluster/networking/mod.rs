@@ -33,7 +33,6 @@ use crate::networking::addons::NetworkAddons;
 use crate::networking::dns::BuiltInDns;
 use crate::networking::fabric::{Fabric, Isolation};
 use crate::networking::request_log::RequestLog;
-use crate::nodes::hardware::worker_address;
 use crate::spec::ClusterSpec;
 
 #[derive(Clone)]
@@ -62,7 +61,7 @@ impl Networking {
             fabric: Fabric::new(spec),
 
             stale_proxies: SortedSet::new(),
-            dns: BuiltInDns::new(spec, &KubeletConfig::new("", worker_address(0)).host_dns),
+            dns: BuiltInDns::new(spec, &KubeletConfig::new("", spec.worker_address(0)).host_dns),
             addons: NetworkAddons::default(),
             requests: RequestLog::default(),
 

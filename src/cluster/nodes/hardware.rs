@@ -9,7 +9,7 @@ use podlab_model::core::Taint;
 use podlab_model::quantity::Quantity;
 
 use crate::index::ControlPlaneIndex;
-use crate::spec::{NodePool, Setup, parse_taint};
+use crate::spec::{ClusterSpec, NodePool, Setup, parse_taint};
 
 /// Control plane nodes have 2 CPUs and 4 GiB, and are tainted against ordinary Pods.
 pub(crate) fn control_plane_pool() -> NodePool {
@@ -31,13 +31,21 @@ pub(crate) fn control_plane_pool() -> NodePool {
     }
 }
 
-pub(crate) fn control_plane_address(index: ControlPlaneIndex) -> IpAddr {
-    Ipv4Addr::new(10, 0, 0, 11 + u8::try_from(index.0).unwrap_or(0)).into()
-}
+impl ClusterSpec {
+    pub(crate) fn control_plane_address(&self, index: ControlPlaneIndex) -> IpAddr {
+        match self.profile {
+            Some(profile) => profile.address(0),
+            None => Ipv4Addr::new(10, 0, 0, 11 + u8::try_from(index.0).unwrap_or(0)).into(),
+        }
+    }
 
-pub(crate) fn worker_address(number: u32) -> IpAddr {
-    let [_, _, high, low] = (number / 250 * 256 + number % 250 + 1 + 256).to_be_bytes();
-    Ipv4Addr::new(10, 0, high, low).into()
+    pub(crate) fn worker_address(&self, number: u32) -> IpAddr {
+        if let Some(profile) = self.profile {
+            return profile.address(number + 1);
+        }
+        let [_, _, high, low] = (number / 250 * 256 + number % 250 + 1 + 256).to_be_bytes();
+        Ipv4Addr::new(10, 0, high, low).into()
+    }
 }
 
 fn amount(pool: &NodePool, resource: &str, default: u64) -> u64 {

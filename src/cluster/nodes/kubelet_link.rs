@@ -111,6 +111,9 @@ impl Cluster {
         if self.ssh.has_any_on(index) || self.sshd.was_used_on(index) {
             self.notice_changed_files(index);
         }
+        if self.has_workstation_on(index) {
+            self.follow_kubeconfig_file();
+        }
 
         self.machines().wake(index);
     }
@@ -121,6 +124,12 @@ impl Cluster {
         index: NodeIndex,
         event: MachineEvent,
     ) -> Option<MachineEvent> {
+        let event = if self.has_workstation_on(index) {
+            self.intercept_for_workstation(event)?
+        } else {
+            event
+        };
+
         match event.what {
             MachineEventKind::Outgoing { request, sandbox, what } => {
                 let requester = Requester { node: index, sandbox, id: request, cause: event.cause };

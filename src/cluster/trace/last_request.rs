@@ -108,7 +108,7 @@ impl Cluster {
         id: OutgoingId,
         outgoing: &Outgoing,
     ) {
-        let sandbox = self.workstation.machine().sandbox(sandbox);
+        let sandbox = self.workstation().machine().sandbox(sandbox);
         let Some(process) = sandbox.and_then(|sandbox| http_client(sandbox, id)) else { return };
 
         let origin = Origin::Workstation(id);

@@ -1,18 +1,17 @@
 //! Connects the daemon of `docker` and `podman` to the workstation's machine, and takes what it
 //! pushes to the nodes.
 
-use std::net::SocketAddr;
 use std::sync::Arc;
 
 use podlab_engine::CauseId;
 use podlab_guest_docker::{ClientId, Daemon, Host, LocalImage, ToClient, ToDaemon, Tool};
-use podlab_machine::cri::{HttpRequest, Message, OutgoingId, Registries};
+use podlab_machine::cri::{Message, Outgoing, OutgoingId, Registries};
 use podlab_machine::fs::Directory;
 use podlab_machine::image::Reference;
 use podlab_machine::{LogStream, MachineEventKind};
 
-use super::Workstation;
-use crate::channels::{MachineId, Peer};
+use super::{Workstation, WorkstationMut};
+use crate::channels::Peer;
 use crate::networking::connection_path::EXTERNAL_IP;
 use crate::state::Cluster;
 
@@ -26,19 +25,19 @@ fn client_of(peer: Peer) -> ClientId {
     ClientId { sandbox: peer.sandbox, channel: peer.channel }
 }
 
-impl Workstation {
+impl Workstation<'_> {
     /// The images of `docker` and `podman` that have the tag of `wanted`, and the last part of its
     /// repository.
     #[must_use]
-    pub fn images_like(&self, wanted: &Reference) -> Vec<LocalImage> {
-        self.daemon.as_ref().map(|daemon| daemon.images_like(wanted)).unwrap_or_default()
+    pub fn images_like(self, wanted: &Reference) -> Vec<LocalImage> {
+        self.state.daemon.as_ref().map(|daemon| daemon.images_like(wanted)).unwrap_or_default()
     }
 }
 
 impl Cluster {
     pub(crate) fn on_docker_message(&mut self, peer: Peer, message: &ToDaemon, cause: CauseId) {
         // The program may have been copied to a node.
-        if peer.machine != MachineId::Workstation {
+        if !self.is_on_workstation(peer) {
             let text = b"podlab: docker and podman work only on the workstation\n";
             self.send_to(peer, Message::new(ToClient::Output(LogStream::Stderr, text[..].into())));
             return self.send_to(peer, Message::new(ToClient::Exit(1)));
@@ -53,7 +52,7 @@ impl Cluster {
     pub(crate) fn close_docker_client(&mut self, peer: Peer) {
         let client = client_of(peer);
         let daemon = self.workstation.daemon.as_ref();
-        if peer.machine == MachineId::Workstation && daemon.is_some_and(|it| it.serves(client)) {
+        if self.is_on_workstation(peer) && daemon.is_some_and(|it| it.serves(client)) {
             self.with_daemon(&mut |daemon, host| daemon.on_client_gone(host, client));
         }
     }
@@ -69,11 +68,16 @@ impl Cluster {
     pub(super) fn connect_to_container(
         &mut self,
         request: OutgoingId,
-        to: SocketAddr,
-        http: Option<&HttpRequest>,
+        outgoing: &Outgoing,
     ) -> bool {
-        let Workstation { daemon, machine, .. } = &self.workstation;
-        let route = daemon.as_ref().and_then(|daemon| daemon.route(machine, to, EXTERNAL_IP));
+        let (to, http) = match outgoing {
+            Outgoing::Http { to, request } => (*to, Some(request)),
+            Outgoing::Tcp { to } => (*to, None),
+            _ => return false,
+        };
+
+        let Workstation { state, machine } = self.workstation();
+        let route = state.daemon.as_ref().and_then(|daemon| daemon.route(machine, to, EXTERNAL_IP));
         let Some(route) = route else { return false };
 
         self.with_daemon(&mut |daemon, host| daemon.forward(host, request, route, http.cloned()));
@@ -86,11 +90,11 @@ impl Cluster {
         let registries: Registries =
             first.map(|it| it.machine.registries().clone()).unwrap_or_default();
 
-        let Workstation { daemon, machine, .. } = &mut self.workstation;
+        let now = self.now;
+        let WorkstationMut { state, machine } = self.workstation_mut();
         let before = Arc::clone(machine.catalogue());
-        let mut host =
-            Host { machine: Arc::make_mut(machine), registries: &registries, now: self.now };
-        act(Arc::make_mut(daemon.get_or_insert_default()), &mut host);
+        let mut host = Host { machine, registries: &registries, now };
+        act(Arc::make_mut(state.daemon.get_or_insert_default()), &mut host);
 
         let after = Arc::clone(host.machine.catalogue());
         if !Arc::ptr_eq(&before, &after) {

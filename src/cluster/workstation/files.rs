@@ -5,7 +5,7 @@ use std::sync::Arc;
 use podlab_engine::SimTime;
 use podlab_machine::fs::{Directory, Errno, File, Node, path};
 
-use super::Workstation;
+use super::{Workstation, WorkstationMut};
 
 /// The learner's home folder.
 pub const HOME: &str = "/root";
@@ -31,10 +31,10 @@ pub(crate) fn install_profile(root: &mut Directory) {
     }
 }
 
-impl Workstation {
+impl Workstation<'_> {
     /// The content of a file. A relative path begins in the home folder; links are not followed.
     #[must_use]
-    pub fn read_file(&self, name: &str) -> Option<Arc<Vec<u8>>> {
+    pub fn read_file(self, name: &str) -> Option<Arc<Vec<u8>>> {
         match self.machine.host_files().get(&parts(name))? {
             Node::File(file) => Some(file.bytes()),
             Node::Directory(_) | Node::Link(_) => None,
@@ -43,13 +43,15 @@ impl Workstation {
 
     /// Whether there is a file, a folder or a link of that name.
     #[must_use]
-    pub fn has_file(&self, name: &str) -> bool {
+    pub fn has_file(self, name: &str) -> bool {
         self.machine.host_files().get(&parts(name)).is_some()
     }
+}
 
+impl WorkstationMut<'_> {
     /// Writes a file, and makes the folders above it. A script may be executed. A name that ends
     /// with `/` is that of a folder.
-    pub(crate) fn write_file(
+    pub(super) fn write_file(
         &mut self,
         name: &str,
         bytes: Vec<u8>,
@@ -68,7 +70,7 @@ impl Workstation {
                 Node::File(file)
             }
         };
-        self.machine_mut().host_files_mut().put(&parts, node).map(drop)
+        self.machine.host_files_mut().put(&parts, node).map(drop)
     }
 }
 

@@ -1,6 +1,7 @@
 //! Connects the workstation to the cluster: its inputs, its timers and its network.
 
 use std::net::{IpAddr, SocketAddr};
+use std::sync::Arc;
 
 use podlab_apiserver::server::CauseDetail;
 use podlab_engine::{Cause, CauseId, SimDuration};
@@ -11,7 +12,7 @@ use podlab_machine::data::host::HostReply;
 use podlab_machine::fs::Errno;
 use podlab_machine::{MachineEvent, MachineEventKind};
 
-use super::{ScriptInput, Workstation, network};
+use super::{ScriptInput, Workplace, network};
 use crate::channels::{MachineId, Peer};
 use crate::kubectl::SCRIPTED_INVOCATIONS;
 use crate::networking::hop::Origin;
@@ -20,40 +21,39 @@ use crate::state::Cluster;
 use crate::timeline::{Timeline, take_due_wake};
 
 impl Cluster {
-    #[must_use]
-    pub fn workstation(&self) -> &Workstation {
-        &self.workstation
-    }
-
     /// Puts a file on the workstation. A relative path begins in the home folder.
     ///
     /// # Errors
     /// If a folder has that path, or a file is in its way.
     pub fn write_workstation_file(&mut self, name: &str, bytes: Vec<u8>) -> Result<(), Errno> {
-        self.workstation.write_file(name, bytes, self.now)?;
+        let now = self.now;
+        self.workstation_mut().write_file(name, bytes, now)?;
+        if let Workplace::Node(node) = self.workplace {
+            self.notice_changed_files(node);
+        }
         self.follow_kubeconfig_file();
         Ok(())
     }
 
     pub(crate) fn on_keys(&mut self, terminal: u8, bytes: &[u8]) {
-        self.workstation.type_keys(terminal, bytes, self.now);
+        self.type_keys(terminal, bytes);
         self.wake_workstation();
     }
 
     pub(crate) fn on_terminal_size(&mut self, terminal: u8, size: (u16, u16)) {
-        self.workstation.resize_terminal(terminal, size, self.now);
+        self.open_terminal(terminal, Some(size));
         self.wake_workstation();
     }
 
     pub(crate) fn on_script(&mut self, script: ScriptInput) {
-        self.workstation.run_script(script, self.now);
+        self.run_script(script);
         self.wake_workstation();
     }
 
     /// Whether the process behind a channel belongs to a script of the scenario.
     pub(crate) fn is_of_scenario(&self, peer: Peer) -> bool {
-        peer.machine == MachineId::Workstation
-            && self.workstation.script_behind(peer).is_some_and(|it| it >= SCRIPTED_INVOCATIONS)
+        self.is_on_workstation(peer)
+            && self.workstation().script_behind(peer).is_some_and(|it| it >= SCRIPTED_INVOCATIONS)
     }
 
     /// Records that the process behind a channel runs a command.
@@ -82,12 +82,17 @@ impl Cluster {
 
     /// Schedules its next step. To be called after anything that may have given it work.
     pub(crate) fn wake_workstation(&mut self) {
+        let machine = match &mut self.workplace {
+            Workplace::Own(machine) => machine,
+            &mut Workplace::Node(node) => return self.machines().wake(node),
+        };
+
         let mut timeline = Timeline::new(self.now, &mut self.agenda, &mut self.trace);
-        if self.limits.is_measurement_due(self.workstation.machine()) {
-            self.limits.measure(self.workstation.machine_mut(), &mut timeline);
+        if self.limits.is_measurement_due(machine) {
+            self.limits.measure(Arc::make_mut(machine), &mut timeline);
         }
 
-        let wanted = self.workstation.machine().next_at();
+        let wanted = machine.next_at();
         timeline.schedule_wake(&mut self.workstation.wake_at, wanted, Signal::WorkstationWake);
     }
 
@@ -96,7 +101,8 @@ impl Cluster {
             return;
         }
 
-        for event in self.workstation.machine_mut().advance(self.now) {
+        let now = self.now;
+        for event in self.workstation_machine_mut().advance(now) {
             self.on_workstation_event(event);
         }
         self.follow_kubeconfig_file();
@@ -105,13 +111,14 @@ impl Cluster {
 
     fn on_workstation_event(&mut self, event: MachineEvent) {
         let machine = MachineId::Workstation;
+        let now = self.now;
         match event.what {
             MachineEventKind::ExecOutput { exec, .. }
             | MachineEventKind::ExecFinished { exec, .. }
             | MachineEventKind::ExecFailed { exec, .. }
             | MachineEventKind::ExecTimedOut { exec, .. } => {
                 if self.workstation.sessions.contains_key(&exec) {
-                    self.workstation.on_session_event(exec, event.what, self.now)
+                    self.workstation_mut().on_session_event(exec, event.what, now)
                 } else {
                     self.on_container_event(&event.what)
                 }
@@ -134,6 +141,10 @@ impl Cluster {
     }
 
     fn send_from_workstation(&mut self, request: OutgoingId, what: Outgoing, cause: CauseId) {
+        if self.connect_to_container(request, &what) {
+            return;
+        }
+
         let origin = Origin::Workstation(request);
         let (to, http) = match what {
             Outgoing::Http { to, request } => (to, Some(request)),
@@ -154,9 +165,6 @@ impl Cluster {
             }
         };
 
-        if self.connect_to_container(request, to, http.as_ref()) {
-            return;
-        }
         // The kernel has served every port on which a process of the machine listens.
         if to.ip().is_loopback() || to.ip().is_unspecified() {
             return self.on_workstation_result(request, OutgoingResult::Refused);
@@ -180,7 +188,7 @@ impl Cluster {
         let outcome = network::resolve(name, record, self.router());
         if matches!(outcome, DnsOutcome::NoSuchName(_)) && record == RecordType::A {
             let text = network::explain_unknown_name(name, self.is_service_name(name));
-            self.workstation.machine_mut().tell_requester(self.now, request, &text);
+            self.tell_requester(request, &text);
         }
 
         let result = OutgoingResult::Dns(outcome);
@@ -197,12 +205,18 @@ impl Cluster {
 
     fn explain_unreachable(&mut self, request: OutgoingId, to: SocketAddr) {
         if let Some(text) = network::explain_unreachable(to, self.router()) {
-            self.workstation.machine_mut().tell_requester(self.now, request, &text);
+            self.tell_requester(request, &text);
         }
     }
 
+    fn tell_requester(&mut self, request: OutgoingId, text: &str) {
+        let now = self.now;
+        self.workstation_machine_mut().tell_requester(now, request, text);
+    }
+
     pub(crate) fn on_workstation_result(&mut self, request: OutgoingId, result: OutgoingResult) {
-        self.workstation.machine_mut().complete_outgoing(self.now, request, result);
+        let now = self.now;
+        self.workstation_machine_mut().complete_outgoing(now, request, result);
         self.wake_workstation();
     }
 }

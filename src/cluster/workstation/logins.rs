@@ -9,7 +9,7 @@ use podlab_engine::{Agenda, Seed};
 use podlab_machine::cri::Message;
 use podlab_machine::data::ssh::{FromSshServer, ToSshServer};
 
-use super::{Session, Workstation};
+use super::{Session, Workplace, Workstation};
 use crate::channels::{MachineId, Peer};
 use crate::state::Cluster;
 
@@ -39,26 +39,26 @@ pub(super) struct Logins {
     open: Vec<Login>,
 }
 
-impl Workstation {
+impl<'a> Workstation<'a> {
     /// The oldest login that has not ended. The others wait for it.
     #[must_use]
-    pub fn login(&self) -> Option<&Login> {
-        self.logins.open.first()
+    pub fn login(self) -> Option<&'a Login> {
+        self.state.logins.open.first()
     }
 
-    fn terminal_behind(&self, peer: Peer) -> Option<u8> {
+    fn terminal_behind(self, peer: Peer) -> Option<u8> {
         let sandbox = self.machine().sandboxes().find(|sandbox| sandbox.id == peer.sandbox)?;
-        match self.sessions.get(&sandbox.session_of_channel(peer.channel)?)? {
+        match self.state.sessions.get(&sandbox.session_of_channel(peer.channel)?)? {
             Session::Terminal(number) => Some(*number),
             Session::Script(_) => None,
         }
     }
 
-    fn begin_login(&mut self, peer: Peer, host: &str, is_shell: bool) -> Result<(), String> {
+    fn new_login(self, peer: Peer, host: &str, is_shell: bool) -> Result<Login, String> {
         if *self.machine.config().name == *host {
             return Err(format!("podlab: you are on {host} already."));
         }
-        if !self.logins.is_base {
+        if !self.state.logins.is_base {
             return Err(format!("podlab: only the base host reaches {host}. Type exit first."));
         }
 
@@ -68,8 +68,7 @@ impl Workstation {
                  Log in from a terminal, with: ssh {host}"
             )
         })?;
-        self.logins.open.push(Login { host: host.to_owned(), terminal, peer });
-        Ok(())
+        Ok(Login { host: host.to_owned(), terminal, peer })
     }
 }
 
@@ -82,7 +81,7 @@ impl Cluster {
     /// Leaves nothing of a cluster that has not run yet but a workstation, which reaches `hosts`.
     pub fn become_base_host(&mut self, hosts: Arc<[String]>) {
         self.agenda = Agenda::new();
-        self.workstation = Workstation::named(BASE_NAME, self.workstation.machine.catalogue());
+        self.workplace = Workplace::own(BASE_NAME, self.workstation().machine.catalogue());
         self.workstation.logins = Logins { hosts, is_base: true, open: Vec::new() };
 
         for client in CLIENTS {
@@ -93,9 +92,11 @@ impl Cluster {
 
     /// Makes the workstation of a cluster that has not run yet one of `hosts`.
     pub fn become_task_host(&mut self, name: &str, hosts: Arc<[String]>) {
-        self.workstation = Workstation::named(name, self.workstation.machine.catalogue());
         self.workstation.logins.hosts = hosts;
-        self.install_kubeconfigs();
+        if let Workplace::Own(machine) = &self.workplace {
+            self.workplace = Workplace::own(name, machine.catalogue());
+            self.install_kubeconfigs();
+        }
     }
 
     /// Ends the `ssh` of a login; an error is what it prints.
@@ -124,7 +125,8 @@ impl Cluster {
         }
 
         let outcome = if logins.hosts.contains(host) {
-            self.workstation.begin_login(peer, host, is_shell)
+            let login = self.workstation().new_login(peer, host, is_shell);
+            login.map(|login| self.workstation.logins.open.push(login))
         } else if logins.is_base {
             Err(format!("ssh: Could not resolve hostname {host}: Name or service not known"))
         } else {

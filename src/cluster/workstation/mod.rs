@@ -1,7 +1,8 @@
 //! The learner's own machine, with its terminals and the scripts that run on it.
 //!
 //! It stands outside the cluster: it has no kubelet, no fault reaches it, and it has no route to
-//! Pods or Services. It does nothing until it is first used.
+//! Pods or Services. It does nothing until it is first used. A cluster with a
+//! [`Profile`](crate::Profile) has no such machine, and all this is on its control plane: `on_node`.
 //!
 //! Reading order: this file, `files`, `terminal`, `script`, `script_control`, `words`, `network`,
 //! `docker`; `link` connects it to the cluster, and `logins` to the other hosts of an exam.
@@ -11,6 +12,7 @@ mod files;
 mod link;
 mod logins;
 mod network;
+mod on_node;
 mod script;
 mod script_control;
 mod terminal;
@@ -20,6 +22,7 @@ use std::sync::Arc;
 
 use podlab_engine::{CauseId, SimTime, SortedMap};
 use podlab_guest_docker::Daemon;
+use podlab_machine::fs::Directory;
 use podlab_machine::runtime::login::HostEnvironment;
 use podlab_machine::{
     Catalogue, ContainerId, ContainerState, DnsConfig, ExecConfig, ExecId, Machine, MachineConfig,
@@ -35,9 +38,13 @@ pub use script::{AS_ADMINISTRATOR, ScriptInput, ScriptRun};
 pub use terminal::{TERMINALS_MAX, Terminal};
 pub use words::{WordCall, WordReply};
 
+use crate::index::NodeIndex;
 use crate::networking::connection_path::EXTERNAL_IP;
+use crate::state::Cluster;
 
-const NAME: &str = "workstation";
+pub(crate) const NAME: &str = "workstation";
+/// Why no session starts on a node.
+const SWITCHED_OFF: &str = "the machine is switched off";
 
 /// The variables of every session, before its shell has read the profile.
 const VARIABLES: [(&str, &str); 5] = [
@@ -48,10 +55,17 @@ const VARIABLES: [(&str, &str); 5] = [
     ("TERM", "xterm-256color"),
 ];
 
+/// The machine on which the learner works.
 #[derive(Clone)]
-pub struct Workstation {
+pub(crate) enum Workplace {
     /// Shared with checkpoints until it changes.
-    machine: Arc<Machine>,
+    Own(Arc<Machine>),
+    Node(NodeIndex),
+}
+
+/// What the workstation has besides its machine.
+#[derive(Clone, Default)]
+pub(crate) struct WorkstationState {
     /// All sessions run in one container, so that they see each other's processes and ports.
     container: Option<ContainerId>,
     /// The earliest scheduled wake-up.
@@ -66,83 +80,123 @@ pub struct Workstation {
     daemon: Option<Arc<Daemon>>,
 }
 
+/// A look at the workstation.
+#[derive(Clone, Copy)]
+pub struct Workstation<'a> {
+    state: &'a WorkstationState,
+    machine: &'a Machine,
+}
+
+/// The workstation, borrowed to change it.
+struct WorkstationMut<'a> {
+    state: &'a mut WorkstationState,
+    machine: &'a mut Machine,
+}
+
 #[derive(Clone, Copy, Debug)]
 enum Session {
     Terminal(u8),
     Script(u64),
 }
 
-impl Workstation {
-    pub(crate) fn new(catalogue: &Arc<Catalogue>) -> Self {
-        Self::named(NAME, catalogue)
+impl Workplace {
+    pub(crate) fn own(name: &str, catalogue: &Arc<Catalogue>) -> Self {
+        Self::Own(Arc::new(new_machine(name, catalogue)))
     }
+}
 
-    fn named(name: &str, catalogue: &Arc<Catalogue>) -> Self {
-        let mut machine = Machine::new(MachineConfig::worker(name), Arc::clone(catalogue));
-        words::install(machine.host_files_mut());
-        docker::install(machine.host_files_mut());
-        install_profile(machine.host_files_mut());
+fn new_machine(name: &str, catalogue: &Arc<Catalogue>) -> Machine {
+    let mut machine = Machine::new(MachineConfig::worker(name), Arc::clone(catalogue));
+    install(machine.host_files_mut());
+    machine
+}
 
-        Self {
-            machine: Arc::new(machine),
-            container: None,
-            wake_at: None,
-            terminals: SortedMap::new(),
-            scripts: SortedMap::new(),
-            sessions: SortedMap::new(),
-            calls: words::Calls::default(),
-            logins: logins::Logins::default(),
-            daemon: None,
-        }
-    }
+/// Adds what the learner's machine has and a node lacks.
+fn install(root: &mut Directory) {
+    words::install(root);
+    docker::install(root);
+    install_profile(root);
+}
 
+impl<'a> Workstation<'a> {
     #[must_use]
-    pub fn machine(&self) -> &Machine {
-        &self.machine
+    pub fn machine(self) -> &'a Machine {
+        self.machine
+    }
+}
+
+impl Cluster {
+    #[must_use]
+    pub fn workstation(&self) -> Workstation<'_> {
+        let machine = match &self.workplace {
+            Workplace::Own(machine) => &**machine,
+            Workplace::Node(node) => &self.nodes[*node].machine,
+        };
+        Workstation { state: &self.workstation, machine }
     }
 
-    pub(crate) fn machine_mut(&mut self) -> &mut Machine {
-        Arc::make_mut(&mut self.machine)
+    fn workstation_mut(&mut self) -> WorkstationMut<'_> {
+        let machine = match &mut self.workplace {
+            Workplace::Own(machine) => Arc::make_mut(machine),
+            Workplace::Node(node) => &mut self.nodes[*node].machine,
+        };
+        WorkstationMut { state: &mut self.workstation, machine }
     }
 
-    /// Starts a command, even if the learner has deleted bash.
-    fn start(&mut self, session: Session, command: ExecConfig, now: SimTime) -> ExecId {
-        let container = self.running_container(now);
-        self.machine_mut().repair_programs();
-        let exec = self.machine_mut().exec(now, container, command, CauseId::NONE);
-        self.sessions.insert(exec, session);
-        exec
+    pub(crate) fn workstation_machine_mut(&mut self) -> &mut Machine {
+        self.workstation_mut().machine
     }
 
+    /// Starts a command, even if the learner has deleted bash. `None` if the machine is off.
+    fn start_session(&mut self, session: Session, command: ExecConfig) -> Option<ExecId> {
+        let now = self.now;
+        let container = match self.workplace {
+            Workplace::Own(_) => self.workstation_mut().running_container(now),
+            Workplace::Node(node) if self.nodes[node].is_on => self.user_space_of(node),
+            Workplace::Node(_) => return None,
+        };
+
+        let WorkstationMut { state, machine } = self.workstation_mut();
+        machine.repair_programs();
+        let exec = machine.exec(now, container, command, CauseId::NONE);
+        state.container = Some(container);
+        state.sessions.insert(exec, session);
+        Some(exec)
+    }
+}
+
+impl WorkstationMut<'_> {
     /// The container ends if it runs out of memory, and the next session then gets a new one.
     fn running_container(&mut self, now: SimTime) -> ContainerId {
-        let existing = self.container.and_then(|id| self.machine.container(id));
+        let existing = self.state.container.and_then(|id| self.machine.container(id));
         match existing.map(|container| (container.id, container.sandbox, container.state)) {
             Some((id, _, ContainerState::Running)) => return id,
-            Some((_, sandbox, _)) => self.machine_mut().remove_sandbox(now, sandbox, CauseId::NONE),
+            Some((_, sandbox, _)) => self.machine.remove_sandbox(now, sandbox, CauseId::NONE),
             None => {}
         }
 
         let environment = HostEnvironment {
             address: EXTERNAL_IP,
             dns: DnsConfig { nameservers: vec![network::RESOLVER], ..DnsConfig::default() },
-            env: VARIABLES.map(|(name, value)| (name.to_owned(), value.to_owned())).into(),
+            env: variables().collect(),
         };
-        let id = self.machine_mut().start_user_space(now, environment);
-        self.container = Some(id);
-        id
+        self.machine.start_user_space(now, environment)
     }
 
     /// Gives the output or the end of a command to its terminal or script.
     fn on_session_event(&mut self, exec: ExecId, event: MachineEventKind, now: SimTime) {
-        let Some(session) = self.sessions.get(&exec).copied() else { return };
+        let Some(session) = self.state.sessions.get(&exec).copied() else { return };
         if !matches!(event, MachineEventKind::ExecOutput { .. }) {
-            self.sessions.remove(&exec);
+            self.state.sessions.remove(&exec);
         }
 
         match session {
-            Session::Terminal(number) => self.on_terminal_event(number, event, now),
+            Session::Terminal(number) => self.state.on_terminal_event(number, event, now),
             Session::Script(number) => self.on_script_event(number, event, now),
         }
     }
+}
+
+pub(crate) fn variables() -> impl Iterator<Item = (String, String)> {
+    VARIABLES.into_iter().map(|(name, value)| (name.to_owned(), value.to_owned()))
 }

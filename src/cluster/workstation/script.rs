@@ -9,8 +9,9 @@ use podlab_machine::{ExecConfig, ExecId, LogStream, MachineEventKind, StreamOpti
 use podlab_model::limits::OUTPUT_BYTES;
 
 use super::files::PROFILE;
-use super::{Session, Workstation};
+use super::{SWITCHED_OFF, Session, Workstation, WorkstationMut, WorkstationState};
 use crate::channels::Peer;
+use crate::state::Cluster;
 
 /// Begins the scripts that podlab runs itself, which must not depend on the learner's kubeconfig.
 pub const AS_ADMINISTRATOR: &str = "export KUBECONFIG=/etc/podlab/admin.conf EDITOR=true";
@@ -38,7 +39,8 @@ pub struct ScriptInput {
 /// A script, while it runs and after it has exited.
 #[derive(Clone, Debug)]
 pub struct ScriptRun {
-    pub(super) exec: ExecId,
+    /// `None` if the machine was off.
+    pub(super) exec: Option<ExecId>,
     output: Vec<u8>,
     /// Where in `output` each run of one stream begins.
     stream_starts: Vec<(LogStream, usize)>,
@@ -86,6 +88,11 @@ impl ScriptRun {
         self.exit_code
     }
 
+    pub(super) fn fail(&mut self, why: &str) {
+        self.print(LogStream::Stderr, format!("podlab: {why}\n").as_bytes());
+        self.exit_code = Some(NOT_RUN);
+    }
+
     fn print(&mut self, stream: LogStream, bytes: &[u8]) {
         if self.stream_starts.last().is_none_or(|(last, _)| *last != stream) {
             self.stream_starts.push((stream, self.output.len()));
@@ -94,22 +101,24 @@ impl ScriptRun {
     }
 }
 
-impl Workstation {
+impl<'a> Workstation<'a> {
     #[must_use]
-    pub fn script(&self, number: u64) -> Option<&ScriptRun> {
-        self.scripts.get(&number).map(|script| &**script)
+    pub fn script(self, number: u64) -> Option<&'a ScriptRun> {
+        self.state.scripts.get(&number).map(|script| &**script)
     }
 
     /// The number of the script from which the process behind a channel descends.
-    pub(super) fn script_behind(&self, peer: Peer) -> Option<u64> {
+    pub(super) fn script_behind(self, peer: Peer) -> Option<u64> {
         let sandbox = self.machine().sandboxes().find(|sandbox| sandbox.id == peer.sandbox)?;
-        match self.sessions.get(&sandbox.session_of_channel(peer.channel)?)? {
+        match self.state.sessions.get(&sandbox.session_of_channel(peer.channel)?)? {
             Session::Script(number) => Some(*number),
             _ => None,
         }
     }
+}
 
-    pub(super) fn run_script(&mut self, input: ScriptInput, now: SimTime) {
+impl Cluster {
+    pub(super) fn run_script(&mut self, input: ScriptInput) {
         let ScriptInput { number, text, arguments, stdin, keeps_stdin_open } = input;
 
         // On the script's first line, so that errors have the right line numbers.
@@ -118,27 +127,42 @@ impl Workstation {
 
         let live = Some(StreamOptions { stdin: true, tty: false });
         let command = ExecConfig { argv, stdin: Vec::new(), live, timeout: None };
-        let exec = self.start(Session::Script(number), command, now);
-        self.machine_mut().write_stdin(now, exec, &stdin, CauseId::NONE);
-        if !keeps_stdin_open {
-            self.machine_mut().close_stdin(now, exec);
-        }
-
-        let run = ScriptRun {
+        let exec = self.start_session(Session::Script(number), command);
+        let mut run = ScriptRun {
             exec,
             output: Vec::new(),
             stream_starts: Vec::new(),
             exit_code: None,
             is_over_limit: false,
         };
-        self.scripts.insert(number, Arc::new(run));
-    }
 
+        let now = self.now;
+        let machine = self.workstation_machine_mut();
+        match exec {
+            Some(exec) => {
+                machine.write_stdin(now, exec, &stdin, CauseId::NONE);
+                if !keeps_stdin_open {
+                    machine.close_stdin(now, exec);
+                }
+            }
+            None => run.fail(SWITCHED_OFF),
+        }
+        self.workstation.scripts.insert(number, Arc::new(run));
+    }
+}
+
+impl WorkstationState {
+    pub(super) fn script_mut(&mut self, number: u64) -> &mut ScriptRun {
+        Arc::make_mut(self.scripts.get_mut(&number).expect("a session has its script"))
+    }
+}
+
+impl WorkstationMut<'_> {
     pub(super) fn on_script_event(&mut self, number: u64, event: MachineEventKind, now: SimTime) {
-        let run = Arc::make_mut(self.scripts.get_mut(&number).expect("a session has its script"));
+        let run = self.state.script_mut(number);
         match event {
             MachineEventKind::ExecOutput { .. } if run.is_over_limit => {}
-            MachineEventKind::ExecOutput { stream, bytes, .. } => {
+            MachineEventKind::ExecOutput { exec, stream, bytes, .. } => {
                 run.print(stream, &bytes);
                 if run.output.len() > OUTPUT_BYTES {
                     run.is_over_limit = true;
@@ -147,16 +171,11 @@ impl Workstation {
                         "\npodlab: the script is killed after {size} MiB of output, its own limit\n"
                     );
                     run.print(LogStream::Stderr, text.as_bytes());
-
-                    let exec = run.exec;
-                    self.machine_mut().kill_exec(now, exec);
+                    self.machine.kill_exec(now, exec);
                 }
             }
             MachineEventKind::ExecFinished { exit_code, .. } => run.exit_code = Some(exit_code),
-            MachineEventKind::ExecFailed { error, .. } => {
-                run.print(LogStream::Stderr, format!("podlab: {error}\n").as_bytes());
-                run.exit_code = Some(NOT_RUN);
-            }
+            MachineEventKind::ExecFailed { error, .. } => run.fail(&error.to_string()),
             _ => run.exit_code = Some(NOT_RUN),
         }
     }

@@ -11,16 +11,16 @@ use podlab_machine::kernel::exec::{SessionIo, StdinSink};
 use podlab_machine::kernel::process::WaitReason;
 use podlab_machine::{ExecId, Signal, SignalSender};
 
-use super::Workstation;
+use super::{NAME, Workstation, new_machine};
 use crate::state::Cluster;
 
 const PROGRAM_FOLDERS: [&[&str]; 3] =
     [&["usr", "bin"], &["usr", "local", "bin"], &["etc", "profile.d"]];
 
-impl Workstation {
+impl Workstation<'_> {
     /// Whether a process waits for more of the script's standard input, which is still open.
     #[must_use]
-    pub fn awaits_input(&self, number: u64) -> bool {
+    pub fn awaits_input(self, number: u64) -> bool {
         let Some(exec) = self.exec_of(number) else { return false };
 
         self.machine.sandboxes().any(|sandbox| {
@@ -34,33 +34,33 @@ impl Workstation {
         })
     }
 
-    fn exec_of(&self, number: u64) -> Option<ExecId> {
-        self.script(number).map(|script| script.exec)
+    fn exec_of(self, number: u64) -> Option<ExecId> {
+        self.script(number)?.exec
     }
 }
 
 impl Cluster {
     /// Writes to the standard input of a script. No bytes close it.
     pub fn feed_script(&mut self, number: u64, bytes: &[u8]) {
-        let Some(exec) = self.workstation.exec_of(number) else { return };
-        let machine = self.workstation.machine_mut();
+        let Some(exec) = self.workstation().exec_of(number) else { return };
+        let now = self.now;
+        let machine = self.workstation_machine_mut();
 
         if bytes.is_empty() {
-            machine.close_stdin(self.now, exec);
+            machine.close_stdin(now, exec);
         } else {
-            machine.write_stdin(self.now, exec, bytes, CauseId::NONE);
+            machine.write_stdin(now, exec, bytes, CauseId::NONE);
         }
         self.wake_workstation();
     }
 
     /// Signals a script's shell and all its descendants, as a terminal does.
     pub fn signal_script(&mut self, number: u64, signal: Signal) {
-        let workstation = &mut self.workstation;
-        let Some((exec, container)) = workstation.exec_of(number).zip(workstation.container) else {
-            return;
-        };
+        let Some(exec) = self.workstation().exec_of(number) else { return };
+        let Some(container) = self.workstation.container else { return };
 
-        workstation.machine_mut().with_main_process(self.now, container, |_, kernel| {
+        let now = self.now;
+        self.workstation_machine_mut().with_main_process(now, container, |_, kernel| {
             let Some(shell) = kernel.exec_process(exec) else { return };
             for process in kernel.process_tree(shell) {
                 kernel.send_signal(process, signal, SignalSender::Kernel, CauseId::NONE);
@@ -77,9 +77,9 @@ impl Cluster {
 
     /// Puts back the programs and the profile that the workstation came with. Other programs stay.
     pub fn restore_workstation_programs(&mut self) {
-        let original = Workstation::new(self.workstation.machine.catalogue());
-        let original = original.machine.host_files();
-        let root = self.workstation.machine_mut().host_files_mut();
+        let original = new_machine(NAME, self.workstation().machine.catalogue());
+        let original = original.host_files();
+        let root = self.workstation_machine_mut().host_files_mut();
 
         for folder in PROGRAM_FOLDERS {
             let Some(Node::Directory(programs)) = original.get(folder) else { continue };

@@ -9,7 +9,8 @@ use podlab_machine::kernel::exec::{SessionIo, StdinSink};
 use podlab_machine::kernel::process::{Process, WaitReason};
 use podlab_machine::{ExecConfig, ExecId, MachineEventKind, StreamOptions};
 
-use super::{Session, Workstation};
+use super::{SWITCHED_OFF, Session, Workstation, WorkstationState};
+use crate::state::Cluster;
 
 /// Terminals are numbered from 0, below this. podlab's own limit.
 pub const TERMINALS_MAX: u8 = 9;
@@ -36,24 +37,29 @@ impl Terminal {
     pub fn screen(&self) -> &podlab_terminal::Terminal {
         &self.screen
     }
+
+    pub(super) fn fail(&mut self, why: &str, now: SimTime) {
+        self.screen.write(format!("podlab: {why}\r\n").as_bytes(), now);
+        self.shell = None;
+    }
 }
 
-impl Workstation {
+impl<'a> Workstation<'a> {
     /// `None` until it has been given keys or a size.
     #[must_use]
-    pub fn terminal(&self, number: u8) -> Option<&Terminal> {
-        self.terminals.get(&number).map(|terminal| &**terminal)
+    pub fn terminal(self, number: u8) -> Option<&'a Terminal> {
+        self.state.terminals.get(&number).map(|terminal| &**terminal)
     }
 
     /// Whether a line was typed at a terminal that no program has read yet.
     #[must_use]
-    pub fn has_unread_line(&self, number: u8) -> bool {
+    pub fn has_unread_line(self, number: u8) -> bool {
         let shell = self.terminal(number).and_then(|terminal| terminal.shell);
         shell.is_some_and(|shell| self.machine.sandboxes().any(|it| it.has_unread_line(shell)))
     }
 
     /// The processes that have the terminal as their standard input, its shell included.
-    pub fn processes_at(&self, number: u8) -> impl Iterator<Item = &Process> {
+    pub fn processes_at(self, number: u8) -> impl Iterator<Item = &'a Process> {
         self.device_of(number).into_iter().flat_map(|(sandbox, device)| {
             sandbox.processes.values().filter(move |process| {
                 let input = process.descriptors.get(&0).and_then(|open| sandbox.open.get(open));
@@ -65,54 +71,49 @@ impl Workstation {
 
     /// Whether a process is blocked in reading from the terminal.
     #[must_use]
-    pub fn awaits_keys(&self, number: u8) -> bool {
+    pub fn awaits_keys(self, number: u8) -> bool {
         let Some((_, device)) = self.device_of(number) else { return false };
         self.processes_at(number).any(|process| process.waiting == WaitReason::Pipe(device))
     }
 
-    fn device_of(&self, number: u8) -> Option<(&Sandbox, PipeId)> {
+    fn device_of(self, number: u8) -> Option<(&'a Sandbox, PipeId)> {
         let shell = self.terminal(number)?.shell?;
         self.machine.sandboxes().find_map(|sandbox| match sandbox.execs.get(&shell)?.io {
             SessionIo::Streaming(Some(StdinSink::Terminal(device))) => Some((sandbox, device)),
             _ => None,
         })
     }
+}
 
-    fn terminal_mut(&mut self, number: u8) -> &mut Terminal {
-        Arc::make_mut(self.terminals.entry(number).or_default())
-    }
-
-    pub(super) fn type_keys(&mut self, number: u8, bytes: &[u8], now: SimTime) {
-        if let Some(shell) = self.open_terminal(number, None, now) {
-            self.terminal_mut(number).screen.note_keys(now);
-            self.machine_mut().write_stdin(now, shell, bytes, CauseId::NONE);
+impl Cluster {
+    pub(super) fn type_keys(&mut self, number: u8, bytes: &[u8]) {
+        let now = self.now;
+        if let Some(shell) = self.open_terminal(number, None) {
+            self.workstation.terminal_mut(number).screen.note_keys(now);
+            self.workstation_machine_mut().write_stdin(now, shell, bytes, CauseId::NONE);
         }
     }
 
-    pub(super) fn resize_terminal(&mut self, number: u8, size: (u16, u16), now: SimTime) {
-        self.open_terminal(number, Some(size), now);
-    }
-
     /// The shell of a terminal, which is started if there is none.
-    fn open_terminal(
+    pub(super) fn open_terminal(
         &mut self,
         number: u8,
         new_size: Option<(u16, u16)>,
-        now: SimTime,
     ) -> Option<ExecId> {
         if number >= TERMINALS_MAX {
             return None;
         }
 
-        let running = self.terminal(number).and_then(|terminal| terminal.shell);
+        let running = self.workstation().terminal(number).and_then(|terminal| terminal.shell);
         if running.is_some() && new_size.is_none() {
             return running;
         }
 
+        let now = self.now;
         let shell =
-            running.unwrap_or_else(|| self.start(Session::Terminal(number), shell_command(), now));
-        let terminal = self.terminal_mut(number);
-        if terminal.shell.replace(shell).is_none() {
+            running.or_else(|| self.start_session(Session::Terminal(number), shell_command()));
+        let terminal = self.workstation.terminal_mut(number);
+        if std::mem::replace(&mut terminal.shell, shell).is_none() {
             terminal.screen.write(CLEAR, now);
         }
         if let Some((columns, rows)) = new_size {
@@ -120,18 +121,24 @@ impl Workstation {
         }
 
         let size = terminal.screen.size();
-        self.machine_mut().resize(now, shell, size, CauseId::NONE);
-        Some(shell)
+        match shell {
+            Some(shell) => self.workstation_machine_mut().resize(now, shell, size, CauseId::NONE),
+            None => terminal.fail(SWITCHED_OFF, now),
+        }
+        shell
+    }
+}
+
+impl WorkstationState {
+    pub(super) fn terminal_mut(&mut self, number: u8) -> &mut Terminal {
+        Arc::make_mut(self.terminals.entry(number).or_default())
     }
 
     pub(super) fn on_terminal_event(&mut self, number: u8, event: MachineEventKind, now: SimTime) {
         let terminal = self.terminal_mut(number);
         match event {
             MachineEventKind::ExecOutput { bytes, .. } => terminal.screen.write(&bytes, now),
-            MachineEventKind::ExecFailed { error, .. } => {
-                terminal.screen.write(format!("podlab: {error}\r\n").as_bytes(), now);
-                terminal.shell = None;
-            }
+            MachineEventKind::ExecFailed { error, .. } => terminal.fail(&error.to_string(), now),
             _ => terminal.shell = None,
         }
 

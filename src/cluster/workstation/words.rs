@@ -13,7 +13,7 @@ use podlab_machine::image::{Executable, Tool};
 use podlab_model::Meta;
 
 use super::{Session, Workstation};
-use crate::channels::{MachineId, Peer};
+use crate::channels::Peer;
 use crate::input::Input;
 use crate::state::Cluster;
 
@@ -68,15 +68,15 @@ pub(super) fn install(root: &mut Directory) {
     }
 }
 
-impl Workstation {
+impl<'a> Workstation<'a> {
     /// The calls that await a reply, oldest first.
-    pub fn calls(&self) -> impl Iterator<Item = &WordCall> {
-        self.calls.open.values()
+    pub fn calls(self) -> impl Iterator<Item = &'a WordCall> {
+        self.state.calls.open.values()
     }
 
     #[must_use]
-    pub fn call(&self, number: u64) -> Option<&WordCall> {
-        self.calls.open.get(&number)
+    pub fn call(self, number: u64) -> Option<&'a WordCall> {
+        self.state.calls.open.get(&number)
     }
 }
 
@@ -84,7 +84,7 @@ impl Cluster {
     pub(crate) fn on_word(&mut self, peer: Peer, request: &Request) {
         let Request { word, arguments, session } = request.clone();
         // The program may have been copied to a node.
-        if peer.machine != MachineId::Workstation {
+        if !self.is_on_workstation(peer) {
             let text = format!("podlab: `{}` works only on the workstation\n", word.name());
             return self.send_to(peer, Message::new(Reply { code: 1, text }));
         }

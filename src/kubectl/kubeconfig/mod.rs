@@ -112,6 +112,15 @@ impl Kubeconfig {
         }
     }
 
+    /// With another name for the current context.
+    #[must_use]
+    pub fn with_context_named(mut self, name: &str) -> Self {
+        let context = self.contexts.remove(&self.current).expect("the current context exists");
+        name.clone_into(&mut self.current);
+        self.contexts.insert(name.to_owned(), context);
+        self
+    }
+
     /// Only a context without a user.
     fn empty(current: &str) -> Self {
         let context = Context { user: String::new(), namespace: "default".into() };

@@ -63,8 +63,18 @@ impl Kubeconfig {
     /// The text of a file with these contexts and users.
     #[must_use]
     pub fn to_text(&self, issuer: &Issuer<'_>) -> String {
+        self.to_text_for(CLUSTER, issuer)
+    }
+
+    /// Like [`Self::to_text`], with another name for the cluster.
+    #[must_use]
+    pub fn to_text_for(&self, name: &str, issuer: &Issuer<'_>) -> String {
         let mut document = Document::default();
-        let cluster = document.entry(Section::Clusters, CLUSTER);
+        for context in self.contexts.keys() {
+            document.entry(Section::Contexts, context).set("cluster", name);
+        }
+
+        let cluster = document.entry(Section::Clusters, name);
         cluster.set("server", issuer.server);
         cluster.embed("certificate-authority", issuer.authority);
 

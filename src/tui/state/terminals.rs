@@ -36,7 +36,7 @@ impl ActiveSession {
     /// The terminals whose shell runs.
     pub(crate) fn tabs(&self) -> impl Iterator<Item = (u8, &Terminal)> {
         let workstation = self.session.cluster().workstation();
-        (0..TERMINALS_MAX).filter_map(|number| {
+        (0..TERMINALS_MAX).filter_map(move |number| {
             let terminal = workstation.terminal(number).filter(|terminal| terminal.is_open())?;
             Some((number, terminal.screen()))
         })
@@ -73,7 +73,7 @@ impl ActiveSession {
     /// The commands of all terminals, also of closed ones.
     pub(crate) fn commands(&self) -> impl Iterator<Item = &Command> {
         let workstation = self.session.cluster().workstation();
-        let terminals = (0..TERMINALS_MAX).filter_map(|number| workstation.terminal(number));
+        let terminals = (0..TERMINALS_MAX).filter_map(move |number| workstation.terminal(number));
         terminals.flat_map(|terminal| terminal.screen().commands())
     }
 }

@@ -30,7 +30,6 @@ use super::manifests::Installation;
 use super::static_pod::StaticPod;
 use crate::fault::ComponentName;
 use crate::index::ControlPlaneIndex;
-use crate::nodes::hardware::control_plane_address;
 use crate::nodes::node::ClusterNode;
 
 /// The ports of a control plane node that belong to a component, or to the kubelet and sshd.
@@ -185,7 +184,8 @@ impl<'a> Launch<'a> {
         }
 
         let machine = self.installation.spec.control_plane_names().position(|name| name == host);
-        let address = machine.map(|index| control_plane_address(ControlPlaneIndex(index)));
+        let address = machine
+            .map(|index| self.installation.spec.control_plane_address(ControlPlaneIndex(index)));
         address.or_else(|| host.trim_matches(['[', ']']).parse().ok())
     }
 
@@ -197,7 +197,8 @@ impl<'a> Launch<'a> {
         };
 
         let machines = 0..self.installation.spec.control_planes as usize;
-        let mut machines = machines.map(|index| control_plane_address(ControlPlaneIndex(index)));
+        let mut machines = machines
+            .map(|index| self.installation.spec.control_plane_address(ControlPlaneIndex(index)));
         let is_machine = self.is_own_address(host) || machines.any(|it| it == address);
         let is_balancer = address == balancer::ADDRESS;
 

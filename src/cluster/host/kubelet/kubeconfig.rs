@@ -20,7 +20,6 @@ use super::{Launch, Obstacle};
 use crate::control_plane::balancer;
 use crate::host::problem::{ServiceCause, ServiceFailure};
 use crate::networking::connection_path::API_PORT;
-use crate::nodes::hardware::control_plane_address;
 use crate::pki::files::KUBELET_CONF;
 use crate::pki::{self, unix_seconds, x509};
 
@@ -219,7 +218,7 @@ impl Launch<'_> {
         };
 
         let machine = if address.is_loopback() { self.node.config.address } else { address };
-        let mut servers = self.router.control_plane.nodes.indices().map(control_plane_address);
+        let mut servers = self.router.control_plane.nodes.iter().map(|node| node.address);
         let has_api = machine == balancer::ADDRESS || servers.any(|server| server == machine);
         if has_api && port == API_PORT {
             return Ok(());

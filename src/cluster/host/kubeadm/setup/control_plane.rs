@@ -18,7 +18,6 @@ use crate::fault::ComponentName::{
     self, Etcd, KubeApiserver, KubeControllerManager, KubeScheduler,
 };
 use crate::index::ControlPlaneIndex;
-use crate::nodes::hardware::control_plane_address;
 
 /// The static Pods besides etcd.
 pub(super) const SERVERS: [ComponentName; 3] =
@@ -56,7 +55,7 @@ pub(super) fn write_first_etcd(workflow: &mut Workflow<'_>) -> Attempt {
         workflow.cluster.expect_new_cluster(host);
     }
 
-    let alone = format!("{}=https://{}:2380", workflow.node().name, control_plane_address(host));
+    let alone = format!("{}=https://{}:2380", workflow.node().name, workflow.node().config.address);
     let flags =
         [Flag::new("initial-cluster", Some(&alone)), Flag::new("initial-cluster-state", None)];
     workflow.write_manifest(Etcd, &flags)
@@ -178,7 +177,7 @@ impl Workflow<'_> {
     pub(super) fn publish_servers(&mut self, leaving: Option<ControlPlaneIndex>) {
         let hosts = self.cluster.control_plane.nodes.iter_enumerated();
         let staying = hosts.filter(|(index, host)| host.is_installed() && Some(*index) != leaving);
-        let addresses: Vec<_> = staying.map(|(index, _)| control_plane_address(index)).collect();
+        let addresses: Vec<_> = staying.map(|(_, host)| host.address).collect();
 
         for object in bootstrap_objects(&addresses) {
             if matches!(object.kind(), Kind::Endpoints | Kind::EndpointSlice) {
@@ -331,7 +330,7 @@ pub(super) fn join_etcd(workflow: &mut Workflow<'_>) -> Attempt {
     let host = workflow.control_plane_host()?;
     if workflow.cluster.etcd_seat_of(host).is_none() {
         let name = workflow.node().name.to_string();
-        let address = control_plane_address(host).to_string();
+        let address = workflow.node().config.address.to_string();
         let call = Call::AddMember { name, address, is_learner: true };
         return Err(workflow.change_etcd(host, &call));
     }
