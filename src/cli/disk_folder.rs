@@ -4,8 +4,10 @@
 use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
+use std::time::SystemTime;
 
+use podlab_engine::SortedMap;
 use podlab_model::limits::FOLDER_ENTRIES;
 use podlab_scenario::Folder;
 use podlab_scenario::folder::{EntryKind, FileStore, FolderEntry, FolderProblem};
@@ -16,21 +18,66 @@ use super::files::read_file;
 /// # Errors
 /// When there is no folder at that path.
 pub fn open(path: &Path) -> Result<Folder, Failure> {
+    open_with(path, None)
+}
+
+/// Like [`open`]; what is looked at through the folder is noted in `visits`.
+pub(super) fn open_with(path: &Path, visits: Option<Visits>) -> Result<Folder, Failure> {
     let name = path.display().to_string();
     let root = path.canonicalize().ok().filter(|root| root.is_dir());
     let root = root.ok_or_else(|| Failure::input(format!("{name}: no such folder")))?;
-    Ok(Folder::new(if name == "." { "" } else { &name }, Arc::new(Disk { root })))
+    Ok(Folder::new(if name == "." { "" } else { &name }, Arc::new(Disk { root, visits })))
+}
+
+/// The paths that were looked at, each as it was at the first time.
+#[derive(Clone, Default)]
+pub(super) struct Visits(Arc<Mutex<Stamps>>);
+
+/// `None` where nothing is.
+pub(super) type Stamps = SortedMap<PathBuf, Option<Stamp>>;
+
+/// That of a folder changes when a file is added or removed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) struct Stamp {
+    modified: Option<SystemTime>,
+    length: u64,
+}
+
+impl Visits {
+    pub(super) fn then(&self) -> Stamps {
+        self.0.lock().expect("nothing panics with the lock").clone()
+    }
+
+    pub(super) fn now(&self) -> Stamps {
+        self.then().into_keys().map(|path| (path.clone(), stamp(&path))).collect()
+    }
+
+    fn note(&self, path: &Path) {
+        let mut stamps = self.0.lock().expect("nothing panics with the lock");
+        stamps.entry(path.to_owned()).or_insert_with(|| stamp(path));
+    }
+}
+
+fn stamp(path: &Path) -> Option<Stamp> {
+    let metadata = path.metadata().ok()?;
+    Some(Stamp { modified: metadata.modified().ok(), length: metadata.len() })
 }
 
 struct Disk {
     /// Without links.
     root: PathBuf,
+    visits: Option<Visits>,
 }
 
 impl Disk {
     /// The path behind all links.
     fn resolve(&self, path: &str) -> Result<PathBuf, FolderProblem> {
-        let real = self.root.join(path).canonicalize().map_err(problem)?;
+        let path = self.root.join(path);
+        if let Some(visits) = &self.visits {
+            visits.note(&path);
+        }
+
+        let real = path.canonicalize().map_err(problem)?;
         if real.starts_with(&self.root) { Ok(real) } else { Err(FolderProblem::Outside) }
     }
 }

@@ -68,7 +68,7 @@ pub fn grade(
         }
     }
 
-    let lessons = sources::files(&args.lessons)?
+    let lessons = sources::lesson_files(&args.lessons)?
         .iter()
         .map(|path| sources::from_file(path))
         .collect::<Result<_, _>>()?;

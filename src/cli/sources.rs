@@ -6,11 +6,13 @@ use std::sync::Arc;
 
 use podlab_engine::Sort;
 use podlab_model::suggest;
-use podlab_scenario::{Scenario, catalog, load};
+use podlab_scenario::bundle::is_lesson;
+use podlab_scenario::{Finding, Folder, Scenario, catalog, lint_in, load_in};
 
+use super::disk_folder::{self, Visits};
 use super::environment;
 use super::failure::Failure;
-use super::files::read_text;
+use super::files::{folder_of, read_bytes, read_text};
 
 /// The scenario of that name, or in that file.
 ///
@@ -62,13 +64,81 @@ fn is_readable(path: &Path) -> bool {
     path.exists() && !path.is_dir()
 }
 
-/// The scenario in a file.
+/// The scenario in a file, with the files beside it that it names.
 ///
 /// # Errors
 /// When the file cannot be read or does not load.
 pub fn from_file(path: &Path) -> Result<Arc<Scenario>, Failure> {
-    let text = read_text(path)?;
-    load(&path.display().to_string(), &text).map(Arc::new).map_err(Failure::input)
+    LessonFile::read(path, None)?.load().map(Arc::new)
+}
+
+/// The text of a lesson, and the folder whose files it may name.
+pub(super) struct LessonFile {
+    name: String,
+    pub(super) text: String,
+    folder: Folder,
+}
+
+impl LessonFile {
+    pub(super) fn read(path: &Path, visits: Option<Visits>) -> Result<Self, Failure> {
+        let text = read_text(path)?;
+
+        // The folder of a link is that of its target. A pipe has none.
+        let target = path.canonicalize().ok().filter(|target| target.is_file());
+        let folder = match target {
+            Some(target) if path.is_symlink() => {
+                disk_folder::open_with(folder_of(&target), visits)?
+            }
+            Some(_) => disk_folder::open_with(folder_of(path), visits)?,
+            None => no_files(),
+        };
+        Ok(Self { name: path.display().to_string(), text, folder })
+    }
+
+    /// The lessons at these paths, or else those that come with podlab.
+    pub(super) fn all(paths: &[PathBuf]) -> Result<Vec<Self>, Failure> {
+        if !paths.is_empty() {
+            return lesson_files(paths)?.iter().map(|path| Self::read(path, None)).collect();
+        }
+
+        let built_in = catalog::FILES.iter().map(|(name, text)| Self {
+            name: (*name).to_owned(),
+            text: (*text).to_owned(),
+            folder: no_files(),
+        });
+        Ok(built_in.collect())
+    }
+
+    pub(super) fn load(&self) -> Result<Scenario, Failure> {
+        load_in(&self.folder, &self.name, &self.text).map_err(Failure::input)
+    }
+
+    pub(super) fn lint(&self) -> Vec<Finding> {
+        lint_in(&self.folder, &self.name, &self.text)
+    }
+}
+
+fn no_files() -> Folder {
+    Folder::in_memory::<&str, &str>("", [])
+}
+
+/// Like [`files`], without the manifests and other YAML beside the lessons of a folder.
+pub(super) fn lesson_files(paths: &[PathBuf]) -> Result<Vec<PathBuf>, Failure> {
+    let mut lessons = Vec::new();
+    for given in paths {
+        let mut found = files(std::slice::from_ref(given))?;
+        // One that cannot be read is kept, to be reported.
+        found.retain(|path| !given.is_dir() || read_bytes(path).map_or(true, |it| is_lesson(&it)));
+
+        if found.is_empty() {
+            return Err(Failure::input(format!(
+                "{}: there is no lesson in it; `podlab new NAME` writes one",
+                given.display()
+            )));
+        }
+        lessons.append(&mut found);
+    }
+    Ok(lessons)
 }
 
 /// The scenario files at these paths; folders are searched for `.yaml` and `.yml`, in the order of
@@ -86,26 +156,11 @@ pub fn files(paths: &[PathBuf]) -> Result<Vec<PathBuf>, Failure> {
 /// # Errors
 /// When there is none.
 pub fn lessons_in(folder: &Path) -> Result<Vec<Result<Arc<Scenario>, Failure>>, Failure> {
-    let mut lessons: Vec<_> = files(&[folder.to_owned()])?
-        .iter()
-        .filter(|path| !(folder.is_dir() && is_other_yaml(path)))
-        .map(|path| from_file(path))
-        .collect();
-
-    if lessons.is_empty() {
-        return Err(Failure::input(format!(
-            "{}: there is no lesson in it; `podlab new NAME` writes one",
-            folder.display()
-        )));
-    }
+    let paths = lesson_files(&[folder.to_owned()])?;
+    let mut lessons: Vec<_> = paths.iter().map(|path| from_file(path)).collect();
 
     lessons.stable_sort_by_key(|lesson| lesson.as_deref().ok().and_then(order).unwrap_or(u64::MAX));
     Ok(lessons)
-}
-
-/// Judged by the text, so that a lesson with a mistake is reported and not skipped.
-fn is_other_yaml(path: &Path) -> bool {
-    read_text(path).is_ok_and(|text| !text.contains("podlab.dev/") && !text.contains("Scenario"))
 }
 
 fn order(lesson: &Scenario) -> Option<u64> {

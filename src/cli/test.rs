@@ -6,11 +6,12 @@ use std::sync::Arc;
 use serde_json::json;
 
 use podlab_scenario::test::{Check, Report, test as test_scenario};
-use podlab_scenario::{Scenario, load, mutation};
+use podlab_scenario::{Scenario, mutation};
 
+use super::NOT_MET;
 use super::args::{Format, Paths};
 use super::failure::Failure;
-use super::{NOT_MET, lint};
+use super::sources::LessonFile;
 
 /// Arguments of `test`.
 #[derive(Debug, clap::Args)]
@@ -36,9 +37,9 @@ pub struct Test {
 pub fn test(args: &Test, out: &mut dyn Write) -> Result<u8, Failure> {
     let mut all_passed = true;
     let format = args.files.output;
-    let texts = lint::texts(&args.files.paths)?;
-    for (file, text) in &texts {
-        let scenario = Arc::new(load(file, text).map_err(Failure::input)?);
+    let lessons = LessonFile::all(&args.files.paths)?;
+    for lesson in &lessons {
+        let scenario = Arc::new(lesson.load()?);
         let mut report = test_scenario(&scenario, args.seed);
 
         // Other seeds would mostly repeat the failures of the first.
@@ -59,7 +60,7 @@ pub fn test(args: &Test, out: &mut dyn Write) -> Result<u8, Failure> {
 
     if format == Format::Text {
         let verdict = if all_passed { "all pass" } else { "not all pass" };
-        writeln!(out, "{} scenarios, {verdict}", texts.len())?;
+        writeln!(out, "{} scenarios, {verdict}", lessons.len())?;
     }
     Ok(if all_passed { 0 } else { NOT_MET })
 }

@@ -2,18 +2,21 @@
 
 use std::io;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::time::Duration;
 
 use crossterm::event::Event;
 
-use podlab_scenario::Language;
+use podlab_scenario::{Language, Scenario};
 use podlab_tui::App;
 use podlab_tui::author_pane::AuthorMode;
 
+use super::disk_folder::{Stamps, Visits};
 use super::event_loop::{self, InputSource, Keyboard, Next};
 use super::event_reader::has_to_end;
 use super::failure::Failure;
 use super::files::read_text;
+use super::sources::LessonFile;
 use super::terminal::TerminalGuard;
 use super::{play, signals, sources};
 
@@ -43,8 +46,8 @@ pub(super) fn play_file(
     mode: AuthorMode,
     language: Option<Language>,
 ) -> Result<App, Failure> {
-    let text = read(&args.file);
-    let mut scenario = sources::from_file(&args.file)?;
+    let (files, scenario) = LessonFiles::load(&args.file);
+    let mut scenario = Arc::new(scenario?);
     if mode == AuthorMode::Record {
         scenario = sources::with_one_cluster(scenario)?;
     }
@@ -54,41 +57,66 @@ pub(super) fn play_file(
     let mut app = play::app(Some(scenario), options).map_err(Failure::input)?;
     app.show_author_pane(mode);
 
-    let mut input = UntilSaved {
-        keyboard: Keyboard::new(),
-        path: &args.file,
-        loaded: text.clone(),
-        seen: text,
-        waited: Duration::ZERO,
-    };
+    let mut input = UntilSaved { keyboard: Keyboard::new(), files, waited: Duration::ZERO };
 
     signals::catch()?;
     let mut screen = TerminalGuard::take_over()?;
 
-    // The event loop ends whenever the file has changed, and starts again after the reload.
+    // The event loop ends whenever a file has changed, and starts again after the reload.
     loop {
         let ended = event_loop::run(&mut app, screen.terminal(), &mut input);
         if app.is_over() || has_to_end() {
             return Ok(app);
         }
         ended?;
-        input.loaded.clone_from(&input.seen);
-        app.reload_scenario(input.loaded.clone());
+
+        let (files, scenario) = LessonFiles::load(&args.file);
+        input.files = files;
+        app.replace_scenario(scenario.map_err(|failure| failure.to_string()));
     }
 }
 
-fn read(path: &Path) -> Result<String, String> {
-    read_text(path).map_err(|error| format!("{error:#}"))
+/// The file of a lesson, and those beside it that it has named.
+struct LessonFiles<'p> {
+    path: &'p Path,
+    beside: Visits,
+    /// As they were loaded, and as they were at the last look.
+    loaded: Version,
+    seen: Version,
 }
 
-/// The keyboard, whose input ends when the file has changed.
+#[derive(Clone, PartialEq, Eq)]
+struct Version {
+    /// `None` if it cannot be read.
+    text: Option<String>,
+    beside: Stamps,
+}
+
+impl<'p> LessonFiles<'p> {
+    fn load(path: &'p Path) -> (Self, Result<Scenario, Failure>) {
+        let beside = Visits::default();
+        let lesson = LessonFile::read(path, Some(beside.clone()));
+        let text = lesson.as_ref().ok().map(|lesson| lesson.text.clone());
+        let scenario = lesson.and_then(|lesson| lesson.load());
+
+        let loaded = Version { text, beside: beside.then() };
+        (Self { path, beside, seen: loaded.clone(), loaded }, scenario)
+    }
+
+    fn were_saved(&mut self) -> bool {
+        let now = Version { text: read_text(self.path).ok(), beside: self.beside.now() };
+        let before = std::mem::replace(&mut self.seen, now);
+
+        // The same twice, so that a file is not taken while the editor writes it.
+        self.seen == before && self.seen != self.loaded
+    }
+}
+
+/// The keyboard, whose input ends when a file has changed.
 struct UntilSaved<'p> {
     keyboard: Keyboard,
-    path: &'p Path,
-    /// The text that runs, and the text that was read last.
-    loaded: Result<String, String>,
-    seen: Result<String, String>,
-    /// Since the file was last read.
+    files: LessonFiles<'p>,
+    /// Since the files were last looked at.
     waited: Duration,
 }
 
@@ -96,9 +124,7 @@ impl InputSource for UntilSaved<'_> {
     fn next(&mut self, timeout: Option<Duration>) -> io::Result<Next> {
         if self.waited >= POLL_INTERVAL {
             self.waited = Duration::ZERO;
-            let before = std::mem::replace(&mut self.seen, read(self.path));
-            // The same text twice, so that a file is not taken while the editor writes it.
-            if self.seen == before && self.seen != self.loaded {
+            if self.files.were_saved() {
                 return Ok(Next::End);
             }
         }
@@ -125,5 +151,30 @@ impl InputSource for UntilSaved<'_> {
 
     fn reclaim_terminal(&mut self) -> io::Result<()> {
         self.keyboard.reclaim_terminal()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::fs::write;
+
+    use super::*;
+
+    #[test]
+    fn a_change_beside_the_lesson_is_noticed() {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("a.yaml");
+        let lesson = "apiVersion: podlab.dev/v1\nkind: Scenario\nmetadata: {name: a}\n\
+                      spec: {title: A, steps: [{say: story.md}]}";
+        write(&path, lesson).unwrap();
+
+        for story in ["It was missing.", "It is longer than before."] {
+            let (mut files, _) = LessonFiles::load(&path);
+            assert!(!files.were_saved() && !files.were_saved());
+
+            write(folder.path().join("story.md"), story).unwrap();
+            assert!(!files.were_saved() && files.were_saved());
+            assert!(LessonFiles::load(&path).1.unwrap().text.contains(story));
+        }
     }
 }

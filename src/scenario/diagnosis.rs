@@ -179,7 +179,7 @@ impl BadValue<'_> {
             "nodes" if self.pointer.ends_with("/cluster/nodes") => {
                 "write it like [{name: node, count: 3}]"
             }
-            "answer" => "it is the number of the right option, counted from 0",
+            "answer" => "write the text of the right option, in quotes",
             _ => return None,
         })
     }

@@ -7,12 +7,15 @@
 //! **Invariants.** A lesson is checked by what the cluster does, never by what was typed.
 //! Evaluating a goal changes nothing.
 //!
-//! Reading order: [`spec`], `goal_parts`, [`text`], [`load`](mod@load), [`scenario`], [`goal`],
+//! Reading order: [`spec`], `goal_parts`, [`text`], [`load`](mod@load) with `shorthand` and
+//! `borrowed_image`, [`bundle`](mod@bundle) with [`folder`] and `origins`, [`scenario`] with `prelude`, [`goal`],
 //! [`goals`], [`lesson`] with [`step_progress`], `unmet`, `tries`, `mistakes`, [`lesson_action`], [`words`] and
 //! [`timeline`], [`assessment`] with [`host`], [`lint`](mod@lint), [`command`], [`script`], [`run`], [`test`](mod@test),
 //! [`mutation`], [`reference`](mod@reference), [`schema`](mod@schema), [`catalog`].
 
 pub mod assessment;
+mod borrowed_image;
+pub mod bundle;
 pub mod catalog;
 pub mod command;
 mod compat;
@@ -34,12 +37,15 @@ pub mod lint;
 pub mod load;
 mod mistakes;
 pub mod mutation;
+mod origins;
+mod prelude;
 pub mod reference;
 pub mod run;
 pub mod scenario;
 pub mod schema;
 pub mod script;
 mod shared_runs;
+mod shorthand;
 mod solution_text;
 pub mod spec;
 pub mod step_progress;
@@ -51,13 +57,14 @@ mod typed_solution;
 mod unmet;
 pub mod words;
 
+pub use bundle::bundle;
 pub use command::{Command, CommandError};
 pub use folder::{Folder, FolderError};
 pub use goal_parts::GoalPart;
 pub use lesson::Lesson;
 pub use lesson_action::LessonAction;
-pub use lint::{Finding, Severity, lint, lint_text};
-pub use load::{LoadError, decode, load, load_stored};
+pub use lint::{Finding, Severity, lint, lint_in, lint_text};
+pub use load::{LoadError, decode, load, load_in, load_stored};
 pub use run::{Run, RunError, TranscriptEntry};
 pub use scenario::Scenario;
 pub use schema::schema;

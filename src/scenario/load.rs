@@ -1,18 +1,24 @@
 //! Parses the text of a scenario file. An error says where, what is wrong, and what to do.
 
+use std::sync::Arc;
+
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
+use podlab_engine::SortedMap;
 use podlab_model::from_value;
 use podlab_model::yaml::{self, Place};
 
 use super::diagnosis::{self, BadValue, Diagnosis};
-use super::exported_manifest;
+use super::folder::Folder;
 use super::goal_parts::GoalParts;
 use super::goals::GoalError;
 use super::host::{self, Misfit};
+use super::lint::finding::path_of;
+use super::origins::{Location, Origins, SourceText};
 use super::scenario::Scenario;
 use super::spec::{ScenarioFile, TimelineEntry};
+use super::{borrowed_image, bundle, exported_manifest, shorthand};
 
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{file}:{line}:{column}: {message}{}", .hint.as_ref().map(|hint| format!("\n  {hint}")).unwrap_or_default())]
@@ -29,9 +35,29 @@ pub struct LoadError {
 }
 
 impl LoadError {
-    fn at(file: &str, place: Place, path: &str, message: String, hint: Option<String>) -> Self {
+    pub(crate) fn at(
+        file: &str,
+        place: Place,
+        path: &str,
+        message: String,
+        hint: Option<String>,
+    ) -> Self {
         let Place { line, column, .. } = place;
         Self { file: file.to_owned(), line, column, path: path.to_owned(), message, hint }
+    }
+}
+
+/// What is wrong with a value of a document.
+pub(crate) struct Flaw {
+    pub(crate) pointer: String,
+    pub(crate) message: String,
+    pub(crate) hint: Option<String>,
+}
+
+impl Flaw {
+    fn into_error(self, origins: &Origins) -> LoadError {
+        let Location { file, place } = origins.location(&self.pointer);
+        LoadError::at(file, place, &path_of(&self.pointer), self.message, self.hint)
     }
 }
 
@@ -43,15 +69,27 @@ pub fn load(file: &str, text: &str) -> Result<Scenario, LoadError> {
     with_valid_goals(read(file, text)?)
 }
 
+/// Like [`load`], for a lesson that may name files in `folder`. They are [bundled](mod@bundle) into
+/// the scenario's text.
+///
+/// # Errors
+/// As [`load`]; the place may be in one of those files.
+pub fn load_in(folder: &Folder, file: &str, text: &str) -> Result<Scenario, LoadError> {
+    with_valid_goals(read_in(Some(folder), file, text)?)
+}
+
 /// Like [`load`], for the text that an attempt or a class has stored: it may have been played with
 /// a tag that has no effect.
 ///
 /// # Errors
 /// As [`load`].
 pub fn load_stored(file: &str, text: &str) -> Result<Scenario, LoadError> {
-    with_valid_goals(read_with(file, text, |text| {
-        yaml::read(file, text).map_err(|error| syntax_error(&error, text))
-    })?)
+    let text = without_mark(text);
+    let documents = yaml::read(file, text).map_err(|error| syntax_error(&error, text))?;
+    let (source, document) = only_document(file, text, documents)?;
+
+    let origins = Origins::new(source.clone(), SortedMap::new());
+    with_valid_goals(scenario(source, origins, &document)?)
 }
 
 fn with_valid_goals(scenario: Scenario) -> Result<Scenario, LoadError> {
@@ -66,7 +104,30 @@ fn with_valid_goals(scenario: Scenario) -> Result<Scenario, LoadError> {
 /// # Errors
 /// As [`load`], but for the expressions.
 pub(super) fn read(file: &str, text: &str) -> Result<Scenario, LoadError> {
-    read_with(file, text, |text| documents(file, text))
+    read_in(None, file, text)
+}
+
+pub(super) fn read_in(
+    folder: Option<&Folder>,
+    file: &str,
+    text: &str,
+) -> Result<Scenario, LoadError> {
+    let text = without_mark(text);
+    let (lesson, mut document) = only_document(file, text, documents(file, text)?)?;
+
+    let Some(moved) = bundle::include(folder, &lesson, &mut document)? else {
+        return scenario(lesson.clone(), Origins::new(lesson, SortedMap::new()), &document);
+    };
+
+    // What is played is read from the new text, as each replay will read it.
+    let text = yaml::write(&document);
+    let (bundled, document) = only_document(file, &text, documents(file, &text)?)?;
+    scenario(bundled, Origins::new(lesson, moved), &document)
+}
+
+/// Spans count from behind the byte order mark.
+fn without_mark(text: &str) -> &str {
+    text.trim_start_matches('\u{feff}')
 }
 
 fn documents(file: &str, text: &str) -> Result<Vec<yaml::Document>, LoadError> {
@@ -86,7 +147,7 @@ pub fn refuse_losses(reader: &yaml::Reader) -> Result<(), LoadError> {
     Err(LoadError::at(file, *place, "", kind.to_string(), Some(kind.remedy().to_owned())))
 }
 
-fn syntax_error(error: &yaml::ReadError, text: &str) -> LoadError {
+pub(crate) fn syntax_error(error: &yaml::ReadError, text: &str) -> LoadError {
     if error.is_too_large() {
         return LoadError::at(&error.file, error.place, "", error.message.clone(), None);
     }
@@ -98,15 +159,11 @@ fn syntax_error(error: &yaml::ReadError, text: &str) -> LoadError {
     LoadError::at(&error.file, error.place, "", message, odd_space.or(hint))
 }
 
-fn read_with(
+fn only_document(
     file: &str,
     text: &str,
-    parse: impl Fn(&str) -> Result<Vec<yaml::Document>, LoadError>,
-) -> Result<Scenario, LoadError> {
-    // Spans count from behind the byte order mark.
-    let text = text.trim_start_matches('\u{feff}');
-    let documents = parse(text)?;
-
+    mut documents: Vec<yaml::Document>,
+) -> Result<(SourceText, Value), LoadError> {
     let [document] = documents.as_slice() else {
         let message = format!("a scenario is one document, here are {}", documents.len());
         let (place, hint) = match documents.get(1) {
@@ -120,20 +177,29 @@ fn read_with(
     };
 
     if let Some(duplicate) = document.duplicates.first() {
-        let message = format!(
-            "{} is given twice; the first one would be lost",
-            crate::lint::finding::path_of(&duplicate.pointer)
-        );
+        let message =
+            format!("{} is given twice; the first one would be lost", path_of(&duplicate.pointer));
         return Err(LoadError::at(file, duplicate.again.start, "", message, None));
     }
 
-    let mut decoded: ScenarioFile = from_value(document.value.clone())
-        .map_err(|error| explain(file, text, document, &error.path, &error.message))?;
+    let yaml::Document { value, spans, .. } = documents.swap_remove(0);
+    Ok((SourceText { file: file.into(), text: text.into(), spans: spans.into() }, value))
+}
+
+/// `document` is what `source` says, and names no file.
+fn scenario(source: SourceText, origins: Origins, document: &Value) -> Result<Scenario, LoadError> {
+    let mut plain = document.clone();
+    shorthand::number_answers(&mut plain).map_err(|flaw| flaw.into_error(&origins))?;
+    let early_entries = shorthand::take_early_entries(&mut plain);
+    borrowed_image::without_from(&mut plain);
+
+    let mut decoded: ScenarioFile = from_value(plain)
+        .map_err(|error| explain(&origins, document, &error.path, &error.message))?;
+    borrowed_image::complete(&mut decoded.spec.images, document)
+        .map_err(|flaw| flaw.into_error(&origins))?;
 
     if let Some(Misfit { pointer, message }) = host::misfit(&decoded.spec) {
-        let place = document.spans.nearest(&pointer).value.start;
-        let path = crate::lint::finding::path_of(&pointer);
-        return Err(LoadError::at(file, place, &path, message, None));
+        return Err(Flaw { pointer, message, hint: None }.into_error(&origins));
     }
 
     clean(&mut decoded.spec.manifests, &mut decoded.spec.timeline);
@@ -142,8 +208,8 @@ fn read_with(
         clean(&mut host.manifests, &mut host.timeline);
     }
 
-    let parts = GoalParts::of_steps(&document.value);
-    Ok(Scenario::new(file, text, decoded, parts, document.spans.clone()))
+    let parts = GoalParts::of_steps(document);
+    Ok(Scenario::new(source, Arc::new(origins), decoded, parts, early_entries))
 }
 
 fn clean(manifests: &mut [Value], timeline: &mut [TimelineEntry]) {
@@ -158,8 +224,12 @@ fn clean(manifests: &mut [Value], timeline: &mut [TimelineEntry]) {
 /// # Errors
 /// With the place in the file and, where there is one, a suggestion.
 pub fn decode<T: DeserializeOwned>(file: &str, document: &yaml::Document) -> Result<T, LoadError> {
-    from_value(document.value.clone())
-        .map_err(|error| explain(file, "", document, &error.path, &error.message))
+    from_value(document.value.clone()).map_err(|error| {
+        let spans = document.spans.clone().into();
+        let source = SourceText { file: file.into(), text: "".into(), spans };
+        let origins = Origins::new(source, SortedMap::new());
+        explain(&origins, &document.value, &error.path, &error.message)
+    })
 }
 
 /// Reads a file that comes with podlab.
@@ -170,8 +240,9 @@ pub(super) fn decode_asset<T: DeserializeOwned>(text: &str) -> T {
 
 /// An expression that does not compile, with its place in the file.
 pub(super) fn goal_error(scenario: &Scenario, wrong: &GoalError) -> LoadError {
-    let span = scenario.spans.nearest(&wrong.pointer).value;
-    let written = scenario.text.get(span.bytes()).unwrap_or_default();
+    let goal = scenario.origins.written(&wrong.pointer);
+    let span = goal.nearest().value;
+    let written = goal.source.text.get(span.bytes()).unwrap_or_default();
     let error = &wrong.error;
 
     // The exact character is known only if the expression stands in one line, unfolded.
@@ -189,19 +260,18 @@ pub(super) fn goal_error(scenario: &Scenario, wrong: &GoalError) -> LoadError {
         format!("line {}, character {}", error.line, error.column)
     };
 
-    let path = crate::lint::finding::path_of(&wrong.pointer);
+    let path = path_of(&wrong.pointer);
     let message = format!("{} ({within} of the expression)", error.message);
     LoadError::at(&scenario.source, place, &path, message, error.hint.clone())
 }
 
-fn explain(
-    file: &str,
-    text: &str,
-    document: &yaml::Document,
-    path: &str,
-    message: &str,
-) -> LoadError {
-    let pointer = diagnosis::pointer_in(&document.value, path);
+fn explain(origins: &Origins, document: &Value, path: &str, message: &str) -> LoadError {
+    let pointer = diagnosis::pointer_in(document, path);
+    let value = document.pointer(&pointer).unwrap_or(&Value::Null);
+    let written = origins.written(&pointer);
+    let SourceText { file, text, spans } = written.source;
+    let pointer = &written.pointer;
+
     let unknown = diagnosis::quoted(message, "unknown field `");
     let place = match &unknown {
         // For an unknown field the place is its key, not the mapping around it.
@@ -211,14 +281,12 @@ fn explain(
             } else {
                 format!("{pointer}/{field}")
             };
-            let found = document.spans.nearest(&own);
+            let found = spans.nearest(&own);
             found.key.map_or(found.value.start, |key| key.start)
         }
-        None => document.spans.nearest(&pointer).value.start,
+        None => spans.nearest(pointer).value.start,
     };
 
-    let value = document.value.pointer(&pointer).unwrap_or(&Value::Null);
-    let Diagnosis { message, hint } =
-        BadValue { text, spans: &document.spans, pointer: &pointer, value }.diagnose(message);
+    let Diagnosis { message, hint } = BadValue { text, spans, pointer, value }.diagnose(message);
     LoadError::at(file, place, path, message, diagnosis::odd_space_hint(text, place.line).or(hint))
 }

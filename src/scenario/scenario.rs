@@ -7,7 +7,8 @@ use serde_json::Value;
 
 use podlab_cluster::{Cluster, ClusterSpec, Input, SpecError};
 use podlab_engine::trace::Recording;
-use podlab_engine::{Seed, SimDuration};
+use podlab_engine::{Seed, SimDuration, SortedSet};
+use podlab_kubectl::file_content;
 use podlab_machine::Catalogue;
 use podlab_model::yaml::{self, Spans};
 use podlab_network::{LoadSource, LoadSpec};
@@ -15,9 +16,10 @@ use podlab_network::{LoadSource, LoadSpec};
 use super::goal::{Expression, breakdown};
 use super::goal_parts::{GoalPart, GoalParts};
 use super::goals::Goals;
-use super::host;
+use super::origins::{Location, Origins, SourceText, Written};
 use super::spec::{Duration, Load, ScenarioFile, ScenarioSpec, Step};
 use super::text::Text;
+use super::{host, prelude};
 
 /// How long the control plane gets to come up before the scenario's objects are applied: Raft
 /// elects, leases are taken, nodes register and become Ready.
@@ -31,11 +33,14 @@ const OWN_INVOCATIONS: u64 = podlab_cluster::kubectl::SCRIPTED_INVOCATIONS;
 pub struct Scenario {
     /// The file name in error messages.
     pub source: Arc<str>,
-    /// The text of the file.
+    /// The text of the file, with the files beside it that it names.
     pub text: Arc<str>,
     pub file: Arc<ScenarioFile>,
     /// The place of each value in the text.
     pub spans: Arc<Spans>,
+    pub(super) origins: Arc<Origins>,
+    /// The pointers of the entries of timelines whose `at` counts back from the arrival.
+    early_entries: Arc<SortedSet<String>>,
     /// Compiled on first use.
     goals: OnceLock<Arc<Goals>>,
     /// By step.
@@ -52,21 +57,23 @@ pub struct Scenario {
 
 impl Scenario {
     pub(super) fn new(
-        source: &str,
-        text: &str,
+        source: SourceText,
+        origins: Arc<Origins>,
         file: ScenarioFile,
         parts: Vec<GoalParts>,
-        spans: Spans,
+        early_entries: SortedSet<String>,
     ) -> Self {
         let hosts = file.spec.steps.iter().filter_map(Step::host);
         Self {
             host_names: hosts.map(|host| host.name.clone()).collect(),
             host_scenarios: parts.iter().map(|_| OnceLock::new()).collect(),
             step_in_exam: None,
-            source: source.into(),
-            text: text.into(),
+            source: source.file,
+            text: source.text,
             file: Arc::new(file),
-            spans: Arc::new(spans),
+            spans: source.spans,
+            origins,
+            early_entries: Arc::new(early_entries),
             goals: OnceLock::new(),
             conditions: parts.iter().map(|_| OnceLock::new()).collect(),
             parts: parts.into(),
@@ -162,8 +169,20 @@ impl Scenario {
 
     /// `FILE:LINE:COLUMN` of the value at a JSON pointer.
     pub(super) fn place(&self, pointer: &str) -> String {
-        let place = self.spans.nearest(&self.pointer_in_file(pointer)).value.start;
-        format!("{}:{}:{}", self.source, place.line, place.column)
+        self.location(pointer).to_string()
+    }
+
+    pub(super) fn location(&self, pointer: &str) -> Location<'_> {
+        self.origins.location(&self.pointer_in_file(pointer))
+    }
+
+    pub(super) fn written(&self, pointer: &str) -> Written<'_> {
+        self.origins.written(&self.pointer_in_file(pointer))
+    }
+
+    /// Whether an entry of the timeline happens its `at` before the learner arrives.
+    pub(super) fn is_early(&self, entry: usize) -> bool {
+        self.early_entries.contains(&self.pointer_in_file(&format!("/spec/timeline/{entry}")))
     }
 
     /// `FILE:LINE:COLUMN` of a step's goal, or of one of its parts.
@@ -198,7 +217,12 @@ impl Scenario {
         spec.settle = Duration(SimDuration::ZERO);
 
         let parts = vec![GoalParts::default()];
-        Self::new(&self.source, &self.text, file, parts, Spans::clone(&self.spans))
+        let source = SourceText {
+            file: Arc::clone(&self.source),
+            text: Arc::clone(&self.text),
+            spans: Arc::clone(&self.spans),
+        };
+        Self::new(source, Arc::clone(&self.origins), file, parts, SortedSet::new())
     }
 
     /// The built-in image catalogue with the images of this scenario added.
@@ -232,7 +256,7 @@ impl Scenario {
 
         for (name, text) in self.files() {
             // Where one name is a file's and a folder's, the first is kept.
-            let _skipped = cluster.write_workstation_file(name, text.clone().into_bytes());
+            let _skipped = cluster.write_workstation_file(name, file_content::bytes(text).into());
         }
         for load in &self.spec().load {
             let spec = load_spec(load, &cluster)?;
@@ -242,7 +266,8 @@ impl Scenario {
     }
 
     /// Waits for the control plane, applies the scenario's objects, starts its clients and runs for
-    /// the `settle` time. Returns the error message if an object was refused.
+    /// the `settle` time, and then for what its timeline does before the arrival. Returns the error
+    /// message if an object was refused, or some of that has failed.
     pub fn settle(&self, cluster: &mut Cluster) -> Option<String> {
         if self.has_hosts() {
             None
@@ -277,7 +302,7 @@ impl Scenario {
             cluster.submit(Input::StartLoad { load });
         }
         cluster.run_until(cluster.now() + self.spec().settle.0);
-        None
+        prelude::play(self, cluster).err()
     }
 }
 

@@ -6,7 +6,12 @@ use serde_json::{Value, json};
 
 use podlab_model::Kind;
 
+use super::bundle::ManifestSource;
 use super::spec::ScenarioFile;
+
+/// The definitions that have a list of objects, and its field.
+const MANIFEST_LISTS: [(&str, &str); 3] =
+    [("ScenarioSpec", "manifests"), ("Host", "manifests"), ("TimelineEntry", "apply")];
 
 /// What `podlab schema` prints.
 #[must_use]
@@ -43,16 +48,79 @@ pub fn schema() -> String {
         "allOf": by_kind,
     });
 
-    let lists = [("ScenarioSpec", "manifests"), ("Host", "manifests"), ("TimelineEntry", "apply")];
-    for (parent, field) in lists {
-        definitions[parent]["properties"][field]["items"] = json!({"$ref": "#/$defs/Manifest"});
+    for (parent, field) in MANIFEST_LISTS {
+        definitions[parent]["properties"][field]["items"] = json!({
+            "if": {"anyOf": [{"type": "string"}, {"required": ["from"]}]},
+            "then": {"anyOf": [{"type": "string"}, {"$ref": "#/$defs/ManifestSource"}]},
+            "else": {"$ref": "#/$defs/Manifest"},
+        });
     }
 
     format!("{schema:#}\n")
 }
 
 fn format_schema() -> Value {
-    schemars::schema_for!(ScenarioFile).to_value()
+    let mut generator = schemars::SchemaGenerator::default();
+    generator.subschema_for::<ManifestSource>();
+
+    let mut schema = generator.into_root_schema_for::<ScenarioFile>().to_value();
+    allow_files(&mut schema["$defs"]);
+    allow_shorthand(&mut schema["$defs"]);
+    schema
+}
+
+/// What [`bundle`](mod@super::bundle) replaces before the types of the format see it.
+fn allow_files(definitions: &mut Value) {
+    definitions["FileBeside"] = json!({
+        "description": "A file or folder beside the lesson; for a text also `FILE.md#HEADING`.",
+        "type": "object",
+        "properties": {"from": {"type": "string"}},
+        "required": ["from"],
+        "additionalProperties": false,
+    });
+    let file = json!({"$ref": "#/$defs/FileBeside"});
+    let text_or_file = json!({"anyOf": [{"type": "string"}, file]});
+
+    for (parent, field) in MANIFEST_LISTS {
+        definitions[parent]["properties"][field]["type"] = json!(["array", "string"]);
+    }
+    for parent in ["ScenarioSpec", "Host"] {
+        let files = &mut definitions[parent]["properties"]["files"];
+        files["type"] = json!(["object", "array", "string"]);
+        files["items"] = json!({"type": "string"});
+        files["additionalProperties"] = text_or_file.clone();
+    }
+
+    let forms = definitions["Text"]["anyOf"].as_array_mut().expect("a text has several forms");
+    for languages in forms.iter_mut().filter_map(|form| form.get_mut("properties")?.as_object_mut())
+    {
+        for text in languages.values_mut() {
+            *text = text_or_file.clone();
+        }
+    }
+    forms.push(file);
+}
+
+/// What [`load`](mod@super::load) replaces before the types of the format see it.
+fn allow_shorthand(definitions: &mut Value) {
+    definitions["Predict"]["properties"]["answer"] = json!({
+        "description": "The text of the right option, or its number counted from 0.",
+        "type": ["string", "integer"],
+        "minimum": 0,
+    });
+
+    let span = definitions["Duration"]["pattern"].as_str().expect("a duration has a pattern");
+    let pattern = span.replacen('^', "^-?", 1);
+    definitions["TimelineEntry"]["properties"]["at"] = json!({
+        "description": "When, counted from the learner's arrival: `30s` after it, `-2m` before it.",
+        "type": "string",
+        "pattern": pattern,
+    });
+
+    definitions["ImageSpec"]["properties"]["from"] = json!({
+        "description": "A known image, such as `nginx:1.27`, that gives what this one does not say.",
+        "type": "string",
+    });
 }
 
 /// The published schemas describe what a server returns. It accepts more than that, but no unknown

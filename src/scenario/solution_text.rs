@@ -1,10 +1,9 @@
 //! Adds a solution to the text of a scenario, and leaves its comments and layout as they are.
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use podlab_model::yaml;
 
-use super::load::read;
 use super::spec::Solution;
 
 impl Solution {
@@ -20,9 +19,9 @@ impl Solution {
     /// edit.
     #[must_use]
     pub fn added_to(&self, text: &str) -> Option<String> {
-        let scenario = read("", text).ok()?;
-        let existing = scenario.spans.find("/spec/solutions");
-        let key = existing.or_else(|| scenario.spans.find("/spec/steps"))?.key?.start;
+        let document = only_document(text)?;
+        let existing = document.spans.find("/spec/solutions");
+        let key = existing.or_else(|| document.spans.find("/spec/steps"))?.key?.start;
 
         let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
         let (end, indent) = block_below(&lines, key.line, key.column - 1);
@@ -36,12 +35,18 @@ impl Solution {
         let edited = lines.join(newline) + newline;
 
         // The edit works on lines, so it counts only if the result reads back as intended.
-        let mut expected = scenario.spec().solutions.clone();
-        expected.push(self.clone());
-        let result = read("", &edited).ok()?;
-        (result.spec().solutions == expected && result.spec().steps == scenario.spec().steps)
-            .then_some(edited)
+        let mut expected = document.value;
+        match &mut expected["spec"]["solutions"] {
+            Value::Array(solutions) => solutions.push(json!(self)),
+            absent => *absent = json!([self]),
+        }
+        (only_document(&edited)?.value == expected).then_some(edited)
     }
+}
+
+fn only_document(text: &str) -> Option<yaml::Document> {
+    let [document] = yaml::read("", text).ok()?.try_into().ok()?;
+    Some(document)
 }
 
 /// The end of the list that begins at the index `first`, below a key with this indentation; and the

@@ -72,14 +72,15 @@ pub struct ScenarioSpec {
     /// The machines.
     #[serde(default)]
     pub cluster: ClusterSpec,
-    /// Kubernetes objects that exist when the learner arrives, as in manifest files.
+    /// Kubernetes objects that exist when the learner arrives, as in manifest files; or the paths
+    /// of files, folders, kustomizations and charts beside the lesson.
     #[serde(default)]
     pub manifests: Vec<Value>,
     /// What the programs of this lesson do, over the image catalogue.
     #[serde(default)]
     pub images: Vec<ImageSpec>,
     /// Files on the learner's workstation, by path: absolute, or from the home folder. A path that
-    /// ends with `/` is an empty folder.
+    /// ends with `/` is an empty folder. `{from: PATH}` is a file or folder beside the lesson.
     #[serde(default)]
     pub files: BTreeMap<String, String>,
     /// Clients that send requests.
@@ -162,7 +163,7 @@ pub struct Load {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct TimelineEntry {
-    /// When, counted from the learner's arrival.
+    /// When, counted from the learner's arrival; back from it if the file has a minus here.
     pub at: Duration,
     /// What breaks or is mended.
     #[serde(default)]

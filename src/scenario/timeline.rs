@@ -24,13 +24,19 @@ pub struct Timeline {
 }
 
 impl Timeline {
-    /// The timeline of a scenario, from its beginning.
+    /// The timeline of a scenario, from the arrival on.
     #[must_use]
     pub fn of(scenario: &Scenario) -> Self {
         let entries = scenario.spec().timeline.iter().enumerate();
+        let entries = entries.filter(|(index, _)| !scenario.is_early(*index));
         let mut entries: Vec<_> = entries.map(|(index, entry)| (entry.at.0, index)).collect();
         entries.stable_sort();
         Self { entries: Arc::new(entries), done: 0 }
+    }
+
+    /// How long after the arrival its last entry is.
+    pub(crate) fn last(&self) -> Option<SimDuration> {
+        self.entries.last().map(|(at, _)| *at)
     }
 
     /// The inputs that became due up to `since` after the arrival.
@@ -91,7 +97,7 @@ impl TimelineWatch {
     }
 }
 
-fn inputs_of(entry: &TimelineEntry, number: u64, scenario: &Scenario) -> Vec<Input> {
+pub(super) fn inputs_of(entry: &TimelineEntry, number: u64, scenario: &Scenario) -> Vec<Input> {
     // Each entry has its own thousand invocation numbers.
     let first = TIMELINE_INVOCATIONS + number * 1_000;
     let applied =

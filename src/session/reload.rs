@@ -1,5 +1,7 @@
 //! Carries a session over to an edited version of its scenario.
 
+use std::sync::Arc;
+
 use serde_json::{Value, json};
 
 use podlab_scenario::Scenario;
@@ -33,10 +35,10 @@ impl Session {
             text += &format!("{line}\n");
         }
 
-        let mut session = Attempt::parse(&edited.source, &text)?
-            .replay()
-            .map_err(|error| error.to_string())?
-            .finish();
+        let mut attempt = Attempt::parse(&edited.source, &text)?;
+        // Only the original knows in which of the author's files each value stands.
+        attempt.scenario = Arc::new(edited.clone());
+        let mut session = attempt.replay().map_err(|error| error.to_string())?.finish();
 
         session.pace = self.pace;
         session.look_at(session.arrived_at() + self.now().since(self.arrived_at()));

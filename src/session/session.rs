@@ -78,8 +78,8 @@ pub struct Session {
 pub enum SessionError {
     #[error(transparent)]
     Cluster(#[from] SpecError),
-    /// The API server refused an object of the scenario.
-    #[error("the cluster refuses an object of the scenario: {0}")]
+    /// The API server refused an object of the scenario, or its timeline failed before the arrival.
+    #[error("the scenario cannot be set up: {0}")]
     Manifest(String),
 }
 

@@ -10,7 +10,7 @@ use crate::lesson::{Lesson, OBSERVE_INTERVAL};
 use crate::lesson_action::LessonAction;
 use crate::scenario::Scenario;
 use crate::step_progress::GoalState;
-use crate::timeline::TimelineWatch;
+use crate::timeline::{Timeline, TimelineWatch};
 
 /// From the last entry of the timeline to the first login. What it has broken has to show by then,
 /// and a node without a kubelet is NotReady after 50 s.
@@ -63,7 +63,7 @@ impl RunningHost {
             activity: Activity::Resting,
         };
 
-        let last = scenario.spec().timeline.iter().map(|entry| entry.at.0).max();
+        let last = Timeline::of(scenario).last();
         let end = host.cluster.now() + last.map_or(SimDuration::ZERO, |last| last + AFTER_TIMELINE);
         host.evaluate();
         while host.cluster.now() < end {

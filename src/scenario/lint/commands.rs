@@ -82,7 +82,7 @@ impl Lint<'_> {
     fn goal_script(&mut self, pointer: &str, script: &str) {
         // `script:` is compiled to an expression.
         let own = pointer.replace("/expr", "/script");
-        let is_written = self.scenario.spans.find(&self.scenario.pointer_in_file(&own)).is_some();
+        let is_written = self.scenario.written(&own).span().is_some();
         let at = if is_written { &own } else { pointer };
 
         match ScriptReader::of(self.scenario).read_shell(script) {

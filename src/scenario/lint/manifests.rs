@@ -5,6 +5,7 @@ use serde_json::Value;
 
 use crate::diagnosis::{BadValue, Diagnosis, pointer_in};
 use crate::field_suggestion;
+use crate::origins::SourceText;
 use crate::spec::ScenarioSpec;
 use podlab_machine::Catalogue;
 use podlab_machine::image::{OWN_REGISTRY, Reference};
@@ -69,12 +70,9 @@ impl Lint<'_> {
                 let inner = pointer_in(value, &error.path);
                 let pointer = format!("{at}{inner}");
                 let value = value.pointer(&inner).unwrap_or(&Value::Null);
-                let bad = BadValue {
-                    text: &self.scenario.text,
-                    spans: &self.scenario.spans,
-                    pointer: &pointer,
-                    value,
-                };
+                let written = self.scenario.written(&pointer);
+                let SourceText { text, spans, .. } = written.source;
+                let bad = BadValue { text, spans, pointer: &written.pointer, value };
                 let Diagnosis { message, hint } = bad.diagnose(&error.message);
                 return self.error(&pointer, message, hint);
             }
@@ -82,7 +80,7 @@ impl Lint<'_> {
 
         for path in unknown {
             let (parent, _) = path.rsplit_once('.').unwrap_or(("", &path));
-            let place = self.scenario.spans.find(&format!("{at}{}", pointer_of_field(&path)));
+            let place = self.scenario.written(&format!("{at}{}", pointer_of_field(&path))).span();
             // If the field has no place of its own in the text, its parent stands in.
             let pointer = if place.is_some() {
                 format!("{at}{}", pointer_of_field(&path))

@@ -15,7 +15,9 @@ use podlab_model::suggest;
 use podlab_model::yaml::Place;
 
 use super::assessment::AssessmentKind;
-use super::load;
+use super::folder::Folder;
+use super::load::{self, LoadError};
+use super::origins::{Location, pointer_step};
 use super::scenario::Scenario;
 use super::spec::Step;
 use super::text::Language;
@@ -53,7 +55,17 @@ struct Lint<'s> {
 /// Checks the text of a file; one that does not load has exactly one finding.
 #[must_use]
 pub fn lint_text(file: &str, text: &str) -> Vec<Finding> {
-    match load::read(file, text) {
+    lint_loaded(load::read(file, text))
+}
+
+/// Like [`lint_text`], for a lesson that may name files in `folder`.
+#[must_use]
+pub fn lint_in(folder: &Folder, file: &str, text: &str) -> Vec<Finding> {
+    lint_loaded(load::read_in(Some(folder), file, text))
+}
+
+fn lint_loaded(loaded: Result<Scenario, LoadError>) -> Vec<Finding> {
+    match loaded {
         Ok(scenario) => lint(&scenario),
         Err(error) => vec![Finding::of_load_error(error)],
     }
@@ -79,7 +91,11 @@ pub fn lint(scenario: &Scenario) -> Vec<Finding> {
         lint.findings.append(&mut own.findings);
     }
 
-    lint.findings.stable_sort_by_key(|finding| (finding.line, finding.column));
+    // The lesson's own file comes first.
+    lint.findings.stable_sort_by_key(|finding| {
+        let beside = (finding.file != *scenario.source).then(|| finding.file.clone());
+        (beside, finding.line, finding.column)
+    });
     lint.findings
 }
 
@@ -117,8 +133,8 @@ impl<'s> Lint<'s> {
         message: impl Into<String>,
         hint: impl Into<Option<String>>,
     ) {
-        let place = self.place(pointer);
-        self.add(Severity::Error, place, pointer, message.into(), hint.into());
+        let location = self.scenario.location(pointer);
+        self.add(Severity::Error, location, pointer, message.into(), hint.into());
     }
 
     fn warning(
@@ -127,23 +143,22 @@ impl<'s> Lint<'s> {
         message: impl Into<String>,
         hint: impl Into<Option<String>>,
     ) {
-        let place = self.place(pointer);
-        self.add(Severity::Warning, place, pointer, message.into(), hint.into());
+        let location = self.scenario.location(pointer);
+        self.add(Severity::Warning, location, pointer, message.into(), hint.into());
     }
 
     fn add(
         &mut self,
         severity: Severity,
-        place: Place,
+        Location { file, place }: Location<'_>,
         pointer: &str,
         message: String,
         hint: Option<String>,
     ) {
-        let file = self.scenario.source.to_string();
         let path = finding::path_of(&self.scenario.pointer_in_file(pointer));
         self.findings.push(Finding {
             severity,
-            file,
+            file: file.to_owned(),
             line: place.line,
             column: place.column,
             path,
@@ -154,7 +169,7 @@ impl<'s> Lint<'s> {
 
     /// The place of the value at `pointer`, or of the nearest one around it that the file has.
     fn place(&self, pointer: &str) -> Place {
-        self.scenario.spans.nearest(&self.scenario.pointer_in_file(pointer)).value.start
+        self.scenario.location(pointer).place
     }
 
     fn metadata(&mut self) {
@@ -311,7 +326,7 @@ impl<'s> Lint<'s> {
             .collect();
 
         for (name, path) in &paths {
-            let pointer = format!("/spec/files/{}", name.replace('~', "~0").replace('/', "~1"));
+            let pointer = format!("/spec/files/{}", pointer_step(name));
             let mut folders = path.match_indices('/').map(|(end, _)| &path[..end]);
             if let Some(file) = folders.find(|folder| files.contains(folder)) {
                 self.error(&pointer, format!("{file} cannot be a file and a folder"), None);

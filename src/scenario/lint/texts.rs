@@ -148,8 +148,9 @@ impl Lint<'_> {
 
     /// In `Ticket #42`, YAML sees a comment. One that is meant has a space after the `#`.
     fn check_cut_off(&mut self, at: &str) {
-        let end = self.scenario.spans.find(at).map(|span| span.value.end.offset);
-        let Some((before, after)) = end.and_then(|end| self.scenario.text.split_at_checked(end))
+        let written = self.scenario.written(at);
+        let end = written.span().map(|span| span.value.end.offset);
+        let Some((before, after)) = end.and_then(|end| written.source.text.split_at_checked(end))
         else {
             return;
         };

@@ -61,7 +61,7 @@ pub struct TranscriptEntry {
 pub enum RunError {
     #[error(transparent)]
     Cluster(#[from] SpecError),
-    #[error("the cluster refuses an object of the scenario: {0}")]
+    #[error("the scenario cannot be set up: {0}")]
     Manifest(String),
     #[error("`{command}`: {message}")]
     Command { command: String, message: String },

@@ -7,7 +7,7 @@ use ratatui::text::Line;
 
 use podlab_scenario::goal::{Breakdown, Part, PartValue};
 use podlab_scenario::host::RunningHost;
-use podlab_scenario::{Lesson, Scenario, Severity, lint, load};
+use podlab_scenario::{Lesson, Scenario, Severity, lint};
 
 use super::ui::Ui;
 use crate::screen::ScreenName;
@@ -52,15 +52,12 @@ impl AuthorPane {
         }
     }
 
-    /// Replays the open session in a new text of its scenario, or shows why that is not possible.
-    pub(super) fn reload(&mut self, ui: &mut Ui, text: Result<String, String>) {
+    /// Replays the open session in a new version of its scenario, or shows why that is not possible.
+    pub(super) fn reload(&mut self, ui: &mut Ui, scenario: Result<Scenario, String>) {
         let Some(active) = &ui.active else { return };
         ui.is_dirty = true;
 
         let old = &active.session;
-        let scenario = text.and_then(|text| {
-            load(&old.scenario().source, &text).map_err(|error| error.to_string())
-        });
         let session = match scenario.and_then(|scenario| old.reloaded(&scenario)) {
             Ok(session) => session,
             Err(error) => {

@@ -478,8 +478,16 @@ impl App {
     /// Continues at the same instant with a new text of the scenario. If that does not load, the
     /// old one keeps running.
     pub fn reload_scenario(&mut self, text: Result<String, String>) {
+        let Some(session) = self.ui.session() else { return };
+        let file = &session.scenario().source;
+        let loaded = |text: String| podlab_scenario::load(file, &text).map_err(|it| it.to_string());
+        self.replace_scenario(text.and_then(loaded));
+    }
+
+    /// Like [`Self::reload_scenario`], for a caller that has loaded it.
+    pub fn replace_scenario(&mut self, scenario: Result<Scenario, String>) {
         if let Some(pane) = &mut self.author {
-            pane.reload(&mut self.ui, text);
+            pane.reload(&mut self.ui, scenario);
         }
     }
 }

@@ -1,0 +1,138 @@
+//! An image of a scenario with `from:`, which behaves like a known one but for what it says itself.
+
+use serde_json::{Map, Value, json};
+
+use podlab_engine::SortedSet;
+use podlab_machine::Catalogue;
+use podlab_machine::image::{ImageSpec, Reference};
+use podlab_model::{from_value, suggest};
+
+use super::load::Flaw;
+use super::origins::{items, set_ups};
+
+/// Takes `from` out of each image, so that the rest can be read as any other image.
+pub(super) fn without_from(document: &mut Value) {
+    for image in items(document, "/spec/images") {
+        if let Some(Value::Object(fields)) = document.pointer_mut(&image) {
+            fields.remove("from");
+        }
+    }
+}
+
+/// Completes the `images` that have a `from` in the document, from which they were read.
+pub(super) fn complete(images: &mut [ImageSpec], document: &Value) -> Result<(), Flaw> {
+    for index in 0..images.len() {
+        let own = &document["spec"]["images"][index];
+        if own["from"].is_null() {
+            continue;
+        }
+
+        // A mistake in an earlier image is reported when the cluster is built.
+        let mut catalogue = podlab_guests::catalogue().expect("a test reads the built-in images");
+        let _reported_later = catalogue.overlay(images[..index].to_vec());
+
+        let base = base(&own["from"], &catalogue, format!("/spec/images/{index}/from"))?;
+        let image = &mut images[index];
+        *image = merge(&base, own);
+        if image.tags.is_empty() && image.versions.is_empty() {
+            image.tags = tags_in_use(&image.name, document);
+        }
+    }
+    Ok(())
+}
+
+/// The description of a known image, without what only its own repository has.
+fn base(from: &Value, catalogue: &Catalogue, pointer: String) -> Result<ImageSpec, Flaw> {
+    let name = from.as_str().map_or_else(|| from.to_string(), str::to_owned);
+    let reference = Reference::parse(&name).ok();
+    let Some(image) = reference.and_then(|reference| catalogue.get(&reference)) else {
+        let message = format!("podlab knows no image \"{name}\" to borrow from");
+        let hint = near_miss(&name, catalogue);
+        let hint = hint.unwrap_or_else(|| "`podlab images` lists those that it knows".to_owned());
+        return Err(Flaw { pointer, message, hint: Some(hint) });
+    };
+
+    Ok(ImageSpec {
+        name: String::new(),
+        about: format!("Behaves like {name}."),
+        aliases: Vec::new(),
+        tags: Vec::new(),
+        versions: Vec::new(),
+        variants: Vec::new(),
+        credentials: None,
+        ..ImageSpec::clone(&image.spec)
+    })
+}
+
+/// What to tell of an unknown image whose name or tag is probably mistyped.
+pub(super) fn near_miss(image: &str, catalogue: &Catalogue) -> Option<String> {
+    let name = image.rsplit_once(':').map_or(image, |(name, _)| name);
+    let close = suggest::closest(name, catalogue.iter().map(|image| image.spec.name.as_str()))?;
+    Some(if close == name {
+        format!("`podlab images {name}` lists its tags")
+    } else {
+        format!("did you mean {close}?")
+    })
+}
+
+/// Mappings such as `env` are added to, and so is a program of the same path. The rest is replaced.
+fn merge(base: &ImageSpec, own: &Value) -> ImageSpec {
+    let mut merged = json!(base);
+    for (field, value) in fields(own).filter(|(field, _)| *field != "from") {
+        match (&mut merged[field], value) {
+            (Value::Object(known), Value::Object(more)) => known.extend(more.clone()),
+            (Value::Array(known), Value::Array(programs)) if field == "programs" => {
+                for program in programs {
+                    merge_program(known, program);
+                }
+            }
+            (known, _) => known.clone_from(value),
+        }
+    }
+    from_value(merged).expect("both are images, field by field")
+}
+
+fn merge_program(known: &mut Vec<Value>, own: &Value) {
+    let Some(program) = known.iter_mut().find(|program| program["path"] == own["path"]) else {
+        return known.push(own.clone());
+    };
+    for (field, value) in fields(own) {
+        program[field] = value.clone();
+    }
+}
+
+fn fields(mapping: &Value) -> impl Iterator<Item = (&String, &Value)> {
+    mapping.as_object().into_iter().flat_map(Map::iter).filter(|(_, value)| !value.is_null())
+}
+
+/// `latest`, and the tags with which the set-up names the image. Solutions do not count: a seat of
+/// a class lacks them, and has to build the same cluster.
+fn tags_in_use(name: &str, document: &Value) -> Vec<String> {
+    let mut tags = SortedSet::from_iter(["latest".to_owned()]);
+    let Ok(image) = Reference::parse(name) else { return Vec::new() };
+    tags.extend(image.tag.clone());
+
+    let is_in_name = |letter: char| letter.is_ascii_alphanumeric() || "./:_-@".contains(letter);
+    for set_up in set_ups(document) {
+        let set_up = document.pointer(&set_up).expect("the pointer is of this document");
+        let text = json!([set_up["manifests"], set_up["files"], set_up["timeline"]]).to_string();
+        let text = text.replace("\\n", " ");
+
+        let words = text.split(|letter| !is_in_name(letter)).filter(|word| word.contains(':'));
+        let named = words.filter_map(|word| Reference::parse(word).ok());
+        tags.extend(named.filter(|it| it.name() == image.name()).filter_map(|it| it.tag));
+    }
+    tags.into_iter().collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_known_image_can_be_borrowed_as_it_is() {
+        for image in podlab_guests::catalogue().unwrap().iter() {
+            assert_eq!(merge(&image.spec, &json!({})), *image.spec, "{}", image.reference);
+        }
+    }
+}

@@ -1,0 +1,218 @@
+//! Makes one scenario of a lesson and the files beside it that it names.
+//!
+//! **Invariants.** The text of the result names no file, and depends neither on where the folder is
+//! nor on how its files were saved. A lesson that names no file keeps its text.
+//!
+//! Reading order: this file, `story`, `files`, `manifests`, `kustomize`, `chart`.
+
+mod chart;
+mod files;
+mod kustomize;
+mod manifests;
+mod story;
+#[cfg(test)]
+mod tests;
+
+use serde_json::Value;
+
+use podlab_engine::SortedMap;
+use podlab_kubectl::file_content;
+use podlab_model::limits::BUNDLE_BYTES;
+use podlab_model::{suggest, text, yaml};
+
+use crate::folder::{self, Folder, FolderError, FolderProblem};
+use crate::lint::finding::path_of;
+use crate::load::{self, LoadError};
+use crate::origins::{Origin, SourceText, items, set_ups};
+use crate::scenario::Scenario;
+
+pub(crate) use manifests::ManifestSource;
+
+/// Loads the lesson at `path` with the files beside it. [`Scenario::text`] needs none of them.
+///
+/// # Errors
+/// With the place in the lesson, or in the file beside it.
+pub fn bundle(folder: &Folder, path: &str) -> Result<Scenario, LoadError> {
+    let text = folder.text(path).map_err(unreadable)?;
+    let own = folder.subfolder(parent(path)).map_err(unreadable)?;
+    load::load_in(&own, &folder.display(path), &text)
+}
+
+/// The paths of the lessons in a folder, at any depth.
+///
+/// # Errors
+/// When the folder cannot be listed.
+pub fn lesson_paths(folder: &Folder) -> Result<Vec<String>, FolderError> {
+    let mut paths = folder.files()?;
+    paths.retain(|path| {
+        has_extension(path, &["yaml", "yml"]) && folder.bytes(path).is_ok_and(|it| is_lesson(&it))
+    });
+    Ok(paths)
+}
+
+/// Whether a file is meant to be a lesson. It need not load, so that a mistake in it is reported
+/// and not passed over.
+#[must_use]
+pub fn is_lesson(bytes: &[u8]) -> bool {
+    // Without its other bytes, the ASCII of any encoding can be searched.
+    let signs = bytes.iter().filter(|byte| byte.is_ascii_graphic() && !b"\"'".contains(byte));
+    let signs: String = signs.map(|byte| char::from(*byte)).collect();
+    signs.contains("apiVersion:podlab.dev/") || signs.contains("kind:Scenario")
+}
+
+/// Puts the contents of files in place of their names. `None` if the document names no file.
+pub(crate) fn include(
+    folder: Option<&Folder>,
+    lesson: &SourceText,
+    document: &mut Value,
+) -> Result<Option<SortedMap<String, Origin>>, LoadError> {
+    let mut bundler = Bundler { folder, lesson, moved: SortedMap::new(), bytes_read: None };
+
+    bundler.story(document)?;
+    for set_up in set_ups(document) {
+        bundler.files(document, &format!("{set_up}/files"))?;
+        bundler.manifests(document, &format!("{set_up}/manifests"))?;
+        for entry in items(document, &format!("{set_up}/timeline")) {
+            bundler.manifests(document, &format!("{entry}/apply"))?;
+        }
+    }
+    Ok(bundler.bytes_read.map(|_| bundler.moved))
+}
+
+struct Bundler<'b> {
+    /// `None` for a text that has come alone.
+    folder: Option<&'b Folder>,
+    lesson: &'b SourceText,
+    moved: SortedMap<String, Origin>,
+    /// `None` until the lesson names something.
+    bytes_read: Option<usize>,
+}
+
+/// A file or folder that is there, and where the lesson names it.
+struct Named<'b> {
+    folder: &'b Folder,
+    path: String,
+    pointer: String,
+}
+
+impl<'b> Bundler<'b> {
+    fn find(&mut self, name: &str, pointer: &str) -> Result<Named<'b>, LoadError> {
+        let Some(folder) = self.folder else {
+            let message = format!("the lesson needs {name}, and has come without its folder");
+            return Err(self.error(pointer, message, "open the folder that it is in"));
+        };
+        self.bytes_read.get_or_insert(0);
+
+        if name.contains("://") {
+            let message = format!("{name} is an address, and a lesson downloads nothing");
+            return Err(self.error(pointer, message, "save a copy beside the lesson"));
+        }
+        let Some(path) = folder::normalize(name) else {
+            let message = format!("{name} is outside the lesson's folder");
+            return Err(self.error(pointer, message, OUTSIDE_HINT));
+        };
+        if !folder.is_file(&path) && !folder.is_folder(&path) {
+            let message = format!("there is no file or folder {name} beside the lesson");
+            return Err(self.error(pointer, message, &missing_hint(folder, &path)));
+        }
+        Ok(Named { folder, path, pointer: pointer.to_owned() })
+    }
+
+    /// The paths of the files in a folder, at any depth, within the lesson's folder.
+    fn list(&self, named: &Named<'_>) -> Result<Vec<String>, LoadError> {
+        let inner = named.folder.subfolder(&named.path).and_then(|inner| inner.files());
+        let inner = inner.map_err(|error| self.unreadable(named, error))?;
+        Ok(inner.iter().map(|file| folder::join(&named.path, file)).collect())
+    }
+
+    /// `path` is `named`, or a file that is read because of it.
+    fn text(&mut self, named: &Named<'_>, path: &str) -> Result<String, LoadError> {
+        let text = named.folder.text(path).map_err(|error| self.unreadable(named, error))?;
+        self.count(named, text.len())?;
+        Ok(text)
+    }
+
+    /// Like [`Self::text`], but a file that is no text is [held](file_content::hold) as it is.
+    fn contents(&mut self, named: &Named<'_>, path: &str) -> Result<String, LoadError> {
+        let bytes = named.folder.bytes(path).map_err(|error| self.unreadable(named, error))?;
+        self.count(named, bytes.len())?;
+
+        Ok(match text::decode(&bytes) {
+            Ok(text) if !text.contains('\0') => text::with_line_feeds(&text),
+            _ => file_content::hold(bytes),
+        })
+    }
+
+    fn count(&mut self, named: &Named<'_>, bytes: usize) -> Result<(), LoadError> {
+        let total = self.bytes_read.as_mut().expect("the file was found before");
+        *total += bytes;
+        if *total <= BUNDLE_BYTES {
+            return Ok(());
+        }
+
+        let message = format!("the lesson's files have more than {} MiB", BUNDLE_BYTES >> 20);
+        Err(self.error(&named.pointer, message, "name only those that it needs"))
+    }
+
+    fn unreadable(&self, named: &Named<'_>, error: FolderError) -> LoadError {
+        match error.problem {
+            FolderProblem::NotText(_) => unreadable(error),
+            _ => self.error(&named.pointer, error.to_string(), ""),
+        }
+    }
+
+    /// At a value of the lesson. The hint may be empty.
+    fn error(&self, pointer: &str, message: String, hint: &str) -> LoadError {
+        let place = self.lesson.spans.nearest(pointer).value.start;
+        let hint = (!hint.is_empty()).then(|| hint.to_owned());
+        LoadError::at(&self.lesson.file, place, &path_of(pointer), message, hint)
+    }
+
+    /// The path in `{from: PATH}`; `None` for any other value.
+    fn path_in<'v>(&self, value: &'v Value, pointer: &str) -> Result<Option<&'v str>, LoadError> {
+        let Some(from) = value.get("from") else { return Ok(None) };
+        match from.as_str() {
+            Some(path) if value.as_object().is_some_and(|all| all.len() == 1) => Ok(Some(path)),
+            _ => {
+                let message = "`from` takes one path here, and no other field beside it".to_owned();
+                Err(self.error(pointer, message, "write it like {from: notes/one.md}"))
+            }
+        }
+    }
+}
+
+const OUTSIDE_HINT: &str = "copy it into the folder, or move the lesson to a folder that has both";
+
+fn missing_hint(folder: &Folder, path: &str) -> String {
+    let files = folder.files().unwrap_or_default();
+    let folders =
+        files.iter().flat_map(|file| file.match_indices('/').map(|(end, _)| &file[..end]));
+    match suggest::closest(path, files.iter().map(String::as_str).chain(folders)) {
+        Some(close) => format!("did you mean {close}?"),
+        None => "a path begins in the folder of the lesson's file".to_owned(),
+    }
+}
+
+fn unreadable(error: FolderError) -> LoadError {
+    let FolderError { path, problem } = error;
+    match problem {
+        FolderProblem::NotText(error) => {
+            let hint = Some("save it as UTF-8".to_owned());
+            LoadError::at(&path, error.place, "", error.problem.to_string(), hint)
+        }
+        other => LoadError::at(&path, yaml::Place::START, "", other.to_string(), None),
+    }
+}
+
+fn parent(path: &str) -> &str {
+    path.rsplit_once('/').map_or("", |(parent, _)| parent)
+}
+
+fn file_name(path: &str) -> &str {
+    path.rsplit_once('/').map_or(path, |(_, name)| name)
+}
+
+pub(crate) fn has_extension(path: &str, extensions: &[&str]) -> bool {
+    let own = path.rsplit_once('.').map_or("", |(_, own)| own);
+    extensions.iter().any(|extension| extension.eq_ignore_ascii_case(own))
+}

@@ -1,0 +1,112 @@
+//! Texts of a lesson that are Markdown files, or sections of one.
+
+use serde_json::Value;
+
+use super::{Bundler, has_extension};
+use crate::load::LoadError;
+use crate::origins::items;
+use crate::text::Language;
+
+impl Bundler<'_> {
+    pub(super) fn story(&mut self, document: &mut Value) -> Result<(), LoadError> {
+        for text in long_texts(document) {
+            // A hint may well be the name of a file, but no step is only that.
+            let takes_bare_name = text == "/spec/debrief" || is_say_of_step(&text);
+            let translations = Language::ALL.map(|language| format!("{text}/{language}"));
+
+            for pointer in translations.into_iter().chain([text]) {
+                let Some(value) = document.pointer_mut(&pointer) else { continue };
+                let bare = value.as_str().filter(|name| takes_bare_name && is_markdown_name(name));
+                if let Some(name) = self.path_in(value, &pointer)?.or(bare) {
+                    *value = self.markdown(name, &pointer)?.into();
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// `name` is `FILE` or `FILE#HEADING`.
+    fn markdown(&mut self, name: &str, pointer: &str) -> Result<String, LoadError> {
+        let (file, heading) = name.split_once('#').unwrap_or((name, ""));
+        let named = self.find(file, pointer)?;
+        let text = self.text(&named, &named.path)?;
+        if heading.is_empty() {
+            return Ok(text);
+        }
+
+        let headings = headings(&text);
+        let Some(index) = headings.iter().position(|it| it.anchor == anchor(heading)) else {
+            let known: Vec<_> = headings.iter().map(|it| format!("#{}", it.anchor)).collect();
+            let hint = match known.as_slice() {
+                [] => "a heading is a line like `## First step`".to_owned(),
+                _ => format!("it has {}", known.join(", ")),
+            };
+            return Err(self.error(pointer, format!("{file} has no heading #{heading}"), &hint));
+        };
+
+        let own = &headings[index];
+        let next = headings[index + 1..].iter().find(|next| next.level <= own.level);
+        let section = &text[own.end..next.map_or(text.len(), |next| next.start)];
+        Ok(format!("{}\n", section.trim_start_matches('\n').trim_end()))
+    }
+}
+
+/// The pointers of the texts that may be long enough for a file.
+fn long_texts(document: &Value) -> Vec<String> {
+    let mut texts = vec!["/spec/debrief".to_owned()];
+    for step in items(document, "/spec/steps") {
+        let fields = ["say", "predict/because", "task/explanation"];
+        texts.extend(fields.map(|field| format!("{step}/{field}")));
+
+        for hint in items(document, &format!("{step}/hints")) {
+            texts.extend([format!("{hint}/say"), format!("{hint}/otherwise"), hint]);
+        }
+    }
+
+    texts.extend(items(document, "/spec/wrong").into_iter().map(|wrong| wrong + "/because"));
+    texts
+}
+
+fn is_say_of_step(pointer: &str) -> bool {
+    pointer.ends_with("/say") && !pointer.contains("/hints/")
+}
+
+fn is_markdown_name(text: &str) -> bool {
+    let file = text.split_once('#').map_or(text, |(file, _)| file);
+    !file.contains(char::is_whitespace) && has_extension(file, &["md"])
+}
+
+struct Heading {
+    level: usize,
+    anchor: String,
+    /// The offsets of its line.
+    start: usize,
+    end: usize,
+}
+
+fn headings(text: &str) -> Vec<Heading> {
+    let mut headings = Vec::new();
+    let mut is_in_code = false;
+    let mut start = 0;
+
+    for line in text.split_inclusive('\n') {
+        let end = start + line.len();
+        let title = line.trim_start_matches('#');
+        let level = line.len() - title.len();
+
+        // In a block of code, `#` begins a comment.
+        is_in_code ^= ["```", "~~~"].iter().any(|fence| line.trim_start().starts_with(fence));
+        if !is_in_code && level > 0 && title.starts_with([' ', '\t']) {
+            headings.push(Heading { level, anchor: anchor(title), start, end });
+        }
+        start = end;
+    }
+    headings
+}
+
+/// A title as links name it: in lower case, with `-` between its words.
+fn anchor(title: &str) -> String {
+    let is_kept = |letter: &char| letter.is_alphanumeric() || " \t-_".contains(*letter);
+    let plain: String = title.to_lowercase().chars().filter(is_kept).collect();
+    plain.split_whitespace().collect::<Vec<_>>().join("-")
+}

@@ -1,0 +1,54 @@
+//! What a scenario may say in a handier way than [`spec`](super::spec) holds it: the answer to a
+//! question as its text, and a time before the arrival.
+
+use serde_json::Value;
+
+use podlab_engine::SortedSet;
+use podlab_model::suggest;
+
+use super::load::Flaw;
+use super::origins::{items, set_ups};
+
+/// Replaces the text of each right option by its number.
+pub(super) fn number_answers(document: &mut Value) -> Result<(), Flaw> {
+    for step in items(document, "/spec/steps") {
+        let pointer = format!("{step}/predict/answer");
+        let Some(answer) = document.pointer(&pointer).and_then(Value::as_str) else { continue };
+        let options = document.pointer(&format!("{step}/predict/options"));
+        let Some(options) = options.and_then(Value::as_array) else { continue };
+
+        let Some(number) = options.iter().position(|it| texts(it).any(|text| text == answer))
+        else {
+            let hint = match suggest::closest(answer, options.iter().flat_map(texts)) {
+                Some(close) => format!("did you mean \"{close}\"?"),
+                None => "copy the text of the right option".to_owned(),
+            };
+            let message = format!("\"{answer}\" is none of the options");
+            return Err(Flaw { pointer, message, hint: Some(hint) });
+        };
+        *document.pointer_mut(&pointer).expect("it was just read") = number.into();
+    }
+    Ok(())
+}
+
+/// An option in each of its languages.
+fn texts(option: &Value) -> impl Iterator<Item = &str> {
+    let translations = option.as_object().into_iter().flat_map(|texts| texts.values());
+    translations.chain([option]).filter_map(Value::as_str)
+}
+
+/// Takes the minus off the `at` of entries of the timelines, and returns their pointers.
+pub(super) fn take_early_entries(document: &mut Value) -> SortedSet<String> {
+    let mut early = SortedSet::new();
+    for set_up in set_ups(document) {
+        for entry in items(document, &format!("{set_up}/timeline")) {
+            if let Some(Value::String(at)) = document.pointer_mut(&format!("{entry}/at"))
+                && at.starts_with('-')
+            {
+                at.remove(0);
+                early.insert(entry);
+            }
+        }
+    }
+    early
+}
