@@ -20,6 +20,10 @@ impl Guest for Program {
         Program::handles(self, signal).then_some(SignalOutcome::Handled)
     }
 
+    fn takes_any_port(&self) -> bool {
+        podlab_machine::image::stand_in::takes_any_port(&self.spec)
+    }
+
     fn on_signal(&mut self, signal: Signal) {
         self.queue_signal(signal);
     }

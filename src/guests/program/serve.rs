@@ -9,6 +9,7 @@ use podlab_machine::cri::{HttpRequest, HttpResponse, RAW_TCP, SocketId};
 use podlab_machine::guest::{GuestContext, write_line};
 use podlab_machine::http;
 use podlab_machine::image::spec::{ListenSpec, RouteSpec, Template, parse_duration};
+use podlab_machine::image::stand_in;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
 
@@ -32,10 +33,15 @@ impl Program {
         }
 
         let spec = Arc::clone(&self.spec);
-        let listen = spec
-            .listen
-            .iter()
-            .find(|listen| self.resolve_port(&listen.port, host, kernel) == Some(request.port))?;
+        let asked = stand_in::takes_any_port(&spec).then(|| {
+            let container = kernel.sandbox.processes.get(&host)?.container?;
+            let image = &kernel.sandbox.containers.get(&container)?.config.image;
+            Some(stand_in::listener(image, request.port))
+        });
+        let listen =
+            spec.listen.iter().chain(asked.iter().flatten()).find(|listen| {
+                self.resolve_port(&listen.port, host, kernel) == Some(request.port)
+            })?;
         let weight = self.count_request(request);
 
         // A web server refuses what is not HTTP. A bare TCP server takes anything and says nothing.

@@ -71,6 +71,11 @@ pub trait Guest: Any + CloneGuest + Debug + Send + Sync {
         false
     }
 
+    /// Whether a port is opened for it when somebody connects.
+    fn takes_any_port(&self) -> bool {
+        false
+    }
+
     /// The bytes of data that it holds in podlab's own memory, which is limited.
     fn held_bytes(&self) -> u64 {
         0

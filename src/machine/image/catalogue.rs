@@ -10,7 +10,7 @@ use super::reference::Reference;
 use super::root::build_root;
 use super::spec::ImageSpec;
 use super::tags::with_tag;
-use super::{document, stand_in};
+use super::{document, mirror, stand_in};
 use crate::cri::ImageInfo;
 use crate::fs::{Directory, host};
 use crate::guest::Registry;
@@ -141,9 +141,15 @@ impl Repository {
         if let Some(image) = listed {
             return Some(Arc::clone(image));
         }
+        self.described(reference, margin)
+    }
 
+    /// Builds the image from its description, under the name in `reference`.
+    fn described(&self, reference: &Reference, margin: u32) -> Option<Arc<Image>> {
+        let tag = reference.tag.as_deref().unwrap_or("latest");
         let mut source = self.sources.iter().rfind(|source| {
             source.spec.tags.iter().any(|own| own == tag)
+                || source.spec.tags.is_empty() && tag == "latest"
                 || source.spec.has_tag_by_rule(tag, margin)
         });
         // The real digests are not known, so every digest exists.
@@ -253,7 +259,16 @@ impl Catalogue {
 
     #[must_use]
     pub fn get(&self, reference: &Reference) -> Option<Arc<Image>> {
-        if let Some(repository) = self.repositories.get(&reference.name()) {
+        let own = self.repositories.get(&reference.name());
+        let origin = mirror::origin(reference).filter(|_| own.is_none());
+        if let Some(repository) = origin.and_then(|origin| self.repositories.get(&origin.name())) {
+            let margin = if self.stand_in.is_some() { stand_in::FUTURE_RELEASES } else { 0 };
+            return repository
+                .described(reference, 0)
+                .or_else(|| repository.described(reference, margin));
+        }
+
+        if let Some(repository) = own {
             // Where there are stand-ins, a manifest may name a release that is newer than podlab.
             return match repository.get(reference, 0) {
                 None if self.stand_in.is_some() => {
@@ -285,7 +300,9 @@ impl Catalogue {
     /// Whether a registry holds a repository of this name.
     #[must_use]
     pub fn has_repository(&self, name: &str) -> bool {
+        let origin = || mirror::origin(&Reference::parse(name).ok()?);
         self.repositories.contains_key(name)
+            || origin().is_some_and(|origin| self.repositories.contains_key(&origin.name()))
     }
 
     /// The names of all repositories, like `docker.io/library/nginx`.

@@ -10,11 +10,12 @@
 pub mod catalogue;
 pub mod document;
 pub mod executable;
+mod mirror;
 pub mod reference;
 mod root;
 mod server;
 pub mod spec;
-pub(crate) mod stand_in;
+pub mod stand_in;
 pub mod store;
 pub mod tags;
 pub mod units;

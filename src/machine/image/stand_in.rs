@@ -23,6 +23,9 @@ const FAILING_WORDS: [&str; 5] = ["invalid", "nonexist", "notexist", "doesntexis
 /// How far a version may be ahead of the catalogue where there are stand-ins: about a year of a
 /// busy project.
 pub(super) const FUTURE_RELEASES: u32 = 9;
+/// The path of a stand-in that was told of no port.
+const ANY_PORT: &str = "/stand-in/any-port";
+
 /// Compressed bytes; typical of a service written in Go.
 const SIZE: u64 = 20_000_000;
 
@@ -82,6 +85,8 @@ pub(super) fn image() -> ImageSpec {
 pub(crate) fn note(image: &str, expected: &Expectations) -> String {
     let does = if expected.completes {
         "ends with 0 after a second"
+    } else if expected.ports.is_empty() {
+        "answers on any port and ends on SIGTERM"
     } else {
         "listens on the declared ports, answers probes and ends on SIGTERM"
     };
@@ -94,10 +99,12 @@ pub(crate) fn note(image: &str, expected: &Expectations) -> String {
 pub(crate) fn program(image: &str, expected: &Expectations) -> ProgramSpec {
     let greeting =
         LogSpec { text: format!("podlab: {}", note(image, expected)), ..LogSpec::default() };
+    let is_open = expected.ports.is_empty() && !expected.completes;
     let stop = ReactionSpec { exit: Some(0), drain: true, ..ReactionSpec::default() };
     let end = EndSpec { after: Template("1s".into()), ..EndSpec::default() };
 
     ProgramSpec {
+        path: if is_open { ANY_PORT.to_owned() } else { String::new() },
         log: vec![greeting],
         listen: expected.ports.iter().map(|port| listener(image, *port)).collect(),
         signals: BTreeMap::from([(Signal::Term, stop.clone()), (Signal::Int, stop)]),
@@ -106,8 +113,15 @@ pub(crate) fn program(image: &str, expected: &Expectations) -> ProgramSpec {
     }
 }
 
+/// Whether this is a stand-in that answers on whatever port it is asked.
+#[must_use]
+pub fn takes_any_port(program: &ProgramSpec) -> bool {
+    program.path == ANY_PORT
+}
+
 /// A port that passes gRPC and HTTP probes, and admits everything if it is called as a webhook.
-fn listener(image: &str, port: u16) -> ListenSpec {
+#[must_use]
+pub fn listener(image: &str, port: u16) -> ListenSpec {
     let mut routes = vec![RouteSpec {
         path: "/grpc.health.v1.Health/Check".into(),
         body: "SERVING".into(),

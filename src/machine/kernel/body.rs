@@ -63,6 +63,10 @@ impl Body {
         self.guest().is_some_and(|guest| guest.as_service().is_none())
     }
 
+    pub(crate) fn takes_any_port(&self) -> bool {
+        self.guest().is_some_and(Guest::takes_any_port)
+    }
+
     pub(super) fn guest(&self) -> Option<&dyn Guest> {
         match self {
             Self::Guest(guest) => Some(&**guest),

@@ -208,7 +208,10 @@ impl Kernel<'_> {
         if argv.iter().map(|arg| arg.len() + 9).chain(sizes).sum::<usize>() > ARGUMENTS_MAX {
             return Err(Errno::TooLong);
         }
-        self.find_command(container, user, &cwd, search_path, argv)
+        match self.find_command(container, user, &cwd, search_path, argv) {
+            Err(Errno::NotFound) => self.stand_in_for_missing(host, argv).ok_or(Errno::NotFound),
+            found => found,
+        }
     }
 
     /// The path of the executable that `name` resolves to.

@@ -19,6 +19,7 @@ impl Machine {
         cause: CauseId,
     ) -> SocketId {
         self.catch_up(now);
+        self.open_port_of_stand_in(now, sandbox, request.port);
         let socket = SocketId(self.allocate_id());
         if self.is_unreachable(sandbox) {
             self.emit_unreachable(now, socket, cause);
@@ -40,6 +41,7 @@ impl Machine {
         port: u16,
         cause: CauseId,
     ) -> SocketId {
+        self.open_port_of_stand_in(now, sandbox, port);
         let listens = self.listening_ports(sandbox).contains(&port);
         self.connect(now, sandbox, listens, cause)
     }
@@ -53,9 +55,20 @@ impl Machine {
         port: u16,
         cause: CauseId,
     ) -> SocketId {
+        self.open_port_of_stand_in(now, sandbox, port);
         let listens =
             self.sandbox(sandbox).is_some_and(|found| found.listeners.contains_key(&port));
         self.connect(now, sandbox, listens, cause)
+    }
+
+    fn open_port_of_stand_in(&mut self, now: SimTime, sandbox: SandboxId, port: u16) {
+        let has_stand_in = self.sandbox(sandbox).is_some_and(|found| {
+            found.containers.values().any(|container| container.config.stand_in.is_some())
+        });
+        if has_stand_in {
+            self.catch_up(now);
+            self.with_kernel(now, sandbox, |kernel| kernel.open_port_of_stand_in(port));
+        }
     }
 
     fn connect(

@@ -7,8 +7,8 @@ use crate::cri::{
     RuntimeError,
 };
 use crate::fs::{Directory, Errno, Node, path};
+use crate::image::Executable;
 use crate::image::spec::{EndSpec, LogSpec, ProgramSpec, Template};
-use crate::image::{Executable, stand_in};
 use crate::kernel::container::{Container, Environment};
 use crate::kernel::cpu::CpuAccount;
 use crate::kernel::descriptor::{OpenId, OpenKind, PipeId};
@@ -101,7 +101,8 @@ impl Kernel<'_> {
 
         let search = env.get("PATH").map(String::as_str);
         let found = self.find_command(id, user, &cwd, search, &argv);
-        let command = match self.stand_in_command(id, found.is_ok(), cause).map_or(found, Ok) {
+        let command = match self.stand_in_command(id, found.as_ref().ok(), cause).map_or(found, Ok)
+        {
             // These three fail only once they run, so the container starts and then exits.
             Ok(command) if is_wrong_arch => exec_format_error_command(command.argv),
             Err(Errno::ExecFormat) => exec_format_error_command(argv),
@@ -160,30 +161,6 @@ impl Kernel<'_> {
             cause,
         };
         self.spawn(spawn, body)
-    }
-
-    /// What runs in a container of an unknown image. A command that somebody types into, such as a
-    /// shell, runs as it is, and so does one that the catalogue describes.
-    fn stand_in_command(
-        &mut self,
-        id: ContainerId,
-        has_command: bool,
-        cause: CauseId,
-    ) -> Option<ResolvedCommand> {
-        let Container { config, argv, image, .. } = self.sandbox.containers.get(&id)?;
-        if has_command && (config.stdin || image.spec.stand_in) {
-            return None;
-        }
-
-        // A sidecar is often probed on its neighbour's port.
-        let mut expected = config.stand_in.clone()?;
-        expected.ports.retain(|port| !self.sandbox.listeners.contains_key(port));
-
-        let command =
-            described_command(stand_in::program(&config.image, &expected), Arc::clone(argv));
-        let note = stand_in::note(&config.image, &expected).into();
-        self.emit(cause, MachineEventKind::NotModelled { container: id, note });
-        Some(command)
     }
 
     fn fail_start(

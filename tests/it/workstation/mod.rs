@@ -11,6 +11,7 @@ mod kubeconfig;
 mod kubectl;
 mod sh_in_lesson;
 mod ssh;
+mod stand_ins;
 
 use podlab::cluster::workstation::ScriptInput;
 use podlab::cluster::{Cluster, Input};
