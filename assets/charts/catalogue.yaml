@@ -3,6 +3,7 @@
 #
 # A chart has the files of common/ and of the folder that `kind` names. `fill` says what takes the place of each <blank>
 # in them. `versions` gives the appVersion, which is the tag of the image, for each version of the chart.
+# A chart of the kind `addon` is the manifest of that name in assets/addons, with the texts of `replace` replaced.
 # scaffold/ is what `helm create` writes.
 
 - name: hello
@@ -56,3 +57,54 @@
   versions: {9.0.0: "8.0", 12.0.0: "8.4"}
   fill: {chart: mysql, image: mysql, root: /var/lib/mysql, portName: mysql, servicePort: "3306", user: the user root,
     passwordVariable: MYSQL_ROOT_PASSWORD, args: "[mysqld]"}
+
+- name: ingress-nginx
+  description: The Ingress controller ingress-nginx
+  at: [https://kubernetes.github.io/ingress-nginx]
+  kind: addon
+  versions: {4.11.3: 1.14.0, 4.12.0: 1.14.0, 4.13.3: 1.14.0, 4.14.0: 1.14.0}
+  values: |
+    controller:
+      replicaCount: 1
+      service:
+        type: LoadBalancer
+        externalTrafficPolicy: Cluster
+        nodePorts: {http: 0, https: 0}
+      ingressClassResource: {name: nginx, default: false}
+  replace:
+    "namespace: ingress-nginx": "namespace: {{ .Release.Namespace }}"
+    "ingress-nginx-controller": "{{ .Release.Name }}{{ if not (contains .Chart.Name .Release.Name) }}-{{ .Chart.Name }}{{ end }}-controller"
+    "minReadySeconds: 0": "replicas: {{ .Values.controller.replicaCount }}"
+    "type: LoadBalancer\n  externalTrafficPolicy: Local": |-
+      {{- with .Values.controller.service }}
+        type: {{ .type }}
+        externalTrafficPolicy: {{ if ne .type "ClusterIP" }}{{ .externalTrafficPolicy }}{{ end }}
+      {{- end }}
+    "appProtocol: http}": "appProtocol: http, nodePort: {{ .Values.controller.service.nodePorts.http | int }} }"
+    "appProtocol: https}": "appProtocol: https, nodePort: {{ .Values.controller.service.nodePorts.https | int }} }"
+    "metadata: {name: nginx,": "metadata: {name: {{ .Values.controller.ingressClassResource.name }}, annotations: {ingressclass.kubernetes.io/is-default-class: {{ .Values.controller.ingressClassResource.default | quote }} },"
+
+- name: metrics-server
+  description: Serves kubectl top and autoscalers
+  at: [https://kubernetes-sigs.github.io/metrics-server]
+  kind: addon
+  versions: {3.12.2: 0.8.0, 3.13.0: 0.8.0}
+  values: |
+    # More arguments, such as --kubelet-insecure-tls.
+    args: []
+  replace:
+    "metrics-server, namespace: kube-system": "metrics-server, namespace: {{ .Release.Namespace }}"
+    "- --kubelet-insecure-tls": "{{- range .Values.args }}\n        - {{ quote . }}\n        {{- end }}"
+
+- name: metallb
+  description: Gives addresses to Services of type LoadBalancer
+  at: [https://metallb.github.io/metallb]
+  kind: addon
+  versions: {0.14.9: v0.15.2, 0.15.2: v0.15.2}
+  values: "{}"
+  replace:
+    "namespace: metallb-system": "namespace: {{ .Release.Namespace }}"
+    "kind: Deployment\nmetadata: {name: ": "kind: Deployment\nmetadata: {name: {{ .Release.Name }}-"
+    "kind: DaemonSet\nmetadata: {name: ": "kind: DaemonSet\nmetadata: {name: {{ .Release.Name }}-"
+    "{app: metallb, component: controller}": "{app.kubernetes.io/name: metallb, app.kubernetes.io/component: controller}"
+    "{app: metallb, component: speaker}": "{app.kubernetes.io/name: metallb, app.kubernetes.io/component: speaker}"

@@ -66,6 +66,7 @@ impl Cluster {
     ) -> Result<Self, SpecError> {
         spec.check()?;
         spec.add_defaults_of_profile();
+        spec.add_internet_names();
         if spec.is_bare() {
             // No network plugin is built into a bare machine.
             spec.network.get_or_insert_default();

@@ -19,6 +19,7 @@ use crate::addon::Addon;
 use crate::control_plane::server_options::ApiServerSpec;
 use crate::hall::HallSpec;
 pub use crate::host::kubeadm::setup::Setup;
+use crate::internet::Download;
 pub use crate::node_pool::{NodePool, parse_taint};
 use crate::profile::{self, Profile};
 use crate::users::UserSpec;
@@ -96,6 +97,9 @@ pub struct ClusterSpec {
     /// The cluster domain and external DNS records.
     #[serde(skip_serializing_if = "DnsSpec::is_default")]
     pub dns: DnsSpec,
+    /// Files that the workstation, nodes and Pods can download, as if from the internet.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub downloads: Vec<Download>,
     /// How kube-proxy is set up on every node.
     #[serde(skip_serializing_if = "is_default")]
     pub kube_proxy: ProxySpec,
@@ -185,6 +189,7 @@ impl Default for ClusterSpec {
             disks: Vec::new(),
             network: None,
             dns: DnsSpec::default(),
+            downloads: Vec::new(),
             kube_proxy: ProxySpec::default(),
             delays: Delays::default(),
         }
@@ -212,6 +217,8 @@ pub enum SpecError {
     Setup(&'static str),
     #[error("profile: {0}")]
     Profile(&'static str),
+    #[error("downloads: \"{url}\": {why}")]
+    Download { url: String, why: &'static str },
     #[error("hall: {0}")]
     Hall(String),
     #[error("version: {0}")]
@@ -329,6 +336,7 @@ impl ClusterSpec {
         }
 
         self.check_profile()?;
+        self.check_downloads()?;
         self.server_options().map_err(SpecError::ApiServer)?;
         self.check_users()?;
         if let Some(config) = &self.scheduler {

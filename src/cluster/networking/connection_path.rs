@@ -389,7 +389,7 @@ impl Router<'_> {
         }
     }
 
-    fn check_policies(
+    pub(crate) fn check_policies(
         &self,
         protocol: &'static str,
         sender: &Sender,

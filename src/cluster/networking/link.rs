@@ -100,7 +100,9 @@ impl Cluster {
         if let Some(stage) = &mut self.rehearsal {
             stage.on_outgoing(requester, &outgoing);
         }
-        self.with_network(|network| requester.send(outgoing, &mut network.traffic));
+        if !self.send_to_internet_from(requester, &outgoing) {
+            self.with_network(|network| requester.send(outgoing, &mut network.traffic));
+        }
     }
 
     pub(crate) fn on_socket_done(

@@ -141,7 +141,7 @@ impl Cluster {
     }
 
     fn send_from_workstation(&mut self, request: OutgoingId, what: Outgoing, cause: CauseId) {
-        if self.connect_to_container(request, &what) {
+        if self.connect_to_container(request, &what) || self.send_to_internet(request, &what) {
             return;
         }
 
@@ -185,7 +185,7 @@ impl Cluster {
             return self.explain_unreachable(request, SocketAddr::new(server, 53));
         }
 
-        let outcome = network::resolve(name, record, self.router());
+        let outcome = network::resolve(name, record, self.router(), &self.spec);
         if matches!(outcome, DnsOutcome::NoSuchName(_)) && record == RecordType::A {
             let text = network::explain_unknown_name(name, self.is_service_name(name));
             self.tell_requester(request, &text);
@@ -196,7 +196,7 @@ impl Cluster {
     }
 
     /// Whether a Pod could resolve the name, in some namespace.
-    fn is_service_name(&self, name: &str) -> bool {
+    pub(crate) fn is_service_name(&self, name: &str) -> bool {
         let prefix = format!("{name}.");
         let is_in_cluster_domain = name.ends_with(".svc") || name.ends_with(&self.spec.dns.domain);
         is_in_cluster_domain

@@ -4,14 +4,22 @@ use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 
 use podlab_machine::cri::{DnsData, DnsOutcome, DnsRecord, RecordType};
 
+use crate::internet;
 use crate::networking::connection_path::Router;
+use crate::spec::ClusterSpec;
 
 /// The stub of systemd-resolved, as on Ubuntu.
 pub(super) const RESOLVER: IpAddr = IpAddr::V4(Ipv4Addr::new(127, 0, 0, 53));
 
-/// The local resolver knows the cluster's machines, and nothing else.
-pub(super) fn resolve(name: &str, record: RecordType, router: Router<'_>) -> DnsOutcome {
-    let Some(address) = router.address_of(&name.to_ascii_lowercase()) else {
+/// The local resolver knows the cluster's machines, and the few servers of the internet.
+pub(super) fn resolve(
+    name: &str,
+    record: RecordType,
+    router: Router<'_>,
+    spec: &ClusterSpec,
+) -> DnsOutcome {
+    let machine = router.address_of(&name.to_ascii_lowercase());
+    let Some(address) = machine.or(spec.is_internet_host(name).then_some(internet::ADDRESS)) else {
         return DnsOutcome::NoSuchName(Vec::new());
     };
 

@@ -43,6 +43,13 @@ const PARTS: &[(&str, &str)] = assets![
     "database/values.yaml",
 ];
 
+/// The manifests of the cluster's add-ons that are charts too.
+const ADDONS: &[(&str, &str)] = assets![
+    "../addons/ingress-nginx.yaml",
+    "../addons/metallb.yaml",
+    "../addons/metrics-server.yaml"
+];
+
 /// Repositories of charts by address. A clone is cheap.
 #[derive(Clone, Debug, Default)]
 pub struct Repositories {
@@ -161,6 +168,10 @@ fn chart_files(entry: &serde_json::Value, version: &str, app_version: &str) -> V
         File::new("Chart.yaml", encoding::write_yaml(metadata).as_bytes()),
         File::new("README.md", readme.as_bytes()),
     ];
+    if entry["kind"] == "addon" {
+        files.extend(addon_files(entry));
+        return files;
+    }
 
     for (path, text) in PARTS {
         let (part, name) = path.split_once('/').expect("a file is in a folder");
@@ -171,6 +182,34 @@ fn chart_files(entry: &serde_json::Value, version: &str, app_version: &str) -> V
             }
             files.push(File::new(name, text.as_bytes()));
         }
+    }
+    files
+}
+
+/// Makes a chart of an add-on's manifest, for the namespace of the release.
+fn addon_files(entry: &serde_json::Value) -> Vec<File> {
+    let name = format!("../addons/{}.yaml", text_of(&entry["name"]));
+    let (_, manifest) = ADDONS.iter().find(|(path, _)| *path == name).expect("it is listed");
+
+    let mut text = manifest.replace("\r\n", "\n");
+    for (old, new) in entry["replace"].as_object().into_iter().flatten() {
+        assert!(text.contains(old), "{name} has no {old:?}");
+        text = text.replace(old, text_of(new));
+    }
+
+    let documents = text.split("---\n").filter(|it| !it.contains("\nkind: Namespace\n"));
+    let (kinds, objects): (Vec<&str>, Vec<&str>) =
+        documents.partition(|it| it.contains("\nkind: CustomResourceDefinition\n"));
+
+    let notes =
+        "This chart installs podlab's add-on. Only what `helm show values` lists has an effect.\n";
+    let mut files = vec![
+        File::new("values.yaml", text_of(&entry["values"]).as_bytes()),
+        File::new("templates/NOTES.txt", notes.as_bytes()),
+        File::new("templates/objects.yaml", objects.join("---\n").as_bytes()),
+    ];
+    if !kinds.is_empty() {
+        files.push(File::new("crds/kinds.yaml", kinds.join("---\n").as_bytes()));
     }
     files
 }

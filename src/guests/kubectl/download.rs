@@ -1,6 +1,6 @@
 //! One HTTP GET through the network of the machine, with the errors of Go's client.
 
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, SimTime};
 use podlab_guest_common::connection::{Connection, Received};
 use podlab_machine::cri::{HttpRequest, HttpResponse, RAW_TCP};
 use podlab_machine::guest::{GuestContext, Step};
@@ -41,7 +41,9 @@ impl Download {
 
         Ok(Err(match outcome {
             Ok(Some(response)) if !self.is_secure => return Ok(Ok(response)),
-            // No simulated server has a certificate of a public authority.
+            Ok(Some(response)) if is_trusted(&response, name, ctx.now()) => {
+                return Ok(Ok(response));
+            }
             Ok(Some(HttpResponse { certificate: Some(_), .. })) => {
                 "tls: failed to verify certificate: x509: certificate signed by unknown authority"
                     .to_owned()
@@ -53,4 +55,9 @@ impl Download {
             Err(other) => format!("dial tcp {name}:{port}: connect: {}", other.go_message()),
         }))
     }
+}
+
+fn is_trusted(response: &HttpResponse, host: &str, now: SimTime) -> bool {
+    let certificate = response.certificate.as_ref();
+    certificate.is_some_and(|certificate| certificate.verify_error(host, &[], now).is_none())
 }

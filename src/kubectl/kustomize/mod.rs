@@ -1,7 +1,7 @@
 //! Kustomize, for `-k` and `kubectl kustomize`.
 //!
-//! **Not modelled:** the fields in `kustomization::NOT_MODELLED`, and remote resources; each says
-//! so.
+//! **Not modelled:** the fields in `kustomization::NOT_MODELLED`, and git: a remote resource is
+//! one file of objects.
 //!
 //! Reading order: `kustomization`, this file, `generators`, `patches`, `transformers`,
 //! `references`.
@@ -13,12 +13,14 @@ mod references;
 mod transformers;
 
 use std::cell::RefCell;
+use std::sync::Arc;
 
 use serde_json::Value;
 
-use podlab_engine::{Sort, SortedSet};
+use podlab_engine::{Sort, SortedMap, SortedSet};
 use podlab_model::{Kind, yaml};
 
+use crate::cmd::process::url;
 use crate::failure::Failure;
 use crate::flags::Args;
 use crate::session::Session;
@@ -30,6 +32,7 @@ pub(crate) use kustomization::{FILE_NAMES, paths_in};
 
 /// Bases may be shared, so their number can double with every level.
 const FOLDERS_MAX: usize = 200;
+const DOWNLOADS_MAX: usize = 20;
 /// Kustomize's default order ("legacy"); `*` stands for all other kinds.
 const ORDER: &str = "Namespace ResourceQuota StorageClass CustomResourceDefinition ServiceAccount \
     PodSecurityPolicy Role ClusterRole RoleBinding ClusterRoleBinding ConfigMap Secret Endpoints \
@@ -194,6 +197,10 @@ struct Builder<'w> {
     open: Vec<String>,
     folders: usize,
     warnings: Vec<String>,
+    /// The remote resources that have been read, by address.
+    downloads: &'w SortedMap<String, Arc<str>>,
+    /// The one at which the build has stopped.
+    missing: Option<String>,
 }
 
 impl Builder<'_> {
@@ -244,8 +251,13 @@ impl Builder<'_> {
 
     /// Reads one entry of `resources`: a file of objects, or the folder of a base.
     fn load(&mut self, folder: Folder<'_>, name: &str) -> Result<Vec<Resource>, String> {
-        if name.contains("://") || name.starts_with("github.com/") {
-            return Err("reading from the network is not modelled by podlab".to_owned());
+        if is_remote(name) {
+            let Some(held) = self.downloads.get(name) else {
+                self.missing = Some(name.to_owned());
+                return Err("reading from the network is not modelled by podlab".to_owned());
+            };
+            let text = file_content::text(name, held)?;
+            return folder.objects(name, &text)?.into_iter().map(Resource::new).collect();
         }
 
         let path = join(folder.path, name);
@@ -257,20 +269,44 @@ impl Builder<'_> {
     }
 }
 
+fn is_remote(name: &str) -> bool {
+    name.contains("://") || name.starts_with("github.com/")
+}
+
 /// The objects of the kustomization in a folder.
 pub(crate) fn build(session: &mut Session<'_>, path: &str) -> Result<Vec<Value>, Failure> {
-    let reader = RefCell::default();
-    let mut builder = Builder {
-        workspace: session.workspace(),
-        reader: &reader,
-        open: Vec::new(),
-        folders: 0,
-        warnings: Vec::new(),
+    let workspace = session.workspace();
+    let mut downloads = SortedMap::new();
+
+    // A build cannot wait for the network, so it begins again after each download.
+    let (built, warnings, reader) = loop {
+        let reader = RefCell::default();
+        let mut builder = Builder {
+            workspace,
+            reader: &reader,
+            open: Vec::new(),
+            folders: 0,
+            warnings: Vec::new(),
+            downloads: &downloads,
+            missing: None,
+        };
+        let built = if is_remote(path) {
+            builder.load(Folder { workspace, path: ".", reader: &reader }, path)
+        } else {
+            builder.build(&clean(path), Vec::new())
+        };
+
+        let Builder { warnings, missing, .. } = builder;
+        let may_fetch = session.is_process() && downloads.len() < DOWNLOADS_MAX;
+        let Some(name) = missing.filter(|_| may_fetch) else { break (built, warnings, reader) };
+
+        let scheme = if name.contains("://") { "" } else { "https://" };
+        let text = url::fetch(session, &format!("{scheme}{name}"))?;
+        downloads.insert(name, text);
     };
-    let built = builder.build(&clean(path), Vec::new());
 
     // Warnings are printed even if the build has failed.
-    for warning in &builder.warnings {
+    for warning in &warnings {
         session.err_line(warning);
     }
     manifests::warn_of_losses(session, &reader.borrow());

@@ -33,6 +33,9 @@ pub enum VerifyError {
 }
 
 impl Certificate {
+    /// The issuer that a client trusts unless it is given others.
+    pub const PUBLIC_AUTHORITY: &str = "O=podlab, CN=Simulated Internet Root";
+
     /// All certificates of a file, the server's own first.
     #[must_use]
     pub fn parse_chain(pem: &[u8]) -> Vec<Self> {
@@ -70,7 +73,10 @@ impl Certificate {
     pub fn verify_error(&self, host: &str, trusted: &[Self], now: SimTime) -> Option<VerifyError> {
         let now = timestamp(now).as_second();
         let (not_before, not_after) = self.valid;
-        let is_trusted = trusted.iter().any(|one| one == self || one.subject == self.issuer);
+        let is_trusted = match trusted {
+            [] => self.issuer == Self::PUBLIC_AUTHORITY,
+            _ => trusted.iter().any(|one| one == self || one.subject == self.issuer),
+        };
 
         if !is_trusted && self.subject == self.issuer {
             Some(VerifyError::SelfSigned)

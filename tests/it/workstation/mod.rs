@@ -6,6 +6,7 @@ mod docker;
 mod docker_build;
 mod exercises;
 mod helm;
+mod internet;
 mod killercoda;
 mod kubeconfig;
 mod kubectl;

@@ -1,0 +1,108 @@
+//! The addresses from which guides install add-ons, and what podlab serves there.
+
+use podlab_network::Plugin;
+
+use super::Place;
+use crate::addon::{self, Addon};
+use crate::networking::plugins;
+
+#[derive(Clone, Copy)]
+enum Served {
+    Addon(Addon),
+    Plugin(Plugin),
+    /// With a Service of type LoadBalancer, or else of type NodePort.
+    IngressNginx {
+        has_balancer: bool,
+    },
+    MetricsServer,
+    LocalPath,
+    HelmInstaller,
+}
+
+const GITHUB: &str = "github.com";
+const RAW: &str = "raw.githubusercontent.com";
+const CLOUD: Served = Served::IngressNginx { has_balancer: true };
+const BARE_METAL: Served = Served::IngressNginx { has_balancer: false };
+const GATEWAY_API: Served = Served::Addon(Addon::GatewayApi);
+const CALICO: Served = Served::Plugin(Plugin::Calico);
+const FLANNEL: Served = Served::Plugin(Plugin::Flannel);
+
+/// In a path, `*` stands for a version or a branch. The first that fits counts.
+const ADDRESSES: [(&str, &str, Served); 19] = [
+    (RAW, "/kubernetes/ingress-nginx/*/provider/baremetal/deploy.yaml", BARE_METAL),
+    (RAW, "/kubernetes/ingress-nginx/*/provider/kind/deploy.yaml", BARE_METAL),
+    (RAW, "/kubernetes/ingress-nginx/*/deploy.yaml", CLOUD),
+    (GITHUB, "/kubernetes-sigs/metrics-server/releases/*/components.yaml", Served::MetricsServer),
+    (RAW, "/metallb/metallb/*/metallb-native.yaml", Served::Addon(Addon::Metallb)),
+    (GITHUB, "/kubernetes-sigs/gateway-api/releases/*-install.yaml", GATEWAY_API),
+    (GITHUB, "/kubernetes-sigs/gateway-api/config/crd*", GATEWAY_API),
+    (GITHUB, "/nginx/nginx-gateway-fabric/config/crd/gateway-api/*", GATEWAY_API),
+    (GITHUB, "/nginxinc/nginx-gateway-fabric/config/crd/gateway-api/*", GATEWAY_API),
+    (RAW, "/projectcalico/calico/*/manifests/calico.yaml", CALICO),
+    ("docs.projectcalico.org", "*/manifests/calico.yaml", CALICO),
+    ("projectcalico.docs.tigera.io", "*/manifests/calico.yaml", CALICO),
+    (GITHUB, "/flannel-io/flannel/releases/*/kube-flannel.yml", FLANNEL),
+    (RAW, "/flannel-io/flannel/*/kube-flannel.yml", FLANNEL),
+    (RAW, "/coreos/flannel/*/kube-flannel.yml", FLANNEL),
+    (RAW, "/rancher/local-path-provisioner/*/local-path-storage.yaml", Served::LocalPath),
+    (RAW, "/helm/helm/*/scripts/get-helm-3", Served::HelmInstaller),
+    (RAW, "/helm/helm/*/scripts/get-helm-4", Served::HelmInstaller),
+    (RAW, "/helm/helm/*/scripts/get", Served::HelmInstaller),
+];
+
+const HELM_INSTALLER: &str = "#!/bin/bash
+# This stands for helm's installer. The machine has helm.
+echo \"Helm $(helm version --template '{{.Version}}') is already latest\"
+";
+
+/// What the project's manifest has besides podlab's add-on, and scripts wait for or delete.
+const INGRESS_NGINX_EXTRAS: &str = include_str!("../../../assets/addons/ingress-nginx-extras.yaml");
+
+pub(super) fn hosts() -> impl Iterator<Item = &'static str> {
+    ADDRESSES.into_iter().map(|(host, ..)| host)
+}
+
+pub(super) fn at(place: &Place) -> Option<String> {
+    let (path, _) = podlab_machine::http::split_target(&place.target);
+    let (.., served) = ADDRESSES
+        .into_iter()
+        .find(|(host, pattern, _)| *host == place.host && fits(pattern, path))?;
+
+    Some(match served {
+        Served::Addon(addon) => addon.manifest().to_owned(),
+        Served::Plugin(plugin) => plugins::manifest(plugin),
+        Served::IngressNginx { has_balancer } => ingress_nginx(has_balancer),
+        // As published, it does not accept the certificates of kubeadm's kubelets.
+        Served::MetricsServer => {
+            let lines = Addon::MetricsServer.manifest().split_inclusive('\n');
+            lines.filter(|line| !line.contains("--kubelet-insecure-tls")).collect()
+        }
+        Served::LocalPath => addon::LOCAL_PATH.to_owned(),
+        Served::HelmInstaller => HELM_INSTALLER.to_owned(),
+    })
+}
+
+fn fits(pattern: &str, path: &str) -> bool {
+    let (start, end) = pattern.split_once('*').expect("every pattern has one");
+    path.strip_prefix(start).is_some_and(|rest| rest.ends_with(end))
+}
+
+fn ingress_nginx(has_balancer: bool) -> String {
+    let name = "app.kubernetes.io/name: ingress-nginx}";
+    let labels =
+        "app.kubernetes.io/component: controller, app.kubernetes.io/instance: ingress-nginx";
+    let mut manifest = Addon::IngressNginx
+        .manifest()
+        .replace(&format!("labels: {{{name}"), &format!("labels: {{{labels}, {name}"))
+        .replace(
+            &format!("labels: {{app.kubernetes.io/component: controller, {name}"),
+            &format!("labels: {{{labels}, {name}"),
+        );
+
+    if !has_balancer {
+        manifest = manifest.replace("LoadBalancer\n  externalTrafficPolicy: Local", "NodePort");
+        let lines = manifest.split_inclusive('\n');
+        manifest = lines.filter(|line| !line.contains("--publish-service")).collect();
+    }
+    format!("{manifest}---\n{INGRESS_NGINX_EXTRAS}")
+}
