@@ -81,13 +81,16 @@ pub fn grade(
     let text = match args.output {
         Format::Text => table(&grades),
         Format::Csv => to_csv(&grades),
-        Format::Json => {
-            grades.iter().map(|grade| format!("{}\n", serde_json::json!(grade))).collect()
-        }
+        Format::Json => grades.iter().map(json_line).collect(),
         Format::Html => podlab_class_server::pages::results(&grades, language),
     };
     out.write_all(text.as_bytes())?;
     Ok(if grades.iter().any(|grade| grade.error.is_some()) { NOT_MET } else { 0 })
+}
+
+/// The details serve only the page.
+fn json_line(grade: &Grade) -> String {
+    format!("{}\n", serde_json::json!(Grade { details: None, ..grade.clone() }))
 }
 
 /// The file of one attempt.

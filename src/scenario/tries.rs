@@ -110,7 +110,21 @@ fn is_change(cause: &Cause) -> bool {
     }
 }
 
+fn change_instants(cluster: &Cluster) -> impl Iterator<Item = SimTime> {
+    cluster.trace().iter().filter(|(_, cause)| is_change(cause)).map(|(_, cause)| cause.at)
+}
+
 impl Lesson {
+    /// The instants of the commands that have changed the cluster of a step, oldest first. `own` is
+    /// the cluster of the scenario.
+    #[must_use]
+    pub fn changes(&self, step: usize, own: &Cluster) -> Vec<SimTime> {
+        match self.host(step) {
+            Some(host) => change_instants(host.cluster()).map(|at| host.exam_time(at)).collect(),
+            None => change_instants(own).collect(),
+        }
+    }
+
     /// Whether the learner has done something that changes the cluster or a file since an open step
     /// was shown: a command, a fault, an edit.
     #[must_use]

@@ -8,7 +8,7 @@
 //! same history. Viewing the past changes nothing; rewinding truncates the journal.
 //!
 //! Reading order: [`session`], `front`, `note`, `terminal`, `time_travel`, [`checkpoints`], [`pace`], [`attempt`],
-//! [`grade`]; measurements: [`time_series`], [`usage`], [`releases`]; then [`progress`].
+//! [`teacher`], [`grade`]; measurements: [`time_series`], [`usage`], [`releases`]; then [`progress`].
 
 pub mod attempt;
 pub mod bench;
@@ -27,6 +27,7 @@ pub mod releases;
 mod reload;
 pub mod script;
 pub mod session;
+pub mod teacher;
 mod terminal;
 pub mod time_series;
 mod time_travel;

@@ -4,8 +4,13 @@
 use podlab_cluster::Input;
 use podlab_scenario::LessonAction;
 
+use super::teacher::Author;
+
 const EVALUATE: &str = "lesson: evaluate";
 const STAY: &str = "lesson: stay";
+const TEACHER: &str = "class: teacher";
+const LEARNER: &str = "class: learner";
+const TEACHERS_FAULT: &str = "class: teacher's fault";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Note {
@@ -14,6 +19,10 @@ pub(crate) enum Note {
     Evaluate,
     /// Keeps the step on the screen when its goal is reached. The cluster never sees it.
     Stay,
+    /// Who gives the inputs from here on. The cluster never sees it.
+    Turn(Author),
+    /// The next input is a fault that the teacher has sent. The cluster never sees it.
+    TeachersFault,
     /// What the learner did in the lesson. The cluster records it in its trace.
     Action(LessonAction),
 }
@@ -23,6 +32,9 @@ impl Note {
         match input {
             Input::Note(text) if text == EVALUATE => Some(Self::Evaluate),
             Input::Note(text) if text == STAY => Some(Self::Stay),
+            Input::Note(text) if text == TEACHER => Some(Self::Turn(Author::Teacher)),
+            Input::Note(text) if text == LEARNER => Some(Self::Turn(Author::Learner)),
+            Input::Note(text) if text == TEACHERS_FAULT => Some(Self::TeachersFault),
             _ => LessonAction::of_input(input).map(Self::Action),
         }
     }
@@ -31,6 +43,9 @@ impl Note {
         match self {
             Self::Evaluate => Input::Note(EVALUATE.to_owned()),
             Self::Stay => Input::Note(STAY.to_owned()),
+            Self::Turn(Author::Teacher) => Input::Note(TEACHER.to_owned()),
+            Self::Turn(Author::Learner) => Input::Note(LEARNER.to_owned()),
+            Self::TeachersFault => Input::Note(TEACHERS_FAULT.to_owned()),
             Self::Action(action) => action.to_input(),
         }
     }
@@ -45,6 +60,9 @@ mod tests {
         for (text, note) in [
             ("lesson: evaluate", Note::Evaluate),
             ("lesson: stay", Note::Stay),
+            ("class: teacher", Note::Turn(Author::Teacher)),
+            ("class: learner", Note::Turn(Author::Learner)),
+            ("class: teacher's fault", Note::TeachersFault),
             ("lesson: answer 2", Note::Action(LessonAction::Answer(2))),
         ] {
             let input = Input::Note(text.to_owned());

@@ -13,6 +13,7 @@ use super::checkpoints::{Checkpoint, Checkpoints};
 use super::note::Note;
 use super::pace::Pace;
 use super::releases::ReleaseHistory;
+use super::teacher::Author;
 use super::usage::UsageHistory;
 
 /// While time is paused, a command still runs for up to this long, so that it can answer.
@@ -72,6 +73,8 @@ pub struct Session {
     /// The step whose host those two are about.
     pub(super) sampled_host: Option<usize>,
     pub(super) witness: Option<Arc<dyn Witness>>,
+    /// In a class: who is at the keys.
+    pub(super) author: Option<Author>,
 }
 
 #[derive(Debug, thiserror::Error)]
@@ -117,6 +120,7 @@ impl Session {
             releases: ReleaseHistory::default(),
             sampled_host: None,
             witness: None,
+            author: None,
         };
 
         session.checkpoint();
@@ -327,25 +331,31 @@ impl Session {
     /// # Errors
     /// When there is no such thing to break.
     pub fn fault(&mut self, fault: Fault) -> Result<(), FaultError> {
-        match self.front().preview(&fault) {
+        self.check_fault(&fault)?;
+        self.submit(Input::Fault(fault));
+        Ok(())
+    }
+
+    pub(super) fn check_fault(&self, fault: &Fault) -> Result<(), FaultError> {
+        match self.front().preview(fault) {
             // The power button of a server without power can be pressed. The trace says why nothing
             // happens.
             Err(FaultError::Hall(_)) if matches!(fault, Fault::NodeUp { .. }) => {}
             checked => _ = checked?,
         }
-        self.submit(Input::Fault(fault));
         Ok(())
     }
 
     /// Journals an input and gives it to the cluster. Ends the view of the past.
     pub fn submit(&mut self, input: Input) {
+        self.begin_turn_for(&input);
         if matches!(input, Input::Keys { .. } | Input::TerminalSize { .. } | Input::Script(_)) {
             self.copy_files_to_workstation();
         }
         self.journal_and_apply(input);
     }
 
-    fn journal_and_apply(&mut self, input: Input) {
+    pub(super) fn journal_and_apply(&mut self, input: Input) {
         self.past = None;
         let now = self.cluster.now();
         // An input comes after everything else that is due at its instant, in a replay too.
@@ -359,6 +369,7 @@ impl Session {
         match Note::of(&input) {
             Some(Note::Evaluate) => self.observe(),
             Some(Note::Stay) => self.lesson.stay(),
+            Some(Note::Turn(_) | Note::TeachersFault) => {}
             _ => self.lesson.submit(&mut self.cluster, input),
         }
     }

@@ -73,7 +73,9 @@ impl Attempt {
         for (index, input) in inputs.iter().take(crash.position.inputs) {
             let keys = match input {
                 Input::Keys { bytes, .. } => Some(bytes),
-                _ if matches!(Note::of(input), Some(Note::Evaluate | Note::Stay)) => continue,
+                _ if Note::of(input).is_some_and(|note| !matches!(note, Note::Action(_))) => {
+                    continue;
+                }
                 _ => None,
             };
             if !is_within_line || keys.is_none() {

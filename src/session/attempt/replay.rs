@@ -10,7 +10,9 @@ use podlab_scenario::Scenario;
 use super::Attempt;
 use super::fingerprint::Fingerprint;
 use super::format::{Entry, Files};
+use crate::note::Note;
 use crate::session::{Session, SessionError};
+use crate::teacher::{Author, TeachersShare};
 
 /// The simulated time of one [`Replay::advance`].
 const SLICE: SimDuration = SimDuration::from_secs(10);
@@ -24,6 +26,7 @@ pub struct Replay {
     fingerprint: Fingerprint,
     agrees_until: SimDuration,
     has_diverged: bool,
+    teachers_share: TeachersShare,
 }
 
 impl Attempt {
@@ -40,6 +43,7 @@ impl Attempt {
             fingerprint: Fingerprint::default(),
             agrees_until: SimDuration::ZERO,
             has_diverged: false,
+            teachers_share: TeachersShare::default(),
         })
     }
 }
@@ -93,6 +97,13 @@ impl Replay {
         &self.session
     }
 
+    /// Up to where the replay is.
+    pub(crate) fn teachers_share(&self) -> TeachersShare {
+        let mut share = self.teachers_share.clone();
+        share.begin_turn(Author::Learner, &self.session.lesson);
+        share
+    }
+
     /// See [`Session::set_texts`].
     pub fn set_texts(&mut self, scenario: Arc<Scenario>) {
         self.session.set_texts(scenario);
@@ -137,6 +148,9 @@ impl Replay {
         }
 
         let Some(mut input) = entry.input else { return };
+        if let Some(Note::Turn(author)) = Note::of(&input) {
+            self.teachers_share.begin_turn(author, &session.lesson);
+        }
         match &mut input {
             Input::Kubectl { invocation, files, .. }
             | Input::AtTerminal { invocation, files, .. } => {

@@ -1,0 +1,321 @@
+//! What a person reached in an attempt, found by playing it again.
+
+mod actions;
+mod csv;
+
+use serde::{Deserialize, Serialize};
+
+use podlab_engine::SimDuration;
+use podlab_scenario::{GoalState, Language, Lesson, Miss};
+
+pub use self::csv::{csv_text, to_csv};
+use super::attempt::{Attempt, ClassRecord, scenario_hash};
+use super::session::{Session, SessionError};
+use super::teacher::TeachersShare;
+use actions::Actions;
+
+/// `docs/attempts.md` describes the fields.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Grade {
+    pub person: String,
+    pub file: String,
+    pub lesson: String,
+    pub sha256: String,
+    pub seed: u64,
+    pub solved: bool,
+    pub finished: bool,
+    pub points: u32,
+    pub points_max: u32,
+    pub seconds: u64,
+    pub goals: Vec<GoalGrade>,
+    pub diverged_after_seconds: Option<u64>,
+    /// What a teacher has to know before trusting the grade, and what a goal that was tried lacks.
+    pub notes: Vec<String>,
+    /// Why there is no grade.
+    pub error: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub details: Option<Details>,
+}
+
+/// What a report on several people needs beyond their points.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+#[non_exhaustive]
+pub struct Details {
+    pub title: String,
+    /// Of an assessment, in percent.
+    pub pass_mark: Option<u32>,
+    pub questions: Vec<QuestionGrade>,
+    /// The steps, from 1, whose goal the teacher has reached. They earn no points.
+    pub teachers_steps: Vec<usize>,
+    /// The names of the wrong answers that the teacher has caused.
+    pub teachers_wrong_answers: Vec<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct QuestionGrade {
+    /// From 1.
+    pub step: usize,
+    pub ask: String,
+    /// The learner's option and the right one, from 0.
+    pub chosen: Option<usize>,
+    pub right: usize,
+}
+
+impl QuestionGrade {
+    #[must_use]
+    pub fn is_right(&self) -> bool {
+        self.chosen == Some(self.right)
+    }
+}
+
+/// A goal, together with the steps without one that lead to it.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct GoalGrade {
+    /// From 1.
+    pub step: usize,
+    pub title: String,
+    pub result: GoalResult,
+    pub reached_seconds: Option<u64>,
+    pub hints: usize,
+    pub questions: usize,
+    pub questions_right: usize,
+    pub wrong_answers: Vec<String>,
+    pub commands: Vec<String>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum GoalResult {
+    Reached,
+    NotReached,
+    /// Not reached in a replay that has left the recorded history.
+    Unknown,
+}
+
+impl GoalResult {
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::Reached => "reached",
+            Self::NotReached => "not-reached",
+            Self::Unknown => "unknown",
+        }
+    }
+}
+
+impl Grade {
+    /// # Errors
+    /// When the scenario's cluster cannot be built.
+    pub fn of(attempt: Attempt, language: Language) -> Result<Self, SessionError> {
+        let header = attempt.header.clone();
+        let class = header.class.unwrap_or_default();
+        let mut replay = attempt.replay()?.without_checkpoints();
+        while replay.advance() {}
+
+        let session = replay.session();
+        let diverged = replay.diverged_after();
+        let lesson = session.lesson();
+        let seconds = diverged.map(SimDuration::as_secs);
+        // After a divergence, a goal that is missed may have been reached in the original run.
+        let unreached =
+            if diverged.is_some() { GoalResult::Unknown } else { GoalResult::NotReached };
+        let share = replay.teachers_share();
+        let questions = question_grades(lesson, &class, &share, language);
+        let mut goals = goal_grades(lesson, unreached, language);
+        add_hints_and_questions(&mut goals, lesson, &class, &share, &questions);
+
+        let actions = Actions::of(session);
+        let teachers_wrong_answers = actions.book(&mut goals);
+        let teachers_steps = teachers_steps(lesson, &actions, &questions);
+        let teachers_notes = take_out_teachers_part(&mut goals, &teachers_steps, &actions);
+
+        let divergence = seconds.map(|seconds| {
+            format!(
+                "after {seconds} s the replay differs from what podlab {} recorded; goals that it does not reach are unknown",
+                header.podlab
+            )
+        });
+        let shortfalls = if diverged.is_none() { shortfalls(lesson, language) } else { Vec::new() };
+
+        let notes = [Vec::from_iter(divergence), limit_notes(session), teachers_notes, shortfalls];
+
+        let score = lesson.score();
+        let teachers_points = teachers_steps.iter().map(|step| lesson.points_earned(step - 1));
+        Ok(Self {
+            person: class.person,
+            lesson: session.scenario().name().to_owned(),
+            sha256: scenario_hash(&session.scenario().text),
+            seed: header.seed,
+            // A lesson without goals is never solved.
+            solved: !goals.is_empty()
+                && goals.iter().all(|goal| goal.result == GoalResult::Reached),
+            finished: lesson.is_finished(),
+            points: teachers_points.fold(score.points, u32::saturating_sub),
+            points_max: score.points_max,
+            seconds: session.elapsed().as_secs(),
+            goals,
+            diverged_after_seconds: seconds,
+            notes: notes.concat(),
+            details: Some(Details {
+                title: session.scenario().spec().title.get(language).to_owned(),
+                pass_mark: lesson.assessment().map(|assessment| assessment.pass_mark),
+                questions,
+                teachers_steps,
+                teachers_wrong_answers,
+            }),
+            ..Self::default()
+        })
+    }
+
+    /// The error, or the notes.
+    #[must_use]
+    pub fn remarks(&self) -> String {
+        self.error.clone().unwrap_or_else(|| self.notes.join("; "))
+    }
+}
+
+fn limit_notes(session: &Session) -> Vec<String> {
+    let lesson = session.lesson();
+    let own = session.cluster.exceeded_limits().iter().map(|exceeded| (exceeded.at, exceeded));
+    let on_hosts = lesson.hosts().flat_map(|(_, host)| {
+        host.cluster().exceeded_limits().iter().map(|it| (host.exam_time(it.at), it))
+    });
+
+    let notes = own.chain(on_hosts).map(|(at, exceeded)| {
+        format!("after {} s: {exceeded}", at.since(lesson.arrived_at()).as_secs())
+    });
+    notes.collect()
+}
+
+/// What the goals that are not reached lack, in the words of their author.
+fn shortfalls(lesson: &Lesson, language: Language) -> Vec<String> {
+    let mut notes = Vec::new();
+    for (index, _, state) in lesson.goals() {
+        let text = match state {
+            GoalState::Missed { why: Miss::Interrupted, .. } => {
+                lesson.scenario().broken_text(index)
+            }
+            _ => lesson.unmet_text(index).filter(|_| lesson.has_tried(index)),
+        };
+        notes.extend(text.map(|text| format!("step {}: {}", index + 1, text.get(language).trim())));
+    }
+    notes
+}
+
+fn goal_grades(lesson: &Lesson, unreached: GoalResult, language: Language) -> Vec<GoalGrade> {
+    let mut goals = Vec::new();
+    for (index, title, state) in lesson.tasks() {
+        let reached_at = if let GoalState::Reached { at } = state { Some(*at) } else { None };
+        goals.push(GoalGrade {
+            step: index + 1,
+            title: title.get(language).to_owned(),
+            result: if reached_at.is_some() { GoalResult::Reached } else { unreached },
+            reached_seconds: reached_at.map(|at| at.since(lesson.arrived_at()).as_secs()),
+            hints: 0,
+            questions: 0,
+            questions_right: 0,
+            wrong_answers: Vec::new(),
+            commands: Vec::new(),
+        });
+    }
+    goals
+}
+
+/// A rewind removes answers from the inputs; the class's server remembers the first.
+fn question_grades(
+    lesson: &Lesson,
+    class: &ClassRecord,
+    share: &TeachersShare,
+    language: Language,
+) -> Vec<QuestionGrade> {
+    let mut questions = Vec::new();
+    for (index, step) in lesson.scenario().spec().steps.iter().enumerate() {
+        let Some(question) = &step.predict else { continue };
+        let replayed = lesson.steps()[index].answer.map(|answer| answer.option);
+        let own = replayed.filter(|option| share.answers.get(&index) != Some(option));
+
+        questions.push(QuestionGrade {
+            step: index + 1,
+            ask: question.ask.get(language).to_owned(),
+            chosen: class.answers.get(&index).copied().or(own),
+            right: question.answer,
+        });
+    }
+    questions
+}
+
+fn add_hints_and_questions(
+    goals: &mut [GoalGrade],
+    lesson: &Lesson,
+    class: &ClassRecord,
+    share: &TeachersShare,
+    questions: &[QuestionGrade],
+) {
+    for (index, step) in lesson.scenario().spec().steps.iter().enumerate() {
+        let Some(goal) = goal_of_step(goals, index) else { return };
+        // A rewind removes hints from the inputs; the class's server remembers them.
+        let handed_out = class.hints.get(&index).copied().unwrap_or(0).min(step.hints.len());
+        let teachers = share.hints.get(&index).copied().unwrap_or(0);
+        goal.hints += (lesson.steps()[index].hints.len() - teachers).max(handed_out);
+    }
+
+    for question in questions {
+        let Some(goal) = goal_of_step(goals, question.step - 1) else { return };
+        goal.questions += 1;
+        goal.questions_right += usize::from(question.is_right());
+    }
+}
+
+/// The steps, from 1, that the teacher has done in the learner's place.
+fn teachers_steps(
+    lesson: &Lesson,
+    actions: &Actions<'_>,
+    questions: &[QuestionGrade],
+) -> Vec<usize> {
+    let mut steps = Vec::new();
+    for (index, _, state) in lesson.tasks() {
+        let GoalState::Reached { at } = state else { continue };
+        let is_teachers = match lesson.exam_question(index) {
+            Some(_) => questions.iter().any(|it| it.step == index + 1 && it.chosen.is_none()),
+            None => actions.is_teachers_goal(index, *at),
+        };
+        steps.extend(is_teachers.then_some(index + 1));
+    }
+    steps
+}
+
+/// Returns the notes that say what the teacher has done.
+fn take_out_teachers_part(
+    goals: &mut [GoalGrade],
+    teachers_steps: &[usize],
+    actions: &Actions<'_>,
+) -> Vec<String> {
+    let mut notes = Vec::new();
+    for goal in goals {
+        let step = goal.step;
+        let count = actions.teachers_count(step - 1);
+        if teachers_steps.contains(&step) {
+            goal.result = GoalResult::NotReached;
+            goal.reached_seconds = None;
+            notes.push(format!("step {step}: done by the teacher, and not counted"));
+        } else if count > 0 {
+            notes.push(format!(
+                "step {step}: commands and faults of the teacher, left out: {count}"
+            ));
+        }
+    }
+    notes
+}
+
+/// Steps after the last goal count for that one.
+fn goal_of_step(goals: &mut [GoalGrade], index: usize) -> Option<&mut GoalGrade> {
+    // `step` counts from 1, so this finds the first goal at or after the index.
+    let position =
+        goals.partition_point(|goal| goal.step <= index).min(goals.len().checked_sub(1)?);
+    Some(&mut goals[position])
+}
