@@ -139,6 +139,12 @@ pub struct Play {
 /// Arguments of `web`.
 #[derive(Debug, Args)]
 pub struct Web {
+    /// Your own lessons, which home lists first: files or folders.
+    #[arg(value_name = "LESSON")]
+    pub lessons: Vec<String>,
+    /// Instead of serving the site, write it into this folder, for any static file server.
+    #[arg(long, value_name = "FOLDER", conflicts_with = "listen")]
+    pub export: Option<PathBuf>,
     /// Only print the address; start no browser.
     #[arg(long)]
     pub no_open: bool,

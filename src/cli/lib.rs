@@ -44,6 +44,7 @@ pub mod plain;
 pub mod play;
 pub mod png;
 mod process_limits;
+mod programme;
 pub mod progress_file;
 pub mod proxies;
 pub mod record;

@@ -1,16 +1,19 @@
-//! `podlab web`: serves the browser version on this computer.
+//! `podlab web`: serves the browser version on this computer, or writes it into a folder.
 
 use std::io::Write;
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use anyhow::{Context, ensure};
+use serde_json::{Value, json};
 
+use podlab_scenario::Scenario;
 use podlab_wire::site::Site;
 
-use super::args;
 use super::failure::Failure;
 use super::serve::reachable;
+use super::{args, files, programme};
 
 /// Browsers keep progress by address, so the port is always the same if it can be.
 const DEFAULT_PORT: u16 = 7635;
@@ -20,9 +23,25 @@ const SITE_FOLDERS: [&str; 2] = ["../share/podlab/site", "../site"];
 /// Packages have the site in the program, since some installers copy nothing else. `build.rs` makes
 /// the list.
 const BUILT_IN_SITE: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/site.rs"));
+/// The file of a site that has its own lessons; `docs/browser.md` describes it.
+const LESSONS_FILE: &str = "lessons.json";
 
 pub fn web(args: &args::Web, out: &mut dyn Write) -> Result<u8, Failure> {
-    let site = site(args.site.clone())?;
+    let mut site = site(args.site.clone())?;
+    let lessons = programme::lessons(&args.lessons)?;
+    if !lessons.is_empty() && !site.replace(LESSONS_FILE, lessons_file(&lessons)) {
+        return Err(Failure::input("the site is of an older podlab, and takes no own lessons"));
+    }
+
+    if let Some(folder) = &args.export {
+        export(&site, folder).with_context(|| folder.display().to_string())?;
+        writeln!(out, "The site is in {}. Copy it to any static file server.", folder.display())?;
+        if !lessons.is_empty() {
+            writeln!(out, "Whoever opens it can read your lessons, with their solutions.")?;
+        }
+        return Ok(0);
+    }
+
     let listener = listen(args.listen)?;
 
     let address = reachable(listener.local_addr()?);
@@ -41,6 +60,28 @@ pub fn web(args: &args::Web, out: &mut dyn Write) -> Result<u8, Failure> {
     out.flush()?;
     site.serve(listener)?;
     Ok(0)
+}
+
+fn lessons_file(lessons: &[Arc<Scenario>]) -> String {
+    // Folders tell of the author's computer, so a file is named after its lesson.
+    let entry = |lesson: &Arc<Scenario>| json!({"file": format!("{}.yaml", lesson.name()), "text": lesson.text});
+    json!({"version": 1, "lessons": lessons.iter().map(entry).collect::<Value>()}).to_string()
+}
+
+/// An earlier export is brought up to date. In any other folder, no file is replaced.
+fn export(site: &Site, folder: &Path) -> anyhow::Result<()> {
+    std::fs::create_dir_all(folder)?;
+    let is_earlier_export = is_site(folder) && folder.join("module-file.js").is_file();
+    if !is_earlier_export
+        && let Some((name, _)) = site.files().find(|(name, _)| folder.join(name).exists())
+    {
+        anyhow::bail!("it has another {name}; name an empty folder");
+    }
+
+    for (name, bytes) in site.files() {
+        files::write_shared_bytes(&folder.join(name), bytes)?;
+    }
+    Ok(())
 }
 
 fn listen(address: Option<SocketAddr>) -> anyhow::Result<TcpListener> {

@@ -41,6 +41,16 @@ impl Site {
         (!files.is_empty()).then(|| Self(by_path.collect()))
     }
 
+    /// Names and contents.
+    pub fn files(&self) -> impl Iterator<Item = (&str, &[u8])> {
+        self.0.iter().map(|(path, bytes)| (path.trim_start_matches('/'), &**bytes))
+    }
+
+    /// Returns whether the site has a file of this name.
+    pub fn replace(&mut self, name: &str, text: String) -> bool {
+        self.0.get_mut(&format!("/{name}")).map(|bytes| *bytes = text.into()).is_some()
+    }
+
     /// Serves until the process ends.
     pub fn serve(self, listener: TcpListener) -> io::Result<()> {
         listener.set_nonblocking(true)?;

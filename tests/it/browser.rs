@@ -1,5 +1,6 @@
 //! The browser version, whose site `PODLAB_SITE` names. The gate builds one.
 
+use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::process::{Command, Stdio};
@@ -7,7 +8,7 @@ use std::process::{Command, Stdio};
 use podlab::scenario::catalog;
 use serde_json::{Value, json};
 
-use crate::harness::{Judge, needs, play_solution, real};
+use crate::harness::{Judge, needs, play_solution, podlab, real};
 
 fn node(script: &str) -> Command {
     let mut command = Command::new("node");
@@ -65,6 +66,36 @@ fn assert_passes(script: &str) {
         "{}",
         String::from_utf8_lossy(&[output.stdout, output.stderr].concat())
     );
+}
+
+#[test]
+fn podlab_web_exports_the_site_with_own_lessons_and_overwrites_no_other_site() {
+    let folder = tempfile::tempdir().unwrap();
+    let path = |name: &str| folder.path().join(name);
+    for name in ["site", "course", "blog"] {
+        fs::create_dir(path(name)).unwrap();
+    }
+    for name in ["index.html", "service-worker.js", "module-file.js", "lessons.json"] {
+        fs::write(path("site").join(name), name).unwrap();
+    }
+    let lesson = include_str!("classroom/lesson.yaml");
+
+    // The second export brings the first up to date.
+    for text in [&lesson.replace("Welcome", "Hello"), lesson] {
+        fs::write(path("course/first.yaml"), text).unwrap();
+        let (code, printed) = podlab(folder.path(), "web course --site site --export public");
+        assert!(code == 0 && printed.contains("with their solutions"), "{printed}");
+
+        let exported = fs::read_to_string(path("public/lessons.json")).unwrap();
+        let expected = json!({"version": 1, "lessons": [{"file": "flag.yaml", "text": text}]});
+        assert_eq!(serde_json::from_str::<Value>(&exported).unwrap(), expected);
+        assert_eq!(fs::read_to_string(path("public/index.html")).unwrap(), "index.html");
+    }
+
+    fs::write(path("blog/index.html"), "mine").unwrap();
+    let (code, printed) = podlab(folder.path(), "web course --site site --export blog");
+    assert!(code == 2 && printed.contains("blog: it has another index.html"), "{printed}");
+    assert_eq!(fs::read_dir(path("blog")).unwrap().count(), 1);
 }
 
 #[test]

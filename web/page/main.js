@@ -19,6 +19,9 @@ const attemptKey = (lesson) => `attempt:${lesson}`;
 const prefersLight = matchMedia("(prefers-color-scheme: light)");
 const prefersStillness = matchMedia("(prefers-reduced-motion: reduce)");
 
+/** The lessons of the site's publisher. They are fetched while the module is. */
+const ownLessons = isClass ? Promise.resolve([]) : loadLessons();
+
 let simulation;
 const views = {};
 let viewName = load("view") ?? (matchMedia("(max-width: 700px), (pointer: coarse)").matches ? "text" : "terminal");
@@ -149,6 +152,16 @@ async function followAddress() {
   if (state.replayPercent === null) showAddress();
 }
 
+/** @returns {Promise<{file: string, text: string}[]>} */
+async function loadLessons() {
+  try {
+    return (await (await fetch("lessons.json", { cache: "no-cache" })).json()).lessons;
+  } catch (error) {
+    notify(text("noLessons"), error.message);
+    return [];
+  }
+}
+
 async function startSimulation() {
   state = { lesson: null, replayPercent: null };
   opening = null;
@@ -157,6 +170,8 @@ async function startSimulation() {
   if (error) setAside("progress");
   applyMotion();
   if (!isClass) await send({ type: "keepAttempts", attempts: loadAll(attemptKey("")), last: load("last-lesson") });
+  const lessons = await ownLessons;
+  if (lessons.length > 0) await send({ type: "addLessons", lessons });
 }
 
 /** @param {object} request the result of `classroom.enter` */

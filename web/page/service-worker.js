@@ -17,7 +17,17 @@ async function activate() {
   await Promise.all([...outdated.map((name) => caches.delete(name)), clients.claim()]);
 }
 
+/** `podlab web` replaces the site's own lessons without making a new version, so the kept ones serve only offline. */
+async function fetchLessons(request) {
+  const response = await fetch(request).catch(() => null);
+  if (!response?.ok) return null;
+  await (await caches.open(CACHE)).put(request, response.clone());
+  return response;
+}
+
 async function respond(request) {
+  const lessons = request.url.endsWith("/lessons.json") && (await fetchLessons(request));
+  if (lessons) return lessons;
   const options = { cacheName: CACHE, ignoreSearch: true, ignoreVary: true };
   return (await caches.match(request.url.replace("/index.html", "/"), options)) ?? fetch(request);
 }

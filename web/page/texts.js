@@ -80,6 +80,13 @@ const TEXTS = {
     "老师会看到你的名字和你在课程中的操作。从另一台设备换过来吗？请改为输入座位的代码。",
   ],
   wrongCode: ["This is not the code of the class.", "這不是這個課堂的代碼。", "这不是这个课堂的代码。"],
+  wrongSecret: [
+    "The address does not have the teacher's secret of this class. Open the Teacher address that podlab has printed, or join as an attendee.",
+    "這個網址裡不是這個課堂的老師密鑰。請開啟 podlab 印出的 Teacher 網址，或以學員身分加入。",
+    "这个网址里不是这个课堂的老师密钥。请打开 podlab 打印的 Teacher 网址，或以学员身份加入。",
+  ],
+  unknownSeat: ["The class does not know your seat any more. Join it again.", "課堂裡已經沒有你的座位，請重新加入。", "课堂里已经没有你的座位，请重新加入。"],
+  noLessons: ["The lessons of this site could not be loaded.", "無法載入這個網站的課程。", "无法加载这个网站的课程。"],
   noClass: ["The class cannot be reached. Try again.", "連不上課堂，請再試一次。", "连不上课堂，请再试一次。"],
   hand: ["Hand", "舉手", "举手"],
   leave: ["Leave the class", "離開課堂", "离开课堂"],

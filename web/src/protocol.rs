@@ -24,6 +24,10 @@ pub(crate) enum Request {
         attempts: BTreeMap<String, String>,
         last: Option<String>,
     },
+    /// Lists the site's own lessons at home.
+    AddLessons {
+        lessons: Vec<LessonFile>,
+    },
     /// Another tab has stored this attempt.
     AttemptStored {
         lesson: String,
@@ -120,6 +124,12 @@ pub(crate) enum Request {
         name: String,
         solution: usize,
     },
+}
+
+#[derive(Debug, Deserialize)]
+pub(crate) struct LessonFile {
+    pub(crate) file: String,
+    pub(crate) text: String,
 }
 
 #[derive(Debug, Default, Serialize)]

@@ -7,7 +7,7 @@ use podlab_classroom::seat_client::{SavedSeat, SeatClient};
 use podlab_classroom::teacher_client::TeacherClient;
 use podlab_engine::SimDuration;
 use podlab_scenario::run::Run;
-use podlab_scenario::{Language, load};
+use podlab_scenario::{Language, load, load_stored};
 use podlab_session::attempt::{Attempt, complete_lines};
 use podlab_session::history::history;
 use podlab_session::{Progress, Session};
@@ -110,6 +110,11 @@ impl Runtime {
                 self.page.0.borrow_mut().attempts = attempts;
                 self.page.0.borrow_mut().lesson = last.unwrap_or_default();
                 self.app.keep_attempts_in(Box::new(self.page.clone()));
+            }
+            Request::AddLessons { lessons } => {
+                let loaded = lessons.iter().map(|it| load_stored(&it.file, &it.text).map(Arc::new));
+                let loaded = loaded.map(|lesson| lesson.map_err(|error| error.to_string()));
+                self.app.add_lessons(loaded.collect(), true);
             }
             Request::AttemptStored { lesson, text } => {
                 drop(self.page.0.borrow_mut().attempts.insert(lesson, text))

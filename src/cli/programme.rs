@@ -1,0 +1,47 @@
+//! The lessons that `podlab classroom` and `podlab web` give to other people.
+
+use std::path::Path;
+use std::sync::Arc;
+
+use anyhow::Context;
+
+use podlab_scenario::Scenario;
+use podlab_session::Session;
+
+use super::failure::Failure;
+use super::sources;
+
+/// The lessons with these names, or in these files and folders. Own lessons are opened once, so
+/// that a mistake in one shows here and not on thirty screens.
+pub(crate) fn lessons(names: &[String]) -> Result<Vec<Arc<Scenario>>, Failure> {
+    let mut lessons = Vec::new();
+    for name in names {
+        if !Path::new(name).exists() {
+            add(&mut lessons, sources::scenario(name)?)?;
+            continue;
+        }
+
+        for loaded in sources::lessons_in(Path::new(name))? {
+            let lesson = loaded?;
+            Session::open(Arc::clone(&lesson), 1).with_context(|| lesson.source.to_string())?;
+            add(&mut lessons, lesson)?;
+        }
+    }
+    Ok(lessons)
+}
+
+/// Results and progress are kept by name, so two lessons cannot share one.
+fn add(lessons: &mut Vec<Arc<Scenario>>, lesson: Arc<Scenario>) -> Result<(), Failure> {
+    match lessons.iter().find(|other| other.name() == lesson.name()) {
+        None => lessons.push(lesson),
+        // The same file may be found twice.
+        Some(other) if other.text == lesson.text => {}
+        Some(other) => {
+            return Err(Failure::input(format!(
+                "{}: {} has the same metadata.name; change one",
+                lesson.source, other.source
+            )));
+        }
+    }
+    Ok(())
+}
