@@ -8,11 +8,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::body::{Body, HttpBody, to_bytes};
-use serde::Serialize;
 use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
 
 use podlab_classroom::class::Class;
 use podlab_classroom::event::{Event, no_such_seat};
+use podlab_classroom::programme::Wish;
 use podlab_classroom::protocol::{
     JoinRequest, JoinResponse, PODLAB_VERSION, Refusal, Request, SeatAction, SeatId, TeacherAction,
     normalized,
@@ -20,6 +21,7 @@ use podlab_classroom::protocol::{
 use podlab_classroom::recovery::{Known, Mark, Repair, Stamp};
 use podlab_classroom::transcript::SPLICE_BYTES_MAX;
 
+use super::entrance::Entrance;
 use super::rate_limit::RateLimit;
 use super::replica::{Setback, unavailable};
 use super::secret::{SECRET_LENGTH, is_same, random_code};
@@ -43,18 +45,12 @@ const TRIES_MAX: usize = 4;
 /// The rate limits of one server. They are not shared between servers.
 pub(super) struct Limits {
     seat: RateLimit<SeatId>,
-    /// Generous, because a whole class may share one address.
-    wrong_codes: RateLimit<IpAddr>,
-    all_wrong_codes: RateLimit<()>,
+    entrance: Entrance,
 }
 
 impl Default for Limits {
     fn default() -> Self {
-        Self {
-            seat: RateLimit::new(300, 10),
-            wrong_codes: RateLimit::new(30, 60),
-            all_wrong_codes: RateLimit::new(600, 60),
-        }
+        Self { seat: RateLimit::new(300, 10), entrance: Entrance::default() }
     }
 }
 
@@ -103,6 +99,12 @@ struct Stamped<V> {
     #[serde(flatten)]
     view: V,
     stamp: Stamp,
+}
+
+/// What a request may have in place of an action.
+#[derive(Deserialize)]
+struct Wishful {
+    wish: Option<Wish>,
 }
 
 /// Every request of the protocol may be handled twice, as clients send it again when no answer
@@ -155,17 +157,7 @@ impl Server {
             return Ok(json(&JoinResponse { secret: code }));
         }
 
-        // Only wrong codes cost anything. Once the budget is spent the right code is refused too,
-        // or guessing could go on.
-        let cost = usize::from(!is_same(&code, &self.settings.code));
-        if !(self.limits.wrong_codes.charge(address, cost)
-            && self.limits.all_wrong_codes.charge((), cost))
-        {
-            return Err(Refusal::new(429, "Too many wrong codes were tried. Wait a minute."));
-        }
-        if cost > 0 {
-            return Err(Refusal::new(403, "This is not the code of the class."));
-        }
+        self.limits.entrance.check_code(address, is_same(&code, &self.settings.code)).await?;
 
         let name = checked_name(&request.name)?;
         if request.nonce.len() < SECRET_LENGTH {
@@ -175,12 +167,13 @@ impl Server {
             ));
         }
 
-        with_retries(|| self.add_seat(&name, &request.nonce)).await
+        with_retries(|| self.add_seat(address, &name, &request.nonce)).await
     }
 
-    async fn add_seat(&self, name: &str, nonce: &str) -> Result<String, Setback> {
+    async fn add_seat(&self, address: IpAddr, name: &str, nonce: &str) -> Result<String, Setback> {
         let secret = random_code(SECRET_LENGTH);
-        let seats_max = self.options.seats_max;
+        let entrance = &self.limits.entrance;
+        let seats_max = entrance.seats_for(address, self.options.seats_max, &self.replica.class());
         let joined =
             Event::Joined { name: name.to_owned(), secret, nonce: nonce.to_owned(), seats_max };
         let mark = self.replica.class().mark();
@@ -188,7 +181,9 @@ impl Server {
 
         // If the request is a repeat, the seat exists already and has another secret.
         let class = self.replica.class();
-        let seat = class.seats.values().rfind(|seat| seat.nonce == nonce).ok_or(Setback::Again)?;
+        let (id, seat) =
+            class.seats.iter().rfind(|(_, seat)| seat.nonce == nonce).ok_or(Setback::Again)?;
+        entrance.note_seat(address, *id);
         Ok(json(&JoinResponse { secret: seat.secret.clone() }))
     }
 
@@ -264,8 +259,10 @@ impl Server {
             let class = self.replica.class_after(mark)?;
             (class.seat_of(secret).ok_or_else(no_such_seat)?, class.mark())
         };
-        if !is_lost {
-            self.act_or_wait(seat, mark, &mut request).await?;
+        match parse::<Wishful>(bytes)?.wish {
+            _ if is_lost => {}
+            Some(wish) => self.replica.change(wish.into_change(Some(seat))?, mark).await?,
+            None => self.act_or_wait(seat, mark, &mut request).await?,
         }
         // This costs nothing, but refuses a seat that has used up its budget during the wait.
         self.charge(seat, 0)?;
@@ -284,6 +281,9 @@ impl Server {
             stamp.receipt = class
                 .receipt(view.attempt.id)
                 .map(|receipt| receipt::signed(&self.settings, secret, receipt));
+            // Which lessons the seat has finished matters only once it has left them.
+            let since = if is_lost || request.have.is_none() { 0 } else { request.since };
+            stamp.programme = class.programme_view(Some(seat), since);
             Stamped { view, stamp }
         };
 
@@ -340,6 +340,7 @@ impl Server {
         let (is_lost, mark) = self.compare(&known).await?;
 
         let Request { client, since, .. } = request;
+        let Wishful { wish } = parse(bytes)?;
         match request.action.take() {
             // The numbers in the action may be those of other seats now.
             _ if is_lost => {
@@ -350,6 +351,9 @@ impl Server {
                 }
             }
             Some(action) => self.replica.commit(Event::Teacher(client, action), mark).await?,
+            None if let Some(wish) = wish => {
+                self.replica.change(wish.into_change(None)?, mark).await?
+            }
             None => {
                 self.replica
                     .wait(TEACHER_POLL_TIME, move |class| {
@@ -361,10 +365,9 @@ impl Server {
 
         let stamped = {
             let class = self.replica.class_after(mark)?;
-            Stamped {
-                view: class.teacher_view(&request, now()),
-                stamp: class.stamp(client, &known),
-            }
+            let mut stamp = class.stamp(client, &known);
+            stamp.programme = class.programme_view(None, request.since);
+            Stamped { view: class.teacher_view(&request, now()), stamp }
         };
         Ok(json(&stamped))
     }

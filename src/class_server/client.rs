@@ -22,6 +22,11 @@ use podlab_wire::http_server;
 use super::secret::{SECRET_LENGTH, random_code};
 use super::tls::{self, Trust};
 
+/// Where `podlab classroom` listens unless it is told otherwise.
+pub const DEFAULT_PORT: u16 = 7636;
+
+/// A firewall may drop a connection in silence.
+const PROBE_TIMEOUT: Duration = Duration::from_secs(3);
 /// Longer than the server holds a poll.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
@@ -34,12 +39,18 @@ const RETRY_DELAY_MIN: Duration = Duration::from_millis(300);
 
 /// The address of a class.
 #[derive(Clone, Debug)]
-pub struct Address(Uri);
+pub struct Address {
+    uri: Uri,
+    /// Whether only a host was given, without a scheme and a port.
+    is_bare: bool,
+    /// What follows `#teach=` in the address that is printed for the teacher.
+    teacher_secret: Option<String>,
+}
 
 impl Address {
     /// Without a scheme it is `https`.
     pub fn parse(text: &str) -> Result<Self> {
-        let without_fragment = text.split_once('#').map_or(text, |(before, _)| before);
+        let (without_fragment, fragment) = text.split_once('#').unwrap_or((text, ""));
         let bare = without_fragment.trim().trim_end_matches('/');
         let scheme = if bare.contains("://") { "" } else { "https://" };
 
@@ -47,36 +58,59 @@ impl Address {
             && matches!(uri.scheme_str(), Some("http" | "https"))
             && uri.query().is_none()
         {
-            return Ok(Self(uri));
+            let is_bare = !scheme.is_empty() && uri.port().is_none();
+            let teacher_secret = fragment.trim().strip_prefix("teach=").map(str::to_owned);
+            return Ok(Self { uri, is_bare, teacher_secret });
         }
         bail!("\"{bare}\" is no address; write it like https://192.168.1.5:7636")
     }
 
     #[must_use]
     pub fn host(&self) -> &str {
-        self.0.host().expect("a scheme comes with a host").trim_matches(['[', ']'])
+        self.uri.host().expect("a scheme comes with a host").trim_matches(['[', ']'])
+    }
+
+    #[must_use]
+    pub fn teacher_secret(&self) -> Option<&str> {
+        self.teacher_secret.as_deref()
+    }
+
+    /// A host alone stands for [`DEFAULT_PORT`] if TLS is spoken there, and else for the port of
+    /// HTTPS, where a proxy would be. Nothing is sent to the server.
+    pub async fn located(self) -> Self {
+        let host = self.uri.host().expect("a scheme comes with a host");
+        let direct = format!("https://{host}:{DEFAULT_PORT}{}", self.uri.path());
+
+        if self.is_bare
+            && let Ok(direct) = Self::parse(&direct)
+            && let Ok(Ok(_)) = timeout(PROBE_TIMEOUT, direct.handshake(Trust::Anybody)).await
+        {
+            return Self { teacher_secret: self.teacher_secret, ..direct };
+        }
+        self
     }
 
     /// The fingerprint of the server's certificate, if no authority of the system vouches for it.
     /// Nothing is sent to the server.
     pub async fn unknown_fingerprint(&self) -> Result<Option<String>> {
         let found = async {
-            let is_plain = self.0.scheme_str() == Some("http");
+            let is_plain = self.uri.scheme_str() == Some("http");
             if is_plain || self.handshake(Trust::System).await.is_ok() {
                 return Ok(None);
             }
             self.handshake(Trust::Anybody).await
         };
-        timeout(CONNECT_TIMEOUT, found)
-            .await
-            .map_err(Into::into)
-            .flatten()
-            .with_context(|| format!("cannot reach {self}"))
+        timeout(CONNECT_TIMEOUT, found).await.map_err(Into::into).flatten().with_context(|| {
+            match self.is_bare {
+                true => format!("cannot reach {self}, nor its port {DEFAULT_PORT}"),
+                false => format!("cannot reach {self}"),
+            }
+        })
     }
 
     /// Connects with TLS, and returns the fingerprint of the server's certificate.
     async fn handshake(&self, trust: Trust) -> Result<Option<String>> {
-        let stream = TcpStream::connect((self.host(), self.0.port_u16().unwrap_or(443))).await?;
+        let stream = TcpStream::connect((self.host(), self.uri.port_u16().unwrap_or(443))).await?;
         let connector = TlsConnector::from(Arc::new(tls::client_config(trust)?));
         let name = ServerName::try_from(self.host().to_owned())?;
         let stream = connector.connect(name, stream).await?;
@@ -89,7 +123,7 @@ impl Address {
 
 impl std::fmt::Display for Address {
     fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        self.0.fmt(formatter)
+        self.uri.fmt(formatter)
     }
 }
 

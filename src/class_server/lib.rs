@@ -10,16 +10,18 @@
 //! [`podlab_classroom::recovery`].
 //!
 //! Reading order: [`database`], `postgres`, [`replica`], [`server`], `api`, `receipt`,
-//! `rate_limit`, [`results`], [`pages`], [`tls`], [`secret`], [`client`].
+//! `rate_limit`, `entrance`, [`results`], `report`, [`pages`], [`tls`], [`secret`], [`client`].
 
 mod api;
 pub mod client;
 pub mod database;
+mod entrance;
 pub mod pages;
 mod postgres;
 mod rate_limit;
 mod receipt;
 pub mod replica;
+mod report;
 pub mod results;
 pub mod secret;
 pub mod server;

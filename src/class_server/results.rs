@@ -1,23 +1,28 @@
-//! Grades by replay: for the teacher's results, and before a seat gets the texts that it claims to
-//! have earned.
+//! Grades by replay, as attempts come in: for the teacher's results, and before a seat gets the
+//! texts that it claims to have earned.
 
-use std::collections::BTreeSet;
+use std::future::ready;
 use std::sync::{Arc, Mutex};
+use std::time::Duration;
 
 use futures_util::{StreamExt, stream};
-use podlab_engine::{SortedMap, SortedSet};
+use podlab_engine::SortedSet;
 use podlab_wire::http_server;
 use tokio::sync::Semaphore;
+use tokio::time::{sleep, timeout};
 
-use podlab_classroom::event::Event;
-use podlab_classroom::protocol::{AttemptId, SeatId, Status};
+use podlab_classroom::class::{Class, SeatAttempt};
+use podlab_classroom::graded::{Graded, Lag};
+use podlab_classroom::programme::Change;
+use podlab_classroom::protocol::{AttemptId, SeatId};
 use podlab_classroom::recovery::Mark;
-use podlab_classroom::transcript::Position;
 use podlab_scenario::Language;
 use podlab_session::grade::Grade;
 
-use super::lock;
+use super::report::Report;
+use super::secret::random_number;
 use super::server::Server;
+use super::{lock, now};
 
 /// Grades the text of an attempt with this file name. It returns in bounded time, whatever the
 /// text.
@@ -26,40 +31,34 @@ pub type Grader = fn(&str, &str, Language) -> Grade;
 /// A seat has one replay at a time, so it cannot hold up the others.
 const REPLAYS_MAX: usize = 2;
 
-/// The replays that run on this server, and the results of earlier ones.
+const SWEEP_INTERVAL: Duration = Duration::from_secs(1);
+/// New inputs are graded when the seat has sent nothing for this long.
+const QUIET_SECONDS: u64 = 3;
+/// An attempt is not graded again sooner, unless its seat or the teacher waits for that.
+const REGRADE_SECONDS: u64 = 30;
+/// A report waits for this many replays at most, and for this long; it says which grades it lacks.
+const AWAITED_REPLAYS_MAX: usize = 10;
+const REPORT_WAIT_MAX: Duration = Duration::from_secs(2);
+
+/// The replays that run on this server.
 pub(super) struct Replays {
     permits: Semaphore,
-    grades: Mutex<SortedMap<AttemptId, Graded>>,
     busy_seats: Mutex<SortedSet<SeatId>>,
-    /// A claim that a replay did not confirm is tried again only when more has changed than the
-    /// time.
-    checked: Mutex<SortedMap<AttemptId, Claim>>,
+    started_at: u64,
 }
 
-/// A cached grade. After a loss in the database, the same number and revision may be another
-/// seat's; hence the mark.
-struct Graded {
+/// The result of a replay, on its way to the log.
+struct Replayed {
+    id: AttemptId,
+    /// The state of the class that the attempt was taken from.
     mark: Mark,
-    revision: u64,
-    grade: Grade,
-}
-
-/// What a seat says that it has reached, and with which inputs.
-struct Claim {
-    mark: Mark,
-    position: Position,
-    status: Status,
+    graded: Graded,
 }
 
 impl Default for Replays {
     fn default() -> Self {
         let permits = Semaphore::new(REPLAYS_MAX);
-        Self {
-            permits,
-            grades: Mutex::default(),
-            busy_seats: Mutex::default(),
-            checked: Mutex::default(),
-        }
+        Self { permits, busy_seats: Mutex::default(), started_at: now() }
     }
 }
 
@@ -78,88 +77,150 @@ pub(super) fn id_of_file(name: &str) -> Option<AttemptId> {
 }
 
 impl Server {
+    /// A replay that has failed gets one more try after each start of a server.
+    fn lag(&self, attempt: &SeatAttempt) -> Lag {
+        let is_unfit = attempt.graded().is_some_and(|graded| {
+            graded.at < self.replays.started_at
+                && (graded.grade.error.is_some() || graded.language != self.options.language.tag())
+        });
+        if is_unfit { Lag::Inputs } else { attempt.lag() }
+    }
+
+    fn attempts_where(&self, holds: impl Fn(&SeatAttempt) -> bool) -> Vec<AttemptId> {
+        let class = self.replica.class();
+        let ids = class.attempt_ids();
+        ids.filter(|id| class.attempt(*id).is_some_and(&holds)).collect()
+    }
+
+    /// Keeps the grades up to date for ever. It replays one attempt at a time, which leaves room
+    /// for the seats that wait for a text; meanwhile the earlier grades are committed.
+    pub(super) async fn grade_in_background(self: Arc<Self>) {
+        loop {
+            sleep(SWEEP_INTERVAL).await;
+            let mut due = self.attempts_where(|attempt| self.is_due(attempt, now()));
+
+            // Several servers seldom replay the same attempt if each begins somewhere else.
+            let first = random_number() as usize % due.len().max(1);
+            due.rotate_left(first);
+            let replays = stream::iter(due).then(|id| self.replay(id)).filter_map(ready);
+            replays.for_each_concurrent(None, |replayed| self.keep(replayed)).await;
+        }
+    }
+
+    fn is_due(&self, attempt: &SeatAttempt, now: u64) -> bool {
+        let silence = now.saturating_sub(attempt.written_at());
+        let age = attempt.graded().map_or(u64::MAX, |graded| now.saturating_sub(graded.at));
+        match self.lag(attempt) {
+            Lag::None => false,
+            // The clock of an open app never stops.
+            Lag::Time => silence >= REGRADE_SECONDS,
+            Lag::Inputs => silence >= QUIET_SECONDS && age >= REGRADE_SECONDS,
+        }
+    }
+
+    /// The results as far as they are known. In a small class that is all of them.
+    pub(super) async fn report(self: &Arc<Self>) -> Report {
+        let behind = self.attempts_where(|attempt| self.lag(attempt) == Lag::Inputs);
+        if (1..=AWAITED_REPLAYS_MAX).contains(&behind.len()) {
+            // In a task of its own, so that no replay is given up when the time is over.
+            let server = Arc::clone(self);
+            let replays = tokio::spawn(async move { server.grades(behind).await });
+            drop(timeout(REPORT_WAIT_MAX, replays).await);
+        }
+
+        Report::of_class(&self.replica.class(), self.replica.name(), self.options.language, now())
+    }
+
+    /// The grades as they are kept, however far the seats have moved on.
+    pub(super) fn kept_grades(&self) -> Vec<Grade> {
+        let class = self.replica.class();
+        class.attempt_ids().filter_map(|id| kept_grade(&class, id)).collect()
+    }
+
+    /// Waits for every replay that is due.
     pub(super) async fn all_grades(&self) -> Vec<Grade> {
-        let ids: Vec<AttemptId> = self.replica.class().attempt_ids().collect();
+        let ids = self.replica.class().attempt_ids().collect();
+        self.grades(ids).await
+    }
+
+    async fn grades(&self, ids: Vec<AttemptId>) -> Vec<Grade> {
         let grades: Vec<Option<Grade>> =
             stream::iter(ids).map(|id| self.grade(id)).buffered(REPLAYS_MAX).collect().await;
         grades.into_iter().flatten().collect()
     }
 
-    /// `None` if the seat was removed.
+    /// The present grade of an attempt. `None` if the seat was removed.
     async fn grade(&self, id: AttemptId) -> Option<Grade> {
+        let Some(replayed) = self.replay(id).await else {
+            return kept_grade(&self.replica.class(), id);
+        };
+
+        // A grade that cannot be kept is still true.
+        let grade = named(&self.replica.class(), id, &replayed.graded.grade);
+        self.keep(replayed).await;
+        grade
+    }
+
+    /// `None` if the grade is up to date, or the seat was removed.
+    async fn replay(&self, id: AttemptId) -> Option<Replayed> {
+        let is_behind = |attempt: &&SeatAttempt| self.lag(attempt) != Lag::None;
+        self.replica.class().attempt(id).filter(is_behind)?;
+
         let _permit = self.replays.permits.acquire().await.expect("it is never closed");
-        let (mark, revision, text) = {
+        let (mark, basis, text) = {
             let class = self.replica.class();
-            let revision = class.attempt(id)?.transcript.revision;
-            if let Some(graded) = lock(&self.replays.grades).get(&id)
-                && graded.revision == revision
-                && class.has_passed(graded.mark)
-            {
-                return Some(graded.grade.clone());
-            }
-            (class.mark(), revision, class.attempt_text(id)?)
+            // Another replay may have ended during the wait.
+            (class.mark(), class.attempt(id).filter(is_behind)?.basis(), class.attempt_text(id)?)
         };
 
         let grader = self.options.grader;
         let language = self.options.language;
-        let grade = tokio::task::spawn_blocking(move || grader(&file_name(id), &text, language))
-            .await
-            .ok()?;
-        lock(&self.replays.grades).insert(id, Graded { mark, revision, grade: grade.clone() });
-        Some(grade)
+        let replay = tokio::task::spawn_blocking(move || grader(&file_name(id), &text, language));
+        let grade =
+            Arc::new(Grade { person: String::new(), file: String::new(), ..replay.await.ok()? });
+        let graded = Graded { basis, at: now(), language: language.tag().to_owned(), grade };
+        Some(Replayed { id, mark, graded })
     }
 
-    /// If the seat claims texts that it has not got, replays its attempt in the background and
-    /// discloses what it has really earned.
+    /// If the database fails, the attempt is replayed again later.
+    async fn keep(&self, Replayed { id, mark, graded }: Replayed) {
+        // A removed seat must leave nothing in the log.
+        if self.replica.class().attempt(id).is_some() {
+            drop(self.replica.change(Change::Graded(id, Box::new(graded)), mark).await);
+        }
+    }
+
+    /// If the seat claims texts that it has not got, replays its attempt at once, which discloses
+    /// what it has really earned.
     pub(super) fn check_claims(self: &Arc<Self>, id: AttemptId) {
-        if self.unchecked_claim(id).is_none() || !lock(&self.replays.busy_seats).insert(id.seat) {
+        if !self.has_unchecked_claim(id) || !lock(&self.replays.busy_seats).insert(id.seat) {
             return;
         }
 
         let server = Arc::clone(self);
         http_server::spawn(Box::pin(async move {
             // The seat may upload more while a replay runs.
-            while let Some(claim) = server.unchecked_claim(id)
-                && server.disclose_earned(id, claim.mark).await.is_some()
-            {
-                lock(&server.replays.checked).insert(id, claim);
+            while server.grade(id).await.is_some() && server.has_unchecked_claim(id) {
+                sleep(SWEEP_INTERVAL).await;
             }
             lock(&server.replays.busy_seats).remove(&id.seat);
         }));
     }
 
-    fn unchecked_claim(&self, id: AttemptId) -> Option<Claim> {
+    /// A claim that a replay did not confirm is tried again only when more has changed than the
+    /// time.
+    fn has_unchecked_claim(&self, id: AttemptId) -> bool {
         let class = self.replica.class();
-        let attempt = class.attempt(id).filter(|attempt| attempt.awaits_replay())?;
-        let claim = Claim {
-            mark: class.mark(),
-            position: attempt.transcript.position(),
-            status: attempt.status.clone(),
-        };
-
-        let is_checked = lock(&self.replays.checked).get(&id).is_some_and(|checked| {
-            checked.position == claim.position
-                && checked.status == claim.status
-                && class.has_passed(checked.mark)
-        });
-        (!is_checked).then_some(claim)
+        class.attempt(id).is_some_and(|it| it.awaits_replay() && self.lag(it) == Lag::Inputs)
     }
+}
 
-    /// `None` if the seat is gone or the result could not be committed.
-    async fn disclose_earned(&self, id: AttemptId, mark: Mark) -> Option<()> {
-        let grade = self.grade(id).await?;
-        let mut mistakes = BTreeSet::new();
-        {
-            let class = self.replica.class();
-            let wrong = &class.lessons[class.attempt(id)?.lesson].scenario.spec().wrong;
-            for name in grade.goals.iter().flat_map(|goal| &goal.wrong_answers) {
-                mistakes.extend(wrong.iter().position(|wrong| wrong.name == *name));
-            }
-        }
+fn kept_grade(class: &Class, id: AttemptId) -> Option<Grade> {
+    named(class, id, &class.attempt(id)?.graded()?.grade)
+}
 
-        self.replica
-            .commit(Event::Replayed { id, is_finished: grade.finished, mistakes }, mark)
-            .await
-            .ok()
-    }
+/// The grade with its person and its file.
+fn named(class: &Class, id: AttemptId, grade: &Grade) -> Option<Grade> {
+    let person = class.seats.get(&id.seat)?.name.clone();
+    Some(Grade { person, file: file_name(id), ..grade.clone() })
 }

@@ -73,9 +73,14 @@ impl Server {
             replays: Replays::default(),
         });
 
+        let grading = Arc::clone(&server).grade_in_background();
+        tokio::join!(grading, server.listen(listener));
+    }
+
+    async fn listen(self: Arc<Self>, listener: TcpListener) {
         loop {
             let (stream, peer) = http_server::accept(&listener).await;
-            let server = Arc::clone(&server);
+            let server = Arc::clone(&self);
             // A broken connection concerns only its client.
             http_server::spawn(Box::pin(
                 async move { drop(server.accept(stream, peer.ip()).await) },
@@ -148,9 +153,10 @@ impl Server {
         Ok(private("application/json", answer))
     }
 
-    async fn get(&self, path: &str, secret: &str) -> Result<Response, Refusal> {
+    async fn get(self: &Arc<Self>, path: &str, secret: &str) -> Result<Response, Refusal> {
         let options = &self.options;
         let html = "text/html; charset=utf-8";
+        let csv = "text/csv; charset=utf-8";
         match *path.split('/').collect::<Vec<_>>() {
             ["healthz"] => Ok(private("text/plain", "ok\n".to_owned())),
             ["readyz"] => {
@@ -160,10 +166,13 @@ impl Server {
                 Ok(private(html, pages::projector(&self.replica.class(), options, now())))
             }
             ["results", key, file] if is_same(key, &self.settings.results_secret) => match file {
-                "" => Ok(private(html, pages::results(&self.all_grades().await, options.language))),
-                "results.csv" => {
-                    Ok(private("text/csv; charset=utf-8", grade::to_csv(&self.all_grades().await)))
+                "" => Ok(private(html, pages::report(&self.report().await, options.language))),
+                "attempts.html" => {
+                    Ok(private(html, pages::attempts(&self.kept_grades(), options.language)))
                 }
+                "people.csv" => Ok(private(csv, self.report().await.people_csv())),
+                "hardest.csv" => Ok(private(csv, self.report().await.hardest_csv())),
+                "results.csv" => Ok(private(csv, grade::to_csv(&self.all_grades().await))),
                 file => self.attempt_file(file),
             },
             ["api", "attempts"] => {

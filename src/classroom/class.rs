@@ -6,12 +6,17 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use podlab_engine::{SortedMap, SortedSet};
-use podlab_session::attempt::{ClassRecord, Header};
+use podlab_session::attempt::{ClassRecord, Header, Summary};
 
+use super::graded::Graded;
 use super::handout::{ClassLesson, Disclosed};
+use super::programme::Rules;
 use super::protocol::{AttemptId, ClientId, Instruction, SeatId, SharedScreen, Status};
 use super::recovery::{WriterId, Writers};
 use super::transcript::Transcript;
+
+/// A connected seat is heard of every 20 seconds.
+pub(super) const AWAY_SECONDS: u64 = 60;
 
 /// What is fixed when a class begins.
 #[derive(Clone, Serialize, Deserialize)]
@@ -46,6 +51,8 @@ pub struct Class {
     pub ends_at: u64,
     pub lessons: Vec<Arc<ClassLesson>>,
     pub(super) lessons_version: u64,
+    #[serde(default)]
+    pub rules: Rules,
     /// The index of the lesson that a new seat begins with.
     pub lesson: usize,
     pub is_paused: bool,
@@ -115,6 +122,17 @@ pub struct SeatAttempt {
     /// The number that the attempt had before the database lost it.
     #[serde(default)]
     pub(super) restores: Option<usize>,
+    /// The hints and answers of `disclosed` that the teacher has taken and given, after taking over.
+    #[serde(default)]
+    pub(super) teachers: Disclosed,
+    /// Whether it is a finished exam whose debrief waits for the teacher.
+    #[serde(default)]
+    pub(super) awaits_release: bool,
+    /// Whether the seat has returned to it, which has moved its contents to a later number.
+    #[serde(default)]
+    pub(super) has_moved: bool,
+    #[serde(default)]
+    pub(super) graded: Option<Graded>,
 }
 
 impl Class {
@@ -130,6 +148,7 @@ impl Class {
             ends_at,
             lessons,
             lessons_version: 1,
+            rules: Rules::default(),
             lesson: 0,
             is_paused: false,
             screen: None,
@@ -159,7 +178,8 @@ impl Class {
 
     pub fn attempt_ids(&self) -> impl Iterator<Item = AttemptId> {
         self.seats.iter().flat_map(|(&seat, state)| {
-            (0..state.attempts.len()).map(move |number| AttemptId { seat, number })
+            let numbers = (0..state.attempts.len()).filter(|it| !state.attempts[*it].has_moved);
+            numbers.map(move |number| AttemptId { seat, number })
         })
     }
 
@@ -167,15 +187,15 @@ impl Class {
     /// seed and name.
     #[must_use]
     pub fn attempt_text(&self, id: AttemptId) -> Option<String> {
-        let SeatAttempt { lesson, transcript, disclosed, .. } = self.attempt(id)?;
-        let mut header = Header::new(&self.lessons[*lesson].scenario, self.settings.seed);
+        let attempt = self.attempt(id)?;
+        let mut header = Header::new(&self.lessons[attempt.lesson].scenario, self.settings.seed);
         let person = self.seats[&id.seat].name.clone();
         header.class = Some(ClassRecord {
             person,
-            hints: disclosed.hints.clone(),
-            answers: disclosed.answers.clone(),
+            hints: attempt.own_hints(),
+            answers: attempt.own_answers(),
         });
-        Some(header.line() + transcript.complete_inputs() + &transcript.clock)
+        Some(header.line() + attempt.transcript.complete_inputs() + &attempt.transcript.clock)
     }
 }
 
@@ -183,6 +203,16 @@ impl Seat {
     #[must_use]
     pub fn latest(&self) -> &SeatAttempt {
         self.attempts.last().expect("a seat begins with an attempt")
+    }
+
+    /// The seconds on the clock of the latest attempt. `None` if the seat is away.
+    #[must_use]
+    pub fn clock(&self, now: u64) -> Option<u64> {
+        let attempt = self.latest();
+        let silence = now.saturating_sub(attempt.written_at);
+        let sent = Summary::of(&attempt.transcript.clock).filter(|_| silence <= AWAY_SECONDS)?;
+        // A seat sends its clock only every few seconds.
+        Some(sent.at.as_secs() + if self.is_paused { 0 } else { silence })
     }
 
     /// The one client that may upload: a teacher who has taken over, or else the seat's own.
@@ -204,6 +234,23 @@ impl Seat {
         }
     }
 
+    /// Nor does the time during which the seat was away, such as a night.
+    pub(super) fn set_seen(&mut self, now: u64) {
+        let since = std::mem::replace(&mut self.seen_at, now);
+        let attempt = self.attempts.last_mut().expect("a seat begins with an attempt");
+        if now.saturating_sub(since) > AWAY_SECONDS && !self.is_paused {
+            attempt.progress_at += now.saturating_sub(since.max(attempt.progress_at));
+        }
+    }
+
+    /// Makes an earlier attempt the latest.
+    pub(super) fn continue_attempt(&mut self, number: usize, now: u64) {
+        let lesson = self.attempts[number].lesson;
+        let empty = SeatAttempt { lesson, has_moved: true, ..SeatAttempt::default() };
+        let earlier = std::mem::replace(&mut self.attempts[number], empty);
+        self.attempts.push(SeatAttempt { progress_at: now, restores: None, ..earlier });
+    }
+
     /// Starts a new attempt; the earlier ones are kept.
     pub(super) fn begin(&mut self, lesson: usize, now: u64) {
         self.attempts.push(SeatAttempt { lesson, progress_at: now, ..SeatAttempt::default() });
@@ -214,8 +261,50 @@ impl SeatAttempt {
     /// Whether the seat claims to have earned texts that it has not got.
     #[must_use]
     pub fn awaits_replay(&self) -> bool {
-        self.status.is_finished && !self.disclosed.debrief
+        self.status.is_finished && !self.disclosed.debrief && !self.awaits_release
             || !self.status.mistakes.is_subset(&self.disclosed.mistakes)
+    }
+
+    /// When the seat last sent inputs, or its clock.
+    #[must_use]
+    pub fn written_at(&self) -> u64 {
+        self.written_at
+    }
+
+    /// How many hints the learner has asked for, by step.
+    pub(super) fn own_hints(&self) -> BTreeMap<usize, usize> {
+        let mut hints = self.disclosed.hints.clone();
+        for (step, count) in &mut hints {
+            *count = count.saturating_sub(self.teachers.hints.get(step).copied().unwrap_or(0));
+        }
+        hints
+    }
+
+    /// The learner's first choice, by step.
+    #[must_use]
+    pub fn own_answers(&self) -> BTreeMap<usize, usize> {
+        let mut answers = self.disclosed.answers.clone();
+        answers.retain(|step, _| !self.teachers.answers.contains_key(step));
+        answers
+    }
+
+    /// Records what the status asks for. That stays so after a rewind, and the first answer counts.
+    pub(super) fn disclose(&mut self, status: &Status, is_teacher: bool) {
+        for (step, count) in &status.hints {
+            let most = self.disclosed.hints.entry(*step).or_default();
+            let more = count.saturating_sub(*most);
+            *most += more;
+            if is_teacher {
+                *self.teachers.hints.entry(*step).or_default() += more;
+            }
+        }
+
+        for (step, option) in &status.answers {
+            if is_teacher && !self.disclosed.answers.contains_key(step) {
+                self.teachers.answers.insert(*step, *option);
+            }
+            self.disclosed.answers.entry(*step).or_insert(*option);
+        }
     }
 }
 
@@ -235,5 +324,15 @@ mod tests {
             1_000 - seat.latest().progress_at
         });
         assert_eq!(seconds_without_progress, [60, 0]);
+    }
+
+    #[test]
+    fn nobody_is_stuck_because_of_a_night() {
+        let mut seat = Seat::default();
+        seat.begin(0, 0);
+        for now in [20, 40, 50_000, 50_020] {
+            seat.set_seen(now);
+        }
+        assert_eq!(50_020 - seat.latest().progress_at, 60);
     }
 }

@@ -4,6 +4,7 @@
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
+use super::programme::Wish;
 use super::recovery::{Known, Stamp};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -93,6 +94,8 @@ struct WithKnown<'r, R> {
     request: &'r R,
     #[serde(flatten)]
     known: &'r Known,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    wish: Option<&'r Wish>,
 }
 
 #[derive(Deserialize)]
@@ -123,8 +126,17 @@ impl Connection {
     }
 
     pub(super) fn send(&mut self, channel: Channel, request: &impl Serialize) {
+        self.post(channel, request, None);
+    }
+
+    /// The request has no action, since the wish takes its place.
+    pub(super) fn send_wish(&mut self, request: &impl Serialize, wish: &Wish) {
+        self.post(Channel::Action, request, Some(wish));
+    }
+
+    fn post(&mut self, channel: Channel, request: &impl Serialize, wish: Option<&Wish>) {
         self.is_busy[channel as usize] = true;
-        let body = serde_json::to_string(&WithKnown { request, known: &self.known })
+        let body = serde_json::to_string(&WithKnown { request, known: &self.known, wish })
             .expect("all keys are strings or numbers");
         self.transport.send(Call { channel, path: self.path, secret: self.secret.clone(), body });
     }

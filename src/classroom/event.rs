@@ -10,6 +10,7 @@ use podlab_session::attempt::scenario_hash;
 
 use super::class::{Class, Seat};
 use super::handout::ClassLesson;
+use super::programme::no_such_lesson;
 use super::protocol::{
     AttemptId, ClientId, Order, Refusal, SeatAction, SeatId, TeacherAction, Upload,
 };
@@ -31,7 +32,7 @@ pub enum Event {
     Seen(SeatId),
     Seat(SeatId, ClientId, SeatAction),
     Teacher(ClientId, TeacherAction),
-    /// What a replay of the attempt has found.
+    /// What a replay of the attempt has found, in version 1 of the log.
     Replayed {
         id: AttemptId,
         is_finished: bool,
@@ -45,7 +46,7 @@ pub fn no_such_seat() -> Refusal {
     Refusal::new(401, "This seat does not exist in the class. Join again with the class's code.")
 }
 
-fn no_such_attempt() -> Refusal {
+pub(super) fn no_such_attempt() -> Refusal {
     Refusal::new(400, "There is no such attempt.")
 }
 
@@ -62,9 +63,9 @@ impl Class {
                     seats_max,
                 )?;
             }
-            Event::Seen(seat) => self.changed_seat(seat)?.seen_at = now,
+            Event::Seen(seat) => self.changed_seat(seat)?.set_seen(now),
             Event::Seat(seat, client, action) => {
-                self.changed_seat(seat)?.seen_at = now;
+                self.changed_seat(seat)?.set_seen(now);
                 self.seat_action(now, seat, client, action)?;
             }
             Event::Teacher(client, action) => self.teacher_action(now, client, action)?,
@@ -94,7 +95,7 @@ impl Class {
     }
 
     /// For a change that the teacher has to hear of, but not the writer that has made it.
-    fn changed_seat(&mut self, id: SeatId) -> Result<&mut Seat, Refusal> {
+    pub(super) fn changed_seat(&mut self, id: SeatId) -> Result<&mut Seat, Refusal> {
         let seat = self.seats.get_mut(&id).ok_or_else(no_such_seat)?;
         seat.version = self.version;
         Ok(seat)
@@ -189,6 +190,7 @@ impl Class {
 
         // A splice for another revision is a repeat, or comes too late.
         let is_writer = seat.writer() == Some(client);
+        let is_teacher = seat.taken_over_by.is_some();
         let attempt = &mut seat.attempts[number];
         if !is_writer || !attempt.transcript.apply(splice) {
             return Ok(());
@@ -204,15 +206,7 @@ impl Class {
         status.answers.retain(|step, _| *step < spec.steps.len() && spec.assessment.is_none());
         status.mistakes.retain(|index| *index < spec.wrong.len());
 
-        // What was disclosed stays so after a rewind, and the first answer counts.
-        for (step, count) in &status.hints {
-            let most = attempt.disclosed.hints.entry(*step).or_default();
-            *most = (*most).max(*count);
-        }
-        for (step, option) in &status.answers {
-            attempt.disclosed.answers.entry(*step).or_insert(*option);
-        }
-
+        attempt.disclose(&status, is_teacher);
         if status.steps_done > attempt.status.steps_done {
             attempt.progress_at = now;
         }
@@ -238,7 +232,7 @@ impl Class {
                 // An order to all seats also holds for those who join later.
                 match (&order, &seats) {
                     (Order::Lesson(lesson), _) if *lesson >= self.lessons.len() => {
-                        return Err(Refusal::new(400, "The programme has no such lesson."));
+                        return Err(no_such_lesson());
                     }
                     (Order::Lesson(lesson), None) => self.lesson = *lesson,
                     (Order::Pause(is_paused), None) => self.is_paused = *is_paused,

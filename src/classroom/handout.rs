@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use podlab_model::yaml;
+use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::{Language, Scenario, Text, load_stored};
 
 const PLACEHOLDER: &str = "*Waiting for the class's server…*";
@@ -51,6 +52,21 @@ impl From<ClassLesson> for String {
 }
 
 impl ClassLesson {
+    #[must_use]
+    pub fn name(&self) -> &str {
+        self.scenario.name()
+    }
+
+    #[must_use]
+    pub fn is_exam(&self) -> bool {
+        self.scenario.spec().assessment.is_some_and(|it| it.kind == AssessmentKind::Exam)
+    }
+
+    /// The index of the wrong answer with this name.
+    pub(super) fn wrong_answer(&self, name: &str) -> Option<usize> {
+        self.scenario.spec().wrong.iter().position(|wrong| wrong.name == name)
+    }
+
     /// The text of a scenario file.
     #[must_use]
     pub fn handout(&self, disclosed: &Disclosed) -> String {
@@ -59,6 +75,10 @@ impl ClassLesson {
         spec["solutions"] = json!([]);
         if !disclosed.debrief {
             withhold(spec, "debrief");
+            // The debrief tells a seat whether it has the answers, so an exam needs one.
+            if self.is_exam() {
+                spec["debrief"] = placeholder();
+            }
         }
 
         for (index, wrong) in items(spec, "wrong").enumerate() {

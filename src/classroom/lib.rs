@@ -9,14 +9,16 @@
 //! socket is used here, so the clients run in a browser too.
 //!
 //! Reading order: [`protocol`], [`transcript`]; for the server [`class`], [`event`], `view`,
-//! [`handout`]; for the app [`connection`], [`attempt_copy`], [`trial`], [`seat_client`],
-//! [`teacher_client`]; for both [`recovery`].
+//! [`handout`], [`graded`]; for the app [`connection`], [`attempt_copy`], [`trial`], [`seat_client`],
+//! [`teacher_client`]; for both [`programme`], [`recovery`].
 
 pub mod attempt_copy;
 pub mod class;
 pub mod connection;
 pub mod event;
+pub mod graded;
 pub mod handout;
+pub mod programme;
 pub mod protocol;
 pub mod recovery;
 pub mod seat_client;

@@ -15,6 +15,7 @@ use podlab_session::attempt::scenario_hash;
 
 use super::class::{Class, Seat};
 use super::event::no_such_seat;
+use super::programme::ProgrammeView;
 use super::protocol::{AttemptId, ClientId, Refusal, SeatId};
 
 /// Random. A server takes a new one whenever something that it wrote may have been lost, so a
@@ -81,6 +82,9 @@ pub struct Stamp {
     pub receipt: Option<SignedReceipt>,
     /// For a teacher: the last of its orders that the class has.
     pub(super) last_serial: u64,
+    /// Unless the client has it as it is now.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub programme: Option<ProgrammeView>,
 }
 
 /// An event that only follows a loss. Making it twice does no harm.
@@ -160,6 +164,7 @@ impl Class {
             has_fallen_back: known.mark.is_some_and(|mark| !self.has_passed(mark)),
             receipt: None,
             last_serial: self.teachers.get(&client).map_or(0, |teacher| teacher.last_serial),
+            programme: None,
         }
     }
 

@@ -5,8 +5,9 @@ use serde::{Deserialize, Serialize};
 
 use super::attempt_copy::AttemptCopy;
 use super::connection::{Channel, Connection, Outcome, Problem, Transport};
+use super::programme::{ProgrammeView, Wish};
 use super::protocol::{ClientId, Request, SEAT_PATH, SeatAction, SeatState, SeatView};
-use super::recovery::{Known, SignedReceipt};
+use super::recovery::{Known, SignedReceipt, Stamp};
 use super::trial::StartTrialProcess;
 
 const SAVED_VERSION: u32 = 1;
@@ -20,9 +21,18 @@ pub struct SeatClient {
     version: u64,
     wants_claim: bool,
     wanted_hand: Option<bool>,
+    wanted_lesson: Option<WantedLesson>,
     start_trial: Option<StartTrialProcess>,
     pub state: SeatState,
+    pub programme: ProgrammeView,
     pub attempt: Option<AttemptCopy>,
+}
+
+/// The lesson that the learner has chosen, and the attempt that is left for it.
+struct WantedLesson {
+    lesson: usize,
+    after: usize,
+    is_sent: bool,
 }
 
 /// What a device keeps of its seat; `docs/classroom.md` describes it.
@@ -83,7 +93,9 @@ impl SeatClient {
             version: 0,
             wants_claim: true,
             wanted_hand: None,
+            wanted_lesson: None,
             start_trial: None,
+            programme: ProgrammeView::default(),
             state: SeatState::default(),
             attempt: saved.attempt,
         }
@@ -128,19 +140,30 @@ impl SeatClient {
         self.wanted_hand = Some(is_up);
     }
 
+    /// At its own pace: leaves the attempt for a lesson of the programme, once the server has all
+    /// inputs.
+    pub fn open_lesson(&mut self, lesson: usize) {
+        let after = self.attempt.as_ref().map(|attempt| attempt.id.number);
+        self.wanted_lesson = after.map(|after| WantedLesson { lesson, after, is_sent: false });
+    }
+
     /// Takes the server's answers; returns whether there was one.
     pub fn receive(&mut self) -> bool {
         let mut has_news = false;
-        while let Some((_, outcome)) = self.connection.receive::<SeatView>() {
+        while let Some((channel, outcome)) = self.connection.receive::<SeatView>() {
             has_news = true;
+            if channel == Channel::Action && !matches!(outcome, Outcome::Failed) {
+                self.wanted_lesson.take_if(|wanted| wanted.is_sent);
+            }
+
             match outcome {
                 // Without a stamp, only the version tells whether the view has been overtaken.
                 Outcome::View(view, stamp) if stamp.is_some() || view.version >= self.version => {
-                    self.merge(view, stamp.and_then(|stamp| stamp.receipt));
+                    self.merge(view, stamp);
                 }
                 Outcome::FellBack(view, stamp) => {
                     self.recover(&view, stamp.receipt.as_ref());
-                    self.merge(view, stamp.receipt);
+                    self.merge(view, Some(stamp));
                 }
                 _ => {}
             }
@@ -152,7 +175,12 @@ impl SeatClient {
         has_news
     }
 
-    fn merge(&mut self, view: SeatView, receipt: Option<SignedReceipt>) {
+    fn merge(&mut self, view: SeatView, mut stamp: Option<Stamp>) {
+        if let Some(programme) = stamp.as_mut().and_then(|stamp| stamp.programme.take()) {
+            self.programme = programme;
+        }
+
+        let receipt = stamp.and_then(|stamp| stamp.receipt);
         let is_claimed = view.attempt.writer == Some(self.ids[0]);
         let id = view.attempt.id;
         AttemptCopy::receive(&mut self.attempt, view.attempt, &self.ids);
@@ -215,8 +243,17 @@ impl SeatClient {
         } else {
             None
         };
-        if self.connection.is_free(Channel::Action) && (action.is_some() || self.attempt.is_none())
+        if !self.connection.is_free(Channel::Action) {
+            return;
+        }
+
+        if let Some(wanted) = &mut self.wanted_lesson
+            && action.is_none()
         {
+            wanted.is_sent = true;
+            let wish = Wish::Open { lesson: wanted.lesson, after: wanted.after };
+            self.connection.send_wish(&request, &wish);
+        } else if action.is_some() || self.attempt.is_none() {
             self.connection.send(Channel::Action, &Request { action, ..request });
         }
     }

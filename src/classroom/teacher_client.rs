@@ -9,16 +9,16 @@ use podlab_engine::Sort;
 use podlab_scenario::{Scenario, load_stored};
 
 use super::attempt_copy::AttemptCopy;
+use super::class::AWAY_SECONDS;
 use super::connection::{Channel, Connection, Outcome, Problem, Transport};
+use super::programme::{ProgrammeView, Wish};
 use super::protocol::{
     ClassState, ClientId, Order, Request, SeatId, SeatRow, SharedScreen, TEACHER_PATH,
     TeacherAction, TeacherView,
 };
-use super::recovery::SentLesson;
+use super::recovery::{SentLesson, Stamp};
 use super::trial::StartTrialProcess;
 
-/// A connected seat is heard of every 20 seconds.
-const AWAY_SECONDS: u64 = 60;
 /// A seat is stuck when it has made no progress for twice the median of the class, and for this
 /// long.
 const STUCK_SECONDS_MIN: u64 = 180;
@@ -33,6 +33,9 @@ pub struct TeacherClient {
     serial: u64,
     /// The first is sent until the server has answered.
     queue: VecDeque<TeacherAction>,
+    /// They are sent in the same way, whenever `queue` is empty.
+    wishes: VecDeque<Wish>,
+    is_wish_under_way: bool,
     watched: Option<SeatId>,
     /// The orders so far, which may have to be sent again after a loss.
     orders: Vec<SentOrder>,
@@ -42,6 +45,7 @@ pub struct TeacherClient {
     renumbering: Option<BTreeMap<SeatId, SeatId>>,
     start_trial: Option<StartTrialProcess>,
     pub class: ClassState,
+    pub programme: ProgrammeView,
     pub lessons: Vec<Arc<Scenario>>,
     pub seats: BTreeMap<SeatId, SeatRow>,
     pub attempt: Option<AttemptCopy>,
@@ -78,6 +82,9 @@ impl TeacherClient {
             version: 0,
             serial: 0,
             queue: VecDeque::new(),
+            wishes: VecDeque::new(),
+            is_wish_under_way: false,
+            programme: ProgrammeView::default(),
             watched: None,
             orders: Vec::new(),
             last_show: None,
@@ -149,6 +156,10 @@ impl TeacherClient {
         self.queue.push_back(TeacherAction::End);
     }
 
+    pub fn wish(&mut self, wish: Wish) {
+        self.wishes.push_back(wish);
+    }
+
     fn queue_upload(&mut self) {
         if let Some(attempt) = &self.attempt
             && let Some(upload) = attempt.upload()
@@ -170,9 +181,13 @@ impl TeacherClient {
 
             match outcome {
                 Outcome::View(view, stamp) if stamp.is_some() || view.version >= self.version => {
+                    self.take_programme(stamp);
                     self.merge(view)
                 }
-                Outcome::FellBack(view, stamp) => self.recover(view, stamp.last_serial),
+                Outcome::FellBack(view, stamp) => {
+                    self.recover(view, stamp.last_serial);
+                    self.take_programme(Some(stamp));
+                }
                 _ => {}
             }
             self.release_held();
@@ -184,10 +199,21 @@ impl TeacherClient {
         has_news
     }
 
+    fn take_programme(&mut self, stamp: Option<Stamp>) {
+        if let Some(programme) = stamp.and_then(|stamp| stamp.programme) {
+            self.programme = programme;
+        }
+    }
+
     /// Takes the first action off the queue, now that the server has answered it.
     fn acknowledge(&mut self) {
-        if let Some(TeacherAction::Order { serial, seats: None, order: Order::Lesson(lesson) }) =
-            self.queue.pop_front()
+        if self.is_wish_under_way {
+            self.wishes.pop_front();
+        } else if let Some(TeacherAction::Order {
+            serial,
+            seats: None,
+            order: Order::Lesson(lesson),
+        }) = self.queue.pop_front()
         {
             self.connection.known.sent_lesson = Some(SentLesson { serial, lesson });
         }
@@ -297,9 +323,15 @@ impl TeacherClient {
         if self.connection.is_free(Channel::Poll) {
             self.connection.send(Channel::Poll, &request);
         }
-        if self.connection.is_free(Channel::Action) && !self.queue.is_empty() {
-            self.connection
-                .send(Channel::Action, &Request { action: self.queue.front(), ..request });
+        if !self.connection.is_free(Channel::Action) {
+            return;
+        }
+
+        self.is_wish_under_way = self.queue.is_empty();
+        if let Some(action) = self.queue.front() {
+            self.connection.send(Channel::Action, &Request { action: Some(action), ..request });
+        } else if let Some(wish) = self.wishes.front() {
+            self.connection.send_wish(&request, wish);
         }
     }
 

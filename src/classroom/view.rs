@@ -67,7 +67,7 @@ impl Class {
             },
             lessons,
             seats: changed
-                .map(|(id, seat)| (*id, Some(row(seat))))
+                .map(|(id, seat)| (*id, Some(self.row(seat))))
                 .chain(removed.map(|(id, _)| (*id, None)))
                 .collect(),
             attempt: watched.and_then(|seat| self.attempt_view(seat, request.have.as_ref())),
@@ -99,21 +99,28 @@ impl Class {
             author: attempt.author,
         })
     }
-}
 
-fn row(seat: &Seat) -> SeatRow {
-    let attempt = seat.latest();
-    SeatRow {
-        name: seat.name.clone(),
-        secret: seat.secret.clone(),
-        lesson: attempt.lesson,
-        steps_done: attempt.status.steps_done,
-        is_finished: attempt.status.is_finished,
-        hints: attempt.disclosed.hints.values().sum(),
-        mistakes: &attempt.status.mistakes | &attempt.disclosed.mistakes,
-        is_paused: seat.is_paused,
-        hand_since: seat.hand_since,
-        progress_at: attempt.progress_at,
-        seen_at: seat.seen_at,
+    fn row(&self, seat: &Seat) -> SeatRow {
+        let attempt = seat.latest();
+        let mut mistakes = &attempt.status.mistakes | &attempt.disclosed.mistakes;
+        let details = attempt.graded().and_then(|graded| graded.grade.details.as_ref());
+        for name in details.into_iter().flat_map(|details| &details.teachers_wrong_answers) {
+            mistakes
+                .retain(|index| self.lessons[attempt.lesson].wrong_answer(name) != Some(*index));
+        }
+
+        SeatRow {
+            name: seat.name.clone(),
+            secret: seat.secret.clone(),
+            lesson: attempt.lesson,
+            steps_done: attempt.status.steps_done,
+            is_finished: attempt.status.is_finished,
+            hints: attempt.own_hints().values().sum(),
+            mistakes,
+            is_paused: seat.is_paused,
+            hand_since: seat.hand_since,
+            progress_at: attempt.progress_at,
+            seen_at: seat.seen_at,
+        }
     }
 }

@@ -349,4 +349,9 @@ pub enum ClassCommand {
     ChooseLesson,
     ToggleSharing,
     End,
+    /// Of a seat at its own pace: go to this lesson of the programme.
+    OpenLesson(usize),
+    TogglePace,
+    /// Let the seats read the answers of the exam with this name.
+    Release(String),
 }

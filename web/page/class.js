@@ -13,6 +13,8 @@ const TEACH_PREFIX = "#teach=";
 /** Several classes may share an origin. */
 export const SEAT_KEY = `seat:${location.pathname}`;
 const TEACHER_KEY = `podlab:teacher:${location.pathname}`;
+/** The id of a text that says why the form is shown again. */
+const REFUSAL_KEY = `podlab:refusal:${location.pathname}`;
 const nextStart = { poll: 0, action: 0 };
 const randomNumbers = (count) => crypto.getRandomValues(new Uint32Array(count));
 
@@ -37,8 +39,12 @@ export async function perform({ channel, path, secret, body }) {
   nextStart[channel] = performance.now() + CALL_INTERVAL_MILLIS;
   const reply = await post(path, secret, body);
   if (reply.status !== 200) nextStart[channel] = Math.max(nextStart[channel] + RETRY_MILLIS, performance.now() + RETRY_DELAY_MIN_MILLIS);
-  // The seat was removed, or it is one of last week's class. One that the database has lost is taken back without a refusal.
-  if (reply.status === 401 && path.endsWith("seat")) return new Promise(leave);
+  // The secret is mistyped or of last week's class, or the seat was removed. One that the database has lost is taken back
+  // without a refusal.
+  if (reply.status === 401) {
+    sessionStorage.setItem(REFUSAL_KEY, isTeacher() ? "wrongSecret" : "unknownSeat");
+    return new Promise(leave);
+  }
   return { type: "reply", channel, ...reply };
 }
 
@@ -50,7 +56,9 @@ export function forgetInputs() {
 
 /** Forgets the seat on this device and shows the form again. */
 export function leave() {
-  addEventListener("pagehide", () => (sessionStorage.getItem(TEACHER_KEY) ? sessionStorage.removeItem(TEACHER_KEY) : setAside(SEAT_KEY)));
+  // Both channels may be refused, and the second must not set aside a seat of the teacher's browser.
+  const wasTeacher = isTeacher();
+  addEventListener("pagehide", () => (wasTeacher ? sessionStorage.removeItem(TEACHER_KEY) : load(SEAT_KEY) && setAside(SEAT_KEY)));
   location.reload();
 }
 
@@ -73,6 +81,9 @@ function join(linkedCode) {
   const form = document.querySelector("#join");
   const { code, person } = form.elements;
   const nonce = randomNumbers(6).join("-");
+  const refusal = sessionStorage.getItem(REFUSAL_KEY);
+  sessionStorage.removeItem(REFUSAL_KEY);
+  if (refusal) form.querySelector("[role=alert]").textContent = text(refusal);
   form.hidden = false;
   code.value = linkedCode;
   (linkedCode ? person : code).focus();

@@ -11,6 +11,7 @@ use tokio::time::{sleep, timeout};
 use podlab_classroom::class::Class;
 use podlab_classroom::event::Event;
 use podlab_classroom::handout::ClassLesson;
+use podlab_classroom::programme::Change;
 use podlab_classroom::protocol::{Order, Refusal, TeacherAction};
 use podlab_classroom::recovery::WriterId;
 
@@ -35,7 +36,6 @@ pub struct LogWriter {
     replica: Arc<Replica>,
     submissions: mpsc::Receiver<Submission>,
     target: Target,
-    name: String,
     id: WriterId,
     /// `None` after an error.
     database: Option<Database>,
@@ -75,6 +75,7 @@ impl LogWriter {
         let lessons = new.lessons.clone();
         let (sender, submissions) = mpsc::channel(BATCH_EVENTS_MAX);
         let replica = Arc::new(Replica {
+            name: name.to_owned(),
             class: Mutex::new(new),
             waiters: Mutex::default(),
             submissions: sender,
@@ -83,7 +84,6 @@ impl LogWriter {
             replica: Arc::clone(&replica),
             submissions,
             target,
-            name: name.to_owned(),
             id: random_number(),
             database: Some(database),
             changed,
@@ -96,11 +96,20 @@ impl LogWriter {
 
         // The class may be older than this server, so what the database has replaces `new`.
         let stored = writer.load(&rows)?;
-        let events = lessons_added(&lessons, &stored);
+        let changed_lessons = lessons.into_iter().filter(|lesson| !stored.gives(lesson));
+        let changes = changed_lessons.map(Change::Lesson).collect();
         *replica.class() = stored;
 
-        writer.exchange(Batch { events, ..Batch::default() }).await?;
+        writer.change(changes).await?;
         Ok((replica, writer))
+    }
+
+    /// For what the command line says, before the class is served.
+    ///
+    /// # Errors
+    /// When the database cannot be used.
+    pub async fn change(&mut self, changes: Vec<Change>) -> Result<()> {
+        self.exchange(Batch { changes, ..Batch::default() }).await.map(drop)
     }
 
     /// Runs until the time of the class is over, and then deletes it. `report` is told when the
@@ -143,15 +152,22 @@ impl LogWriter {
         let mut batch = Batch::default();
         let mut repair_senders = Vec::new();
         let mut event_senders = Vec::new();
+        let mut change_senders = Vec::new();
         let mut readers = Vec::new();
         for (work, sender) in submissions {
             match work {
-                Work::Event(_, mark) if !self.replica.class().has_passed(mark) => {
+                Work::Event(_, mark) | Work::Change(_, mark)
+                    if !self.replica.class().has_passed(mark) =>
+                {
                     drop(sender.send(Err(Setback::Again)))
                 }
                 Work::Event(event, _) => {
                     batch.events.push(event);
                     event_senders.push(sender);
+                }
+                Work::Change(change, _) => {
+                    batch.changes.push(change);
+                    change_senders.push(sender);
                 }
                 Work::Repair(repair) => {
                     batch.repairs.push(repair);
@@ -160,7 +176,7 @@ impl LogWriter {
                 Work::Read => readers.push(sender),
             }
         }
-        let writers = repair_senders.into_iter().chain(event_senders);
+        let writers = repair_senders.into_iter().chain(event_senders).chain(change_senders);
 
         // A removed seat's name and inputs must leave the log too, which takes a compaction.
         let has_removal = batch.events.iter().any(is_removal);
@@ -197,7 +213,9 @@ impl LogWriter {
     async fn compact(&mut self) -> Result<()> {
         let snapshot = encode(&Record::Snapshot(&self.replica.class()));
         let mut database = self.take_database().await?;
-        if let Some(written) = database.compact(&self.name, &self.last_row, &snapshot).await? {
+        if let Some(written) =
+            database.compact(self.replica.name(), &self.last_row, &snapshot).await?
+        {
             self.last_row = written;
             self.snapshot_bytes = snapshot.len();
             self.event_bytes = 0;
@@ -238,7 +256,7 @@ impl LogWriter {
         database: &mut Database,
         batch: Batch,
     ) -> Result<Vec<Result<(), Refusal>>> {
-        if batch.events.is_empty() && batch.repairs.is_empty() {
+        if batch.is_empty() {
             return self.read(database, None).await;
         }
 
@@ -246,7 +264,7 @@ impl LogWriter {
         let batch = Batch { writer: Some(self.id), at: now(), ..batch };
         let body = encode(&Record::Batch(&batch));
         for _ in 0..APPEND_TRIES_MAX {
-            let own_row = database.append(&self.name, &self.last_row, &body).await?;
+            let own_row = database.append(self.replica.name(), &self.last_row, &body).await?;
             let outcomes = self.read(database, own_row.map(|number| (number, &*body))).await?;
             if own_row.is_some() && outcomes.is_empty() {
                 // A snapshot has replaced the row, or it is lost already.
@@ -270,7 +288,7 @@ impl LogWriter {
         database: &mut Database,
         own: Option<(i64, &str)>,
     ) -> Result<Vec<Result<(), Refusal>>> {
-        let Some(rows) = database.rows_after(&self.name, &self.last_row).await? else {
+        let Some(rows) = database.rows_after(self.replica.name(), &self.last_row).await? else {
             return self.reload(database).await.map(|()| Vec::new());
         };
 
@@ -326,7 +344,7 @@ impl LogWriter {
 
     /// Reads the whole log, since the last row that was read is no longer in it.
     async fn reload(&mut self, database: &mut Database) -> Result<()> {
-        let mut rows = database.rows(&self.name).await?;
+        let mut rows = database.rows(self.replica.name()).await?;
         if rows.is_empty() {
             // The database has fallen back to a copy from before the class began.
             let blank = {
@@ -335,9 +353,13 @@ impl LogWriter {
             };
             ensure!(now() < blank.settings.delete_at, "the class is no longer in the database");
             database
-                .create(&self.name, &encode(&Record::Snapshot(&blank)), blank.settings.delete_at)
+                .create(
+                    self.replica.name(),
+                    &encode(&Record::Snapshot(&blank)),
+                    blank.settings.delete_at,
+                )
                 .await?;
-            rows = database.rows(&self.name).await?;
+            rows = database.rows(self.replica.name()).await?;
         }
 
         // Rows that were read up to a damaged one are not in the server's copy.
@@ -348,7 +370,9 @@ impl LogWriter {
         // If the stored class has this server's state, the log was only compacted.
         if !stored.has_passed(class.mark()) {
             let events = lessons_added(&class.lessons, &stored);
-            self.recovery = Some(Batch { repairs: vec![class.skip()], events, ..Batch::default() });
+            let repairs = vec![class.skip()];
+            let changes = decisions(&class);
+            self.recovery = Some(Batch { repairs, events, changes, ..Batch::default() });
             self.id = random_number();
             self.has_unreported_loss = true;
         }
@@ -365,6 +389,15 @@ fn lessons_added(lessons: &[Arc<ClassLesson>], class: &Class) -> Vec<Event> {
         .cloned()
         .map(Event::LessonAdded)
         .collect()
+}
+
+/// The changes that give an older copy of a class its rules, and the lessons their present texts.
+fn decisions(class: &Class) -> Vec<Change> {
+    let rules = &class.rules;
+    let lessons = class.programme().into_iter().map(|index| Arc::clone(&class.lessons[index]));
+    let released = rules.released.iter().cloned().map(Change::Release);
+    let others = [Change::Pace(rules.pace), Change::PassMark(rules.pass_mark)];
+    lessons.map(Change::Lesson).chain(released).chain(others).collect()
 }
 
 fn is_removal(event: &Event) -> bool {

@@ -13,6 +13,7 @@ use tokio::time::timeout;
 
 use podlab_classroom::class::Class;
 use podlab_classroom::event::Event;
+use podlab_classroom::programme::Change;
 use podlab_classroom::protocol::Refusal;
 use podlab_classroom::recovery::{Mark, Repair};
 
@@ -38,6 +39,7 @@ impl From<Refusal> for Setback {
 enum Work {
     /// With the state in which its seat numbers were looked up.
     Event(Event, Mark),
+    Change(Change, Mark),
     Repair(Repair),
     /// Only waits until the log has been read.
     Read,
@@ -50,6 +52,7 @@ type Waiter = (Box<dyn Fn(&Class) -> bool + Send>, oneshot::Sender<()>);
 
 /// The class in memory, and the way to the [`LogWriter`] that changes it.
 pub struct Replica {
+    name: String,
     class: Mutex<Class>,
     waiters: Mutex<Vec<Waiter>>,
     submissions: mpsc::Sender<Submission>,
@@ -61,7 +64,7 @@ pub(super) fn unavailable() -> Refusal {
 
 impl Replica {
     /// Reads the class of that name, or begins it as `new`. Lessons of `new` that the stored class
-    /// lacks are added to it.
+    /// lacks are added to it, and edited ones replace those of their names.
     ///
     /// # Errors
     /// When the database cannot be used.
@@ -71,6 +74,11 @@ impl Replica {
         new: Class,
     ) -> Result<(Arc<Self>, LogWriter)> {
         LogWriter::open(location.into(), name, new).await
+    }
+
+    /// The name of the class in the database.
+    pub(super) fn name(&self) -> &str {
+        &self.name
     }
 
     pub fn class(&self) -> MutexGuard<'_, Class> {
@@ -88,6 +96,11 @@ impl Replica {
     /// the state `mark`.
     pub(super) async fn commit(&self, event: Event, mark: Mark) -> Outcome {
         self.submit(Work::Event(event, mark)).await
+    }
+
+    /// Like [`Replica::commit`].
+    pub(super) async fn change(&self, change: Change, mark: Mark) -> Outcome {
+        self.submit(Work::Change(change, mark)).await
     }
 
     pub(super) async fn repair(&self, repair: Repair) -> Outcome {

@@ -5,13 +5,16 @@ use serde::{Deserialize, Serialize};
 
 use podlab_classroom::class::Class;
 use podlab_classroom::event::Event;
+use podlab_classroom::programme::Change;
 use podlab_classroom::protocol::Refusal;
 use podlab_classroom::recovery::{Repair, WriterId};
 
 use crate::database::Row;
 
 /// The first line of every row; `docs/classroom.md` describes the format.
-const FORMAT: &str = "podlab.dev/class 1\n";
+const FORMAT: &str = "podlab.dev/class 2\n";
+/// Version 2 only adds to it, so it is read in the same way.
+const FORMAT_1: &str = "podlab.dev/class 1\n";
 
 /// The body of a row. It is generic so that writing can borrow and reading can own.
 #[derive(Serialize, Deserialize)]
@@ -32,6 +35,9 @@ pub(super) struct Batch {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub repairs: Vec<Repair>,
     pub events: Vec<Event>,
+    /// They are applied after the events.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub changes: Vec<Change>,
 }
 
 pub(super) fn encode(record: &Record<&Class, &Batch>) -> String {
@@ -39,18 +45,23 @@ pub(super) fn encode(record: &Record<&Class, &Batch>) -> String {
 }
 
 pub(super) fn decode((number, body): &Row) -> Result<Record<Box<Class>, Batch>> {
-    let Some(json) = body.strip_prefix(FORMAT) else {
+    let Some(json) = body.strip_prefix(FORMAT).or_else(|| body.strip_prefix(FORMAT_1)) else {
         bail!("the class was written by a newer podlab")
     };
     serde_json::from_str(json).with_context(|| format!("row {number} of the class is damaged"))
 }
 
 impl Batch {
-    /// Returns the outcomes of the repairs, then those of the events.
+    pub(super) fn is_empty(&self) -> bool {
+        self.repairs.is_empty() && self.events.is_empty() && self.changes.is_empty()
+    }
+
+    /// Returns the outcomes of the repairs, then those of the events, then those of the changes.
     pub(super) fn apply(self, class: &mut Class) -> Vec<Result<(), Refusal>> {
         let mut outcomes: Vec<_> =
             self.repairs.into_iter().map(|repair| class.repair(self.at, repair)).collect();
         outcomes.extend(self.events.into_iter().map(|event| class.apply(self.at, event)));
+        outcomes.extend(self.changes.into_iter().map(|change| class.change(self.at, change)));
         class.end_batch(self.writer);
         outcomes
     }

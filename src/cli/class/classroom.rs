@@ -2,7 +2,7 @@
 
 use std::io::{self, IsTerminal, Write};
 use std::net::{IpAddr, Ipv4Addr, SocketAddr, UdpSocket};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::Command;
 use std::sync::Arc;
 use std::time::Duration;
@@ -10,7 +10,7 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 use tokio::net::{TcpListener, TcpSocket};
 
-use podlab_class_server::client::Address;
+use podlab_class_server::client::{Address, DEFAULT_PORT};
 use podlab_class_server::database::{Location, Target};
 use podlab_class_server::replica::Replica;
 use podlab_class_server::secret::{CODE_LENGTH, SECRET_LENGTH, random_code};
@@ -18,10 +18,10 @@ use podlab_class_server::server::{Options, Server};
 use podlab_class_server::{now, pages, tls};
 use podlab_classroom::class::{Class, Settings};
 use podlab_classroom::handout::ClassLesson;
+use podlab_classroom::programme::{Change, Pace};
 use podlab_classroom::protocol::grouped;
 use podlab_engine::SimDuration;
-use podlab_scenario::{Language, Scenario, catalog};
-use podlab_session::Session;
+use podlab_scenario::{Language, catalog};
 use podlab_session::grade::Grade;
 use podlab_wire::http_server;
 use podlab_wire::site::Site;
@@ -29,9 +29,8 @@ use podlab_wire::site::Site;
 use crate::failure::Failure;
 use crate::grade::Grader;
 use crate::serve::{reachable, termination_signal};
-use crate::{environment, files, sources, threads, value_parsers, web};
+use crate::{environment, files, programme, threads, web};
 
-const DEFAULT_PORT: u16 = 7636;
 /// After a restart all seats connect at once.
 const BACKLOG: u32 = 8192;
 
@@ -66,11 +65,17 @@ pub struct Classroom {
     /// How many may join.
     #[arg(long, default_value_t = 200, value_parser = clap::value_parser!(u16).range(1..=10_000))]
     pub seats: u16,
-    /// How long a new class lasts.
-    #[arg(long, default_value = "12h", value_parser = value_parsers::duration)]
+    /// Let each seat go from lesson to lesson by itself. With --duration 7d, that is homework.
+    #[arg(long)]
+    pub own_pace: bool,
+    /// The share of the points of all lessons that passes; an exam has its own [default: 66].
+    #[arg(long, value_name = "PERCENT", value_parser = clap::value_parser!(u32).range(0..=100))]
+    pub pass_mark: Option<u32>,
+    /// How long a new class lasts, such as 90m, 12h or 7d.
+    #[arg(long, default_value = "12h", value_parser = days_or_duration)]
     pub duration: SimDuration,
     /// How long after that its names and inputs are deleted.
-    #[arg(long, default_value = "168h", value_parser = value_parsers::duration)]
+    #[arg(long, default_value = "7d", value_parser = days_or_duration)]
     pub keep: SimDuration,
     /// The folder of the browser version [default: the one that came with podlab].
     #[arg(long, value_name = "FOLDER", env = "PODLAB_SITE")]
@@ -82,6 +87,18 @@ fn listen_address(text: &str) -> Result<SocketAddr, String> {
         return Ok(SocketAddr::new(address, DEFAULT_PORT));
     }
     text.parse().map_err(|_| "write it like 0.0.0.0 or 0.0.0.0:8443".to_owned())
+}
+
+/// Go's durations, which podlab uses elsewhere, have no days.
+fn days_or_duration(text: &str) -> Result<SimDuration, String> {
+    let in_hours = match text.split_once('d') {
+        Some((days, rest)) => {
+            days.parse::<u16>().ok().map(|it| format!("{}h{rest}", 24 * u32::from(it)))
+        }
+        None => Some(text.to_owned()),
+    };
+    let duration = in_hours.and_then(|text| SimDuration::parse(&text));
+    duration.ok_or_else(|| "write it like 90m, 12h or 7d".to_owned())
 }
 
 pub fn classroom(
@@ -96,8 +113,8 @@ pub fn classroom(
         Err(error) => writeln!(out, "Only `podlab join` will work: {error}\n").map(|()| None)?,
     };
 
-    // A seat has two connections at most.
-    let files_needed = 2 * u64::from(args.seats) + 100;
+    // A seat has two connections at most, and a full class may still let in half as many again.
+    let files_needed = 3 * u64::from(args.seats) + 100;
     if rlimit::increase_nofile_limit(u64::MAX).is_ok_and(|limit| limit < files_needed) {
         writeln!(
             out,
@@ -119,28 +136,14 @@ pub fn classroom(
     Ok(served.map(|()| 0)?)
 }
 
-/// Own lessons are opened once, so that a mistake in one shows here and not on thirty screens.
 fn programme(names: &[String]) -> Result<Vec<Arc<ClassLesson>>, Failure> {
-    let mut scenarios: Vec<Arc<Scenario>> =
-        if names.is_empty() { catalog::all().map_err(Failure::input)? } else { Vec::new() };
-    for name in names {
-        if !Path::new(name).exists() {
-            scenarios.push(sources::scenario(name)?);
-            continue;
-        }
-        for loaded in sources::lessons_in(Path::new(name))? {
-            let scenario = loaded?;
-            Session::open(Arc::clone(&scenario), 1).with_context(|| scenario.source.to_string())?;
-            scenarios.push(scenario);
-        }
-    }
+    let scenarios = match names {
+        [] => catalog::all().map_err(Failure::input)?,
+        names => programme::lessons(names)?,
+    };
 
-    scenarios
-        .iter()
-        .map(|scenario| {
-            ClassLesson::try_from(scenario.text.to_string()).map(Arc::new).map_err(Failure::input)
-        })
-        .collect()
+    let texts = scenarios.iter().map(|scenario| scenario.text.to_string());
+    texts.map(|text| ClassLesson::try_from(text).map(Arc::new).map_err(Failure::input)).collect()
 }
 
 async fn serve(
@@ -167,7 +170,10 @@ async fn serve(
     // If the class exists, it keeps its stored settings; an unchanged code shows that it is new.
     let new = new_class(args, lessons, &url)?;
     let new_code = new.settings.code.clone();
-    let (replica, log) = Replica::open(location(args)?, &args.class, new).await?;
+    let (replica, mut log) = Replica::open(location(args)?, &args.class, new).await?;
+    let pace = args.own_pace.then_some(Change::Pace(Pace::Own));
+    log.change(pace.into_iter().chain(args.pass_mark.map(Change::PassMark)).collect()).await?;
+
     let settings = replica.class().settings.clone();
     let (acceptor, fingerprint) = match given {
         Some(given) => given,
@@ -345,6 +351,10 @@ fn greeting(
         ));
     }
 
+    if class.rules.pace == Pace::Own {
+        lines.push("The seats go through the lessons at their own pace.".to_owned());
+    }
+
     let end = if now() < class.ends_at {
         format!("ends in {}", time_until(class.ends_at))
     } else {
@@ -358,6 +368,7 @@ fn greeting(
 fn time_until(unix_seconds: u64) -> String {
     match unix_seconds.saturating_sub(now()).div_ceil(60) {
         minutes @ ..120 => format!("{minutes} min"),
-        minutes => format!("{} h", minutes / 60),
+        minutes @ ..2_880 => format!("{} h", minutes / 60),
+        minutes => format!("{} days", minutes / 1_440),
     }
 }

@@ -41,8 +41,9 @@ pub fn join(args: &Join, language: Option<Language>, out: &mut dyn Write) -> Res
 
     let runtime = runtime()?;
     let code = normalized(&args.code);
-    let client = args.connection.client(&runtime, out)?;
-    let path = args.connection.file(&code, "json")?;
+    let connection = args.connection.located(&runtime);
+    let client = connection.client(&runtime, out)?;
+    let path = connection.file(&code, "json")?;
 
     let saved = if path.exists() && !args.new_seat {
         let saved = SavedSeat::parse(&files::read_text(&path)?);
@@ -92,7 +93,9 @@ pub fn join(args: &Join, language: Option<Language>, out: &mut dyn Write) -> Res
     }
 
     sync_while(&mut app, App::has_unsent_inputs);
-    if app.has_unsent_inputs() {
+    if network_error.is_rejected() {
+        writeln!(out, "The class does not know this seat any more. --new-seat takes another.")?;
+    } else if app.has_unsent_inputs() {
         network_error.report();
         writeln!(
             out,

@@ -21,7 +21,7 @@ use super::{environment, files};
 /// How a class is reached.
 #[derive(Debug, clap::Args)]
 pub struct Connection {
-    /// The address of the class.
+    /// The address of the class, or only its host.
     #[arg(value_parser = Address::parse)]
     pub address: Address,
     /// The fingerprint that `podlab classroom` prints for its own certificate [default: show it and
@@ -31,6 +31,12 @@ pub struct Connection {
 }
 
 impl Connection {
+    /// With the port at which the class is found, if the address names none.
+    fn located(&self, runtime: &Runtime) -> Self {
+        let address = runtime.block_on(self.address.clone().located());
+        Self { address, fingerprint: self.fingerprint.clone() }
+    }
+
     fn client(&self, runtime: &Runtime, out: &mut dyn Write) -> Result<Client> {
         let trust = match &self.fingerprint {
             Some(given) => Trust::Fingerprint(given.clone()),

@@ -7,9 +7,12 @@ use podlab_classroom::connection::{Call, NO_ANSWER, Reply, Transport};
 
 use crate::failure::warn;
 
-/// The error of the last call, if that got no answer.
+/// The status with which the server refuses a secret.
+const UNAUTHORIZED: u16 = 401;
+
+/// The reply to the last call, if that has failed.
 #[derive(Clone, Default)]
-pub(super) struct NetworkError(Rc<RefCell<Option<String>>>);
+pub(super) struct NetworkError(Rc<RefCell<Option<Reply>>>);
 
 impl NetworkError {
     pub(super) fn watch(&self, transport: Box<dyn Transport>) -> Box<dyn Transport> {
@@ -17,9 +20,13 @@ impl NetworkError {
     }
 
     pub(super) fn report(&self) {
-        if let Some(error) = self.0.take() {
-            warn(error);
+        if let Some(reply) = self.0.take().filter(|reply| reply.status == NO_ANSWER) {
+            warn(reply.body);
         }
+    }
+
+    pub(super) fn is_rejected(&self) -> bool {
+        self.0.borrow().as_ref().is_some_and(|reply| reply.status == UNAUTHORIZED)
     }
 }
 
@@ -35,7 +42,7 @@ impl Transport for Watched {
 
     fn receive(&mut self) -> Option<Reply> {
         let reply = self.transport.receive()?;
-        self.error.0.replace((reply.status == NO_ANSWER).then(|| reply.body.clone()));
+        self.error.0.replace((reply.status != 200).then(|| reply.clone()));
         Some(reply)
     }
 }

@@ -23,7 +23,7 @@ use crate::{files, play};
 pub struct Teach {
     #[command(flatten)]
     pub connection: Connection,
-    /// The teacher's secret [default: ask].
+    /// The teacher's secret, unless the address has it [default: ask].
     #[arg(long, env = "PODLAB_TEACHER_SECRET", hide_env_values = true)]
     pub secret: Option<String>,
     /// Instead of opening the app, save every attempt in this folder, for `podlab grade` and
@@ -34,9 +34,9 @@ pub struct Teach {
 
 pub fn teach(args: &Teach, language: Option<Language>, out: &mut dyn Write) -> Result<u8, Failure> {
     let runtime = runtime()?;
-    let client = args.connection.client(&runtime, out)?;
-    let secret = match &args.secret {
-        Some(secret) => secret.clone(),
+    let client = args.connection.located(&runtime).client(&runtime, out)?;
+    let secret = match args.connection.address.teacher_secret().or(args.secret.as_deref()) {
+        Some(secret) => secret.to_owned(),
         None => ask("The teacher's secret: ", "--secret", out)?,
     };
 

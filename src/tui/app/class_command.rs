@@ -1,5 +1,6 @@
 //! Carries out the commands in the menus of a seat and of the teacher.
 
+use podlab_classroom::programme::{Pace, Wish};
 use podlab_classroom::protocol::Order;
 
 use super::ui::Ui;
@@ -27,8 +28,12 @@ pub(super) fn execute(ui: &mut Ui, command: ClassCommand) {
             ClassCommand::Claim => seat.client.claim(),
             ClassCommand::Menu => {
                 seat.dismiss_message();
-                stack.push(Box::new(seat_menu::menu(seat, locale, is_following)));
+                stack.push(Box::new(seat_menu::menu(seat, locale, session, is_following)));
             }
+            ClassCommand::ChooseLesson if seat.may_choose_lesson(session) => {
+                stack.push(Box::new(seat_menu::lessons(seat, locale, session)))
+            }
+            ClassCommand::OpenLesson(lesson) => seat.client.open_lesson(lesson),
             // The teacher's keys, on the screen of a seat that waits for its lesson.
             _ => {}
         },
@@ -55,7 +60,21 @@ pub(super) fn execute(ui: &mut Ui, command: ClassCommand) {
             }
             ClassCommand::ToggleSharing => teacher.toggle_sharing(),
             ClassCommand::End => teacher.client.end(),
-            ClassCommand::FollowAgain | ClassCommand::ToggleHand | ClassCommand::Claim => {}
+            ClassCommand::TogglePace => {
+                teacher.client.wish(Wish::Pace(match teacher.client.programme.pace {
+                    Pace::Teacher => Pace::Own,
+                    Pace::Own => Pace::Teacher,
+                }))
+            }
+            ClassCommand::Release(exam) => {
+                teacher.client.wish(Wish::Release(exam));
+                let values = [("name", locale.text("class-everybody").into())];
+                notifier.show(locale.with("class-sent", &values), Meaning::Good);
+            }
+            ClassCommand::FollowAgain
+            | ClassCommand::ToggleHand
+            | ClassCommand::Claim
+            | ClassCommand::OpenLesson(_) => {}
         },
     }
 }

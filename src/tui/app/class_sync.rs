@@ -4,6 +4,7 @@ use podlab_classroom::attempt_copy::{AttemptCopy, Update};
 use podlab_classroom::protocol::{AttemptId, Instruction};
 use podlab_engine::SimDuration;
 use podlab_session::Session;
+use podlab_session::teacher::Author;
 
 use super::ui::Ui;
 use crate::action::{ClassCommand, TimeCommand};
@@ -37,6 +38,14 @@ pub(super) fn sync(ui: &mut Ui, wall_micros: u64) {
         let id = attempt.id();
         apply_update(ui, id, update);
     }
+    // Each time, since the session may be a new one.
+    let author = if link(ui).teacher().is_some() { Author::Teacher } else { Author::Learner };
+    if link(ui).attempt().is_some_and(|attempt| attempt.is_playing())
+        && let Some(session) = ui.session_mut()
+    {
+        session.set_author(author);
+    }
+
     if let Role::Teacher(teacher) = &mut link(ui).role
         && teacher.follow_renumbering()
     {
@@ -150,7 +159,7 @@ fn follow_instruction(ui: &mut Ui, instruction: Instruction) {
             let caption = fault_effect::caption(&fault);
             let target = fault.target();
             // This seat's cluster may lack the target.
-            let Ok(()) = session.fault(fault) else { return };
+            let Ok(()) = session.teachers_fault(fault) else { return };
 
             let name = format!("{} {target}", ui.locale.text(caption));
             ui.locale.with("class-fault", &[("fault", name.into())])

@@ -1,7 +1,5 @@
 //! What an action does on every screen that does not handle it itself.
 
-use std::sync::Arc;
-
 use super::ui::Ui;
 use crate::action::{Action, ClassCommand, TimeCommand, View};
 use crate::guidance::ending;
@@ -28,7 +26,7 @@ pub(super) fn command(ui: &Ui, action: &Action) -> Option<UiCommand> {
         Action::Command => UiCommand::Open(Box::new(CommandLine::default())),
         Action::Fault => UiCommand::Open(Box::new(FaultPalette::new(None))),
         Action::Speeds => UiCommand::Open(Box::new(speeds::menu(&context, ui.session()?))),
-        Action::NextLesson => UiCommand::Play(Arc::clone(ending::next_lesson(&context)?)),
+        Action::NextLesson => ending::next_lesson(&context)?.command,
         Action::Class(ClassCommand::Menu) => UiCommand::Class(ClassCommand::Menu),
         _ => UiCommand::Time(time_command(action)?),
     })

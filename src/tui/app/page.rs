@@ -36,7 +36,7 @@ impl App {
     #[must_use]
     pub fn next_lesson(&self) -> Option<String> {
         let context = self.ui.context(ScreenName::Lesson);
-        Some(ending::next_title(&context, ending::next_lesson(&context)?))
+        Some(ending::next_title(&context, &ending::next_lesson(&context)?))
     }
 
     pub fn open_next_lesson(&mut self) {

@@ -181,7 +181,9 @@ impl ClassLink {
         session: Option<&Session>,
     ) -> Vec<(String, Meaning)> {
         let (problem, lines) = match &self.role {
-            Role::Seat(seat) => (seat.client.problem(), seat.status(locale, self.is_following())),
+            Role::Seat(seat) => {
+                (seat.client.problem(), seat.status(locale, session, self.is_following()))
+            }
             Role::Teacher(teacher) => (
                 teacher.client.problem(),
                 vec![teacher.status(locale, self.is_on_own_copy(session))],

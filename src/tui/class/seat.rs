@@ -1,9 +1,11 @@
 //! The app as a seat.
 
+use podlab_classroom::programme::{ListedLesson, Pace};
 use podlab_classroom::protocol::{SharedScreen, grouped};
 use podlab_classroom::seat_client::SeatClient;
 use podlab_session::Session;
 
+use crate::guidance::assessment;
 use crate::locale::Locale;
 use crate::theme::Meaning;
 
@@ -44,6 +46,21 @@ impl Seat {
             && self.client.attempt.as_ref().is_some_and(|attempt| !attempt.is_handed_in())
     }
 
+    pub(crate) fn is_at_own_pace(&self) -> bool {
+        self.client.programme.pace == Pace::Own
+    }
+
+    /// At its own pace, but not while the clock of an assessment runs.
+    pub(crate) fn may_choose_lesson(&self, session: Option<&Session>) -> bool {
+        self.is_at_own_pace()
+            && session.is_some_and(|session| assessment::running(session).is_none())
+    }
+
+    /// Only at its own pace does a seat know the programme.
+    pub(crate) fn next_lesson(&self, session: &Session) -> Option<&ListedLesson> {
+        self.client.programme.next_after(session.scenario().name())
+    }
+
     /// Takes the teacher's last message out of the bar.
     pub(crate) fn dismiss_message(&mut self) {
         self.read_message = self.client.state.message.as_ref().map_or(0, |(version, _)| *version);
@@ -73,13 +90,20 @@ impl Seat {
         self.client.send();
     }
 
-    pub(super) fn status(&self, locale: &Locale, is_following: bool) -> Vec<(String, Meaning)> {
+    pub(super) fn status(
+        &self,
+        locale: &Locale,
+        session: Option<&Session>,
+        is_following: bool,
+    ) -> Vec<(String, Meaning)> {
         let state = &self.client.state;
         let is_handed_in = self
             .client
             .attempt
             .as_ref()
             .is_some_and(|attempt| attempt.is_finished() && attempt.is_handed_in());
+
+        let has_next = session.is_some_and(|session| self.next_lesson(session).is_some());
 
         // The first case that applies wins.
         let (id, meaning) = match () {
@@ -91,6 +115,8 @@ impl Seat {
             () if state.is_paused => ("class-seat-paused", Meaning::Warning),
             () if state.is_hand_up => ("class-seat-hand", Meaning::Busy),
             () if state.is_watched => ("class-seat-watched", Meaning::Accent),
+            () if is_handed_in && has_next => ("class-seat-go-on", Meaning::Good),
+            () if is_handed_in && self.is_at_own_pace() => ("class-seat-all-done", Meaning::Good),
             () if is_handed_in => ("class-seat-handed-in", Meaning::Good),
             () => ("class-seat", Meaning::Muted),
         };

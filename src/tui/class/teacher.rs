@@ -125,6 +125,7 @@ impl Teacher {
             Some(_) if is_on_own_copy => ("class-own-copy", Meaning::Busy),
             Some(_) => ("class-live", Meaning::Accent),
             None if class.now >= class.ends_at => ("class-ended", Meaning::Warning),
+            None if class.is_paused => ("class-paused", Meaning::Warning),
             None => ("class-orders-to", if hands > 0 { Meaning::Busy } else { Meaning::Muted }),
         };
 

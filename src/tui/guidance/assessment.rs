@@ -1,5 +1,6 @@
 //! Exams and on-call nights in the app: what is not allowed, and their texts as Markdown.
 
+use podlab_classroom::handout::is_withheld;
 use podlab_engine::SimDuration;
 use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::{GoalState, Language, Lesson};
@@ -176,6 +177,11 @@ pub fn report(context: &ScreenContext<'_>, session: &Session) -> String {
     let language = context.language();
     let is_exam =
         lesson.assessment().is_some_and(|assessment| assessment.kind == AssessmentKind::Exam);
+
+    // Without the answers, not even the points are known.
+    if is_exam && is_withheld(&spec.debrief) {
+        return context.text("class-exam-withheld");
+    }
 
     let mut review = Vec::new();
     let mut reached = String::new();

@@ -5,6 +5,8 @@ use podlab_terminal::{ShellState, Terminal};
 
 use super::{ending, story_commands, waits};
 use crate::action::{Action, Half};
+use crate::class::ClassLink;
+use crate::class::seat::Seat;
 use crate::screen_context::ScreenContext;
 use crate::screen_name::ScreenName;
 
@@ -47,8 +49,9 @@ pub fn text(
         _ if !has_focus && awaits_key(lesson) => "lesson-do-tab",
         _ if context.is_front && has_focus && has_more => "lesson-do-read-on",
         _ if has_question => "lesson-do-answer",
-        _ if lesson.is_finished() && context.class.is_some() => "class-do-wait",
         _ if ending::next_lesson(context).is_some() => "lesson-do-next",
+        _ if lesson.is_finished() && is_at_own_pace(context) => "class-do-explore",
+        _ if lesson.is_finished() && context.class.is_some() => "class-do-wait",
         _ if lesson.is_finished() => "lesson-do-home",
         _ if lesson.is_behind() => "lesson-do-reached",
         _ if lesson.awaits_reading() => "lesson-do-read",
@@ -59,6 +62,10 @@ pub fn text(
         ScreenName::Prompt => "lesson-do-type",
         _ => "lesson-do-goal",
     })
+}
+
+fn is_at_own_pace(context: &ScreenContext<'_>) -> bool {
+    context.class.and_then(ClassLink::seat).is_some_and(Seat::is_at_own_pace)
 }
 
 /// What a click on the instruction does.

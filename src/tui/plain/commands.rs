@@ -8,6 +8,7 @@ use podlab_session::Session;
 use super::PlainMode;
 use super::block::{Block, from_markdown};
 use super::exam::Exam;
+use super::programme;
 use super::shell::{self, Shell};
 use super::words::refusal;
 use crate::action::View;
@@ -88,6 +89,9 @@ impl PlainMode {
             }
             ("look", "") if let Some(seat) = app.ui.class.as_ref().and_then(ClassLink::seat) => {
                 blocks.extend(seat.shared_screen().map(shared_screen::plain_text).map(Block::Code))
+            }
+            ("lessons", choice) if let Some(answer) = programme::command(app, choice) => {
+                blocks = answer
             }
             ("keys", keys) if app.ui.class.is_some() => blocks.push(press_keys(app, keys)),
             // A seat that waits for its lesson has only the screen that says so.

@@ -9,6 +9,7 @@ mod commands;
 mod editor;
 mod exam;
 pub mod page;
+mod programme;
 mod shell;
 mod story;
 #[cfg(test)]
@@ -161,6 +162,7 @@ impl PlainMode {
         let mut status: Vec<String> = lines.map(|(line, _)| line).collect();
         if let Some(seat) = link.seat() {
             status.push(format!("{} {}", locale.text("plain-class"), seat.code_text(locale)));
+            status.extend(seat.is_at_own_pace().then(|| locale.text("plain-lessons")));
         }
 
         let before = std::mem::replace(&mut self.printed_class_status, status.clone());

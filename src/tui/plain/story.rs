@@ -37,6 +37,8 @@ pub(super) enum Part {
     TaskList,
     Resolved(usize),
     HandIn,
+    /// In a class: an exam is handed in, and its report waits for the teacher.
+    Withheld,
     Report,
 }
 
@@ -55,7 +57,11 @@ pub(super) fn parts(lesson: &Lesson) -> Vec<Part> {
                 && matches!(state, GoalState::Reached { .. });
             parts.push(if is_resolved { Part::Resolved(index) } else { Part::Task(index) });
         }
-        parts.extend((lesson.is_finished() && !is_withheld(&spec.debrief)).then_some(Part::Report));
+        let ending = match is_withheld(&spec.debrief) {
+            true => (assessment.kind == AssessmentKind::Exam).then_some(Part::Withheld),
+            false => Some(Part::Report),
+        };
+        parts.extend(ending.filter(|_| lesson.is_finished()));
         return parts;
     }
 
@@ -185,24 +191,32 @@ pub(super) fn blocks(
             task_title(context, lesson, step),
             &assessment::incident_state(context, session, step),
         ),
-        Part::Report => section(context.text("exam-report"), &assessment::report(context, session)),
+        Part::Withheld | Part::Report => {
+            let mut blocks =
+                section(context.text("exam-report"), &assessment::report(context, session));
+            blocks.extend(next_lesson(context, device));
+            blocks
+        }
         Part::Debrief => {
             let mut blocks = section(solved_sentence(context, lesson), spec.debrief.get(language));
             blocks.extend(deeds(context));
-            if let Some(next) = ending::next_lesson(context) {
-                // A terminal prints the word `next` before the label.
-                let label = match device {
-                    Some(_) => ending::next_title(context, next),
-                    None => next.spec().title.get(language).to_owned(),
-                };
-                blocks.push(Block::Choice { line: "next".to_owned(), label });
-            }
+            blocks.extend(next_lesson(context, device));
             if context.class.is_none() {
                 blocks.push(choice(context, "home", "home-title"));
             }
             blocks
         }
     }
+}
+
+fn next_lesson(context: &ScreenContext<'_>, device: Option<Device>) -> Option<Block> {
+    let next = ending::next_lesson(context)?;
+    // A terminal prints the word `next` before the label.
+    let label = match device {
+        Some(_) => ending::next_title(context, &next),
+        None => next.title.to_owned(),
+    };
+    Some(Block::Choice { line: "next".to_owned(), label })
 }
 
 /// What the learner did, below a heading.

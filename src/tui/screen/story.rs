@@ -307,7 +307,7 @@ impl Story<'_> {
 
     fn next_lesson(&self) -> Option<Vec<Line<'static>>> {
         let context = self.context;
-        let title = ending::next_title(context, ending::next_lesson(context)?);
+        let title = ending::next_title(context, &ending::next_lesson(context)?);
         Some(self.item(context.theme.pick("→ ", "> "), &title, Meaning::Accent))
     }
 }

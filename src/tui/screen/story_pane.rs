@@ -1,7 +1,6 @@
 //! The pane of the story: which part of it is visible, and which option of a question is selected.
 
 use std::ops::Range;
-use std::sync::Arc;
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
@@ -219,7 +218,7 @@ impl StoryPane {
             }
             Action::Enter if let Some(top) = page.next_top() => top,
             Action::Enter if let Some(next) = ending::next_lesson(context) => {
-                return Some(UiCommand::Play(Arc::clone(next)));
+                return Some(next.command);
             }
             Action::Enter if lesson.is_finished() => return Some(UiCommand::Leave),
             Action::Enter if let Some(next) = lesson.next_action() => {

@@ -15,7 +15,7 @@ use super::ui_command::{ShellCommand, UiCommand};
 use super::{Screen, ScreenName};
 use crate::action::Action;
 use crate::guidance::assessment::{self, Way};
-use crate::guidance::unmet;
+use crate::guidance::{ending, unmet};
 use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
 use crate::state::active_session::ActiveSession;
@@ -53,7 +53,12 @@ fn lines(context: &ScreenContext<'_>, active: &ActiveSession, area: Rect) -> Vec
         Some(AssessmentKind::Exam) => Sheet::new(context, columns, 0).lines,
         Some(AssessmentKind::OnCall) => pager_lines(context, active, columns),
         None => {
-            markdown::lines(&assessment::report(context, &active.session), columns, context.theme)
+            let mut report = assessment::report(context, &active.session);
+            if let Some(next) = ending::next_lesson(context) {
+                let title = ending::next_title(context, &next);
+                report += &format!("\n\n**{title}**\n\n{}", context.text("lesson-do-next"));
+            }
+            markdown::lines(&report, columns, context.theme)
         }
     }
 }
@@ -194,6 +199,12 @@ impl Screen for TasksScreen {
         let kind = shown_kind(active);
         if *action == Action::HandIn && kind.is_some() {
             return vec![confirm_hand_in(context, active.session.lesson())];
+        }
+
+        if *action == Action::Enter
+            && let Some(next) = ending::next_lesson(context)
+        {
+            return vec![next.command];
         }
 
         // In an exam the arrows choose the task, and only the page keys and the wheel scroll.

@@ -2,10 +2,13 @@
 
 use podlab::classroom::class::Class;
 use podlab::classroom::handout::{ClassLesson, Disclosed};
+use podlab::classroom::programme::Pace;
 use podlab::classroom::seat_client::SavedSeat;
 use podlab::engine::SimDuration;
-use podlab::scenario::{catalog, draw, load};
+use podlab::scenario::{Language, catalog, draw, load};
 use podlab::session::Session;
+use podlab::session::attempt::Attempt;
+use podlab::session::grade::Grade;
 use serde_json::{Value, json};
 
 use super::server::Server;
@@ -95,4 +98,32 @@ fn version_1_of_a_class_and_of_a_saved_seat_opens_and_a_seat_has_four_megabytes(
     let event =
         json!({"seat": [id.seat, 1, {"upload": {"number": 0, "splice": splice, "status": {}}}]});
     assert_eq!(class.apply(at, serde_json::from_value(event).unwrap()).unwrap_err().status, 413);
+}
+
+#[test]
+fn version_2_of_a_class_opens_with_its_rules_and_grades() {
+    let mut rows = include_str!("class-version-2.jsonl").lines();
+    let mut snapshot: Value = serde_json::from_str(rows.next().unwrap()).unwrap();
+    let mut class: Class = serde_json::from_value(snapshot["snapshot"].take()).unwrap();
+    let at = class.settings.started_at;
+    for row in rows.map(|row| serde_json::from_str::<Value>(row).unwrap()) {
+        for event in row["batch"]["events"].as_array().unwrap() {
+            class.apply(at, serde_json::from_value(event.clone()).unwrap()).unwrap();
+        }
+        for change in row["batch"]["changes"].as_array().into_iter().flatten() {
+            class.change(at, serde_json::from_value(change.clone()).unwrap()).unwrap();
+        }
+    }
+
+    assert_eq!((class.rules.pace, class.rules.pass_mark), (Pace::Own, 80));
+    assert_eq!(class.programme(), [2, 1]);
+    let ids: Vec<_> = class.attempt_ids().collect();
+    let [lesson, exam, _of_bob] = ids[..] else { panic!("{ids:?}") };
+    assert!(class.attempt(exam).unwrap().disclosed.debrief);
+
+    // The notes in the attempt still say what the kept grade does.
+    let attempt = Attempt::parse("sample", &class.attempt_text(lesson).unwrap()).unwrap();
+    let grade = Grade::of(attempt, Language::English).unwrap();
+    assert_eq!(grade.notes, ["step 2: done by the teacher, and not counted"]);
+    assert_eq!(grade.details, class.attempt(lesson).unwrap().graded().unwrap().grade.details);
 }

@@ -2,11 +2,15 @@
 
 mod access;
 mod deployment;
+mod entrance;
 #[cfg(unix)] // The tests start PostgreSQL through `sh`.
 mod failover;
 mod load;
+mod own_pace;
 mod panics;
 #[cfg(unix)]
 mod postgres;
+mod records;
+mod results;
 pub(crate) mod server;
 mod workshop;

@@ -16,6 +16,7 @@ use crate::harness::{Judge, program, real};
 
 pub(super) const LESSON: &str =
     concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/classroom/lesson.yaml");
+pub(super) const EXAM: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/classroom/exam.yaml");
 pub(super) static RUNTIME: LazyLock<Runtime> = LazyLock::new(|| Runtime::new().unwrap());
 
 pub(crate) struct Server {
@@ -31,10 +32,14 @@ impl Server {
         Self::at("127.0.0.1:0", folder, arguments.iter().map(ToString::to_string).collect())
     }
 
-    fn at(address: &str, folder: &Path, arguments: Vec<String>) -> Self {
+    /// The programme begins with `lesson.yaml` of the folder if there is one, and else with
+    /// [`LESSON`].
+    pub(super) fn at(address: &str, folder: &Path, arguments: Vec<String>) -> Self {
+        let own = folder.join("lesson.yaml");
         let mut command = Command::new(program());
         command
-            .args(["classroom", "--lang", "en", "--listen", address, LESSON])
+            .args(["classroom", "--lang", "en", "--listen", address])
+            .arg(if own.exists() { &own } else { Path::new(LESSON) })
             .args(&arguments)
             .env("PODLAB_DATA", folder);
         let mut child = command.stdin(Stdio::null()).stdout(Stdio::piped()).spawn().unwrap();

@@ -19,7 +19,7 @@ pub(super) struct Room {
     pub apps: Vec<App>,
     /// What the seat that changed last keeps on its device.
     pub saved: Rc<RefCell<String>>,
-    folder: tempfile::TempDir,
+    pub folder: tempfile::TempDir,
 }
 
 impl Room {
@@ -230,7 +230,7 @@ fn podlab_join_asks_for_certificate_and_name_once() {
 
 #[cfg(unix)]
 #[test]
-fn a_seat_learns_the_right_answers_of_an_exam_only_at_its_end() {
+fn a_seat_learns_the_right_answers_of_an_exam_only_when_they_are_released() {
     let mut room =
         Room::with(&[concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/attempt/hosts.yaml")]);
     let ada = room.join("Ada");
@@ -246,7 +246,9 @@ fn a_seat_learns_the_right_answers_of_an_exam_only_at_its_end() {
     room.until(|apps| apps[TEACHER].session().unwrap().lesson().steps()[2].answer.is_some());
     assert!(!room.apps[ada].session().unwrap().scenario().text.contains("keeps them in etcd"));
 
-    room.does(ada, "H enter", "3 of 7 points");
+    room.does(ada, "H enter", "releases them");
+    room.does(TEACHER, "esc q ctrl-o down down down enter enter", "On its way");
+    room.does(ada, "", "3 of 7 points");
     let csv = room.server.page("Results", "results.csv");
     assert!(csv.contains("Ada,hosts,false,3,7,3,Where are objects stored?,reached"), "{csv}");
 }

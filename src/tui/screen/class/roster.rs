@@ -66,7 +66,7 @@ fn cells(context: &ScreenContext<'_>, teacher: &Teacher, (id, need): (SeatId, Ne
         (format!("{mark} {}", seat.name), Meaning::Text),
         (context.text(state), meaning),
         (format!("{}/{steps}", (seat.steps_done + 1).min(steps)), Meaning::Text),
-        (if seat.is_finished { String::new() } else { idle }, meaning),
+        (if seat.is_finished || need == Need::Away { String::new() } else { idle }, meaning),
         (if seat.hints == 0 { String::new() } else { seat.hints.to_string() }, Meaning::Text),
         (wrong.collect::<Vec<_>>().join(" "), Meaning::Warning),
         (lesson.map_or("", |lesson| lesson.name()).to_owned(), Meaning::Muted),

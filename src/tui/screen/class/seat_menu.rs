@@ -1,4 +1,7 @@
-//! The menu of a seat.
+//! The menus of a seat.
+
+use podlab_classroom::programme::ListedLesson;
+use podlab_session::Session;
 
 use crate::action::ClassCommand;
 use crate::class::seat::Seat;
@@ -8,15 +11,52 @@ use crate::screen::menu::Menu;
 use crate::screen::ui_command::UiCommand;
 
 /// `is_following` says that another device plays this seat, from which it can be claimed.
-pub(crate) fn menu(seat: &Seat, locale: &Locale, is_following: bool) -> Menu {
+pub(crate) fn menu(
+    seat: &Seat,
+    locale: &Locale,
+    session: Option<&Session>,
+    is_following: bool,
+) -> Menu {
     let hand = if seat.client.state.is_hand_up { "class-lower-hand" } else { "class-raise-hand" };
-    let claim = is_following.then_some(("class-claim", UiCommand::Class(ClassCommand::Claim)));
-    let items = claim.into_iter().chain([
-        (hand, UiCommand::Class(ClassCommand::ToggleHand)),
-        ("class-language", UiCommand::Open(Box::new(languages::menu(locale)))),
-        ("class-quit", UiCommand::Quit),
-    ]);
 
-    let items = items.map(|(id, command)| (locale.text(id), command)).collect();
+    let mut items = Vec::new();
+    if is_following {
+        items.push(("class-claim", UiCommand::Class(ClassCommand::Claim)));
+    }
+    items.push((hand, UiCommand::Class(ClassCommand::ToggleHand)));
+    if seat.may_choose_lesson(session) {
+        items.push(("class-choose-lesson", UiCommand::Class(ClassCommand::ChooseLesson)));
+    }
+    items.push(("class-language", UiCommand::Open(Box::new(languages::menu(locale)))));
+    items.push(("class-quit", UiCommand::Quit));
+
+    let items = items.into_iter().map(|(id, command)| (locale.text(id), command)).collect();
     Menu::new(locale.text("class-title"), items).with_note(seat.code_text(locale))
+}
+
+/// The programme, with the cursor on the next lesson.
+pub(crate) fn lessons(seat: &Seat, locale: &Locale, session: Option<&Session>) -> Menu {
+    let lessons = &seat.client.programme.lessons;
+    let items = lessons.iter().zip(1_usize..).map(|(lesson, number)| {
+        let label = format!("{number}. {}", label(lesson, locale, session));
+        (label, UiCommand::Class(ClassCommand::OpenLesson(lesson.index)))
+    });
+
+    let next = session.and_then(|session| seat.next_lesson(session));
+    let cursor = next.and_then(|next| lessons.iter().position(|it| it.index == next.index));
+    let menu = Menu::new(locale.text("class-choose-lesson"), items.collect());
+    menu.with_cursor(cursor.unwrap_or(0)).with_note(locale.text("class-choose-note"))
+}
+
+/// The title of a lesson, and how far the seat is with it.
+pub(crate) fn label(lesson: &ListedLesson, locale: &Locale, session: Option<&Session>) -> String {
+    let id = if session.is_some_and(|session| session.scenario().name() == lesson.name) {
+        "class-listed-present"
+    } else if lesson.is_finished {
+        "class-listed-finished"
+    } else {
+        "class-listed"
+    };
+    let title = lesson.title.get(locale.language());
+    locale.with(id, &[("title", title.into()), ("minutes", lesson.minutes.into())])
 }

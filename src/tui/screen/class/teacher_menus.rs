@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use podlab_classroom::programme::Pace;
 use podlab_classroom::protocol::{Instruction, Order, grouped};
 use podlab_session::{ComponentName, Fault, Input, Session};
 
@@ -57,6 +58,17 @@ pub(crate) fn main(
         items.push(("class-share", UiCommand::Class(ClassCommand::ToggleSharing)));
     }
 
+    if session.is_none() && teacher.targets().is_none() {
+        let pace = match teacher.client.programme.pace {
+            Pace::Teacher => "class-own-pace",
+            Pace::Own => "class-my-pace",
+        };
+        items.push((pace, UiCommand::Class(ClassCommand::TogglePace)));
+    }
+    if !is_watching && teacher.client.programme.lessons.iter().any(|lesson| lesson.is_withheld) {
+        items.push(("class-release", UiCommand::Open(Box::new(exams(teacher, locale)))));
+    }
+
     let restart = order(Order::Instruct(Instruction::RestartStep));
     items.extend([
         ("class-write", UiCommand::Class(ClassCommand::WriteMessage)),
@@ -94,17 +106,27 @@ fn confirmed(id: &str, command: UiCommand, teacher: &Teacher, locale: &Locale) -
 
 /// The lessons of the programme, with the cursor on the next one.
 pub(crate) fn lessons(teacher: &Teacher, locale: &Locale) -> Menu {
-    let titles = teacher
-        .client
-        .lessons
-        .iter()
-        .map(|lesson| lesson.spec().title.get(locale.language()))
-        .enumerate();
-    let items = titles
-        .map(|(index, title)| (format!("{}. {title}", index + 1), order(Order::Lesson(index))))
-        .collect();
-    let menu = Menu::new(titled("class-send-lesson", teacher, locale), items);
-    menu.with_cursor(present_lesson(teacher) + 1).with_note(locale.text("class-lesson-note"))
+    let lessons = &teacher.client.programme.lessons;
+    let items = lessons.iter().zip(1_usize..).map(|(lesson, number)| {
+        let title = lesson.title.get(locale.language());
+        (format!("{number}. {title}"), order(Order::Lesson(lesson.index)))
+    });
+
+    let present = teacher.client.lessons.get(present_lesson(teacher)).map(|it| it.name());
+    let place = lessons.iter().position(|lesson| present == Some(&lesson.name));
+    let menu = Menu::new(titled("class-send-lesson", teacher, locale), items.collect());
+    menu.with_cursor(place.map_or(0, |place| place + 1)).with_note(locale.text("class-lesson-note"))
+}
+
+/// The exams whose answers are not released.
+fn exams(teacher: &Teacher, locale: &Locale) -> Menu {
+    let withheld = teacher.client.programme.lessons.iter().filter(|lesson| lesson.is_withheld);
+    let items = withheld.map(|exam| {
+        let release = UiCommand::Class(ClassCommand::Release(exam.name.clone()));
+        (exam.title.get(locale.language()).to_owned(), release)
+    });
+    Menu::new(locale.text("class-release"), items.collect())
+        .with_note(locale.text("class-release-note"))
 }
 
 /// The faults of the open session, the latest first; then those that apply to any cluster of the

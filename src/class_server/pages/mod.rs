@@ -1,0 +1,93 @@
+//! The page for the projector and the results to print. They have no script.
+
+mod attempts;
+mod projector;
+mod summary;
+
+use qrcode::QrCode;
+use qrcode::render::unicode;
+
+use podlab_scenario::Language;
+use podlab_session::grade::Grade;
+
+use super::report::{Person, Report};
+pub(super) use projector::projector;
+
+/// A caption in English, Traditional Chinese and Simplified Chinese.
+struct Words(&'static str, &'static str, &'static str);
+
+impl Words {
+    fn get(&self, language: Language) -> &'static str {
+        let Self(english, traditional, simplified) = *self;
+        [english, traditional, simplified][language as usize]
+    }
+}
+
+fn escaped(text: &str) -> String {
+    // HTML has no use for control characters, and `podlab grade -o html` may print the page to a
+    // terminal.
+    let text = text.replace(char::is_control, " ");
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+}
+
+fn page(language: Language, head: &str, class: &str, body: &str) -> String {
+    format!(
+        "<!doctype html>\n<html lang=\"{language}\"><head><meta charset=\"utf-8\">\
+         <meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'\">\
+         <meta name=\"viewport\" content=\"width=device-width\">{head}<title>podlab</title><style>{}</style></head>\n\
+         <body class=\"{class}\">{body}</body></html>\n",
+        include_str!("style.css")
+    )
+}
+
+/// A QR code for the address that fills in the class's code; `None` if that is too long.
+fn qr_code(url: &str, code: &str) -> Option<QrCode> {
+    QrCode::with_error_correction_level(format!("{url}#{code}"), qrcode::EcLevel::L).ok()
+}
+
+/// The QR code as text. Its colours are swapped, for light letters on a dark terminal.
+#[must_use]
+pub fn qr_text(url: &str, code: &str) -> String {
+    let dark = unicode::Dense1x2::Light;
+    let light = unicode::Dense1x2::Dark;
+    qr_code(url, code)
+        .map(|qr| qr.render().dark_color(dark).light_color(light).build())
+        .unwrap_or_default()
+}
+
+/// A report on the people, and below it every attempt. Links lead to `results.csv` and to the
+/// attempts beside the page.
+#[must_use]
+pub fn results(grades: &[Grade], language: Language) -> String {
+    let report = Report::of_grades(grades);
+    let body =
+        summary::body(&report, &["results.csv"], language) + &attempts::tables(grades, language);
+    page(language, "", "results", &body)
+}
+
+/// The page of a class's results. It loads itself again as long as replays are missing.
+pub(super) fn report(report: &Report, language: Language) -> String {
+    let files = ["people.csv", "hardest.csv", "results.csv", "attempts.html"];
+    let is_behind = report.people.iter().any(Person::is_behind);
+    let head = if is_behind { "<meta http-equiv=\"refresh\" content=\"10\">" } else { "" };
+    page(language, head, "results", &summary::body(report, &files, language))
+}
+
+pub(super) fn attempts(grades: &[Grade], language: Language) -> String {
+    page(language, "", "results", &attempts::tables(grades, language))
+}
+
+fn captions(words: &[Words], language: Language) -> String {
+    words.iter().map(|words| format!("<th>{}</th>", words.get(language))).collect()
+}
+
+/// A text of a lesson, whose backticks mark code.
+fn with_code(text: &str) -> String {
+    let text = escaped(text);
+    let pieces = text.split('`').enumerate();
+    let marked = pieces.map(|(index, piece)| match index % 2 {
+        0 => piece.to_owned(),
+        _ => format!("<code>{piece}</code>"),
+    });
+    marked.collect()
+}

@@ -1,0 +1,263 @@
+//! The page for the wall: how to join, how far the seats are, and how they have answered. It shows
+//! no names.
+
+use std::cmp::Reverse;
+
+use qrcode::render::svg;
+
+use podlab_classroom::class::{Class, Seat};
+use podlab_classroom::handout::ClassLesson;
+use podlab_classroom::programme::Pace;
+use podlab_engine::Sort;
+use podlab_scenario::Language;
+use podlab_scenario::spec::Predict;
+
+use super::{Words, escaped, page, qr_code, with_code};
+use crate::server::Options;
+
+/// Of a longer programme, only the lessons that somebody is in get a bar.
+const BARS_MAX: usize = 8;
+
+const CODE: Words = Words("Code", "代碼", "代码");
+const CERTIFICATE: Words = Words("Certificate", "憑證", "证书");
+const SEATS: Words = Words("Seats", "座位", "座位");
+const STEP: Words = Words("Step", "步驟", "步骤");
+const FINISHED: Words = Words("Finished", "已完成", "已完成");
+const PAUSED: Words = Words("Paused", "已暫停", "已暂停");
+const ENDED: Words = Words("The class has ended", "課堂已結束", "课堂已结束");
+const WORKING: Words = Words("Working", "作答中", "作答中");
+const HANDED_IN: Words = Words("Handed in", "已繳交", "已提交");
+const TIME_LEFT: Words = Words("left", "剩餘時間", "剩余时间");
+
+struct Bar {
+    /// HTML.
+    label: String,
+    count: usize,
+    /// Whether it stands for those who are done, or right.
+    is_good: bool,
+}
+
+/// The lesson that the wall is about, and the seats that are in it.
+struct Focus<'c> {
+    lesson: &'c ClassLesson,
+    seats: Vec<&'c Seat>,
+}
+
+pub(crate) fn projector(class: &Class, options: &Options, now: u64) -> String {
+    let language = options.language;
+    let focus = Focus::of(class);
+    let seats = class.seats.len();
+
+    let state = if now >= class.ends_at {
+        ENDED.get(language)
+    } else if class.is_paused {
+        PAUSED.get(language)
+    } else {
+        ""
+    };
+    // Homework goes on for days, so the time since its start says nothing.
+    let (elapsed, progress) = match class.rules.pace {
+        Pace::Own => (String::new(), lesson_bars(class, language)),
+        Pace::Teacher => {
+            let seconds = now.min(class.ends_at).saturating_sub(class.settings.started_at);
+            (format!("<time>{}</time> · ", clock(seconds)), focus.step_bars(language))
+        }
+    };
+    let time_left = focus.seconds_left(now).filter(|_| now < class.ends_at).map(|seconds| {
+        format!("<p><time class=\"left\">{}</time> {}</p>", clock(seconds), TIME_LEFT.get(language))
+    });
+
+    let body = format!(
+        "{}<section><h1>{}</h1>{}<p>{elapsed}{} {seats} <em>{state}</em></p>{}{}</section>",
+        invitation(class, options),
+        escaped(focus.lesson.scenario.spec().title.get(language)),
+        time_left.unwrap_or_default(),
+        SEATS.get(language),
+        chart(&progress, seats),
+        focus.answers(class, language).unwrap_or_default(),
+    );
+    page(language, "<meta http-equiv=\"refresh\" content=\"1\">", "projector", &body)
+}
+
+fn invitation(class: &Class, options: &Options) -> String {
+    let Options { url, language, own_fingerprint, .. } = options;
+    let code = &class.settings.code;
+    let qr = qr_code(url, code).map(|qr| qr.render::<svg::Color<'_>>().build()).unwrap_or_default();
+    let certificate = match own_fingerprint {
+        Some(fingerprint) => format!("{} {fingerprint}", CERTIFICATE.get(*language)),
+        None => String::new(),
+    };
+
+    format!(
+        "<section><p>{}</p>{qr}<p>{} <strong>{code}</strong></p><small>{certificate}</small></section>",
+        escaped(url.trim_end_matches('/')),
+        CODE.get(*language),
+    )
+}
+
+fn clock(seconds: u64) -> String {
+    format!("{}:{:02}:{:02}", seconds / 3600, seconds / 60 % 60, seconds % 60)
+}
+
+fn chart(bars: &[Bar], whole: usize) -> String {
+    let rows = bars.iter().map(|Bar { label, count, is_good }| {
+        let class = if *is_good { " class=\"good\"" } else { "" };
+        let percent = count * 100 / whole.max(1);
+        format!(
+            "<tr{class}><th>{label}</th><td><div style=\"width:{percent}%\"></div></td><th>{count}</th></tr>"
+        )
+    });
+    format!("<table>{}</table>", rows.collect::<String>())
+}
+
+/// An edited lesson has several texts, so lessons are compared by name.
+fn is_in(class: &Class, seat: &Seat, lesson: &ClassLesson) -> bool {
+    class.lessons[seat.latest().lesson].name() == lesson.name()
+}
+
+/// How many seats are in each lesson, and how many have finished all.
+fn lesson_bars(class: &Class, language: Language) -> Vec<Bar> {
+    let programme = class.programme();
+    let has_finished = |seat: &Seat, index: usize| {
+        let mut finished = seat.attempts.iter().filter(|attempt| attempt.status.is_finished);
+        finished.any(|attempt| class.lessons[attempt.lesson].name() == class.lessons[index].name())
+    };
+    let (done, working): (Vec<&Seat>, Vec<&Seat>) = (class.seats.values())
+        .partition(|seat| programme.iter().all(|index| has_finished(seat, *index)));
+
+    let mut bars = Vec::new();
+    for lesson in programme.iter().map(|index| &class.lessons[*index]) {
+        let count = working.iter().filter(|seat| is_in(class, seat, lesson)).count();
+        if count > 0 || programme.len() <= BARS_MAX {
+            let label = escaped(lesson.scenario.spec().title.get(language));
+            bars.push(Bar { label, count, is_good: false });
+        }
+    }
+    bars.push(Bar { label: FINISHED.get(language).to_owned(), count: done.len(), is_good: true });
+    bars
+}
+
+impl<'c> Focus<'c> {
+    /// The lesson of the class, or at their own pace the one that most seats are in.
+    fn of(class: &'c Class) -> Self {
+        let focus = |index: usize| {
+            let lesson = &*class.lessons[index];
+            let seats = class.seats.values().filter(|seat| is_in(class, seat, lesson)).collect();
+            Self { lesson, seats }
+        };
+
+        match class.rules.pace {
+            Pace::Teacher => focus(class.lesson),
+            Pace::Own => {
+                let all = class.programme().into_iter().map(focus);
+                all.min_by_key(|it| Reverse(it.seats.len())).expect("a class has a lesson")
+            }
+        }
+    }
+
+    /// The tasks of an assessment have no order, and whether they are solved is not told.
+    fn step_bars(&self, language: Language) -> Vec<Bar> {
+        let spec = self.lesson.scenario.spec();
+        let statuses = self.seats.iter().map(|seat| &seat.latest().status);
+        let (finished, working): (Vec<_>, Vec<_>) = statuses.partition(|it| it.is_finished);
+        let bar = |words: Words, count, is_good| Bar {
+            label: words.get(language).to_owned(),
+            count,
+            is_good,
+        };
+
+        if spec.assessment.is_some() {
+            return vec![bar(WORKING, working.len(), false), bar(HANDED_IN, finished.len(), true)];
+        }
+
+        let last = spec.steps.len().saturating_sub(1);
+        let steps = (0..spec.steps.len()).map(|step| Bar {
+            label: format!("{} {}", STEP.get(language), step + 1),
+            count: working.iter().filter(|status| status.steps_done.min(last) == step).count(),
+            is_good: false,
+        });
+        steps.chain([bar(FINISHED, finished.len(), true)]).collect()
+    }
+
+    /// Each seat has a clock of its own; this is the median of those that are still at work.
+    fn seconds_left(&self, now: u64) -> Option<u64> {
+        let limit = self.lesson.scenario.spec().assessment?.time_limit.0.as_secs();
+        let working = self.seats.iter().filter(|seat| !seat.latest().status.is_finished);
+        let mut clocks: Vec<u64> = working.filter_map(|seat| seat.clock(now)).collect();
+        clocks.stable_sort();
+
+        let median = if self.seats.is_empty() { 0 } else { *clocks.get(clocks.len() / 2)? };
+        Some(limit.saturating_sub(median))
+    }
+
+    /// How the answers to one question are spread. In a lesson it is the last that half of the
+    /// seats have answered; of an exam that is released, the one with the fewest right answers.
+    fn answers(&self, class: &Class, language: Language) -> Option<String> {
+        if class.withholds(self.lesson) {
+            return None;
+        }
+
+        let steps = self.lesson.scenario.spec().steps.iter().enumerate();
+        let mut spreads = steps.filter_map(|(index, step)| {
+            Some(Spread::of(step.predict.as_ref()?, self.choices(class, index)))
+        });
+        let is_common = |spread: &Spread<'_>| 2 * spread.answered() >= self.seats.len().max(1);
+
+        let spread = if self.lesson.is_exam() {
+            spreads
+                .filter(|it| it.answered() > 0)
+                .min_by_key(|it| it.counts.get(it.question.answer).copied())?
+        } else {
+            spreads.rfind(is_common)?
+        };
+        // At their own pace there may always be somebody who has the question still to come.
+        let is_settled = self.lesson.is_exam()
+            || class.rules.pace == Pace::Teacher && spread.answered() == self.seats.len();
+        Some(spread.html(is_settled, language))
+    }
+
+    /// The options that were chosen in a step. Those of an exam are known from its replays.
+    fn choices(&self, class: &Class, step: usize) -> Vec<usize> {
+        let attempts = self.seats.iter().map(|seat| seat.latest());
+        // An earlier text may have other questions.
+        let attempts = attempts.filter(|it| std::ptr::eq(&*class.lessons[it.lesson], self.lesson));
+
+        if !self.lesson.is_exam() {
+            return attempts.filter_map(|it| it.own_answers().get(&step).copied()).collect();
+        }
+        let details = attempts.filter_map(|attempt| attempt.graded()?.grade.details.as_ref());
+        let questions = details.flat_map(|details| &details.questions);
+        questions.filter(|it| it.step == step + 1).filter_map(|it| it.chosen).collect()
+    }
+}
+
+struct Spread<'l> {
+    question: &'l Predict,
+    /// By option.
+    counts: Vec<usize>,
+}
+
+impl<'l> Spread<'l> {
+    fn of(question: &'l Predict, choices: Vec<usize>) -> Self {
+        let count = |option| choices.iter().filter(|chosen| **chosen == option).count();
+        Self { question, counts: (0..question.options.len()).map(count).collect() }
+    }
+
+    fn answered(&self) -> usize {
+        self.counts.iter().sum()
+    }
+
+    /// Only a settled question shows which option is right.
+    fn html(&self, is_settled: bool, language: Language) -> String {
+        let mut bars = Vec::new();
+        for (index, option) in self.question.options.iter().enumerate() {
+            let is_good = is_settled && index == self.question.answer;
+            let mark = if is_good { "✔ " } else { "" };
+            let label = format!("{mark}{}", with_code(option.get(language)));
+            bars.push(Bar { label, count: self.counts[index], is_good });
+        }
+
+        let ask = with_code(self.question.ask.get(language));
+        format!("<aside><h2>{ask}</h2>{}</aside>", chart(&bars, self.answered()))
+    }
+}

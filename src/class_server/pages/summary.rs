@@ -1,0 +1,199 @@
+//! A report as a page: who has passed, what was hardest, and a row for each person.
+
+use podlab_scenario::Language;
+
+use super::{Words, captions, escaped, with_code};
+use crate::report::{Answers, Item, ItemKind, Person, Report, Verdict};
+
+/// With more lessons than this, only the CSV has a column for each.
+const LESSON_COLUMNS_MAX: usize = 8;
+const HARDEST_MAX: usize = 5;
+
+const RESULTS: Words = Words("Results", "成績", "成绩");
+const UNDER_WAY: Words = Words("The class has not ended.", "課堂尚未結束。", "课堂尚未结束。");
+const PEOPLE: Words = Words("People", "人數", "人数");
+const AVERAGE: Words = Words("Average", "平均", "平均");
+const BEHIND: Words = Words(
+    "Seats whose latest inputs are not graded yet (…):",
+    "最新操作尚未評分的座位（…）：",
+    "最新操作尚未评分的座位（…）：",
+);
+const LESSONS: Words = Words("Lessons", "課程", "课程");
+const TOGETHER: Words = Words("all lessons together", "所有課程合計", "所有课程合计");
+const LESSON_COLUMNS: [Words; 4] = [
+    Words("", "", ""),
+    Words("Lesson", "課程", "课程"),
+    Words("Points", "分數", "分数"),
+    Words("Pass mark", "及格標準", "及格标准"),
+];
+const PASSED: Words = Words("Passed", "通過", "通过");
+const FAILED: Words = Words("Not passed", "未通過", "未通过");
+const NAME: Words = Words("Name", "姓名", "姓名");
+const RESULT_COLUMNS: [Words; 7] = [
+    Words("Total", "總分", "总分"),
+    Words("%", "%", "%"),
+    Words("Result", "結果", "结果"),
+    Words("Right answers", "答對", "答对"),
+    Words("Wrong", "答錯", "答错"),
+    Words("Unanswered", "未作答", "未作答"),
+    Words("Hints", "提示", "提示"),
+];
+const BY_TEACHER: Words =
+    Words("Goals done by the teacher:", "由老師完成的目標：", "由老师完成的目标：");
+const HARDEST_GOALS: Words = Words("The hardest goals", "最難的目標", "最难的目标");
+const GOAL_COLUMNS: [Words; 5] = [
+    Words("Goal", "目標", "目标"),
+    Words("Reached", "達成", "达成"),
+    Words("Tried in vain", "嘗試未果", "尝试未果"),
+    Words("Not tried", "未嘗試", "未尝试"),
+    Words("Hints", "提示", "提示"),
+];
+const HARDEST_QUESTIONS: Words = Words("The hardest questions", "最難的問題", "最难的问题");
+const QUESTION_COLUMNS: [Words; 4] = [
+    Words("Question", "問題", "问题"),
+    Words("Right", "答對", "答对"),
+    Words("Wrong", "答錯", "答错"),
+    Words("Unanswered", "未作答", "未作答"),
+];
+
+/// `files` stand beside the page, and get links.
+pub(super) fn body(report: &Report, files: &[&str], language: Language) -> String {
+    let links: Vec<String> =
+        files.iter().map(|file| format!("<a href=\"{file}\">{file}</a>")).collect();
+    let items = report.hardest();
+
+    [
+        heading(report, language),
+        format!("<nav>{}</nav>", links.join(" · ")),
+        figures(report, language),
+        lessons(report, language),
+        hardest(&items, ItemKind::Goal, language),
+        hardest(&items, ItemKind::Question, language),
+        people(report, language),
+    ]
+    .concat()
+}
+
+fn heading(report: &Report, language: Language) -> String {
+    let results = RESULTS.get(language);
+    let Some(heading) = &report.heading else { return format!("<h1>{results}</h1>") };
+
+    let state = if heading.has_ended { "" } else { UNDER_WAY.get(language) };
+    format!(
+        "<h1>{results}: {}</h1><p>{} <em>{state}</em></p>",
+        escaped(&heading.class),
+        heading.dates()
+    )
+}
+
+fn figures(report: &Report, language: Language) -> String {
+    let people = &report.people;
+    let passed = people.iter().filter(|person| report.verdict(person) == Verdict::Passed).count();
+    let percents: u64 = people.iter().map(|person| report.total(person).percent()).sum();
+    let average = percents.checked_div(people.len() as u64).unwrap_or(0);
+
+    let mut html = format!(
+        "<dl><div><dt>{}<dd>{}</div><div><dt>{}<dd>{passed}</div><div><dt>{}<dd>{average} %</div></dl>",
+        PEOPLE.get(language),
+        people.len(),
+        PASSED.get(language),
+        AVERAGE.get(language),
+    );
+    let behind = people.iter().filter(|person| person.is_behind()).count();
+    if behind > 0 {
+        html += &format!("<p><em>{} {behind}</em></p>", BEHIND.get(language));
+    }
+    html
+}
+
+fn table(title: &str, class: &str, captions: &str, rows: &str) -> String {
+    format!(
+        "<h2>{title}</h2><table class=\"{class}\"><thead><tr>{captions}</tr></thead>\n{rows}</table>"
+    )
+}
+
+fn row(cells: &[String]) -> String {
+    format!("<tr><td>{}</td></tr>\n", cells.join("</td><td>"))
+}
+
+fn lessons(report: &Report, language: Language) -> String {
+    let mut rows = String::new();
+    for (lesson, number) in report.lessons.iter().zip(1_usize..) {
+        let mark = match lesson.pass_mark {
+            Some(own) => format!("{own} %"),
+            None => format!("{} % <small>{}</small>", report.pass_mark, TOGETHER.get(language)),
+        };
+        rows += &row(&[
+            format!("#{number}"),
+            escaped(&lesson.title),
+            lesson.points_max.to_string(),
+            mark,
+        ]);
+    }
+    table(LESSONS.get(language), "", &captions(&LESSON_COLUMNS, language), &rows)
+}
+
+/// Nothing if everybody has managed everything of that kind without a hint.
+fn hardest(items: &[Item<'_>], kind: ItemKind, language: Language) -> String {
+    let of_kind = items.iter().filter(|item| item.kind == kind);
+    let hard = of_kind.filter(|item| item.answers.right < item.people() || item.hints > 0);
+
+    let mut rows = String::new();
+    for item in hard.take(HARDEST_MAX) {
+        let Answers { right, wrong, unanswered } = item.answers;
+        let mut cells =
+            vec![format!("{} <small>{}</small>", with_code(item.title), escaped(item.lesson))];
+        cells.extend([right, wrong, unanswered].map(|count| count.to_string()));
+        cells.extend((kind == ItemKind::Goal).then(|| item.hints.to_string()));
+        rows += &row(&cells);
+    }
+
+    let (title, columns) = match kind {
+        _ if rows.is_empty() => return rows,
+        ItemKind::Goal => (HARDEST_GOALS, GOAL_COLUMNS.as_slice()),
+        ItemKind::Question => (HARDEST_QUESTIONS, QUESTION_COLUMNS.as_slice()),
+    };
+    table(title.get(language), "figures", &captions(columns, language), &rows)
+}
+
+fn people(report: &Report, language: Language) -> String {
+    let shown = if report.lessons.len() <= LESSON_COLUMNS_MAX { report.lessons.len() } else { 0 };
+    let mut head = captions(&[NAME], language);
+    for (lesson, number) in report.lessons[..shown].iter().zip(1_usize..) {
+        head += &format!("<th title=\"{}\">#{number}</th>", escaped(&lesson.title));
+    }
+    head += &captions(&RESULT_COLUMNS, language);
+
+    let rows = report.people.iter().map(|person| person_row(report, person, shown, language));
+    table(PEOPLE.get(language), "figures", &head, &rows.collect::<String>())
+}
+
+fn person_row(report: &Report, person: &Person, shown: usize, language: Language) -> String {
+    let mut name = escaped(&person.name);
+    if person.teachers_goals() > 0 {
+        name +=
+            &format!(" <small>{} {}</small>", BY_TEACHER.get(language), person.teachers_goals());
+    }
+    for error in person.errors() {
+        name += &format!(" <small><em>{}</em></small>", escaped(error));
+    }
+
+    let mut cells = vec![name];
+    for (lesson, cell) in report.lessons[..shown].iter().zip(&person.cells) {
+        cells.push(cell.score(lesson).map_or("–".to_owned(), |score| score.points.to_string()));
+    }
+
+    let total = report.total(person);
+    let behind = if person.is_behind() { " …" } else { "" };
+    cells.push(format!("{}/{}{behind}", total.points, total.points_max));
+    cells.push(total.percent().to_string());
+    cells.push(match report.verdict(person) {
+        Verdict::Passed => format!("<strong>{}</strong>", PASSED.get(language)),
+        Verdict::Failed => format!("<em>{}</em>", FAILED.get(language)),
+        Verdict::Open => "?".to_owned(),
+    });
+
+    let Answers { right, wrong, unanswered } = person.answers();
+    cells.extend([right, wrong, unanswered, person.hints()].map(|count| count.to_string()));
+    row(&cells)
+}

@@ -1,0 +1,67 @@
+//! A report as two tables for a spreadsheet. `docs/classroom.md` describes their columns.
+
+use podlab_session::grade::csv_text;
+
+use super::{Answers, ItemKind, Person, Report, Verdict};
+
+const PERSON_COLUMNS: &str = "class,date,person,points,points_max,percent,passed,questions_right,questions_wrong,questions_unanswered,hints,goals_by_teacher,notes";
+const ITEM_COLUMNS: &str = "lesson,step,kind,title,people,right,wrong,unanswered,hints";
+
+fn captions(columns: &str) -> Vec<String> {
+    columns.split(',').map(str::to_owned).collect()
+}
+
+impl Report {
+    /// The lessons come last, so that the other columns are the same in every class.
+    pub(crate) fn people_csv(&self) -> String {
+        let mut header = captions(PERSON_COLUMNS);
+        header.extend(self.lessons.iter().map(|it| format!("{} ({})", it.title, it.points_max)));
+
+        let class = self.heading.as_ref().map_or("", |heading| &heading.class);
+        let dates = self.heading.as_ref().map_or_else(String::new, |heading| heading.dates());
+        let rows = self.people.iter().map(|person| {
+            [vec![class.to_owned(), dates.clone()], self.person_cells(person)].concat()
+        });
+        csv_text([header].into_iter().chain(rows).collect())
+    }
+
+    fn person_cells(&self, person: &Person) -> Vec<String> {
+        let total = self.total(person);
+        let Answers { right, wrong, unanswered } = person.answers();
+        let passed = match self.verdict(person) {
+            Verdict::Passed => "yes",
+            Verdict::Failed => "no",
+            Verdict::Open => "",
+        };
+        let behind = person.is_behind().then_some("the latest inputs are not graded yet");
+        let notes: Vec<&str> = behind.into_iter().chain(person.errors()).collect();
+
+        let mut cells = vec![person.name.clone()];
+        cells.extend([total.points, total.points_max].map(|points| points.to_string()));
+        cells.extend([total.percent().to_string(), passed.to_owned()]);
+        let counts = [right, wrong, unanswered, person.hints(), person.teachers_goals()];
+        cells.extend(counts.map(|count| count.to_string()));
+        cells.push(notes.join("; "));
+
+        for (column, cell) in self.lessons.iter().zip(&person.cells) {
+            cells.push(cell.score(column).map_or_else(String::new, |it| it.points.to_string()));
+        }
+        cells
+    }
+
+    pub(crate) fn hardest_csv(&self) -> String {
+        let mut rows = vec![captions(ITEM_COLUMNS)];
+        for item in self.hardest() {
+            let Answers { right, wrong, unanswered } = item.answers;
+            let kind = match item.kind {
+                ItemKind::Goal => "goal",
+                ItemKind::Question => "question",
+            };
+
+            let texts = [item.lesson, &item.step.to_string(), kind, item.title].map(str::to_owned);
+            let counts = [item.people(), right, wrong, unanswered, item.hints];
+            rows.push(texts.into_iter().chain(counts.map(|count| count.to_string())).collect());
+        }
+        csv_text(rows)
+    }
+}

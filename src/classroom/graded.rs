@@ -1,0 +1,102 @@
+//! The grade that a class keeps of each attempt, so that its results need no replay when somebody
+//! asks for them.
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+
+use podlab_session::grade::Grade;
+
+use super::class::{Class, SeatAttempt};
+use super::event::no_such_attempt;
+use super::protocol::{AttemptId, Refusal, Status};
+use super::transcript::Position;
+
+/// What a replay has found.
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Graded {
+    pub basis: Basis,
+    /// When it was replayed.
+    pub at: u64,
+    /// The tag of the language of its texts.
+    pub language: String,
+    /// Without the person and the file.
+    pub grade: Arc<Grade>,
+}
+
+/// The state of an attempt that was replayed.
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Basis {
+    revision: u64,
+    position: Position,
+    status: Status,
+}
+
+/// How far an attempt has moved on since it was graded, the least first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Lag {
+    None,
+    /// Only time has passed, and the seat reports nothing new.
+    Time,
+    Inputs,
+}
+
+impl SeatAttempt {
+    #[must_use]
+    pub fn graded(&self) -> Option<&Graded> {
+        self.graded.as_ref()
+    }
+
+    #[must_use]
+    pub fn basis(&self) -> Basis {
+        Basis {
+            revision: self.transcript.revision,
+            position: self.transcript.position(),
+            status: self.status.clone(),
+        }
+    }
+
+    #[must_use]
+    pub fn lag(&self) -> Lag {
+        let Some(Graded { basis, grade, .. }) = &self.graded else { return Lag::Inputs };
+
+        if basis.position != self.transcript.position() || basis.status != self.status {
+            Lag::Inputs
+        } else if basis.revision != self.transcript.revision && !grade.finished {
+            Lag::Time
+        } else {
+            Lag::None
+        }
+    }
+}
+
+impl Class {
+    /// Also discloses the texts that the seat has earned.
+    pub(super) fn keep_grade(&mut self, id: AttemptId, graded: Graded) -> Result<(), Refusal> {
+        let attempt = self.attempt(id).filter(|it| !it.has_moved).ok_or_else(no_such_attempt)?;
+        // Another server has been faster with a later state.
+        if attempt.graded().is_some_and(|kept| kept.basis.revision > graded.basis.revision) {
+            return Ok(());
+        }
+
+        let lesson = &self.lessons[attempt.lesson];
+        let grade = &graded.grade;
+        let own = grade.goals.iter().flat_map(|goal| &goal.wrong_answers);
+        let teachers = grade.details.iter().flat_map(|it| &it.teachers_wrong_answers);
+        let is_withheld = self.withholds(lesson);
+
+        let mut disclosed = attempt.disclosed.clone();
+        disclosed.mistakes.extend(own.chain(teachers).filter_map(|name| lesson.wrong_answer(name)));
+        disclosed.debrief |= grade.finished && !is_withheld;
+
+        let is_news = disclosed != attempt.disclosed;
+        let seat = if is_news { self.notified_seat(id.seat)? } else { self.changed_seat(id.seat)? };
+        let attempt = &mut seat.attempts[id.number];
+        attempt.awaits_release |= grade.finished && !disclosed.debrief;
+        attempt.disclosed = disclosed;
+        attempt.graded = Some(graded);
+        Ok(())
+    }
+}

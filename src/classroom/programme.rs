@@ -1,0 +1,280 @@
+//! The lessons of a class, and the way of a seat through them: at whose pace, which text of an
+//! edited lesson, and when an exam is explained.
+//!
+//! Like [`recovery`](super::recovery), this travels beside the fields of the
+//! [`protocol`](super::protocol): a [`Wish`] with a request, a [`ProgrammeView`] with an answer,
+//! and a [`Change`] with the events of the log.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+
+use podlab_scenario::Text;
+
+use super::class::{Class, Seat, SeatAttempt};
+use super::event::no_such_seat;
+use super::graded::Graded;
+use super::handout::ClassLesson;
+use super::protocol::{AttemptId, Refusal, SeatId};
+
+/// That of the CKA and the CKAD.
+const DEFAULT_PASS_MARK: u32 = 66;
+/// Each change of the lesson adds one.
+const ATTEMPTS_MAX: usize = 1_000;
+
+/// Who decides when a seat begins a lesson.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Pace {
+    #[default]
+    Teacher,
+    Own,
+}
+
+/// What the teacher has decided for the whole class.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub struct Rules {
+    pub pace: Pace,
+    /// The percentage of the points of all lessons that passes. An assessment has its own.
+    pub pass_mark: u32,
+    /// The names of the exams whose answers and explanations the seats may read.
+    pub released: BTreeSet<String>,
+}
+
+impl Default for Rules {
+    fn default() -> Self {
+        Self { pace: Pace::Teacher, pass_mark: DEFAULT_PASS_MARK, released: BTreeSet::new() }
+    }
+}
+
+/// What a client asks for, as the field `wish` of a request. Asking twice does no harm.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Wish {
+    /// Of a seat: to leave its attempt with the number `after` for this lesson.
+    Open { lesson: usize, after: usize },
+    /// Of the teacher.
+    Pace(Pace),
+    /// Of the teacher: the seats may read the answers of the exam with this name.
+    Release(String),
+}
+
+/// An event that version 2 of the log adds.
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
+#[non_exhaustive]
+pub enum Change {
+    /// Adds a lesson, in the place of the one with its name if there is one.
+    Lesson(Arc<ClassLesson>),
+    Pace(Pace),
+    PassMark(u32),
+    Release(String),
+    Open {
+        seat: SeatId,
+        lesson: usize,
+        after: usize,
+    },
+    Graded(AttemptId, Box<Graded>),
+}
+
+/// The programme as a client sees it.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct ProgrammeView {
+    pub pace: Pace,
+    /// In their order. A seat gets them only at its own pace.
+    pub lessons: Vec<ListedLesson>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct ListedLesson {
+    /// Its place in [`Class::lessons`].
+    pub index: usize,
+    pub name: String,
+    pub title: Text,
+    pub minutes: u32,
+    /// Whether it is an exam whose answers the teacher has not released.
+    pub is_withheld: bool,
+    /// Whether the seat has finished it.
+    pub is_finished: bool,
+}
+
+impl ProgrammeView {
+    /// The first lesson after the one of this name that is not finished; after the last one, those
+    /// that were skipped.
+    #[must_use]
+    pub fn next_after(&self, name: &str) -> Option<&ListedLesson> {
+        let place = self.lessons.iter().position(|lesson| lesson.name == name)?;
+        let mut others = self.lessons[place + 1..].iter().chain(&self.lessons[..place]);
+        others.find(|lesson| !lesson.is_finished)
+    }
+}
+
+impl Wish {
+    /// The change that a request of the seat, or without one of the teacher, asks for.
+    ///
+    /// # Errors
+    /// When it is the other's to ask for.
+    pub fn into_change(self, seat: Option<SeatId>) -> Result<Change, Refusal> {
+        match (self, seat) {
+            (Self::Open { lesson, after }, Some(seat)) => Ok(Change::Open { seat, lesson, after }),
+            (Self::Pace(pace), None) => Ok(Change::Pace(pace)),
+            (Self::Release(exam), None) => Ok(Change::Release(exam)),
+            _ => Err(Refusal::new(400, "This is not yours to ask for.")),
+        }
+    }
+}
+
+impl Class {
+    /// The places in [`Class::lessons`] of the lessons that are given, in their order. A text that
+    /// was replaced stays there for the attempts that were made with it.
+    #[must_use]
+    pub fn programme(&self) -> Vec<usize> {
+        let mut programme: Vec<usize> = Vec::new();
+        for (index, lesson) in self.lessons.iter().enumerate() {
+            match programme.iter_mut().find(|listed| self.lessons[**listed].name() == lesson.name())
+            {
+                Some(replaced) => *replaced = index,
+                None => programme.push(index),
+            }
+        }
+        programme
+    }
+
+    /// The place of the present text of the lesson with this name.
+    #[must_use]
+    pub fn lesson_named(&self, name: &str) -> Option<usize> {
+        self.lessons.iter().rposition(|lesson| lesson.name() == name)
+    }
+
+    /// Whether this is the present text of a lesson of the programme.
+    #[must_use]
+    pub fn gives(&self, lesson: &ClassLesson) -> bool {
+        let given = self.lesson_named(lesson.name());
+        given.is_some_and(|index| self.lessons[index].scenario.text == lesson.scenario.text)
+    }
+
+    /// Whether a lesson is an exam whose answers the teacher has not released.
+    #[must_use]
+    pub fn withholds(&self, lesson: &ClassLesson) -> bool {
+        lesson.is_exam() && !self.rules.released.contains(lesson.name())
+    }
+
+    /// For a seat, or without one for the teacher. `None` if a client with the view of the version
+    /// `since` has it already.
+    #[must_use]
+    pub fn programme_view(&self, seat: Option<SeatId>, since: u64) -> Option<ProgrammeView> {
+        if self.lessons_version <= since {
+            return None;
+        }
+
+        let seat = seat.and_then(|id| self.seats.get(&id));
+        let is_listed = seat.is_none() || self.rules.pace == Pace::Own;
+        let programme = if is_listed { self.programme() } else { Vec::new() };
+        let lessons = programme.into_iter().map(|index| self.listed(index, seat)).collect();
+        Some(ProgrammeView { pace: self.rules.pace, lessons })
+    }
+
+    fn listed(&self, index: usize, seat: Option<&Seat>) -> ListedLesson {
+        let lesson = &self.lessons[index];
+        let spec = lesson.scenario.spec();
+        let mut attempts = seat.into_iter().flat_map(|seat| &seat.attempts);
+
+        ListedLesson {
+            index,
+            name: lesson.name().to_owned(),
+            title: spec.title.clone(),
+            minutes: spec.minutes,
+            is_withheld: self.withholds(lesson),
+            is_finished: attempts.any(|attempt| {
+                attempt.status.is_finished && self.lessons[attempt.lesson].name() == lesson.name()
+            }),
+        }
+    }
+
+    /// # Errors
+    /// Why the change has no effect.
+    pub fn change(&mut self, now: u64, change: Change) -> Result<(), Refusal> {
+        self.version += 1;
+        match change {
+            Change::Open { seat, lesson, after } => return self.open(now, seat, lesson, after),
+            Change::Graded(id, graded) => return self.keep_grade(id, *graded),
+            Change::Lesson(lesson) => self.put_lesson(lesson),
+            Change::Pace(pace) => self.rules.pace = pace,
+            Change::PassMark(percent) => self.rules.pass_mark = percent,
+            Change::Release(exam) => self.release(exam)?,
+        }
+
+        self.lessons_version = self.version;
+        self.broadcast_version = self.version;
+        Ok(())
+    }
+
+    fn put_lesson(&mut self, lesson: Arc<ClassLesson>) {
+        if !self.gives(&lesson) {
+            self.lessons.push(lesson);
+        }
+        self.lesson = self.lesson_named(self.lessons[self.lesson].name()).expect("it is a lesson");
+    }
+
+    fn release(&mut self, exam: String) -> Result<(), Refusal> {
+        self.lesson_named(&exam).ok_or_else(no_such_lesson)?;
+
+        let attempts = self.seats.values_mut().flat_map(|seat| &mut seat.attempts);
+        for attempt in attempts.filter(|attempt| self.lessons[attempt.lesson].name() == exam) {
+            attempt.disclosed.debrief |= std::mem::take(&mut attempt.awaits_release);
+        }
+        self.rules.released.insert(exam);
+        Ok(())
+    }
+
+    /// A lesson that the seat has had goes on where it was left, with the text that it had then.
+    fn open(&mut self, now: u64, id: SeatId, lesson: usize, after: usize) -> Result<(), Refusal> {
+        let seat = self.seats.get(&id).ok_or_else(no_such_seat)?;
+        let name = self.lessons.get(lesson).ok_or_else(no_such_lesson)?.name();
+        // The request is a repeat, or the teacher has sent a lesson meanwhile.
+        if after != seat.attempts.len() - 1 {
+            return Ok(());
+        }
+        self.check_may_leave(seat)?;
+
+        let present = self.lesson_named(name).expect("it is a lesson");
+        let last = seat.attempts.iter().rposition(|it| self.lessons[it.lesson].name() == name);
+        // Whoever has achieved nothing with a text that was replaced gets the new one.
+        let earlier = last.filter(|number| {
+            let SeatAttempt { lesson, status, .. } = &seat.attempts[*number];
+            *lesson == present || status.is_finished || status.steps_done > 0
+        });
+
+        let seat = self.notified_seat(id)?;
+        match earlier {
+            Some(number) if number == after => {}
+            Some(number) => seat.continue_attempt(number, now),
+            None => seat.begin(present, now),
+        }
+        Ok(())
+    }
+
+    fn check_may_leave(&self, seat: &Seat) -> Result<(), Refusal> {
+        let latest = seat.latest();
+        let is_assessment = self.lessons[latest.lesson].scenario.spec().assessment.is_some();
+
+        let reason = if self.rules.pace != Pace::Own {
+            "The teacher chooses the lessons."
+        } else if is_assessment && !latest.status.is_finished {
+            "Hand in first."
+        } else if seat.attempts.len() >= ATTEMPTS_MAX {
+            "This seat has changed its lesson 1,000 times, the limit."
+        } else {
+            return Ok(());
+        };
+        Err(Refusal::new(400, reason))
+    }
+}
+
+pub(super) fn no_such_lesson() -> Refusal {
+    Refusal::new(400, "The programme has no such lesson.")
+}

@@ -1,0 +1,28 @@
+//! The word `lessons` of a seat at its own pace.
+
+use super::block::Block;
+use crate::app::App;
+use crate::class::ClassCommand;
+use crate::screen::class::seat_menu;
+use crate::screen::ui_command::UiCommand;
+
+/// Opens the lesson with that number, and without one lists them. `None` unless the seat may
+/// choose.
+pub(super) fn command(app: &mut App, choice: &str) -> Option<Vec<Block>> {
+    let seat =
+        app.ui.class.as_ref()?.seat().filter(|seat| seat.may_choose_lesson(app.session()))?;
+    let lessons = &seat.client.programme.lessons;
+
+    let chosen =
+        choice.parse::<usize>().ok().and_then(|number| lessons.get(number.checked_sub(1)?));
+    if let Some(lesson) = chosen {
+        app.ui.execute(UiCommand::Class(ClassCommand::OpenLesson(lesson.index)));
+        return Some(Vec::new());
+    }
+
+    let choices = lessons.iter().zip(1_usize..).map(|(lesson, number)| Block::Choice {
+        line: format!("lessons {number}"),
+        label: seat_menu::label(lesson, &app.ui.locale, app.session()),
+    });
+    Some(choices.collect())
+}

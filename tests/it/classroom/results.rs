@@ -1,0 +1,226 @@
+//! The results of a class, and the page for its projector.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::time::Duration;
+
+use podlab::class_server::client::{Address, Client};
+use podlab::class_server::database::Location;
+use podlab::class_server::now;
+use podlab::class_server::replica::Replica;
+use podlab::class_server::server::{self, Options};
+use podlab::class_server::tls::Trust;
+use podlab::classroom::class::{Class, Settings};
+use podlab::classroom::event::Event;
+use podlab::classroom::handout::ClassLesson;
+use podlab::scenario::Language;
+use podlab::session::attempt::Attempt;
+use podlab::session::grade::Grade;
+use serde_json::{Value, json};
+use tokio::time::{Instant, sleep};
+
+use super::access::{action, seated, upload};
+use super::server::{EXAM, LESSON, RUNTIME, Server};
+
+/// The lines of an attempt, a second apart. What is no command of kubectl is a note of the lesson.
+fn inputs(lines: &[&str]) -> String {
+    let entries = lines.iter().zip(1_u64..).map(|(line, second)| {
+        let input = match line.strip_prefix("kubectl ") {
+            Some(line) => json!({"atTerminal": {"invocation": second, "line": line, "files": {}}}),
+            None => json!({"note": format!("lesson: {line}")}),
+        };
+        format!("{}\n", json!({"at": second * 1_000_000, "input": input}))
+    });
+    entries.collect::<String>() + "{\"at\":9000000}\n"
+}
+
+fn send_exam(server: &Server) {
+    let order = json!({"order": {"serial": 1, "seats": null, "order": {"lesson": 1}}});
+    assert_eq!(server.request("api/teacher", server.teacher_secret(), action(order)).0, 200);
+}
+
+fn in_exam(mut upload: Value) -> Value {
+    upload["action"]["upload"]["number"] = json!(1);
+    upload
+}
+
+fn without_dates(text: &str) -> String {
+    let dates = regex::Regex::new(r"\d{4}-\d\d-\d\d( – \d{4}-\d\d-\d\d)?").unwrap();
+    dates.replace_all(text.trim_start_matches('\u{feff}'), "DATE").into_owned()
+}
+
+/// The words of a page, without its head and its pictures.
+fn words(page: &str) -> String {
+    let markup = regex::Regex::new(r"(?s)<head>.*</head>|<svg.*</svg>|<[^>]*>").unwrap();
+    markup.replace_all(page, " ").split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn each_person_has_a_total_and_a_verdict_and_unanswered_is_not_wrong() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server =
+        Server::start(folder.path(), &[EXAM, "--class", "<b>March", "--pass-mark", "100"]);
+    let solved = inputs(&["answer 1", "advance", "kubectl create configmap flag"]);
+    let work = [
+        ("Ada", solved.clone(), inputs(&["choose 0 1", "choose 1 1", "hand in"])),
+        ("Bob", solved, inputs(&["choose 1 1", "hand in"])),
+        (
+            "=Cy",
+            inputs(&["answer 0", "advance", "hint"]),
+            inputs(&["choose 0 1", "choose 1 0", "hand in"]),
+        ),
+    ];
+
+    let seats = work.each_ref().map(|(name, ..)| seated(&server, name));
+    send_exam(&server);
+    for (seat, (_, lesson, exam)) in seats.iter().zip(&work) {
+        server.request("api/seat", seat, upload(0, 0, lesson, json!({})));
+        server.request("api/seat", seat, in_exam(upload(0, 0, exam, json!({}))));
+    }
+    // This waits for all replays, and their grades outlast the server.
+    server.page("Results", "results.csv");
+    server.restart();
+
+    insta::assert_snapshot!(without_dates(&server.page("Results", "people.csv")), @"
+    class,date,person,points,points_max,percent,passed,questions_right,questions_wrong,questions_unanswered,hints,goals_by_teacher,notes,Raise the flag (1),The quiz (2)
+    <b>March,DATE,'=Cy,2,3,66,no,2,1,0,1,0,,0,2
+    <b>March,DATE,Ada,2,3,66,yes,2,1,0,0,0,,1,1
+    <b>March,DATE,Bob,1,3,33,no,1,1,1,0,0,,1,0
+    ");
+    insta::assert_snapshot!(without_dates(&server.page("Results", "hardest.csv")), @"
+    lesson,step,kind,title,people,right,wrong,unanswered,hints
+    The quiz,2,question,Who binds Pods?,3,1,2,0,0
+    Raise the flag,2,goal,The flag exists,3,2,1,0,1
+    Raise the flag,1,question,Which kind holds settings?,3,2,1,0,0
+    The quiz,1,question,Where are objects stored?,3,2,0,1,0
+    ");
+
+    let page = without_dates(&words(&server.page("Results", "")));
+    for part in [
+        "Results: &lt;b&gt;March DATE",
+        "People 3 Passed 1 Average 55 %",
+        "Question Right Wrong Unanswered Who binds Pods? The quiz 1 2 0",
+        "Ada 1 1 2/3 66 Passed 2 1 0 0 Bob 1 0 1/3 33 Not passed 1 1 1 0",
+    ] {
+        assert!(page.contains(part), "no {part} in {page}");
+    }
+}
+
+#[test]
+fn the_projector_shows_how_the_answers_are_spread_and_the_clock_of_an_exam() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = Server::start(folder.path(), &[EXAM]);
+    let seats = ["Ada", "Bob", "Cy"].map(|name| seated(&server, name));
+    let wall = || words(&server.page("Projector", ""));
+    let answer = |seat: &str, option: usize| {
+        server.request("api/seat", seat, upload(0, 0, "", json!({"answers": {"0": option}})))
+    };
+
+    answer(&seats[0], 1);
+    assert!(!wall().contains("Which kind"), "{}", wall());
+    answer(&seats[1], 0);
+    assert!(wall().ends_with("Which kind holds settings? Node 1 ConfigMap 1"), "{}", wall());
+    answer(&seats[2], 1);
+    assert!(wall().ends_with("Node 1 ✔ ConfigMap 2"), "{}", wall());
+
+    send_exam(&server);
+    for (seat, seconds) in seats.iter().zip([10_u64, 301, 900]) {
+        let mut clock = in_exam(upload(0, 0, &inputs(&["choose 0 1"]), json!({})));
+        clock["action"]["upload"]["splice"]["clock"] =
+            json!(format!("{{\"at\":{seconds}000000}}\n"));
+        server.request("api/seat", seat, clock);
+    }
+    assert!(
+        wall().contains("The quiz 0:14:") && wall().ends_with("Working 3 Handed in 0"),
+        "{}",
+        wall()
+    );
+}
+
+static REPLAYS: AtomicUsize = AtomicUsize::new(0);
+
+/// Every attempt gets the grade of one real replay, since 3,000 would take minutes.
+fn same_grade(_: &str, header: &str, language: Language) -> Grade {
+    static GRADE: std::sync::OnceLock<Grade> = std::sync::OnceLock::new();
+
+    REPLAYS.fetch_add(1, Ordering::Relaxed);
+    let text =
+        header.to_owned() + &inputs(&["answer 1", "advance", "kubectl create configmap flag"]);
+    GRADE
+        .get_or_init(|| Grade::of(Attempt::parse("seat", &text).unwrap(), language).unwrap())
+        .clone()
+}
+
+fn class_with(seats: usize) -> Class {
+    let settings = Settings {
+        code: "CODE".to_owned(),
+        teacher_secret: "TEACHER".to_owned(),
+        projector_secret: "PROJECTOR".to_owned(),
+        results_secret: "RESULTS".to_owned(),
+        certificate: String::new(),
+        seed: 1,
+        started_at: now(),
+        delete_at: now() + 3_600,
+    };
+    let lesson = ClassLesson::try_from(std::fs::read_to_string(LESSON).unwrap()).unwrap();
+
+    let mut class = Class::new(settings, vec![Arc::new(lesson)], now() + 3_600);
+    for name in (0..seats).map(|number| format!("Seat {number}")) {
+        let joined =
+            Event::Joined { secret: name.clone(), nonce: name.clone(), name, seats_max: seats };
+        class.apply(now(), joined).unwrap();
+    }
+    class
+}
+
+#[test]
+fn attempts_are_graded_unasked_and_the_results_need_no_replay() {
+    open_results(50);
+}
+
+#[test]
+#[ignore = "a measurement; see docs/classroom.md"]
+fn results_of_a_large_class() {
+    open_results(3_000);
+}
+
+fn open_results(seats: usize) {
+    RUNTIME.block_on(async {
+        let folder = tempfile::tempdir().unwrap();
+        let database = Location::File(folder.path().join("class.db"));
+        let (replica, log) = Replica::open(database, "large", class_with(seats)).await.unwrap();
+        let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let url = format!("http://{}/", listener.local_addr().unwrap());
+        let client = Client::new(Address::parse(&url).unwrap(), Trust::System).unwrap();
+        let options = Options {
+            url,
+            site: None,
+            tls: None,
+            own_fingerprint: None,
+            is_behind_proxy: false,
+            seats_max: seats,
+            language: Language::English,
+            grader: same_grade,
+        };
+
+        let teacher = async {
+            let is_graded = || replica.class().seats.values().all(|it| it.latest().graded().is_some());
+            while !is_graded() {
+                sleep(Duration::from_millis(200)).await;
+            }
+
+            for file in ["", "people.csv", "hardest.csv", "results.csv"] {
+                let began = Instant::now();
+                let text = client.expect(&format!("results/RESULTS/{file}"), "", None).await.unwrap();
+                println!("results/{file}: {} bytes in {:?}", text.len(), began.elapsed());
+                assert!(!file.is_empty() || words(&text).contains(&format!("Passed {seats} ")));
+            }
+        };
+        tokio::select! {
+            () = teacher => assert_eq!(REPLAYS.load(Ordering::Relaxed), seats),
+            () = sleep(Duration::from_secs(120)) => panic!("the attempts are not graded"),
+            () = server::Server::run(Arc::clone(&replica), options, listener) => panic!("the server has ended"),
+            ended = log.run(|error| panic!("{error}")) => panic!("the class has ended: {ended:?}"),
+        }
+    });
+}
