@@ -4,11 +4,13 @@ use std::io::Write;
 
 use serde_json::json;
 
+use podlab_scenario::killercoda::Converted;
 use podlab_scenario::lint::{Finding, Severity};
 
 use super::BAD_INPUT;
 use super::args::{Format, Paths};
 use super::failure::Failure;
+use super::killercoda;
 use super::sources::LessonFile;
 
 /// Returns 0 when no finding is an error.
@@ -16,18 +18,19 @@ use super::sources::LessonFile;
 /// # Errors
 /// When a path does not exist or a file cannot be read.
 pub fn lint(args: &Paths, out: &mut dyn Write) -> Result<u8, Failure> {
-    let lessons = LessonFile::all(&args.paths)?;
-    let findings: Vec<_> = lessons.iter().flat_map(LessonFile::lint).collect();
+    let (converted, lessons) = killercoda::with_lessons(&args.paths)?;
+    let mut findings: Vec<_> = converted.iter().flat_map(Converted::lint).collect();
+    findings.extend(lessons.iter().flat_map(LessonFile::lint));
 
     for finding in &findings {
         print(finding, args.output, out)?;
     }
 
     if args.output == Format::Text {
-        let files = if lessons.len() == 1 {
-            "1 file".to_owned()
-        } else {
-            format!("{} files", lessons.len())
+        let noun = if converted.is_empty() { "file" } else { "scenario" };
+        let files = match lessons.len() + converted.len() {
+            1 => format!("1 {noun}"),
+            count => format!("{count} {noun}s"),
         };
         match findings.len() {
             0 => writeln!(out, "{files}, nothing wrong")?,

@@ -19,7 +19,7 @@ use super::failure::{Failure, warn};
 use super::local_host::LocalHost;
 use super::progress_file::ProgressFile;
 use super::terminal::TerminalGuard;
-use super::{args, environment, plain, signals, sources};
+use super::{args, environment, killercoda, plain, signals, sources};
 
 #[derive(Clone, Debug)]
 pub struct Options {
@@ -57,15 +57,25 @@ pub fn play(
         return Err(Failure::input("--speed goes from 0.1 to 1000"));
     }
 
-    let scenario = args.scenario.as_deref().map(sources::scenario).transpose()?;
+    // A course opens at home, which lists its scenarios.
+    let course = args.scenario.as_ref().map(PathBuf::from).filter(|it| killercoda::is_course(it));
+    let name = args.scenario.as_deref().filter(|_| course.is_none());
+    let scenario = name.map(sources::scenario).transpose()?;
     if !args.plain {
         needs_terminal()?;
     }
 
     let options = options(args.seed, args.speed, language);
     // A script always prints the same, so it has no earlier attempts.
-    let mut app =
-        if io::stdin().is_terminal() { learners_app(options, &[])? } else { app(None, options)? };
+    let mut app = if io::stdin().is_terminal() {
+        learners_app(options, course.as_slice())?
+    } else {
+        app(None, options)?
+    };
+    if let Some(course) = course.filter(|_| !io::stdin().is_terminal()) {
+        let lessons = sources::lessons_in(&course)?.into_iter();
+        app.add_lessons(lessons.map(|it| it.map_err(|error| error.to_string())).collect(), true);
+    }
     match scenario {
         Some(scenario) if args.restart => app.open(scenario).map_err(io::Error::other)?,
         Some(scenario) => app.play(scenario).map_err(io::Error::other)?,

@@ -13,6 +13,7 @@ use super::disk_folder::{self, Visits};
 use super::environment;
 use super::failure::Failure;
 use super::files::{folder_of, read_bytes, read_text};
+use super::killercoda;
 
 /// The scenario of that name, or in that file.
 ///
@@ -20,6 +21,9 @@ use super::files::{folder_of, read_bytes, read_text};
 /// When there is none, with the nearest name; when the file does not load, with the place in it.
 pub fn scenario(name: &str) -> Result<Arc<Scenario>, Failure> {
     let path = Path::new(name);
+    if let Some(converted) = killercoda::scenario(path)? {
+        return Ok(converted);
+    }
     if is_readable(path) {
         return from_file(path);
     }
@@ -156,6 +160,11 @@ pub fn files(paths: &[PathBuf]) -> Result<Vec<PathBuf>, Failure> {
 /// # Errors
 /// When there is none.
 pub fn lessons_in(folder: &Path) -> Result<Vec<Result<Arc<Scenario>, Failure>>, Failure> {
+    let course = killercoda::lessons_in(folder)?;
+    if !course.is_empty() {
+        return Ok(course);
+    }
+
     let paths = lesson_files(&[folder.to_owned()])?;
     let mut lessons: Vec<_> = paths.iter().map(|path| from_file(path)).collect();
 

@@ -10,8 +10,10 @@ use podlab_scenario::{Scenario, mutation};
 
 use super::NOT_MET;
 use super::args::{Format, Paths};
-use super::failure::Failure;
+use super::failure::{Failure, warn};
+use super::killercoda;
 use super::sources::LessonFile;
+use super::test_pages::PagesTest;
 
 /// Arguments of `test`.
 #[derive(Debug, clap::Args)]
@@ -37,9 +39,23 @@ pub struct Test {
 pub fn test(args: &Test, out: &mut dyn Write) -> Result<u8, Failure> {
     let mut all_passed = true;
     let format = args.files.output;
-    let lessons = LessonFile::all(&args.files.paths)?;
+    let (converted, lessons) = killercoda::with_lessons(&args.files.paths)?;
+
+    let mut pages = PagesTest::new(args);
+    if args.mutate && !converted.is_empty() {
+        warn("--mutate has no effect on Killercoda's scenarios");
+    }
+    for scenario in &converted {
+        pages.converted(scenario, out)?;
+    }
+
     for lesson in &lessons {
         let scenario = Arc::new(lesson.load()?);
+        if scenario.pages().is_some() {
+            pages.scenario(&scenario, out)?;
+            continue;
+        }
+
         let mut report = test_scenario(&scenario, args.seed);
 
         // Other seeds would mostly repeat the failures of the first.
@@ -58,9 +74,11 @@ pub fn test(args: &Test, out: &mut dyn Write) -> Result<u8, Failure> {
         }
     }
 
+    all_passed &= !pages.has_failure;
     if format == Format::Text {
         let verdict = if all_passed { "all pass" } else { "not all pass" };
-        writeln!(out, "{} scenarios, {verdict}", lessons.len())?;
+        let verdict = pages.summary().unwrap_or_else(|| verdict.to_owned());
+        writeln!(out, "{} scenarios, {verdict}", lessons.len() + converted.len())?;
     }
     Ok(if all_passed { 0 } else { NOT_MET })
 }

@@ -11,6 +11,7 @@ use super::goal::{ObservedObjects, Verdict};
 use super::host::Hosts;
 use super::lesson_action::LessonAction;
 use super::mistakes::WrongAnswerState;
+use super::pages::{PageAction, PageProgress};
 use super::scenario::Scenario;
 use super::spec::{Goal, Predict, Step};
 use super::step_progress::{Answer, GoalState, Miss, StepProgress};
@@ -41,6 +42,7 @@ pub struct Lesson {
     pub(super) words: Words,
     pub(super) tries: Tries,
     pub(super) hosts: Hosts,
+    pub(super) pages: PageProgress,
 }
 
 impl Lesson {
@@ -63,6 +65,7 @@ impl Lesson {
             words: Words::default(),
             tries: Tries::new(cluster),
             hosts: Hosts::default(),
+            pages: PageProgress::default(),
             scenario,
         };
 
@@ -200,7 +203,7 @@ impl Lesson {
 
     #[must_use]
     pub fn is_solved(&self) -> bool {
-        self.current >= self.steps.len()
+        self.current >= self.steps.len() && self.skipped_count() == 0
     }
 
     #[must_use]
@@ -271,6 +274,7 @@ impl Lesson {
 
         let mut inputs = self.timeline.due(cluster.now().since(self.arrived_at), &self.scenario);
         self.tries.expect_from_timeline(&inputs);
+        inputs.extend(self.observe_pages(cluster));
         // A reply would go to the host on which the learner is.
         if self.visited_step().is_none() {
             inputs.extend(self.answer_words(step, cluster));
@@ -304,6 +308,8 @@ impl Lesson {
         self.tries.note_input(input, now);
         if let Some(act) = LessonAction::of_input(input) {
             self.act(act, now);
+        } else if let Some(action) = PageAction::of_input(input) {
+            self.act_on_page(action, now);
         } else if matches!(input, Input::AtTerminal { .. } | Input::Fault(_))
             || matches!(input, Input::Keys { bytes, .. } if bytes.contains(&b'\r'))
         {
@@ -376,7 +382,14 @@ impl Lesson {
         }
     }
 
-    fn complete_step(&mut self, now: SimTime) {
+    /// Leaves the present step with its goal open.
+    pub(super) fn skip_step(&mut self, now: SimTime) {
+        self.current += 1;
+        self.shown = self.current;
+        self.begin_step(now);
+    }
+
+    pub(super) fn complete_step(&mut self, now: SimTime) {
         // The screen stays on a step whose question is open or whose explanation is being read.
         let is_reading = std::mem::take(&mut self.has_just_answered) || self.question().is_some();
         let stays = std::mem::take(&mut self.stays);

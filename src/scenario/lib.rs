@@ -11,7 +11,7 @@
 //! `borrowed_image`, [`bundle`](mod@bundle) with [`folder`] and `origins`, [`scenario`] with `prelude`, [`goal`],
 //! [`goals`], [`lesson`] with [`step_progress`], `unmet`, `tries`, `mistakes`, [`lesson_action`], [`words`] and
 //! [`timeline`], [`assessment`] with [`host`], [`lint`](mod@lint), [`command`], [`script`], [`run`], [`test`](mod@test),
-//! [`mutation`], [`reference`](mod@reference), [`schema`](mod@schema), [`catalog`].
+//! [`mutation`], [`reference`](mod@reference), [`schema`](mod@schema), [`catalog`], [`pages`], [`killercoda`].
 
 pub mod assessment;
 mod borrowed_image;
@@ -30,6 +30,7 @@ mod goal_parts;
 pub mod goals;
 pub mod history;
 pub mod host;
+pub mod killercoda;
 pub mod learning_path;
 pub mod lesson;
 pub mod lesson_action;
@@ -38,6 +39,7 @@ pub mod load;
 mod mistakes;
 pub mod mutation;
 mod origins;
+pub mod pages;
 mod prelude;
 pub mod reference;
 pub mod run;

@@ -16,6 +16,7 @@ use super::goals::GoalError;
 use super::host::{self, Misfit};
 use super::lint::finding::path_of;
 use super::origins::{Location, Origins, SourceText};
+use super::pages::{self, Pages};
 use super::scenario::Scenario;
 use super::spec::{ScenarioFile, TimelineEntry};
 use super::{borrowed_image, bundle, exported_manifest, shorthand};
@@ -192,6 +193,8 @@ fn scenario(source: SourceText, origins: Origins, document: &Value) -> Result<Sc
     shorthand::number_answers(&mut plain).map_err(|flaw| flaw.into_error(&origins))?;
     let early_entries = shorthand::take_early_entries(&mut plain);
     borrowed_image::without_from(&mut plain);
+    let pages = take_pages(&origins, document, &mut plain)?;
+    let parts = pages.as_ref().map(|_| GoalParts::of_steps(&plain));
 
     let mut decoded: ScenarioFile = from_value(plain)
         .map_err(|error| explain(&origins, document, &error.path, &error.message))?;
@@ -208,8 +211,31 @@ fn scenario(source: SourceText, origins: Origins, document: &Value) -> Result<Sc
         clean(&mut host.manifests, &mut host.timeline);
     }
 
-    let parts = GoalParts::of_steps(document);
-    Ok(Scenario::new(source, Arc::new(origins), decoded, parts, early_entries))
+    let parts = parts.unwrap_or_else(|| GoalParts::of_steps(document));
+    Ok(Scenario::new(source, Arc::new(origins), decoded, parts, early_entries).with_pages(pages))
+}
+
+/// Replaces `spec.pages` with the steps that they stand for.
+fn take_pages(
+    origins: &Origins,
+    document: &Value,
+    plain: &mut Value,
+) -> Result<Option<Pages>, LoadError> {
+    let spec = plain.get_mut("spec").and_then(Value::as_object_mut);
+    let Some(written) = spec.and_then(|spec| spec.remove("pages")) else { return Ok(None) };
+
+    let pages: Pages = from_value(written).map_err(|error| {
+        let path = format!("spec.pages.{}", error.path);
+        explain(origins, document, path.trim_end_matches('.'), &error.message)
+    })?;
+
+    if let Some(pages::Misfit { pointer, message }) = pages.misfit(&plain["spec"]) {
+        let pointer = format!("/spec/pages{pointer}");
+        return Err(Flaw { pointer, message: message.to_owned(), hint: None }.into_error(origins));
+    }
+
+    pages.derive_story(&mut plain["spec"]);
+    Ok(Some(pages))
 }
 
 fn clean(manifests: &mut [Value], timeline: &mut [TimelineEntry]) {

@@ -17,6 +17,7 @@ use super::goal::{Expression, breakdown};
 use super::goal_parts::{GoalPart, GoalParts};
 use super::goals::Goals;
 use super::origins::{Location, Origins, SourceText, Written};
+use super::pages::{self, Pages};
 use super::spec::{Duration, Load, ScenarioFile, ScenarioSpec, Step};
 use super::text::Text;
 use super::{host, prelude};
@@ -53,6 +54,7 @@ pub struct Scenario {
     host_scenarios: Arc<[OnceLock<Arc<Scenario>>]>,
     /// In the scenario of a host: the step of the exam that it belongs to.
     step_in_exam: Option<usize>,
+    pages: Option<Arc<Pages>>,
 }
 
 impl Scenario {
@@ -68,6 +70,7 @@ impl Scenario {
             host_names: hosts.map(|host| host.name.clone()).collect(),
             host_scenarios: parts.iter().map(|_| OnceLock::new()).collect(),
             step_in_exam: None,
+            pages: None,
             source: source.file,
             text: source.text,
             file: Arc::new(file),
@@ -78,6 +81,16 @@ impl Scenario {
             conditions: parts.iter().map(|_| OnceLock::new()).collect(),
             parts: parts.into(),
         }
+    }
+
+    pub(super) fn with_pages(self, pages: Option<Pages>) -> Self {
+        Self { pages: pages.map(Arc::new), ..self }
+    }
+
+    /// If its story is written as pages, from which its steps are derived.
+    #[must_use]
+    pub fn pages(&self) -> Option<&Arc<Pages>> {
+        self.pages.as_ref()
     }
 
     #[must_use]
@@ -296,6 +309,10 @@ impl Scenario {
                     refusal.replace("error when creating \"STDIN\": ", "")
                 ));
             }
+        }
+
+        if let Some(Err(error)) = self.pages().map(|pages| pages::upload(pages, cluster)) {
+            return Some(format!("{}: an asset cannot be written: {error}", self.source));
         }
 
         for load in 0..self.spec().load.len() {

@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use podlab_model::Kind;
 
 use super::bundle::ManifestSource;
+use super::pages::Pages;
 use super::spec::ScenarioFile;
 
 /// The definitions that have a list of objects, and its field.
@@ -62,11 +63,20 @@ pub fn schema() -> String {
 fn format_schema() -> Value {
     let mut generator = schemars::SchemaGenerator::default();
     generator.subschema_for::<ManifestSource>();
+    let pages = generator.subschema_for::<Pages>();
 
     let mut schema = generator.into_root_schema_for::<ScenarioFile>().to_value();
     allow_files(&mut schema["$defs"]);
     allow_shorthand(&mut schema["$defs"]);
+    allow_pages(&mut schema["$defs"]["ScenarioSpec"], pages.to_value());
     schema
+}
+
+/// The loader turns `pages` into `steps`, so the type of `spec` has no such field.
+fn allow_pages(spec: &mut Value, pages: Value) {
+    spec["properties"]["pages"] = pages;
+    spec["required"] = json!(["title"]);
+    spec["oneOf"] = json!([{"required": ["steps"]}, {"required": ["pages"]}]);
 }
 
 /// What [`bundle`](mod@super::bundle) replaces before the types of the format see it.

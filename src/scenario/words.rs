@@ -14,6 +14,7 @@ use super::assessment::AssessmentKind;
 use super::fault_syntax::{self, FAULTS};
 use super::lesson::Lesson;
 use super::lesson_action::LessonAction;
+use super::pages::PageAction;
 use super::script::{WAIT_GOAL_TIMEOUT, parse_option};
 
 pub(super) const NOT_REACHED: &str = "the goal was not reached";
@@ -38,6 +39,7 @@ impl Answerer {
             _ if is_of_scenario(call) => Self::Lesson,
             Word::Entry if call.script.is_some() => Self::Nobody,
             Word::Answer
+            | Word::Check
             | Word::Entry
             | Word::Fault
             | Word::Finish
@@ -83,6 +85,8 @@ enum Outcome {
     Done(Option<Input>),
     Printed(String),
     Waiting(SimTime),
+    /// It ends with the check that it starts.
+    Checking,
 }
 
 struct Refusal {
@@ -124,6 +128,11 @@ impl Lesson {
                 Ok(Outcome::Waiting(until)) => {
                     self.words.waits.push(GoalWait { call: call.number, step, until });
                 }
+                Ok(Outcome::Checking) => {
+                    self.reply_after_check(call);
+                    inputs.push(PageAction::Check.to_input());
+                    break;
+                }
                 Err(Refusal { code, message }) => inputs.push(call.reply(code, message + "\n")),
             }
         }
@@ -146,6 +155,7 @@ impl Lesson {
             _ if is_of_scenario(call) => {
                 return Err(Refusal::new("podlab: this word is for the learner"));
             }
+            Word::Check => return self.check_word(&argument),
             Word::Answer => Some(self.answer_word(&argument)?),
             Word::Hint => Some(self.hint_word()?),
             Word::Next => self.next_word()?,
@@ -183,6 +193,18 @@ impl Lesson {
         exists.then_some(LessonAction::Choose { step, option })
     }
 
+    fn check_word(&self, argument: &str) -> Result<Outcome, Refusal> {
+        match argument {
+            "" | "--skip" if self.is_behind() => Ok(Outcome::Printed("check: passed\n".to_owned())),
+            "" | "--skip" if !self.awaits_check() => {
+                Err(Refusal::new("check: this step has no check to ask for"))
+            }
+            "" => Ok(Outcome::Checking),
+            "--skip" => Ok(Outcome::Done(Some(PageAction::Skip.to_input()))),
+            _ => Err(Refusal::usage(Word::Check.help())),
+        }
+    }
+
     fn hint_word(&self) -> Result<LessonAction, Refusal> {
         // The hints are those of a step that the learner has not seen yet.
         let is_ahead = self.is_behind() && !self.words.is_scripted;
@@ -192,8 +214,12 @@ impl Lesson {
 
     fn next_word(&self) -> Result<Option<LessonAction>, Refusal> {
         // For a script, the steps without a goal are read as soon as they begin.
-        if self.words.is_scripted || self.is_sandbox() || self.is_finished() {
+        let reads_at_once = self.words.is_scripted && self.scenario.pages().is_none();
+        if reads_at_once || self.is_sandbox() || self.is_finished() {
             return Ok(None);
+        }
+        if self.awaits_check() {
+            return Err(Refusal::new("this step ends when `check` passes"));
         }
         if self.shown_question().is_some() {
             return Err(Refusal::new("answer the question first, as with `answer 1`"));

@@ -50,3 +50,4 @@ pub use compat::filter;
 pub use run::ToolProcess;
 
 pub use table::COMMANDS;
+pub use utilities::not_found::advice_for_missing;

@@ -8,6 +8,7 @@ pub const USAGE_ERROR: i32 = 2;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Word {
     Answer,
+    Check,
     Claim,
     /// Not for people: the shell of a solution asks with it for its next entry.
     Entry,
@@ -35,8 +36,9 @@ pub enum Word {
 }
 
 impl Word {
-    pub const ALL: [Self; 23] = [
+    pub const ALL: [Self; 24] = [
         Self::Answer,
+        Self::Check,
         Self::Claim,
         Self::Entry,
         Self::Fault,
@@ -81,7 +83,7 @@ impl Word {
             Self::Answer | Self::Entry | Self::Pod | Self::Rewind | Self::Wait | Self::Write => {
                 count == 1
             }
-            Self::WaitGoal => count <= 1,
+            Self::Check | Self::WaitGoal => count <= 1,
             _ => count == 0,
         }
     }
@@ -95,6 +97,7 @@ impl Word {
     fn description(self) -> (&'static str, &'static str) {
         match self {
             Self::Answer => ("answer NUMBER", "Answers the question. Options count from 1."),
+            Self::Check => ("check [--skip]", "Runs the check of the step, or goes on without it."),
             Self::Claim => ("claim", "Takes your seat in a class back."),
             Self::Entry => ("podlab-entry STATUS", "Prints the next entry of a solution."),
             Self::Fault => ("fault [KIND TARGET...]", "Breaks or repairs something."),

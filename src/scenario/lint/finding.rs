@@ -46,6 +46,12 @@ impl Finding {
             || matches!(list, "spec" | "spec.steps" | "spec.solutions" | "spec.wrong")
     }
 
+    /// About a line of a file that is no scenario itself.
+    pub(crate) fn in_file(severity: Severity, file: &str, line: usize, message: String) -> Self {
+        let file = file.to_owned();
+        Self { severity, file, line, column: 1, path: String::new(), message, hint: None }
+    }
+
     pub(super) fn of_load_error(error: LoadError) -> Self {
         let LoadError { file, line, column, path, message, hint } = error;
         Self { severity: Severity::Error, file, line, column, path, message, hint }

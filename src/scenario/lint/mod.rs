@@ -74,6 +74,10 @@ fn lint_loaded(loaded: Result<Scenario, LoadError>) -> Vec<Finding> {
 /// Checks a scenario. An empty list means that nothing is wrong.
 #[must_use]
 pub fn lint(scenario: &Scenario) -> Vec<Finding> {
+    if let Some(pages) = scenario.pages() {
+        return crate::pages::lint(scenario, pages);
+    }
+
     let mut lint = Lint::new(scenario);
     lint.metadata();
     lint.expressions();

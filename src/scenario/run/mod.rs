@@ -16,6 +16,8 @@ use super::command::Command;
 use super::host;
 use super::lesson::{Lesson, OBSERVE_INTERVAL};
 use super::lesson_action::LessonAction;
+use super::pages::PageKind;
+use super::pages::test::SET_UP_TIME_MAX;
 use super::scenario::Scenario;
 use super::script::ScriptReader;
 use super::step_progress::GoalState;
@@ -95,7 +97,20 @@ impl Run {
             timeline: TimelineWatch::default(),
         };
         run.observe();
+        run.pass_intro();
         Ok(run)
+    }
+
+    /// Takes a scenario in pages to its first step, with all that is set up for it.
+    fn pass_intro(&mut self) {
+        let Some(pages) = self.scenario.pages() else { return };
+        let has_intro = pages.kind(0) == PageKind::Intro && pages.step_count() > 0;
+
+        self.run_while(SET_UP_TIME_MAX, |run| run.lesson.is_setting_up());
+        if has_intro {
+            self.perform(LessonAction::Advance);
+            self.run_while(SET_UP_TIME_MAX, |run| run.lesson.is_setting_up());
+        }
     }
 
     #[must_use]
@@ -321,7 +336,8 @@ impl Run {
 
             self.note_new_steps();
             let now = self.cluster.now();
-            if !self.lesson.act(LessonAction::Advance, now) {
+            // A page starts scripts when it opens, so it waits for `next`.
+            if self.scenario.pages().is_some() || !self.lesson.act(LessonAction::Advance, now) {
                 return;
             }
         }

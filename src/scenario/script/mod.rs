@@ -8,15 +8,17 @@
 //!
 //! [`Command::Shell`]: crate::Command::Shell
 
+mod endless;
 mod outline;
 mod reader;
 mod simple;
 #[cfg(test)]
 mod tests;
 
+pub use endless::{has_word, is_endless};
 pub(crate) use outline::Call;
 pub use reader::ScriptReader;
-pub(crate) use reader::calls_in;
+pub(crate) use reader::{calls_in, outline_of};
 pub(crate) use simple::{WAIT_GOAL_TIMEOUT, parse_option, to_bash};
 
 pub(crate) use podlab_cluster::workstation::AS_ADMINISTRATOR;

@@ -28,7 +28,7 @@ pub(crate) struct Outline {
     pub(crate) calls: Vec<Call>,
     pub(super) variables: Vec<String>,
     /// Functions, aliases and programs that it makes.
-    pub(super) commands: Vec<String>,
+    pub(crate) commands: Vec<String>,
     /// Whether it runs code that its text does not show, by `source` or `eval`.
     pub(super) is_opaque: bool,
     /// Whether it sets `PATH`, or names a folder of programs.
@@ -70,6 +70,11 @@ impl Outline {
         let mut outline = Self::default();
         outline.list(list);
         outline
+    }
+
+    /// Whether the script may bring a command of this name itself.
+    pub(crate) fn may_define(&self, name: &str) -> bool {
+        self.is_opaque || self.commands.iter().any(|command| command == name)
     }
 
     fn list(&mut self, list: &List) {

@@ -189,7 +189,7 @@ pub(crate) fn calls_in(text: &str) -> Vec<Call> {
     outline_of(text).map(|outline| outline.calls).unwrap_or_default()
 }
 
-fn outline_of(text: &str) -> Result<Outline, CommandError> {
+pub(crate) fn outline_of(text: &str) -> Result<Outline, CommandError> {
     let text = format!("{text}\n");
     let mut parser = Parser::new(&text, 0, 1, Dialect::Bash);
     while parser.next_line().map_err(|error| syntax_error(&error))?.is_some() {}

@@ -1,5 +1,8 @@
 //! What the words of a command tell about it, as far as the app needs to know.
 
+use podlab_scenario::script::has_word;
+pub(crate) use podlab_scenario::script::is_endless;
+
 /// The names under which kubectl is called. The shell also takes its verbs without any.
 const KUBECTL: [&str; 2] = ["kubectl ", "k "];
 
@@ -20,24 +23,10 @@ pub(crate) fn rest<'c>(command: &'c str, typed: &str) -> Option<&'c str> {
     rest.filter(|rest| !rest.is_empty())
 }
 
-/// Whether one of the words stands in the line. What follows `--` is another program's.
-fn has(line: &str, words: &[&str]) -> bool {
-    let own = line.split_whitespace().take_while(|word| *word != "--");
-    own.map(|word| word.trim_end_matches("=true")).any(|word| words.contains(&word))
-}
-
-/// Whether it runs until it is interrupted, and reads no keys.
-pub(crate) fn is_endless(line: &str) -> bool {
-    has(line, &["get", "events"]) && has(line, &["-w", "--watch", "--watch-only"])
-        || has(line, &["logs", "tail"]) && has(line, &["-f", "--follow"])
-        || without_kubectl(line).starts_with("proxy")
-        || has(line, &["port-forward"])
-}
-
 /// Whether the last lines of its output matter most, as the events of `describe` do.
 pub(crate) fn has_news_at_end(line: &str) -> bool {
     let words = ["describe", "logs", "events", "tail", "journalctl", "dmesg", "history"];
-    has(line, &words) && !has(line, &["--help", "-h", "help", "explain"])
+    has_word(line, &words) && !has_word(line, &["--help", "-h", "help", "explain"])
 }
 
 #[cfg(test)]

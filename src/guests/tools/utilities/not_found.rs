@@ -55,9 +55,16 @@ const MISSING: &[(&str, &str)] = &[
     ("trivy falco kube-bench kubesec bom cosign aws az gcloud eksctl", ""),
 ];
 
+/// For a tool that podlab is known to lack: what to use instead, which may be nothing.
+#[must_use]
+pub fn advice_for_missing(name: &str) -> Option<&'static str> {
+    let (_, advice) = MISSING.iter().find(|(names, _)| names.split(' ').any(|own| own == name))?;
+    Some(advice)
+}
+
 /// What podlab has to say about a tool that it lacks, with its last newline.
 pub(crate) fn explanation(name: &str) -> Option<String> {
-    let (_, advice) = MISSING.iter().find(|(names, _)| names.split(' ').any(|own| own == name))?;
+    let advice = advice_for_missing(name)?;
     let separator = if advice.is_empty() { "" } else { "\n" };
     let place = if matches!(name, "docker" | "podman") { "machine" } else { "simulation" };
     Some(format!("podlab: {name} is not part of this {place}.{separator}{advice}\n"))

@@ -1,0 +1,1 @@
+//! Conversion of folders of our own.

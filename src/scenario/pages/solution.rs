@@ -1,0 +1,306 @@
+//! What a learner who follows a page would type: its commands, and those of its folded solution.
+//!
+//! Solutions are written for people. A block may mix commands, manifests and output, and a manifest
+//! may be meant for an editor or for a file that a later command names.
+
+use podlab_cluster::Cluster;
+use podlab_guest_shell::parse::Parser;
+use podlab_guest_words::Word;
+use podlab_kubectl::commands::is_read_only;
+use podlab_kubectl::words::quoted;
+use podlab_machine::image::Dialect;
+use podlab_model::yaml;
+
+use super::document::{Content, Document, Marker, Snippet};
+use super::programs;
+
+const EDITORS: [&str; 5] = ["vi", "vim", "nano", "emacs", "code"];
+const KEYWORDS: [&str; 5] = ["for", "while", "until", "if", "case"];
+const LOOKING: [&str; 12] =
+    ["ls", "cat", "echo", "cd", "pwd", "curl", "grep", "watch", "which", "sleep", "man", "clear"];
+/// Blocks in any other language hold neither commands nor manifests.
+const OTHER_LANGUAGES: [&str; 5] = ["", "plain", "plaintext", "yaml", "yml"];
+const STATIC_PODS: &str = "/etc/kubernetes/manifests/";
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Entry {
+    /// In the page, from 1.
+    pub(super) line: usize,
+    /// The outermost fold around it.
+    pub(super) fold: Option<usize>,
+    pub(super) deed: Deed,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Deed {
+    Command(String),
+    /// The first line of something that only a person can do.
+    ByHand(String),
+}
+
+/// What a block holds.
+enum Piece {
+    Command(String),
+    /// With the name of a file in the comments above it.
+    Manifest {
+        text: String,
+        file: Option<String>,
+    },
+    Editor {
+        command: String,
+        file: Option<String>,
+    },
+    ByHand(String),
+}
+
+struct Placed {
+    line: usize,
+    fold: Option<usize>,
+    piece: Piece,
+}
+
+pub(super) fn entries(document: &Document, cluster: &Cluster) -> Vec<Entry> {
+    // Beside a solution or commands to click, other code is an example.
+    let is_guide = |snippet: &Snippet, is_folded: bool| is_folded || snippet.marker.runs();
+    let mut snippets = document.parts.iter().filter_map(|it| Some((it.snippet()?, it.fold)));
+    let has_guide = snippets.any(|(snippet, fold)| is_guide(snippet, fold.is_some()));
+
+    let mut pieces = Vec::new();
+    for (index, part) in document.parts.iter().enumerate() {
+        let Some(snippet) = part.snippet() else { continue };
+        let is_block = matches!(part.content, Content::Block(_));
+        let is_meant = match snippet.marker {
+            Marker::Inert => false,
+            Marker::Exec | Marker::ExecInterrupt => true,
+            Marker::Copy => is_block,
+            Marker::None => part.fold.is_some() || !has_guide,
+        };
+
+        if is_meant && (snippet.is_shell() || OTHER_LANGUAGES.contains(&snippet.language.as_str()))
+        {
+            let fold = document.folds_around(index).last();
+            let found = split(snippet, cluster).into_iter();
+            pieces.extend(found.map(|(line, piece)| Placed {
+                line: part.line + line,
+                fold,
+                piece,
+            }));
+        }
+    }
+
+    let entries = pieces.iter().enumerate().filter_map(|(index, placed)| {
+        let deed = deed(&pieces, index)?;
+        Some(Entry { line: placed.line, fold: placed.fold, deed })
+    });
+    entries.collect()
+}
+
+fn deed(pieces: &[Placed], index: usize) -> Option<Deed> {
+    let later = pieces[index + 1..].iter().map(|placed| &placed.piece);
+    let before = index.checked_sub(1).map(|before| &pieces[before].piece);
+
+    let (text, named) = match &pieces[index].piece {
+        Piece::Command(command) => return Some(Deed::Command(command.clone())),
+        Piece::ByHand(text) => return Some(Deed::ByHand(text.clone())),
+        Piece::Editor { command, .. } => {
+            let has_result = matches!(later.clone().next(), Some(Piece::Manifest { .. }));
+            return (!has_result).then(|| Deed::ByHand(command.clone()));
+        }
+        Piece::Manifest { text, file } => (text, file.as_deref()),
+    };
+
+    let edited = match before {
+        Some(Piece::Editor { file, .. }) => file.as_deref(),
+        _ => None,
+    };
+    let commands = later.filter_map(|piece| match piece {
+        Piece::Command(command) => Some(command.as_str()),
+        _ => None,
+    });
+    let next = pieces.get(index + 1..).into_iter().flatten();
+    let next = next.take_while(|placed| matches!(placed.piece, Piece::Command(_))).count();
+
+    // It goes into a file if something reads that. Otherwise a solution means it to be applied.
+    let is_read = |file: &&str| {
+        file.starts_with(STATIC_PODS) || commands.clone().any(|command| command.contains(file))
+    };
+    let file = edited
+        .or(named)
+        .filter(is_read)
+        .or_else(|| commands.clone().take(next).find_map(applied_file));
+    let head = match file {
+        Some(file) if file.starts_with("~/") => format!("cat > {file}"),
+        Some(file) => format!("cat > {}", quoted(file)),
+        None if pieces[index].fold.is_some() => "kubectl apply -f -".to_owned(),
+        None => return None,
+    };
+    Some(Deed::Command(format!("{head} <<'END-OF-MANIFEST'\n{text}\nEND-OF-MANIFEST")))
+}
+
+fn applied_file(command: &str) -> Option<&str> {
+    let mut words = command.split_whitespace();
+    words.find(|word| matches!(*word, "apply" | "create" | "replace"))?;
+    words.find(|word| *word == "-f")?;
+    words.next().filter(|file| is_manifest_name(file))
+}
+
+fn is_manifest_name(word: &str) -> bool {
+    (word.ends_with(".yaml") || word.ends_with(".yml")) && !word.contains("://")
+}
+
+/// The pieces of a block, each with its line, from 0.
+fn split(snippet: &Snippet, cluster: &Cluster) -> Vec<(usize, Piece)> {
+    let text = format!("{}\n", snippet.code);
+    let may_be_output = !snippet.is_shell() && !snippet.language.starts_with('y');
+
+    let mut pieces = Vec::new();
+    let mut rest = text.as_str();
+    let mut number = 0;
+    let mut named = None;
+
+    while let Some(line) = rest.split_inclusive('\n').next() {
+        let (piece, length) = if line.trim().is_empty() || line.trim() == "---" {
+            (None, line.len())
+        } else if line.trim_start().starts_with('#') {
+            named = line.split([' ', '\n', '#', '`']).find(|word| is_manifest_name(word)).or(named);
+            (None, line.len())
+        } else if snippet.marker.runs() || is_command(line, cluster) {
+            named = None;
+            let (piece, length) = command(rest);
+            (Some(piece), length)
+        } else if is_yaml(line) {
+            let length = yaml_length(rest);
+            let piece = manifest(&rest[..length], named.take());
+            let is_output = may_be_output && matches!(piece, Piece::ByHand(_));
+            (Some(piece).filter(|_| !is_output), length)
+        } else {
+            (None, line.len())
+        };
+
+        pieces.extend(piece.map(|piece| (number, piece)));
+        number += rest[..length].matches('\n').count();
+        rest = &rest[length..];
+    }
+    pieces
+}
+
+fn is_command(line: &str, cluster: &Cluster) -> bool {
+    let line = line.strip_prefix("$ ").unwrap_or(line);
+    let Some(first) = line.split_whitespace().next() else { return false };
+    let first = first.split(['<', ';']).next().unwrap_or(first);
+
+    let variable = first.split_once('=').map(|(name, _)| name).filter(|name| !name.is_empty());
+    let is_assignment = variable.is_some_and(|name| {
+        name.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '_')
+    });
+
+    // These are far more often output.
+    let is_word = matches!(first, "yes" | "[") || Word::from_name(first).is_some();
+    let is_program = programs::exists(first, cluster) || programs::advice(first).is_some();
+    is_assignment || first.starts_with("./") || KEYWORDS.contains(&first) || is_program && !is_word
+}
+
+/// The command with which a text begins, and its length.
+fn command(text: &str) -> (Piece, usize) {
+    let start = if text.starts_with("$ ") { 2 } else { 0 };
+    let first_line = text.split_inclusive('\n').next().unwrap_or(text);
+
+    let mut parser = Parser::new(text, start, 1, Dialect::Bash);
+    let is_whole = parser.next_line().is_ok() && parser.warnings.is_empty();
+    if !is_whole {
+        return (Piece::ByHand(first_line.trim().to_owned()), first_line.len());
+    }
+
+    let length = parser.position().0.max(first_line.len());
+    let command = text[start..length].trim().to_owned();
+    let words: Vec<&str> = first_line[start..].split_whitespace().collect();
+
+    let piece = match words.strip_prefix(&["sudo"]).unwrap_or(&words) {
+        _ if has_placeholder(&command) => Piece::ByHand(command),
+        [editor, arguments @ ..] if EDITORS.contains(editor) => {
+            let file = arguments.iter().find(|word| !word.starts_with(['-', '+']));
+            Piece::Editor { file: file.map(|file| (*file).to_owned()), command }
+        }
+        ["kubectl" | "k", arguments @ ..]
+            if arguments.contains(&"edit") && !command.contains('=') =>
+        {
+            Piece::Editor { command, file: None }
+        }
+        _ => Piece::Command(command),
+    };
+    (piece, length)
+}
+
+/// Whether it has something like `<pod-name>`, outside quotes, comments and here-documents.
+fn has_placeholder(command: &str) -> bool {
+    let head = command.split("<<").next().unwrap_or(command);
+    let head = head.split(" #").next().unwrap_or(head);
+    let unquoted = head.split(['"', '\'']).step_by(2);
+
+    unquoted.flat_map(|piece| piece.split('<').skip(1)).any(|behind| {
+        behind.split_once('>').is_some_and(|(name, _)| {
+            let is_name = name.chars().all(|it| it.is_ascii_alphanumeric() || "-_ ".contains(it));
+            is_name && !name.is_empty() && name == name.trim()
+        })
+    })
+}
+
+fn is_yaml(line: &str) -> bool {
+    let first = line.split_whitespace().next().unwrap_or_default();
+    first == "-" || first.len() > 1 && first.ends_with(':') && first.starts_with(char::is_lowercase)
+}
+
+/// Up to its last line that is no comment. A second `apiVersion` without `---` begins another.
+fn yaml_length(text: &str) -> usize {
+    let mut length = 0;
+    let mut seen = 0;
+    let mut has_version = false;
+
+    for line in text.split_inclusive('\n') {
+        let is_filler = line.trim().is_empty() || line.starts_with('#');
+        let is_version = line.starts_with("apiVersion:");
+        let goes_on =
+            line.starts_with([' ', '\t']) || line.starts_with("---") || line.starts_with("...");
+        if !(is_filler || goes_on || is_yaml(line)) || is_version && has_version {
+            break;
+        }
+
+        has_version = (has_version || is_version) && !line.starts_with("---");
+        seen += line.len();
+        if !is_filler {
+            length = seen;
+        }
+    }
+    length
+}
+
+fn manifest(text: &str, file: Option<&str>) -> Piece {
+    let text = text.trim_end();
+    let is_object = |document: &yaml::Document| {
+        let value = &document.value;
+        value["kind"].is_string() && value["apiVersion"].is_string()
+    };
+
+    let is_cut =
+        text.lines().any(|line| line.trim_start_matches([' ', '#', '-']).starts_with("..."));
+    let documents = yaml::read("", text).ok().filter(|_| !is_cut);
+    if documents.is_some_and(|documents| documents.iter().any(is_object)) {
+        Piece::Manifest { text: text.to_owned(), file: file.map(str::to_owned) }
+    } else {
+        Piece::ByHand(text.trim_start().to_owned())
+    }
+}
+
+/// Whether a command cannot bring a check any closer.
+pub(super) fn only_looks(command: &str) -> bool {
+    let first = command.split('|').next().unwrap_or(command).trim();
+    let (program, arguments) = first.split_once(' ').unwrap_or((first, ""));
+    let is_looking = match program {
+        "kubectl" | "k" => is_read_only(arguments),
+        _ => LOOKING.contains(&program),
+    };
+
+    let passes_on =
+        ["kubectl", " k ", "tee", "sh"].iter().any(|it| command[first.len()..].contains(it));
+    is_looking && !passes_on && !command.contains(['>', ';', '&'])
+}
