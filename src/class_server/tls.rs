@@ -62,7 +62,7 @@ pub fn acceptor(pem: &str) -> Result<(TlsAcceptor, String)> {
     Ok((Arc::new(config).into(), fingerprint))
 }
 
-pub(super) fn client_config(trust: Trust) -> Result<ClientConfig> {
+pub fn client_config(trust: Trust) -> Result<ClientConfig> {
     let provider = Arc::new(ring::default_provider());
     let algorithms = provider.signature_verification_algorithms;
     let builder =

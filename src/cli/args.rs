@@ -11,6 +11,7 @@ use podlab_session::Language;
 use podlab_session::script::{self, Signal};
 use podlab_wire::serving::Speed;
 
+pub use super::fetch::FetchOptions;
 use super::value_parsers::{addon_parser, duration, language, size, timed_signal};
 
 /// A Kubernetes cluster in your terminal that you may break.
@@ -23,6 +24,8 @@ pub struct Arguments {
     /// A folder of lessons to offer at home.
     #[arg(value_name = "FOLDER")]
     pub folder: Option<PathBuf>,
+    #[command(flatten)]
+    pub fetch: FetchOptions,
     /// Language of the app: en, zh-Hant, zh-Hans.
     #[arg(long, global = true, value_name = "LANG", value_parser = language)]
     pub lang: Option<Language>,
@@ -118,6 +121,8 @@ pub struct Play {
     /// full exam (such as exam-cka-full-N) or an on-call night (night-N).
     #[arg(required_unless_present = "plain")]
     pub scenario: Option<String>,
+    #[command(flatten)]
+    pub fetch: FetchOptions,
     /// Begin anew, although there is an unfinished attempt.
     #[arg(long)]
     pub restart: bool,
@@ -255,6 +260,8 @@ pub struct List {
 pub struct Paths {
     /// Files or folders; the scenarios that come with podlab when there are none.
     pub paths: Vec<PathBuf>,
+    #[command(flatten)]
+    pub fetch: FetchOptions,
     /// How to print.
     #[arg(short, long, value_enum, default_value_t = Format::Text)]
     pub output: Format,

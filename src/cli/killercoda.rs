@@ -9,7 +9,7 @@ use podlab_scenario::killercoda::{self, Converted, Refusal};
 use super::failure::{Failure, warn};
 use super::files::read_text;
 use super::sources::LessonFile;
-use super::{disk_folder, sources};
+use super::{disk_folder, fetch, sources};
 
 /// What is at some paths, by its format.
 #[derive(Default)]
@@ -50,17 +50,19 @@ fn folder_of(path: &Path) -> Option<&Path> {
     path.is_dir().then_some(path)
 }
 
-fn convert(path: &Path) -> Result<Vec<Converted>, Failure> {
+pub(super) fn convert(path: &Path) -> Result<Vec<Converted>, Failure> {
     let Some(folder) = folder_of(path) else { return Ok(Vec::new()) };
     let folder = disk_folder::open(folder)?;
 
-    if path.is_file() {
-        Ok(Vec::from_iter(killercoda::convert_one(&folder)))
+    let mut converted = if path.is_file() {
+        Vec::from_iter(killercoda::convert_one(&folder))
     } else if killercoda::has_scenarios(&folder) {
-        killercoda::convert(&folder).map_err(Failure::input)
+        killercoda::convert(&folder).map_err(Failure::input)?
     } else {
-        Ok(Vec::new())
-    }
+        Vec::new()
+    };
+    converted.iter_mut().for_each(fetch::add_kept);
+    Ok(converted)
 }
 
 /// The files in podlab's own format among those of a course.
@@ -72,7 +74,9 @@ fn lessons_beside(path: &Path) -> Vec<PathBuf> {
 }
 
 fn loaded(converted: &Converted) -> Result<Arc<Scenario>, Failure> {
-    converted.load().map(Arc::new).map_err(Failure::input)
+    let scenario = converted.load().map_err(Failure::input)?;
+    fetch::warn_of_missing(&scenario);
+    Ok(Arc::new(scenario))
 }
 
 /// Whether the folder has scenarios only below it.
@@ -84,7 +88,8 @@ pub(super) fn is_course(path: &Path) -> bool {
 /// The one scenario at a path; `None` if that is not in Killercoda's format.
 pub(super) fn scenario(path: &Path) -> Result<Option<Arc<Scenario>>, Failure> {
     let Some(folder) = folder_of(path) else { return Ok(None) };
-    if let Some(converted) = killercoda::convert_one(&disk_folder::open(folder)?) {
+    if let Some(mut converted) = killercoda::convert_one(&disk_folder::open(folder)?) {
+        fetch::add_kept(&mut converted);
         return loaded(&converted).map(Some);
     }
 

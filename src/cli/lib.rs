@@ -24,6 +24,7 @@ pub mod event_loop;
 mod event_reader;
 pub mod explain;
 pub mod failure;
+mod fetch;
 pub mod fidelity;
 pub mod files;
 mod fuzz;
@@ -152,6 +153,8 @@ fn dispatch(
     let out = &mut EscapingWriter(raw_out);
     let err = &mut EscapingWriter(raw_err);
     let language = arguments.lang;
+    fetch::fetch_for(&arguments, err)?;
+
     match arguments.command {
         None => play::home(arguments.folder.as_slice(), language),
         Some(Command::Replay(args)) => replay::replay(&args, language),

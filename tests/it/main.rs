@@ -37,11 +37,12 @@ mod deletion;
 mod etcdctl;
 /// `fastStart` against the ordinary start.
 mod fast_start;
+mod fetch;
+/// `podlab fuzz`, and some of its seeds.
 /// Encodings, YAML tags and sizes of the files that users bring.
 mod files;
 /// Exams with hosts and questions, their results and drills.
 mod full_exam;
-/// `podlab fuzz`, and some of its seeds.
 mod fuzz;
 /// How the work of the simulation grows with the cluster.
 mod growth;

@@ -40,6 +40,8 @@ pub struct Classroom {
     /// podlab].
     #[arg(value_name = "LESSON")]
     pub lessons: Vec<String>,
+    #[command(flatten)]
+    pub fetch: crate::args::FetchOptions,
     /// Where to listen. 0.0.0.0 lets the room in; the port is 7636 unless you name one.
     #[arg(long, value_name = "ADDRESS[:PORT]", default_value = "127.0.0.1", value_parser = listen_address)]
     pub listen: SocketAddr,

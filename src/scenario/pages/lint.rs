@@ -6,6 +6,7 @@ use podlab_engine::SortedSet;
 use podlab_machine::Catalogue;
 use podlab_machine::image::Reference;
 
+use super::downloads::{OWN_DOMAINS, missing_downloads};
 use super::programs;
 use super::scripts::{is_bash, upload};
 use super::solution::{self, Deed};
@@ -17,9 +18,6 @@ use crate::script::{Call, outline_of};
 
 /// The programs whose arguments may be addresses to download.
 const DOWNLOADERS: [&str; 6] = ["curl", "wget", "kubectl", "k", "helm", "git"];
-/// Names that end like this belong to the scenario's own servers.
-const OWN_DOMAINS: [&str; 8] =
-    [".local", ".svc", ".test", ".example", ".internal", ".default", "example.com", "example.org"];
 
 pub(crate) fn lint(scenario: &Scenario, pages: &Pages) -> Vec<Finding> {
     let cluster = scenario.boot(1).map_err(|error| error.to_string()).and_then(|mut cluster| {
@@ -133,9 +131,12 @@ impl Lint<'_> {
     }
 
     fn address(&mut self, file: &str, line: usize, address: &str) {
-        if self.named.insert(address.to_owned()) {
+        let is_served = self.cluster.spec().serves(address) || has_charts_at(address);
+        if !is_served && self.named.insert(address.to_owned()) {
             let message = format!("it needs {address}, and the simulation has no internet");
-            self.add(Severity::Warning, file, line, message, "");
+            let is_file = missing_downloads(self.scenario).iter().any(|it| it == address);
+            let hint = if is_file { "--fetch downloads it once, and keeps it" } else { "" };
+            self.add(Severity::Warning, file, line, message, hint);
         }
     }
 
@@ -153,6 +154,11 @@ impl Lint<'_> {
             }
         }
     }
+}
+
+fn has_charts_at(address: &str) -> bool {
+    let index = format!("{}/index.yaml", address.trim_end_matches('/'));
+    podlab_guest_helm::Repositories::default().fetch(&index).is_ok()
 }
 
 fn internet_address(word: &str) -> Option<&str> {

@@ -5,10 +5,11 @@
 //! step `n` of the [`Lesson`](crate::Lesson), and the last page is its end.
 //!
 //! Reading order: `spec`, [`document`] with `prose`, `scripts`, `progress` with `check`, `solution`,
-//! [`test`](mod@test), `lint`.
+//! [`test`](mod@test), `lint`, `downloads`.
 
 mod check;
 pub mod document;
+mod downloads;
 mod lint;
 mod problem;
 mod programs;
@@ -21,6 +22,7 @@ pub mod test;
 
 pub use check::{CHECK_TIME_MAX, CheckState, PageAction, Verdict};
 pub use document::Document;
+pub use downloads::{missing_downloads, with_downloads};
 pub(crate) use lint::lint;
 pub(crate) use progress::PageProgress;
 pub use progress::{Foreground, SetUp};

@@ -1,0 +1,154 @@
+//! One download: a GET without credentials, within limits, and from public addresses only.
+
+use std::net::{IpAddr, Ipv4Addr, SocketAddr};
+use std::sync::Arc;
+use std::time::Duration;
+
+use anyhow::{Context, Result, anyhow, bail, ensure};
+use axum::body::{Body, to_bytes};
+use axum::http::{Request, Response, Uri, header};
+use hyper::body::Incoming;
+use hyper_util::rt::TokioIo;
+use tokio::io::{AsyncRead, AsyncWrite};
+use tokio::net::{TcpStream, lookup_host};
+use tokio_rustls::TlsConnector;
+use tokio_rustls::rustls::pki_types::ServerName;
+
+use podlab_class_server::tls::{self, Trust};
+
+const BYTES_MAX: usize = 2 << 20;
+const TIME_MAX: Duration = Duration::from_secs(30);
+const REDIRECTS_MAX: usize = 5;
+
+/// Which servers may be asked.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Reach {
+    Public,
+    Anywhere,
+}
+
+trait Stream: AsyncRead + AsyncWrite + Send + Unpin {}
+
+impl<T: AsyncRead + AsyncWrite + Send + Unpin> Stream for T {}
+
+pub(super) fn get(url: &str, reach: Reach) -> Result<Vec<u8>> {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    let result =
+        runtime.block_on(async { tokio::time::timeout(TIME_MAX, follow(url, reach)).await });
+    // A lookup that hangs must not hold up the program.
+    runtime.shutdown_background();
+    result.map_err(|_| anyhow!("it takes more than {} seconds", TIME_MAX.as_secs()))?
+}
+
+async fn follow(url: &str, reach: Reach) -> Result<Vec<u8>> {
+    let mut uri: Uri = url.parse().context("it is no address")?;
+    for _ in 0..=REDIRECTS_MAX {
+        let (head, body) = request(&uri, reach).await?.into_parts();
+        let location = head.headers.get(header::LOCATION).and_then(|value| value.to_str().ok());
+
+        match location.filter(|_| head.status.is_redirection()) {
+            Some(location) => uri = redirected(&uri, location)?,
+            None if head.status != 200 => bail!("the server answers {}", head.status),
+            None => {
+                let limit = BYTES_MAX >> 20;
+                let bytes = to_bytes(Body::new(body), BYTES_MAX).await;
+                return bytes.map(Vec::from).map_err(|_| {
+                    anyhow!("it is larger than {limit} MiB, or the connection has broken off")
+                });
+            }
+        }
+    }
+    bail!("it is redirected more than {REDIRECTS_MAX} times")
+}
+
+fn redirected(from: &Uri, location: &str) -> Result<Uri> {
+    let scheme = from.scheme_str().expect("it has been requested");
+    let server = from.authority().expect("it has been requested");
+    let (folder, _) = from.path().rsplit_once('/').unwrap_or_default();
+
+    let text = match location {
+        _ if location.starts_with("//") => format!("{scheme}:{location}"),
+        _ if location.starts_with('/') => format!("{scheme}://{server}{location}"),
+        _ if location.contains("://") => location.to_owned(),
+        _ => format!("{scheme}://{server}{folder}/{location}"),
+    };
+    let to: Uri = text.parse().context("it is redirected to something that is no address")?;
+    ensure!(
+        scheme == "http" || to.scheme_str() == Some("https"),
+        "it is redirected away from HTTPS"
+    );
+    Ok(to)
+}
+
+async fn request(uri: &Uri, reach: Reach) -> Result<Response<Incoming>> {
+    let (is_secure, usual_port) = match uri.scheme_str() {
+        Some("https") => (true, 443),
+        Some("http") => (false, 80),
+        _ => bail!("only HTTP and HTTPS are spoken"),
+    };
+    let server = uri.authority().expect("a scheme comes with a server");
+    ensure!(!server.as_str().contains('@'), "an address with a login is not asked");
+    let host = server.host().trim_matches(['[', ']']);
+
+    // The connection goes to the addresses that were checked, so a second lookup cannot differ.
+    let addresses = resolve(host, server.port_u16().unwrap_or(usual_port)).await?;
+    if let Some(private) = addresses.iter().find(|it| reach == Reach::Public && !is_public(it.ip()))
+    {
+        bail!(
+            "{host} is at {}, a local or private address; --fetch-private allows that",
+            private.ip()
+        );
+    }
+
+    let tcp =
+        TcpStream::connect(&addresses[..]).await.with_context(|| format!("cannot reach {host}"))?;
+    let stream: Box<dyn Stream> = if is_secure {
+        let mut config = tls::client_config(Trust::System)?;
+        config.alpn_protocols.clear();
+        let name = ServerName::try_from(host.to_owned())?;
+        Box::new(TlsConnector::from(Arc::new(config)).connect(name, tcp).await?)
+    } else {
+        Box::new(tcp)
+    };
+
+    let (mut sender, connection) =
+        hyper::client::conn::http1::handshake(TokioIo::new(stream)).await?;
+    tokio::spawn(connection);
+    let request = Request::get(uri.path_and_query().map_or("/", |target| target.as_str()))
+        .header(header::HOST, server.as_str())
+        .header(header::USER_AGENT, "podlab")
+        .body(String::new())?;
+    Ok(sender.send_request(request).await?)
+}
+
+async fn resolve(host: &str, port: u16) -> Result<Vec<SocketAddr>> {
+    // Not every system follows RFC 6761, 6.3.
+    if host.to_ascii_lowercase().ends_with(".localhost") {
+        return Ok(vec![(Ipv4Addr::LOCALHOST, port).into()]);
+    }
+    let found = lookup_host((host, port)).await.with_context(|| format!("cannot find {host}"))?;
+    Ok(found.collect())
+}
+
+/// Source: IANA's registries of special-purpose addresses.
+fn is_public(address: IpAddr) -> bool {
+    match address.to_canonical() {
+        IpAddr::V4(address) => {
+            let is_reserved = matches!(
+                address.octets(),
+                [0 | 224.., ..] | [100, 64..=127, ..] | [192, 0, 0, _] | [198, 18 | 19, ..]
+            );
+            let is_local = address.is_loopback() || address.is_private() || address.is_link_local();
+            !(is_reserved || is_local || address.is_documentation())
+        }
+        IpAddr::V6(address) => match address.segments() {
+            // NAT64 leads to the IPv4 address at its end.
+            [0x64, 0xff9b, 0, 0, 0, 0, high, low] => {
+                is_public(Ipv4Addr::from(u32::from(high) << 16 | u32::from(low)).into())
+            }
+            // So may Teredo and 6to4.
+            [0x2001, 0 | 0xdb8, ..] | [0x2002, ..] => false,
+            [first, ..] => (0x2000..0x4000).contains(&first),
+        },
+    }
+}

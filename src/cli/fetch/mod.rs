@@ -1,0 +1,143 @@
+//! `--fetch`: downloads the files that Killercoda scenarios name, before any simulation starts.
+//!
+//! A file is downloaded once and kept in the data folder. From then on it is put into the text of
+//! each scenario that names it, with or without the flag.
+
+mod client;
+mod store;
+
+use std::io::{self, IsTerminal, Write};
+use std::path::Path;
+
+use podlab_cluster::Download;
+use podlab_engine::SortedSet;
+use podlab_scenario::killercoda::Converted;
+use podlab_scenario::pages::{missing_downloads, with_downloads};
+
+use super::args::{Arguments, Command};
+use super::failure::{Failure, warn};
+use super::killercoda;
+use super::test::Test;
+use client::Reach;
+use store::Store;
+
+/// A downloaded script may name more files, and those again.
+const DEPTH_MAX: usize = 3;
+/// For one run of podlab.
+const FILES_MAX: usize = 200;
+
+/// The options of the commands that take Killercoda scenarios.
+#[derive(Clone, Copy, Debug, Default, clap::Args)]
+pub struct FetchOptions {
+    /// Download the files that Killercoda scenarios name, after listing them. They are kept.
+    #[arg(long)]
+    fetch: bool,
+    /// Let --fetch reach this computer and private networks too.
+    #[arg(long, requires = "fetch")]
+    fetch_private: bool,
+}
+
+/// Downloads what the scenarios of a command lack, if its options ask for that.
+pub(super) fn fetch_for(arguments: &Arguments, err: &mut dyn Write) -> Result<(), Failure> {
+    let (own, paths): (FetchOptions, Vec<&Path>) = match &arguments.command {
+        None => (arguments.fetch, arguments.folder.iter().map(AsRef::as_ref).collect()),
+        Some(Command::Play(it)) => (it.fetch, it.scenario.iter().map(Path::new).collect()),
+        Some(Command::Classroom(it)) => (it.fetch, it.lessons.iter().map(Path::new).collect()),
+        Some(Command::Lint(files) | Command::Test(Test { files, .. })) => {
+            (files.fetch, files.paths.iter().map(AsRef::as_ref).collect())
+        }
+        Some(_) => (FetchOptions::default(), Vec::new()),
+    };
+
+    // The flag may stand before the command too.
+    match [own, arguments.fetch].into_iter().find(|options| options.fetch) {
+        Some(_) if paths.is_empty() => {
+            Err(Failure::input("--fetch needs a folder, as in: podlab play --fetch FOLDER"))
+        }
+        Some(options) => fetch(options, &paths, err),
+        None => Ok(()),
+    }
+}
+
+fn fetch(options: FetchOptions, paths: &[&Path], err: &mut dyn Write) -> Result<(), Failure> {
+    let store = Store::in_data_folder().ok_or_else(|| {
+        Failure::input("--fetch needs a folder to keep files in; name one in PODLAB_DATA")
+    })?;
+    let reach = if options.fetch_private { Reach::Anywhere } else { Reach::Public };
+
+    let mut tried = SortedSet::new();
+    for _ in 0..DEPTH_MAX {
+        let mut wanted = Vec::new();
+        for path in paths {
+            wanted.extend(killercoda::convert(path)?.iter().flat_map(missing));
+        }
+        wanted.retain(|url| tried.insert(url.clone()));
+
+        if tried.len() > FILES_MAX {
+            return Err(Failure::input(format!(
+                "--fetch downloads at most {FILES_MAX} files at a time; name a part of the course"
+            )));
+        }
+        if wanted.is_empty() || !is_agreed(&wanted, err)? {
+            break;
+        }
+
+        for url in &wanted {
+            match client::get(url, reach).and_then(|content| store.keep(url, &content)) {
+                Ok(()) => writeln!(err, "kept {url}")?,
+                Err(error) => writeln!(err, "warning: {url} was not downloaded: {error:#}")?,
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Shows the addresses, and asks if somebody is there to answer.
+fn is_agreed(wanted: &[String], err: &mut dyn Write) -> io::Result<bool> {
+    writeln!(err, "podlab will download:")?;
+    for url in wanted {
+        writeln!(err, "  {url}")?;
+    }
+    if !io::stdin().is_terminal() || !io::stderr().is_terminal() {
+        return Ok(true);
+    }
+
+    write!(err, "Go on? [y/N] ")?;
+    err.flush()?;
+    let mut answer = String::new();
+    io::stdin().read_line(&mut answer)?;
+    Ok(matches!(answer.trim().to_lowercase().as_str(), "y" | "yes"))
+}
+
+fn missing(converted: &Converted) -> Vec<String> {
+    // Most scenarios name no address, and loading takes time.
+    if !converted.text.as_ref().is_ok_and(|text| text.contains("://")) {
+        return Vec::new();
+    }
+    converted.load().map(|scenario| missing_downloads(&scenario)).unwrap_or_default()
+}
+
+/// Puts the files that have been kept into the scenario's text.
+pub(super) fn add_kept(converted: &mut Converted) {
+    let Some(store) = Store::in_data_folder().filter(Store::exists) else { return };
+
+    for _ in 0..DEPTH_MAX {
+        let kept = missing(converted).into_iter().filter_map(|url| {
+            let content = store.read(&url)?;
+            Some(Download::new(url, content))
+        });
+        let kept: Vec<Download> = kept.collect();
+
+        match &mut converted.text {
+            Ok(text) if !kept.is_empty() => *text = with_downloads(text, &kept),
+            _ => return,
+        }
+    }
+}
+
+/// Says what a scenario would need of the internet.
+pub(super) fn warn_of_missing(scenario: &podlab_scenario::Scenario) {
+    for url in missing_downloads(scenario) {
+        warn(format_args!("{} needs {url}; --fetch downloads it", scenario.source));
+    }
+}
