@@ -13,6 +13,7 @@ use podlab_apiserver::endpoints::rendering::{IncludeObjectPolicy, Rendering};
 use podlab_apiserver::endpoints::route::Route;
 use podlab_apiserver::{CallId, Credentials, Outcome, Reason, Request, Status, User, Verb};
 use podlab_engine::{SimDuration, SimTime, SortedMap};
+use podlab_kubectl::kubeconfig::KeyPair;
 use podlab_machine::cri::{Certificate, HttpRequest, HttpResponse, OutgoingResult};
 
 use super::ControlPlaneNodes;
@@ -20,8 +21,8 @@ use crate::actor::ActorId;
 use crate::control_plane::discovery;
 use crate::index::ControlPlaneIndex;
 use crate::networking::hop::Origin;
-use crate::pki::Pki;
 use crate::pki::files::serving_names;
+use crate::pki::{self, Pki};
 use crate::state::Cluster;
 
 /// Names that the certificate of every API server has. Source: kubeadm,
@@ -133,7 +134,8 @@ pub(super) fn route(cluster: &Cluster, server: ControlPlaneIndex, request: &Http
     let result = match path::parse(path) {
         None => serve_document(cluster, server, request, path, encoding),
         Some(target) => {
-            let route = Route { credentials: credentials(request), target, query, user_agent };
+            let route =
+                Route { credentials: credentials(request, cluster.now), target, query, user_agent };
             match api_request(cluster, &route, request) {
                 Ok((request, format)) => return Routed::Api(Box::new(request), format),
                 Err(status) => Err(status),
@@ -161,7 +163,7 @@ pub(super) fn audit(
     }
 
     let logged = PathRequest {
-        credentials: &credentials(request),
+        credentials: &credentials(request, cluster.now),
         verb: &request.method.to_ascii_lowercase(),
         uri: &request.path,
         agent: header(request, "user-agent"),
@@ -179,8 +181,9 @@ fn serve_document(
     path: &str,
     encoding: Encoding,
 ) -> Result<HttpResponse, Box<Status>> {
-    let credentials = credentials(request);
+    let credentials = credentials(request, cluster.now);
     if credentials.bearer.is_none()
+        && *credentials.user == User::anonymous()
         && !cluster.control_plane[server].server.options().allows_anonymous()
     {
         return Err(Box::new(Status::unauthorized()));
@@ -271,10 +274,28 @@ fn header<'r>(request: &'r HttpRequest, name: &str) -> &'r str {
 }
 
 /// A token is only passed on here; the API server finds out whose it is.
-fn credentials(request: &HttpRequest) -> Credentials {
+fn credentials(request: &HttpRequest, now: SimTime) -> Credentials {
+    if let Some(user) = certified_user(request, now) {
+        return Credentials { user: Arc::new(user), bearer: None, impersonate: None };
+    }
+
     let bearer = header(request, "authorization").strip_prefix("Bearer ").map(Arc::from);
+    // A certificate that is not accepted is answered like a token that is not.
+    let has_certificate = !header(request, HttpRequest::CLIENT_CERTIFICATE).is_empty();
+    let bearer = bearer.or_else(|| has_certificate.then(|| "rejected-certificate".into()));
+
     let user = if bearer.is_some() { User::default() } else { User::anonymous() };
     Credentials { user: Arc::new(user), bearer, impersonate: None }
+}
+
+fn certified_user(request: &HttpRequest, now: SimTime) -> Option<User> {
+    let pem = Some(header(request, HttpRequest::CLIENT_CERTIFICATE)).filter(|it| !it.is_empty())?;
+    let pem = Arc::new(pem.as_bytes().to_vec());
+    let pair = KeyPair { certificate: Arc::clone(&pem), key: pem };
+
+    let certificate = pki::kubeconfig::verify(&pair).ok()??;
+    let is_valid = (certificate.valid.0..=certificate.valid.1).contains(&pki::unix_seconds(now));
+    Some(pki::user_of(&certificate.subject)).filter(|user| is_valid && !user.name.is_empty())
 }
 
 fn response(code: u16, content_type: &str, body: &[u8]) -> HttpResponse {

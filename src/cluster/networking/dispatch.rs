@@ -60,9 +60,13 @@ impl Dispatcher<'_> {
         origin: Origin,
         node: NodeIndex,
         to: SocketAddr,
-        request: Option<HttpRequest>,
+        mut request: Option<HttpRequest>,
         cause: CauseId,
     ) {
+        if let Some(request) = &mut request {
+            request.headers.retain(|(name, _)| name != HttpRequest::CLIENT_CERTIFICATE);
+        }
+
         let router = self.traffic.router();
         if !router.nodes[node].is_on {
             return;

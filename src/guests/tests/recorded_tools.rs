@@ -245,7 +245,7 @@ fn curl_posts_forms() {
         echo in | curl -s $U/echo -F 'a= b ' -F f=@a.txt -F 'g=<a.txt' -F 'h=@b.bin;filename=n"n' \
             -F 'k="v;w";type=text/x; charset=y' --form-string 's=@a;b' -F m=@- | grep -v ^--- | tr -d '\r' | grep .
         curl -F a $U; curl -F a=@none $U; curl -F a=b -d c $U; curl -F 'a=b;encoder=base64' $U
-        curl --cert c.crt --key c.key $U"#;
+        curl --capath certs $U"#;
     insta::assert_snapshot!(run(script), @r#"
     POST /echo HTTP/1.1
     Host: 10.0.0.50:47180
@@ -277,6 +277,6 @@ fn curl_posts_forms() {
     Warning: You can only select one HTTP request method! You asked for both POST 
     Warning: (-d, --data) and multipart formpost (-F, --form).
     podlab: curl -F does not model the parameter ;encoder=base64
-    podlab: curl --cert is not modelled; 'curl --help' lists the options that are
+    podlab: curl --capath is not modelled; 'curl --help' lists the options that are
     "#);
 }

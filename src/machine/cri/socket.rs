@@ -36,6 +36,10 @@ pub struct HttpRequest {
 }
 
 impl HttpRequest {
+    /// There is no handshake, so a client's certificate and key travel under this name among the
+    /// headers, in PEM. No real header can have it, and only an API server sees it.
+    pub const CLIENT_CERTIFICATE: &str = ":client-certificate";
+
     /// A plain `GET`.
     #[must_use]
     pub fn get(port: u16, path: &str) -> Self {

@@ -131,3 +131,22 @@ fn several_control_planes_are_refused() {
     let error = ClusterSpec { control_planes: 3, ..spec(1) }.check().unwrap_err();
     assert!(error.to_string().starts_with("profile: it has one control plane node"), "{error}");
 }
+
+#[test]
+fn curl_logs_in_to_the_api_with_a_certificate() {
+    let script = r#"
+        part() { k config view --raw -o jsonpath="{..client-$1-data}" | base64 -d; }
+        part certificate > crt; part key > key
+        openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=kubernetes-admin -keyout own.key -out own.crt 2>/dev/null
+        ask() { curl -sS --cacert /etc/kubernetes/pki/ca.crt -o /dev/null -w '%{http_code}\n' "$@" https://172.30.1.2:6443/api/v1/nodes; }
+        ask --cert crt --key key; ask --cert own.crt --key own.key; ask
+        ask -v --cert crt --key key 2>&1 | grep -c PRIVATE; ask --cert missing"#;
+    assert_snapshot!(sh(&mut two_nodes(), script), @r"
+    200
+    401
+    403
+    0
+    curl: (58) could not load PEM client certificate from missing
+    [exit 58]
+    ");
+}

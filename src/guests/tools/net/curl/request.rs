@@ -77,9 +77,14 @@ impl Settings {
         // Credentials and a `Host` of the user's are not for the other hosts that a redirect names.
         let is_first_host = Url::parse(&job.url).is_ok_and(|first| first.host == url.host);
 
+        let mut headers = self.request_headers(url, body.map(Vec::len), is_first_host);
+        if url.is_secure && !self.identity.is_empty() {
+            headers.push((HttpRequest::CLIENT_CERTIFICATE.to_owned(), self.identity.clone()));
+        }
+
         HttpRequest {
             method: self.line.value("-X").unwrap_or(implied).into(),
-            headers: self.request_headers(url, body.map(Vec::len), is_first_host),
+            headers,
             body: body.cloned().unwrap_or_default(),
             // The name in the TLS handshake is that of the URL, whatever `Host` says.
             tls: url.is_secure.then(|| url.host.as_str().into()),

@@ -47,7 +47,9 @@ pub(super) struct Settings {
     /// What `-T` puts.
     pub(super) upload: Option<Vec<u8>>,
     pub(super) write_out: Option<String>,
-    /// `--cacert`. No CA that ships with an image has signed anything in the simulation.
+    /// `--cert` and `--key`, one after the other.
+    pub(super) identity: String,
+    /// `--cacert`.
     pub(super) trusted: Vec<Certificate>,
     pub(super) pins: Vec<Pin>,
 }
@@ -89,7 +91,7 @@ pub(super) enum Destination {
 fn file_of(given: &Given) -> Option<&str> {
     let text = given.text();
     match given.key {
-        "-T" | "--cacert" => Some(text),
+        "-T" | "--cacert" | "-E" | "--key" => Some(text),
         "-d" | "--data-binary" | "--json" | "-H" | "-w" => text.strip_prefix('@'),
         "-F" => Field::parse(text).ok()?.file(),
         "--data-urlencode" if !text.contains('=') => text.split_once('@').map(|(_, file)| file),
@@ -135,6 +137,7 @@ impl Settings {
             form: None,
             upload: None,
             write_out: None,
+            identity: String::new(),
             trusted: Vec::new(),
             pins: Vec::new(),
         };
@@ -156,6 +159,14 @@ impl Settings {
             Some(Input { bytes: Ok(bytes), .. }) => bytes,
             // It is missed only when a certificate has to be verified.
             Some(_) if given.key == "--cacert" => &[],
+            Some(Input { name, .. }) if given.key == "-E" => {
+                let text = format!("curl: (58) could not load PEM client certificate from {name}");
+                return Err(Error::new(58, text));
+            }
+            Some(Input { name, .. }) if given.key == "--key" => {
+                let text = format!("curl: (58) unable to set private key file: '{name}' type PEM");
+                return Err(Error::new(58, text));
+            }
             Some(_) if given.key == "-F" => {
                 let text = "curl: (26) Failed to open/read local data from file/application";
                 return Err(Error::new(26, text));
@@ -172,6 +183,7 @@ impl Settings {
             "-T" => self.upload = Some(bytes.to_vec()),
             "-F" => self.add_field(&Field::parse(text)?, bytes),
             "--form-string" => self.add_field(&Field::literal(text)?, bytes),
+            "-E" | "--key" => self.identity += &format!("{}\n", String::from_utf8_lossy(bytes)),
             "--cacert" => self.trusted = Certificate::parse_chain(bytes),
             "--resolve" => self.pins.push(parse_pin(text).ok_or_else(|| {
                 Error::new(49, format!("curl: (49) Couldn't parse CURLOPT_RESOLVE entry '{text}'"))

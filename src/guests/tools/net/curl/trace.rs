@@ -104,7 +104,9 @@ impl Session {
             self.log.eprintln(&format!("* Server auth using Basic with user '{user}'"));
         }
 
-        let bytes = format_request(request);
+        let mut shown = request.clone();
+        shown.headers.retain(|(name, _)| name != HttpRequest::CLIENT_CERTIFICATE);
+        let bytes = format_request(&shown);
         let head = String::from_utf8_lossy(&bytes[..bytes.len() - request.body.len()]);
         for line in head.split_inclusive('\n') {
             self.log.eprint(&format!("> {line}"));
