@@ -218,8 +218,16 @@ impl Player {
                 return Some(Ending::Editor).filter(|_| !is_pager);
             } else if is_quiet && question.trim_end_matches([':', ' ']).ends_with("[y/n]") {
                 self.press("y\r");
+            } else if is_quiet && asks_for_enter(screen) {
+                self.press("\r");
             }
         }
         Some(Ending::TooLong).filter(|_| !is_watch)
     }
+}
+
+/// kubectl attaches to a container after its shell has printed the first prompt.
+fn asks_for_enter(screen: &Screen) -> bool {
+    let line = screen.cursor().line;
+    screen.text(line.saturating_sub(1)..line).trim_end().ends_with("try pressing enter.")
 }
