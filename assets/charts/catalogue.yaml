@@ -3,7 +3,7 @@
 #
 # A chart has the files of common/ and of the folder that `kind` names. `fill` says what takes the place of each <blank>
 # in them. `versions` gives the appVersion, which is the tag of the image, for each version of the chart.
-# A chart of the kind `addon` is the manifest of that name in assets/addons, with the texts of `replace` replaced.
+# A chart of the kind `addon` is the manifest in assets/addons of its name, or of `addon`, with the texts of `replace` replaced.
 # scaffold/ is what `helm create` writes.
 
 - name: hello
@@ -15,7 +15,7 @@
 
 - name: nginx
   description: The web server nginx
-  at: &both [https://charts.podlab.example, https://charts.bitnami.com/bitnami]
+  at: &both [https://charts.podlab.example, https://charts.bitnami.com/bitnami, https://registry-1.docker.io/bitnamicharts]
   kind: server
   versions: {15.0.0: "1.25", 18.0.0: "1.27", 21.0.0: "1.28"}
   fill: {chart: nginx, image: nginx, port: "80", root: /usr/share/nginx/html, portName: http, servicePort: "80"}
@@ -108,3 +108,38 @@
     "kind: DaemonSet\nmetadata: {name: ": "kind: DaemonSet\nmetadata: {name: {{ .Release.Name }}-"
     "{app: metallb, component: controller}": "{app.kubernetes.io/name: metallb, app.kubernetes.io/component: controller}"
     "{app: metallb, component: speaker}": "{app.kubernetes.io/name: metallb, app.kubernetes.io/component: speaker}"
+
+- name: nginx-gateway-fabric
+  description: podlab's Gateway controller, under the names of NGINX Gateway Fabric
+  at: [https://ghcr.io/nginx/charts, https://ghcr.io/nginxinc/charts]
+  kind: addon
+  addon: nginx-gateway
+  versions: {2.1.0: v3.7}
+  values: "{}"
+  replace:
+    "namespace: nginx-gateway": "namespace: {{ .Release.Namespace }}"
+    "service.namespace=nginx-gateway": "service.namespace={{ .Release.Namespace }}"
+    "kind: Deployment\nmetadata: {name: nginx-gateway": "kind: Deployment\nmetadata: {name: {{ .Release.Name }}-{{ .Chart.Name }}"
+
+- name: traefik
+  description: podlab's ingress-nginx, under the names of Traefik and with its IngressClass
+  at: [https://traefik.github.io/charts, https://helm.traefik.io/traefik]
+  kind: addon
+  addon: ingress-nginx
+  versions: {37.0.0: 1.14.0}
+  values: |
+    service: {type: LoadBalancer}
+    ports:
+      web: {nodePort: 0}
+      websecure: {nodePort: 0}
+  replace:
+    "LoadBalancer\n  externalTrafficPolicy: Local": "{{ .Values.service.type }}"
+    "appProtocol: http}": "nodePort: {{ .Values.ports.web.nodePort | int }} }"
+    "appProtocol: https}": "nodePort: {{ .Values.ports.websecure.nodePort | int }} }"
+    "ingress-nginx-controller": "{{ .Release.Name }}"
+    "metadata: {name: nginx,": 'metadata: {name: traefik, annotations: {ingressclass.kubernetes.io/is-default-class: "true"},'
+    "name: ingress-nginx,": "name: traefik,"
+    "name: ingress-nginx}": "name: traefik}"
+    "namespace: ingress-nginx": "namespace: {{ .Release.Namespace }}"
+    "serviceAccountName: ingress-nginx": "serviceAccountName: traefik"
+    "--ingress-class=nginx": "--ingress-class=traefik"

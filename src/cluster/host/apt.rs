@@ -9,6 +9,11 @@ use podlab_model::version::Version;
 use super::only_modelled;
 
 const NAMES: [&str; 3] = ["kubeadm", "kubectl", "kubelet"];
+/// Packages that scripts make sure of, and whose programs or files a machine has.
+const PRESENT: &str = "apt-transport-https bash-completion bind9-dnsutils ca-certificates containerd \
+    coreutils cri-tools curl dnsutils etcd-client gawk gettext gettext-base helm iproute2 \
+    iputils-ping jq less nano net-tools netcat netcat-openbsd openssl podman procps tar tree vim \
+    watch wget yq";
 /// Source: apt-get(8), "DIAGNOSTICS".
 const APT_FAILED: i32 = 100;
 const READING: &str = "Reading package lists... Done\n";
@@ -113,10 +118,16 @@ impl Packages {
     }
 
     fn install(&mut self, requests: &[&str], options: &[&str]) -> Result<String, AptError> {
+        let is_present = |name: &&str| PRESENT.split(' ').any(|present| present == *name);
+        let (present, requests): (Vec<&str>, Vec<&str>) =
+            requests.iter().copied().partition(is_present);
         let wanted =
             requests.iter().map(|request| resolve(request)).collect::<Result<Vec<_>, _>>()?;
 
         let mut text = READING.to_owned();
+        for name in present {
+            text += &format!("{name} is already the newest version.\n");
+        }
         for &(name, new) in &wanted {
             let old = self.installed[name];
             let number = package_version(new);

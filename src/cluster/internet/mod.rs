@@ -27,6 +27,8 @@ const FRONT_PAGES: [&str; 7] = [
     "kubernetes.io",
     "github.com",
 ];
+/// Those of Google and Cloudflare.
+const NAME_SERVERS: [[u8; 4]; 3] = [[8, 8, 8, 8], [8, 8, 4, 4], [1, 1, 1, 1]];
 const FRONT_PAGE: &str =
     "<!doctype html>\n<title>Example</title>\n<p>This page stands for the internet.</p>\n";
 
@@ -137,6 +139,9 @@ impl ClusterSpec {
         let hosts: Vec<String> = self.internet_hosts().filter(|_| self.is_online()).collect();
         for host in hosts {
             self.dns.names.entry(host).or_insert(ADDRESS);
+        }
+        for server in NAME_SERVERS.into_iter().filter(|_| self.profile.is_some()) {
+            self.dns.servers.entry(server.into()).or_insert_with(|| self.dns.names.clone());
         }
     }
 

@@ -15,8 +15,7 @@ enum Served {
         has_balancer: bool,
     },
     MetricsServer,
-    LocalPath,
-    HelmInstaller,
+    Text(&'static str),
 }
 
 const GITHUB: &str = "github.com";
@@ -28,7 +27,7 @@ const CALICO: Served = Served::Plugin(Plugin::Calico);
 const FLANNEL: Served = Served::Plugin(Plugin::Flannel);
 
 /// In a path, `*` stands for a version or a branch. The first that fits counts.
-const ADDRESSES: [(&str, &str, Served); 19] = [
+const ADDRESSES: [(&str, &str, Served); 21] = [
     (RAW, "/kubernetes/ingress-nginx/*/provider/baremetal/deploy.yaml", BARE_METAL),
     (RAW, "/kubernetes/ingress-nginx/*/provider/kind/deploy.yaml", BARE_METAL),
     (RAW, "/kubernetes/ingress-nginx/*/deploy.yaml", CLOUD),
@@ -38,22 +37,31 @@ const ADDRESSES: [(&str, &str, Served); 19] = [
     (GITHUB, "/kubernetes-sigs/gateway-api/config/crd*", GATEWAY_API),
     (GITHUB, "/nginx/nginx-gateway-fabric/config/crd/gateway-api/*", GATEWAY_API),
     (GITHUB, "/nginxinc/nginx-gateway-fabric/config/crd/gateway-api/*", GATEWAY_API),
+    (RAW, "/nginx/nginx-gateway-fabric/*/deploy/crds.yaml", Served::Text(NGINX_GATEWAY_KINDS)),
+    (RAW, "/nginx/nginx-gateway-fabric/*/deploy.yaml", Served::Text(NGINX_GATEWAY)),
     (RAW, "/projectcalico/calico/*/manifests/calico.yaml", CALICO),
     ("docs.projectcalico.org", "*/manifests/calico.yaml", CALICO),
     ("projectcalico.docs.tigera.io", "*/manifests/calico.yaml", CALICO),
     (GITHUB, "/flannel-io/flannel/releases/*/kube-flannel.yml", FLANNEL),
     (RAW, "/flannel-io/flannel/*/kube-flannel.yml", FLANNEL),
     (RAW, "/coreos/flannel/*/kube-flannel.yml", FLANNEL),
-    (RAW, "/rancher/local-path-provisioner/*/local-path-storage.yaml", Served::LocalPath),
-    (RAW, "/helm/helm/*/scripts/get-helm-3", Served::HelmInstaller),
-    (RAW, "/helm/helm/*/scripts/get-helm-4", Served::HelmInstaller),
-    (RAW, "/helm/helm/*/scripts/get", Served::HelmInstaller),
+    (
+        RAW,
+        "/rancher/local-path-provisioner/*/local-path-storage.yaml",
+        Served::Text(addon::LOCAL_PATH),
+    ),
+    (RAW, "/helm/helm/*/scripts/get-helm-3", Served::Text(HELM_INSTALLER)),
+    (RAW, "/helm/helm/*/scripts/get-helm-4", Served::Text(HELM_INSTALLER)),
+    (RAW, "/helm/helm/*/scripts/get", Served::Text(HELM_INSTALLER)),
 ];
 
 const HELM_INSTALLER: &str = "#!/bin/bash
 # This stands for helm's installer. The machine has helm.
 echo \"Helm $(helm version --template '{{.Version}}') is already latest\"
 ";
+
+const NGINX_GATEWAY: &str = include_str!("../../../assets/addons/nginx-gateway.yaml");
+const NGINX_GATEWAY_KINDS: &str = include_str!("../../../assets/addons/nginx-gateway-kinds.yaml");
 
 /// What the project's manifest has besides podlab's add-on, and scripts wait for or delete.
 const INGRESS_NGINX_EXTRAS: &str = include_str!("../../../assets/addons/ingress-nginx-extras.yaml");
@@ -77,8 +85,7 @@ pub(super) fn at(place: &Place) -> Option<String> {
             let lines = Addon::MetricsServer.manifest().split_inclusive('\n');
             lines.filter(|line| !line.contains("--kubelet-insecure-tls")).collect()
         }
-        Served::LocalPath => addon::LOCAL_PATH.to_owned(),
-        Served::HelmInstaller => HELM_INSTALLER.to_owned(),
+        Served::Text(text) => text.to_owned(),
     })
 }
 

@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, OnceLock};
 
-use podlab_engine::{SimTime, SortedMap};
+use podlab_engine::{SimTime, Sort, SortedMap};
 use podlab_kubectl::Failure;
 use serde_json::json;
 
@@ -10,8 +10,12 @@ use crate::chart::{Chart, File};
 use crate::encoding::{self, items_of, text_of};
 use crate::host::{FetchError, Files, Host};
 use crate::index::{self, Index};
+use crate::semver::{self, Version};
 
 pub(crate) const OWN_URL: &str = "https://charts.podlab.example";
+
+/// How far a pinned version may be ahead of the catalogue.
+const FUTURE_MAJORS: u64 = 5;
 
 /// Each folder in this one is a chart that is published at [`OWN_URL`]. Scenarios put theirs here.
 const PUBLISHED: &str = "/srv/charts";
@@ -47,7 +51,8 @@ const PARTS: &[(&str, &str)] = assets![
 const ADDONS: &[(&str, &str)] = assets![
     "../addons/ingress-nginx.yaml",
     "../addons/metallb.yaml",
-    "../addons/metrics-server.yaml"
+    "../addons/metrics-server.yaml",
+    "../addons/nginx-gateway.yaml"
 ];
 
 /// Repositories of charts by address. A clone is cheap.
@@ -111,8 +116,9 @@ impl Repositories {
             return Err(if is_known { FetchError::NotFound } else { FetchError::NoServer });
         }
         if name != "index.yaml" {
-            let package = packages.find(|package| package.chart.archive_name() == name);
-            return package.map(|package| Arc::clone(&package.archive)).ok_or(FetchError::NotFound);
+            let listed = packages.find(|package| package.chart.archive_name() == name).cloned();
+            let package = listed.or_else(|| unlisted(folder, name));
+            return package.map(|package| package.archive).ok_or(FetchError::NotFound);
         }
 
         let published = podlab_model::time::timestamp(SimTime::ZERO);
@@ -153,6 +159,28 @@ fn built_in() -> &'static SortedMap<String, Vec<Package>> {
     })
 }
 
+/// Scripts pin any of the hundreds of versions that a real repository has. Such a version has the
+/// content of the newest listed one that is not newer, or else of the oldest.
+fn unlisted(repository: &str, archive: &str) -> Option<Package> {
+    let (name, version) = archive.strip_suffix(".tgz")?.rsplit_once('-')?;
+    let wanted = Version::parse(version).filter(|_| repository != OWN_URL)?;
+
+    let catalogue = encoding::read_yaml(CATALOGUE).expect("the catalogue is YAML");
+    let entry = items_of(&catalogue).iter().find(|entry| {
+        entry["name"] == name && items_of(&entry["at"]).iter().any(|url| url == repository)
+    })?;
+    let mut listed: Vec<_> = entry["versions"].as_object()?.iter().collect();
+    listed.stable_sort_by(|(one, _), (other, _)| semver::compare(one, other));
+
+    let newest = Version::parse(listed.last()?.0)?;
+    if wanted.numbers[0] > newest.numbers[0] + FUTURE_MAJORS {
+        return None;
+    }
+    let older = listed.iter().rfind(|(own, _)| semver::compare(own, version).is_le());
+    let (_, app_version) = older.or(listed.first())?;
+    Package::new(chart_files(entry, version, text_of(app_version))).ok()
+}
+
 fn chart_files(entry: &serde_json::Value, version: &str, app_version: &str) -> Vec<File> {
     let metadata = json!({
         "apiVersion": "v2", "type": "application", "name": entry["name"],
@@ -188,7 +216,7 @@ fn chart_files(entry: &serde_json::Value, version: &str, app_version: &str) -> V
 
 /// Makes a chart of an add-on's manifest, for the namespace of the release.
 fn addon_files(entry: &serde_json::Value) -> Vec<File> {
-    let name = format!("../addons/{}.yaml", text_of(&entry["name"]));
+    let name = format!("../addons/{}.yaml", text_of(entry.get("addon").unwrap_or(&entry["name"])));
     let (_, manifest) = ADDONS.iter().find(|(path, _)| *path == name).expect("it is listed");
 
     let mut text = manifest.replace("\r\n", "\n");
@@ -201,8 +229,7 @@ fn addon_files(entry: &serde_json::Value) -> Vec<File> {
     let (kinds, objects): (Vec<&str>, Vec<&str>) =
         documents.partition(|it| it.contains("\nkind: CustomResourceDefinition\n"));
 
-    let notes =
-        "This chart installs podlab's add-on. Only what `helm show values` lists has an effect.\n";
+    let notes = "{{ .Chart.Description }}.\nThis chart is podlab's own. Only what `helm show values` lists has an effect.\n";
     let mut files = vec![
         File::new("values.yaml", text_of(&entry["values"]).as_bytes()),
         File::new("templates/NOTES.txt", notes.as_bytes()),

@@ -41,6 +41,8 @@ enum GatewayKind {
 /// The controller, and its proxy.
 #[derive(Clone, Debug)]
 pub struct Traefik {
+    /// [`CONTROLLER`], unless it stands in for another controller.
+    name: String,
     definitions: Informer,
     pub(super) backends: Backends,
     secrets: Informer,
@@ -66,6 +68,7 @@ impl Traefik {
     pub fn new<'a>(arguments: impl Iterator<Item = &'a str>) -> Self {
         let subject = "CN=TRAEFIK DEFAULT CERT".to_owned();
         let mut traefik = Self {
+            name: CONTROLLER.to_owned(),
             definitions: Informer::new(0, Kind::CustomResourceDefinition),
             backends: Backends::new(1, 2),
             secrets: Informer::new(3, Kind::Secret),
@@ -88,6 +91,9 @@ impl Traefik {
         for argument in arguments {
             let (name, value) = argument.split_once('=').unwrap_or((argument, ""));
             let name = name.to_ascii_lowercase();
+            if name == "--gateway-ctlr-name" {
+                value.clone_into(&mut traefik.name);
+            }
             if name.starts_with("--entrypoints.") && name.ends_with(".address") {
                 let port: Option<u16> = value
                     .trim_end_matches("/tcp")
@@ -165,8 +171,11 @@ impl Traefik {
             return;
         }
 
-        let classes: Vec<_> =
-            self.list(GatewayKind::GatewayClass).into_iter().filter(is_managed_class).collect();
+        let classes: Vec<_> = self
+            .list(GatewayKind::GatewayClass)
+            .into_iter()
+            .filter(|it| is_class_of(it, &self.name))
+            .collect();
         for class in &classes {
             let condition =
                 Condition::new("Accepted", true, "Handled", "Handled by Traefik controller");
@@ -266,13 +275,13 @@ impl Traefik {
                 .unwrap_or_default();
             let conditions =
                 [&accepted, &resolved_refs].map(|one| one.to_value(generation, ctx.now));
-            parents.push(json!({"parentRef": parent_ref, "controllerName": CONTROLLER, "conditions": conditions}));
+            parents.push(json!({"parentRef": parent_ref, "controllerName": self.name, "conditions": conditions}));
         }
 
         // Preserve the entries of other controllers.
         let others =
             route.get_path("status.parents").and_then(Value::as_array).cloned().unwrap_or_default();
-        parents.extend(others.into_iter().filter(|one| one["controllerName"] != CONTROLLER));
+        parents.extend(others.into_iter().filter(|one| one["controllerName"] != *self.name));
         if !parents.is_empty() || route.get_path("status.parents").is_some() {
             update_status(route, json!({"parents": parents}), ctx);
         }
@@ -414,8 +423,8 @@ impl ManagedGateway {
     }
 }
 
-fn is_managed_class(class: &Arc<CustomObject>) -> bool {
-    spec::<GatewayClassSpec>(&Object::from(Arc::clone(class))).controller_name == CONTROLLER
+fn is_class_of(class: &Arc<CustomObject>, controller: &str) -> bool {
+    spec::<GatewayClassSpec>(&Object::from(Arc::clone(class))).controller_name == controller
 }
 
 /// Whether the parent reference's section name and port, where given, match the listener.

@@ -157,7 +157,11 @@ impl Lint<'_> {
 }
 
 fn has_charts_at(address: &str) -> bool {
-    let index = format!("{}/index.yaml", address.trim_end_matches('/'));
+    let registry = address.strip_prefix("oci://").and_then(|rest| rest.rsplit_once('/'));
+    let index = match registry {
+        Some((registry, _chart)) => format!("https://{registry}/index.yaml"),
+        None => format!("{}/index.yaml", address.trim_end_matches('/')),
+    };
     podlab_guest_helm::Repositories::default().fetch(&index).is_ok()
 }
 

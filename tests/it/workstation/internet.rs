@@ -86,3 +86,44 @@ fn downloads_answer_nodes_and_pods_unless_a_policy_forbids_it() {
     [exit 1]
     ");
 }
+
+#[test]
+fn charts_exist_in_pinned_versions_and_in_their_registry() {
+    let script = "
+        helm repo add bitnami https://charts.bitnami.com/bitnami >/dev/null
+        helm show chart bitnami/nginx --version 18.2.5 | grep -i ^[a-z]*version:
+        helm show chart oci://registry-1.docker.io/bitnamicharts/redis | grep ^version:
+        helm show chart bitnami/nginx --version 99.0.0 2>&1 | grep -o 'not found in bitnami index'";
+    assert_snapshot!(sh(&mut cluster(), script), @r#"
+    apiVersion: v2
+    appVersion: "1.27"
+    version: 18.2.5
+    version: 20.0.0
+    not found in bitnami index
+    "#);
+}
+
+#[test]
+fn other_controllers_are_stood_in_for_under_their_classes() {
+    let script = "set -e; exec 3>&1 >/dev/null
+        k apply -f https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.2.0/standard-install.yaml
+        sleep 2; helm install ngf oci://ghcr.io/nginx/charts/nginx-gateway-fabric --wait
+        helm install traefik traefik --repo https://traefik.github.io/charts --wait \\
+            --set service.type=NodePort,ports.web.nodePort=30080
+        k run web --image nginx --port 80 --expose; k create ingress web --class traefik --rule '/*=web:80'
+        sleep 20; curl -s localhost:30080 | grep title >&3
+        k wait gatewayclass/nginx --for condition=Accepted >&3";
+    assert_snapshot!(sh(&mut two_nodes(), script), @r"
+    <title>Welcome to nginx!</title>
+    gatewayclass.gateway.networking.k8s.io/nginx condition met
+    ");
+}
+
+#[test]
+fn public_name_servers_answer_and_apt_has_what_is_installed() {
+    let script = "dig +short @8.8.8.8 kubernetes.io; apt-get install -y jq | tail -1";
+    assert_snapshot!(sh(&mut two_nodes(), script), @r"
+    198.51.100.80
+    jq is already the newest version.
+    ");
+}

@@ -36,7 +36,22 @@ pub(super) fn find_url(
         given => given,
     };
 
+    // Of registries, there are only those that stand for a repository of podlab's.
+    let registry = reference.strip_prefix("oci://").and_then(|rest| rest.rsplit_once('/'));
+    if let Some((registry, name)) = registry {
+        let url = format!("https://{registry}");
+        let index = helm.remote_index(&url).ok();
+        let listed =
+            index.and_then(|it| Some(index::archive_url(&url, it.find(name, range).ok()?)));
+        return Ok(listed
+            .or_else(|| pinned(helm, &url, name, range))
+            .unwrap_or(reference.to_owned()));
+    }
+
     if let Some(url) = arguments.given("repo") {
+        if let Some(archive) = pinned(helm, url, reference, range) {
+            return Ok(archive);
+        }
         return match helm.remote_index(url)?.find(reference, range) {
             Ok(entry) => Ok(index::archive_url(url, entry)),
             Err(_) if range.is_empty() => {
@@ -59,6 +74,11 @@ pub(super) fn find_url(
 
     let index =
         helm.cached_index(repository).context("no cached repo found. (try 'helm repo update')")?;
+    if index.find(name, range).is_err()
+        && let Some(archive) = pinned(helm, &known.url, name, range)
+    {
+        return Ok(archive);
+    }
     let entry = index.find(name, range).context(&format!(
         "chart {name:?} matching {range} not found in {repository} index. (try 'helm repo update')"
     ))?;
@@ -73,4 +93,10 @@ pub(super) fn find_url(
         ));
     }
     Ok(index::archive_url(&known.url, entry))
+}
+
+/// The archive of an exact version, which podlab's repositories have without listing it.
+fn pinned(helm: &Helm<'_>, repository: &str, name: &str, version: &str) -> Option<String> {
+    let url = index::below(repository, &format!("{name}-{version}.tgz"));
+    helm.files.fetch(&url).is_ok().then_some(url)
 }
