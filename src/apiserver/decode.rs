@@ -14,7 +14,7 @@ use serde_json::Value;
 
 use podlab_model::decode::DecodeError;
 use podlab_model::quantity::QuantityError;
-use podlab_model::{Kind, Object, Quantity, omit_empty};
+use podlab_model::{Kind, Object, Quantity, omit_empty, zero_value};
 
 use super::request::{Body, FieldValidation, Options, Request};
 use super::status::Status;
@@ -72,6 +72,7 @@ pub(super) fn manifest(
 
     canonicalize_quantities(kind, &mut value)
         .map_err(|_| cannot_be_handled(kind, INVALID_QUANTITY))?;
+    zero_value::fill(kind, &mut value);
     omit_empty::strip(kind, &mut value);
 
     let mut unknown = Vec::new();
@@ -125,6 +126,7 @@ pub(super) fn strict_errors(unknown: &[String], options: &Options) -> Vec<String
 pub(super) fn patched(kind: Kind, mut value: Value) -> Result<(Object, Vec<String>), DecodeError> {
     canonicalize_quantities(kind, &mut value)
         .map_err(|_| DecodeError { path: String::new(), message: INVALID_QUANTITY.into() })?;
+    zero_value::fill(kind, &mut value);
     omit_empty::strip(kind, &mut value);
     let mut unknown = Vec::new();
     let object = Object::from_value(kind, value, &mut unknown)?;

@@ -78,6 +78,7 @@ pub mod value_reader;
 pub mod version;
 pub mod well_known;
 pub mod yaml;
+pub mod zero_value;
 
 pub use custom_kind::CustomKind;
 pub use custom_object::CustomObject;

@@ -5,7 +5,7 @@
 
 use serde_json::{Map, Value, json};
 
-use podlab_model::{Kind, Object};
+use podlab_model::{Kind, Object, zero_value};
 
 /// An object as the API server writes it, without managed fields (`--show-managed-fields=false`).
 #[must_use]
@@ -34,6 +34,10 @@ pub fn list(items: Vec<Value>) -> Value {
 /// Adds the empty fields that Go always serializes for `kind`, and removes the zeros that it omits.
 pub fn complete(kind: Kind, value: &mut Value) {
     ensure_struct(value, "metadata");
+    if !matches!(kind, Kind::Custom(_)) {
+        null_zero_times(value);
+    }
+
     match kind {
         Kind::Pod => {
             ensure_struct(value, "status");
@@ -188,6 +192,16 @@ fn complete_other_kinds(kind: Kind, value: &mut Value) {
         }
         _ => {}
     }
+}
+
+/// A condition that was sent without a time has Go's zero time.
+fn null_zero_times(value: &mut Value) {
+    let Some(conditions) = value.pointer_mut("/status/conditions") else { return };
+    for_each_item(conditions, |condition| {
+        if condition["lastTransitionTime"] == zero_value::TIME {
+            condition["lastTransitionTime"] = Value::Null;
+        }
+    });
 }
 
 /// Numbers of the status that are written even when they are zero.

@@ -7,12 +7,19 @@
 use std::net::IpAddr;
 
 use crate::field_errors::Errors;
+use crate::field_path::Path;
 use podlab_model::apps::{DaemonSetStatus, DeploymentStatus, StatefulSetStatus};
 use podlab_model::batch::{Job, JobStatus};
 use podlab_model::core::{Namespace, Node, Service};
-use podlab_model::{Meta, Object, Pod, names};
+use podlab_model::metav1::Condition;
+use podlab_model::{Meta, Object, Pod, names, zero_value};
 
 use super::custom_resource;
+
+const INVALID_REASON: &str = "a condition reason must start with alphabetic character, optionally \
+    followed by a string of alphanumeric characters or '_,:', and must end with an alphanumeric \
+    character or '_' (e.g. 'my_name',  or 'MY_NAME',  or 'MyName',  or 'ReasonA,ReasonB',  or \
+    'ReasonA:ReasonB', regex used for validation is '[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?')";
 
 /// Field name and value.
 type Count = (&'static str, i64);
@@ -62,8 +69,13 @@ pub(super) fn validate(object: &Object, old: &Object, errors: &mut Errors) {
                 errors,
             );
         }
+        (Object::ValidatingAdmissionPolicy(new), _) => {
+            let Some(status) = &new.status else { return };
+            validate_conditions(status.conditions.as_deref().unwrap_or_default(), errors);
+        }
         (Object::PodDisruptionBudget(new), _) => {
             let Some(status) = &new.status else { return };
+            validate_conditions(status.conditions.as_deref().unwrap_or_default(), errors);
             let counts = [
                 ("disruptionsAllowed", or_zero(status.disruptions_allowed)),
                 ("currentHealthy", or_zero(status.current_healthy)),
@@ -74,6 +86,44 @@ pub(super) fn validate(object: &Object, old: &Object, errors: &mut Errors) {
         }
         _ => {}
     }
+}
+
+/// Source: `ValidateConditions` in `apimachinery/pkg/apis/meta/v1/validation`.
+fn validate_conditions(conditions: &[Condition], errors: &mut Errors) {
+    let list = Path::new("status.conditions");
+    for (index, condition) in conditions.iter().enumerate() {
+        let field = list.index(index);
+        let type_ = condition.type_.as_str();
+        if conditions[..index].iter().any(|earlier| earlier.type_ == type_) {
+            errors.duplicate(field.child("type"), type_);
+        }
+        errors.all_invalid(field.child("type"), type_, names::label_key(type_));
+        errors.one_of(
+            field.child("status"),
+            Some(&condition.status),
+            &["False", "True", "Unknown"],
+        );
+
+        if let Some(generation) = condition.observed_generation.filter(|number| *number < 0) {
+            let detail = "must be greater than or equal to zero";
+            errors.invalid(field.child("observedGeneration"), generation, detail);
+        }
+        if serde_json::json!(condition.last_transition_time) == zero_value::TIME {
+            errors.required(field.child("lastTransitionTime"), "");
+        }
+
+        match condition.reason.as_str() {
+            "" => errors.required(field.child("reason"), ""),
+            reason if is_reason(reason) => {}
+            reason => errors.invalid(field.child("reason"), reason, INVALID_REASON),
+        }
+    }
+}
+
+fn is_reason(text: &str) -> bool {
+    text.starts_with(|letter: char| letter.is_ascii_alphabetic())
+        && !text.ends_with([',', ':'])
+        && text.chars().all(|letter| letter.is_ascii_alphanumeric() || "_,:".contains(letter))
 }
 
 fn or_zero(number: Option<i32>) -> i64 {

@@ -16,7 +16,7 @@ use podlab_etcd::KeyValue;
 use podlab_model::core::Node;
 use podlab_model::decode::DecodeError;
 use podlab_model::patch::{self, PatchError, Schema};
-use podlab_model::{Kind, Object, json_error, ordered_json};
+use podlab_model::{Kind, Object, json_error, ordered_json, zero_value};
 use podlab_printers::manifest;
 
 use super::{CurrentEntry, Step, WriteCtx, apply, object_of, update};
@@ -119,12 +119,46 @@ fn apply_patch(type_: PatchType, old: &Object, patch: &Value) -> Result<Value, B
     }
 
     match type_ {
-        PatchType::Json => patch::apply_json(&before, patch).map_err(|_| unprocessable()),
+        PatchType::Json => patch::apply_json(&before, patch)
+            .or_else(|_| apply_to_go_form(old.kind(), &before, patch)),
         PatchType::Merge | PatchType::Apply => Ok(patch::apply_merge(&before, patch)),
         PatchType::Strategic => {
             patch::apply_strategic(&before, patch, Schema::for_kind(old.kind().name()))
                 .map_err(|error| strategic_merge_error(&error))
         }
+    }
+}
+
+/// Applies a JSON patch that needs what only Go's JSON has, such as an empty `status` or
+/// `resources`.
+fn apply_to_go_form(kind: Kind, before: &Value, patch: &Value) -> Result<Value, Box<Status>> {
+    let mut complete = before.clone();
+    zero_value::add_empty_structs(kind, &mut complete);
+    manifest::complete(kind, &mut complete);
+
+    let mut after = patch::apply_json(&complete, patch).map_err(|_| unprocessable())?;
+    remove_untouched(&mut after, before, &complete);
+    Ok(after)
+}
+
+/// Removes what `complete` has added to `before` and the patch has left alone. It would otherwise
+/// count as a change.
+fn remove_untouched(after: &mut Value, before: &Value, complete: &Value) {
+    match after {
+        Value::Object(fields) => fields.retain(|name, value| {
+            let Some(completed) = complete.get(name) else { return true };
+            if before.get(name).is_none() && value == completed {
+                return false;
+            }
+            remove_untouched(value, &before[name], completed);
+            true
+        }),
+        Value::Array(items) => {
+            for (index, item) in items.iter_mut().enumerate() {
+                remove_untouched(item, &before[index], &complete[index]);
+            }
+        }
+        _ => {}
     }
 }
 
