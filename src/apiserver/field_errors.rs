@@ -103,6 +103,27 @@ impl Errors {
         }
     }
 
+    /// One `Invalid value` with all of `messages` after `prefix`, if there are any.
+    pub(super) fn joined_invalid(
+        &mut self,
+        field: impl Display,
+        value: &str,
+        prefix: &str,
+        messages: &[String],
+    ) {
+        if !messages.is_empty() {
+            self.invalid(field, value, format_args!("{prefix}{}", messages.join(",")));
+        }
+    }
+
+    /// Requires a `*` to be the only item of its list of `what`.
+    pub(super) fn lone_wildcard(&mut self, field: impl Display, list: &[String], what: &str) {
+        if list.len() > 1 && list.iter().any(|item| item == "*") {
+            let detail = format_args!("if '*' is present, must not specify other {what}");
+            self.invalid(field, list, detail);
+        }
+    }
+
     /// `spec.restartPolicy: Unsupported value: "x": supported values: …`.
     pub(super) fn unsupported(&mut self, field: impl Display, value: &str, supported: &[&str]) {
         self.unsupported_value(field, &value.into(), supported);

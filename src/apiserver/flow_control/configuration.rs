@@ -22,7 +22,7 @@ use crate::stored::Stored;
 /// object has their name.
 pub const DEFAULT_OBJECTS: &str = include_str!("../../../assets/addons/flow-control.yaml");
 /// Stored objects cannot replace these.
-const MANDATORY: [&str; 2] = ["exempt", "catch-all"];
+pub(crate) const MANDATORY: [&str; 2] = ["exempt", "catch-all"];
 /// The levels of a server without fairness. Source: the label `request_kind` of
 /// `apiserver_current_inflight_requests`.
 const READ_ONLY: &str = "readOnly";

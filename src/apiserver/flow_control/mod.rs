@@ -31,7 +31,7 @@ use work::Work;
 type Verdict = Result<(), Box<Status>>;
 
 pub use configuration::DEFAULT_OBJECTS;
-pub(crate) use configuration::is_configuration_key;
+pub(crate) use configuration::{MANDATORY, is_configuration_key};
 pub use level::Level;
 
 /// The settings of one server that flow control depends on.

@@ -4,20 +4,25 @@
 use serde_json::json;
 
 use crate::field_errors::Errors;
+use crate::field_path::Path;
+use podlab_engine::SortedSet;
 use podlab_model::admissionregistration::{
-    MutatingWebhookConfiguration, RuleWithOperations, ValidatingWebhookConfiguration,
-    WebhookClientConfig,
+    MutatingWebhookConfiguration, RuleWithOperations, ServiceReference,
+    ValidatingWebhookConfiguration, WebhookClientConfig,
 };
+use podlab_model::names;
 
-use super::Strategy;
+use super::admission_match::{MATCH_POLICIES, validate_conditions, validate_rule};
+use super::{Strategy, label_selector};
 
 /// Source: `SetDefaults_ValidatingWebhook`, in seconds.
 const DEFAULT_TIMEOUT_SECONDS: i32 = 10;
 pub(super) const DEFAULT_SERVICE_PORT: i32 = 443;
 
 /// Implements [`Strategy`] for a validating or mutating webhook configuration.
+/// `$more` sets further defaults, and `$reinvocation` is the policy that only the latter has.
 macro_rules! webhooks {
-    ($type:ty, |$webhook:ident| $more:block) => {
+    ($type:ty, |$webhook:ident| $more:block, $reinvocation:expr) => {
         impl Strategy for $type {
             const HAS_GENERATION: bool = true;
 
@@ -34,25 +39,38 @@ macro_rules! webhooks {
             }
 
             fn validate(&self, errors: &mut Errors) {
-                for (index, webhook) in self.webhooks.iter().flatten().enumerate() {
-                    let field = format!("webhooks[{index}]");
-                    validate_name(&webhook.name, &field, errors);
-                    validate_rules(webhook.rules.as_deref(), &field, errors);
-
-                    let policy = webhook.failure_policy.as_deref();
-                    errors.one_of(format!("{field}.failurePolicy"), policy, &["Fail", "Ignore"]);
-                    let policy = webhook.match_policy.as_deref();
-                    errors.one_of(format!("{field}.matchPolicy"), policy, &["Equivalent", "Exact"]);
-
-                    validate_side_effects(&webhook.side_effects, &field, errors);
-                    validate_call(&webhook.client_config, webhook.timeout_seconds, &field, errors);
-
-                    for (index, one) in webhook.match_conditions.iter().flatten().enumerate() {
-                        let at = format_args!("{field}.matchConditions[{index}].expression");
-                        super::admission_policy::validate_expression(&one.expression, at, errors);
+                let list = Path::new("webhooks");
+                let mut seen = SortedSet::new();
+                for (index, $webhook) in self.webhooks.iter().flatten().enumerate() {
+                    let field = list.index(index);
+                    let name = $webhook.name.as_str();
+                    validate_name(name, field.child("name"), errors);
+                    for (index, rule) in $webhook.rules.iter().flatten().enumerate() {
+                        validate_rule(rule, field.child("rules").index(index), errors);
                     }
 
-                    validate_versions(&webhook.admission_review_versions, &field, errors);
+                    let policy = $webhook.failure_policy.as_deref();
+                    errors.one_of(field.child("failurePolicy"), policy, &["Fail", "Ignore"]);
+                    let policy = $webhook.match_policy.as_deref();
+                    errors.one_of(field.child("matchPolicy"), policy, &MATCH_POLICIES);
+                    validate_side_effects(&$webhook.side_effects, field, errors);
+                    validate_timeout($webhook.timeout_seconds, field, errors);
+
+                    let selector = $webhook.namespace_selector.as_ref();
+                    label_selector::validate(selector, field.child("namespaceSelector"), errors);
+                    let selector = $webhook.object_selector.as_ref();
+                    label_selector::validate(selector, field.child("objectSelector"), errors);
+
+                    let policies = ["IfNeeded", "Never"];
+                    errors.one_of(field.child("reinvocationPolicy"), $reinvocation, &policies);
+                    validate_client(&$webhook.client_config, field.child("clientConfig"), errors);
+                    let conditions = $webhook.match_conditions.as_deref();
+                    validate_conditions(conditions, false, field.child("matchConditions"), errors);
+                    validate_versions(&$webhook.admission_review_versions, field, errors);
+
+                    if !name.is_empty() && !seen.insert(name) {
+                        errors.duplicate(field.child("name"), name);
+                    }
                 }
             }
 
@@ -63,10 +81,14 @@ macro_rules! webhooks {
     };
 }
 
-webhooks!(ValidatingWebhookConfiguration, |webhook| {});
-webhooks!(MutatingWebhookConfiguration, |webhook| {
-    webhook.reinvocation_policy.get_or_insert_with(|| "Never".into());
-});
+webhooks!(ValidatingWebhookConfiguration, |webhook| {}, None);
+webhooks!(
+    MutatingWebhookConfiguration,
+    |webhook| {
+        webhook.reinvocation_policy.get_or_insert_with(|| "Never".into());
+    },
+    webhook.reinvocation_policy.as_deref()
+);
 
 fn default_parts(client: &mut WebhookClientConfig, rules: Option<&mut [RuleWithOperations]>) {
     if let Some(service) = &mut client.service {
@@ -77,17 +99,21 @@ fn default_parts(client: &mut WebhookClientConfig, rules: Option<&mut [RuleWithO
     }
 }
 
-fn validate_name(name: &str, field: &str, errors: &mut Errors) {
-    let field = format!("{field}.name");
-    if name.split('.').count() < 3 {
+/// Source: `IsFullyQualifiedName`.
+fn validate_name(name: &str, field: Path<'_>, errors: &mut Errors) {
+    let messages = names::dns1123_subdomain(name);
+    if name.is_empty() {
+        errors.required(field, "");
+    } else if !messages.is_empty() {
+        errors.joined_invalid(field, name, "", &messages);
+    } else if name.split('.').count() < 3 {
         let detail = "should be a domain with at least three segments separated by dots";
-        errors.invalid(&field, name, detail);
+        errors.invalid(field, name, detail);
     }
-    errors.all_invalid(field, name, podlab_model::names::dns1123_subdomain(name));
 }
 
-fn validate_side_effects(side_effects: &str, field: &str, errors: &mut Errors) {
-    let field = format!("{field}.sideEffects");
+fn validate_side_effects(side_effects: &str, webhook: Path<'_>, errors: &mut Errors) {
+    let field = webhook.child("sideEffects");
     if side_effects.is_empty() {
         errors.required(field, "must specify one of None, NoneOnDryRun");
     } else {
@@ -95,53 +121,99 @@ fn validate_side_effects(side_effects: &str, field: &str, errors: &mut Errors) {
     }
 }
 
-fn validate_call(
-    client: &WebhookClientConfig,
-    timeout_seconds: Option<i32>,
-    field: &str,
-    errors: &mut Errors,
-) {
-    if let Some(seconds) = timeout_seconds.filter(|seconds| !(1..=30).contains(seconds)) {
+fn validate_timeout(seconds: Option<i32>, webhook: Path<'_>, errors: &mut Errors) {
+    if let Some(seconds) = seconds.filter(|seconds| !(1..=30).contains(seconds)) {
         let detail = "the timeout value must be between 1 and 30 seconds";
-        errors.invalid(format_args!("{field}.timeoutSeconds"), seconds, detail);
+        errors.invalid(webhook.child("timeoutSeconds"), seconds, detail);
     }
-    if client.url.is_some() == client.service.is_some() {
-        let detail = "exactly one of url or service is required";
-        errors.required(format_args!("{field}.clientConfig"), detail);
+}
+
+fn validate_client(client: &WebhookClientConfig, field: Path<'_>, errors: &mut Errors) {
+    match (&client.url, &client.service) {
+        (Some(url), None) => validate_url(url, field.child("url"), errors),
+        (None, Some(service)) => validate_service(service, field.child("service"), errors),
+        _ => errors.required(field, "exactly one of url or service is required"),
+    }
+}
+
+/// Source: `ValidateWebhookURL` in `apiserver/pkg/util/webhook`.
+fn validate_url(url: &str, field: Path<'_>, errors: &mut Errors) {
+    const FORM: &str = "desired format: https://host[/path]";
+    let (rest, fragment) = url.split_once('#').unwrap_or((url, ""));
+    let (rest, query) = rest.split_once('?').unwrap_or((rest, ""));
+    let (scheme, rest) = rest.split_once("://").unwrap_or_default();
+    let (authority, _) = rest.split_once('/').unwrap_or((rest, ""));
+    let (user, host) = authority.rsplit_once('@').unwrap_or(("", authority));
+
+    if !scheme.eq_ignore_ascii_case("https") {
+        errors.invalid(field, scheme, format!("'https' is the only allowed URL scheme; {FORM}"));
+    }
+    if host.is_empty() {
+        errors.invalid(field, host, format!("host must be specified; {FORM}"));
+    }
+
+    let extras = [
+        (user, "user information is"),
+        (fragment, "fragments are"),
+        (query, "query parameters are"),
+    ];
+    for (part, what) in extras.into_iter().filter(|(part, _)| !part.is_empty()) {
+        errors.invalid(field, part, format!("{what} not permitted in the URL"));
+    }
+}
+
+/// Source: `ValidateWebhookService`. Its callers swap two arguments, so a missing namespace is
+/// reported as a missing name, and the other way round.
+fn validate_service(service: &ServiceReference, field: Path<'_>, errors: &mut Errors) {
+    if service.namespace.is_empty() {
+        errors.required(field.child("name"), "");
+    }
+    if service.name.is_empty() {
+        errors.required(field.child("namespace"), "");
+    }
+
+    let port = service.port.unwrap_or(DEFAULT_SERVICE_PORT);
+    for message in names::port_number(port.into()) {
+        errors.invalid(field.child("port"), port, format!("port is not valid: {message}"));
+    }
+
+    let field = field.child("path");
+    let path = service.path.as_deref().unwrap_or_default();
+    if matches!(path, "" | "/") {
+        return;
+    }
+    if !path.starts_with('/') {
+        errors.invalid(field, path, "must start with a '/'");
+    }
+
+    let segments = path.get(1..).unwrap_or(path);
+    for (index, segment) in segments.strip_suffix('/').unwrap_or(segments).split('/').enumerate() {
+        if segment.is_empty() {
+            errors.invalid(field, path, format!("segment[{index}] may not be empty"));
+            continue;
+        }
+        for message in names::dns1123_subdomain(segment) {
+            errors.invalid(field, path, format!("segment[{index}]: {message}"));
+        }
     }
 }
 
 /// Source: `validateAdmissionReviewVersions`.
-fn validate_versions(versions: &[String], field: &str, errors: &mut Errors) {
-    let field = format!("{field}.admissionReviewVersions");
+fn validate_versions(versions: &[String], webhook: Path<'_>, errors: &mut Errors) {
+    let field = webhook.child("admissionReviewVersions");
     if versions.is_empty() {
-        errors.required(field, "must specify one of v1, v1beta1");
-    } else if !versions.iter().any(|version| matches!(version.as_str(), "v1" | "v1beta1")) {
-        errors.invalid(field, json!(versions), "must include at least one of v1, v1beta1");
+        return errors.required(field, "must specify one of v1, v1beta1");
     }
-}
 
-/// Source: `validateRuleWithOperations`.
-fn validate_rules(rules: Option<&[RuleWithOperations]>, field: &str, errors: &mut Errors) {
-    for (index, rule) in rules.unwrap_or_default().iter().enumerate() {
-        // The wildcard must stand alone, except in `resources`, where `*` and `*/status` differ.
-        let parts = [
-            ("operations", "operations", &rule.operations),
-            ("apiGroups", "API groups", &rule.api_groups),
-            ("apiVersions", "API versions", &rule.api_versions),
-            ("resources", "", &rule.resources),
-        ];
-
-        for (name, description, list) in parts {
-            let field = format!("{field}.rules[{index}].{name}");
-            let list = list.as_deref().unwrap_or_default();
-            if list.is_empty() {
-                errors.required(field, "");
-            } else if !description.is_empty() && list.len() > 1 && list.iter().any(|one| one == "*")
-            {
-                let detail = format!("if '*' is present, must not specify other {description}");
-                errors.invalid(field, json!(list), detail);
-            }
+    for (index, version) in versions.iter().enumerate() {
+        if versions[..index].contains(version) {
+            errors.invalid(field.index(index), version.as_str(), "duplicate version");
+        } else {
+            errors.all_invalid(field.index(index), version, names::dns1035_label(version));
         }
+    }
+
+    if !versions.iter().any(|version| matches!(version.as_str(), "v1" | "v1beta1")) {
+        errors.invalid(field, json!(versions), "must include at least one of v1, v1beta1");
     }
 }

@@ -1,7 +1,6 @@
 //! The rules of a schema in CEL: `x-kubernetes-validations`.
 //!
-//! Source: `apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go`. Not modelled: costs,
-//! and compiling the rules when the CRD is stored; a rule that does not parse rejects every object.
+//! Source: `apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go`. Not modelled: costs.
 //! A rule with `optionalOldSelf` is evaluated only on updates.
 
 use podlab_engine::SortedMap;

@@ -53,6 +53,8 @@ macro_rules! has_generation {
     };
 }
 
+mod admission_binding;
+mod admission_match;
 mod admission_policy;
 mod admission_webhook;
 pub(super) mod certificate_signing_request;
@@ -69,7 +71,7 @@ mod devices;
 mod endpoint_slice;
 mod endpoints;
 pub(crate) mod event;
-mod flow_control;
+mod flow_schema;
 mod horizontal_pod_autoscaler;
 mod ingress;
 mod int_or_percent;
@@ -91,6 +93,7 @@ mod pod_spec;
 pub(super) mod pod_subresources;
 mod pod_template;
 mod priority_class;
+mod priority_level;
 mod probe;
 mod rbac;
 mod replica_set;

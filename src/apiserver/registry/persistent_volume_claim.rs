@@ -7,12 +7,14 @@ use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::core::{
     PersistentVolumeClaim, PersistentVolumeClaimSpec, PersistentVolumeClaimStatus,
+    TypedLocalObjectReference, TypedObjectReference,
 };
 use podlab_model::{Quantity, names};
 
 use super::persistent_volume::{VOLUME_MODES, validate_access_modes};
 use super::{Strategy, internal_form, label_selector};
 
+const SNAPSHOT_GROUP: &str = "snapshot.storage.k8s.io";
 const SPEC_IMMUTABLE: &str = "spec is immutable after creation except resources.requests and \
     volumeAttributesClassName for bound claims";
 
@@ -23,7 +25,9 @@ impl Strategy for PersistentVolumeClaim {
     });
 
     fn set_defaults(&mut self) {
-        self.spec.get_or_insert_default().volume_mode.get_or_insert_with(|| "Filesystem".into());
+        let spec = self.spec.get_or_insert_default();
+        spec.volume_mode.get_or_insert_with(|| "Filesystem".into());
+        normalize_data_sources(spec);
     }
 
     fn validate(&self, errors: &mut Errors) {
@@ -117,6 +121,71 @@ pub(super) fn validate_spec(spec: &PersistentVolumeClaimSpec, field: &str, error
         errors.all_invalid(path.child("storageClassName"), class, names::dns1123_subdomain(class));
     }
     errors.one_of(path.child("volumeMode"), spec.volume_mode.as_deref(), &VOLUME_MODES);
+
+    validate_data_sources(spec, path, errors);
+    let attributes = spec.volume_attributes_class_name.as_deref();
+    if let Some(class) = attributes.filter(|class| !class.is_empty()) {
+        let field = path.child("volumeAttributesClassName");
+        errors.all_invalid(field, class, names::dns1123_subdomain(class));
+    }
+}
+
+/// Drops the sources that the server ignores, and copies the other to the field that lacks it.
+/// Source: `pkg/api/persistentvolumeclaim/util.go`.
+fn normalize_data_sources(spec: &mut PersistentVolumeClaimSpec) {
+    // A source in another namespace needs the feature gate `CrossNamespaceVolumeDataSource`.
+    spec.data_source_ref
+        .take_if(|source| source.namespace.as_ref().is_some_and(|name| !name.is_empty()));
+
+    if let Some(source) = &spec.data_source_ref {
+        spec.data_source.get_or_insert_with(|| local_reference(source));
+        return;
+    }
+
+    // The older field has always ignored what is neither a claim nor a snapshot.
+    spec.data_source.take_if(|source| {
+        let kind = (source.api_group.as_deref().unwrap_or_default(), source.kind.as_str());
+        !matches!(kind, ("", "PersistentVolumeClaim") | (SNAPSHOT_GROUP, "VolumeSnapshot"))
+    });
+    spec.data_source_ref =
+        spec.data_source.clone().map(|TypedLocalObjectReference { api_group, kind, name }| {
+            TypedObjectReference { api_group, kind, name, namespace: None }
+        });
+}
+
+fn local_reference(source: &TypedObjectReference) -> TypedLocalObjectReference {
+    let TypedObjectReference { api_group, kind, name, .. } = source.clone();
+    TypedLocalObjectReference { api_group, kind, name }
+}
+
+fn validate_data_sources(spec: &PersistentVolumeClaimSpec, path: Path<'_>, errors: &mut Errors) {
+    let reference = spec.data_source_ref.as_ref().map(local_reference);
+    for (name, source) in [("dataSource", &spec.data_source), ("dataSourceRef", &reference)] {
+        if let Some(source) = source {
+            validate_data_source(source, path.child(name), errors);
+        }
+    }
+
+    if spec.data_source.is_some() && reference.is_some() && spec.data_source != reference {
+        errors.invalid_preformatted(path, "{}", "must match dataSourceRef");
+    }
+}
+
+fn validate_data_source(source: &TypedLocalObjectReference, field: Path<'_>, errors: &mut Errors) {
+    if source.name.is_empty() {
+        errors.required(field.child("name"), "");
+    }
+    if source.kind.is_empty() {
+        errors.required(field.child("kind"), "");
+    }
+
+    let group = source.api_group.as_deref().unwrap_or_default();
+    if !group.is_empty() {
+        errors.all_invalid(field.child("apiGroup"), group, names::dns1123_subdomain(group));
+    } else if source.kind != "PersistentVolumeClaim" {
+        let detail = "must be 'PersistentVolumeClaim' when referencing the default apiGroup";
+        errors.invalid(field, source.kind.as_str(), detail);
+    }
 }
 
 fn requested_storage(spec: &PersistentVolumeClaimSpec) -> Option<&str> {

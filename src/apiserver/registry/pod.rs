@@ -39,6 +39,10 @@ impl Strategy for Pod {
             pod_subresources::default_ephemeral_container(container);
         }
         spec.enable_service_links.get_or_insert(true);
+        // Only in a Pod, not in a template. Source: `Convert_v1_Pod_To_core_Pod`.
+        if spec.termination_grace_period_seconds.is_some_and(|seconds| seconds < 0) {
+            spec.termination_grace_period_seconds = Some(1);
+        }
 
         sync_pod_ips(&mut self.status);
     }

@@ -6,7 +6,7 @@ use podlab_model::core::ResourceRequirements;
 use podlab_model::names;
 use podlab_model::node_api::RuntimeClass;
 
-use super::{Strategy, resources};
+use super::{Strategy, metadata, pod_spec, resources};
 
 impl Strategy for RuntimeClass {
     fn validate(&self, errors: &mut Errors) {
@@ -18,6 +18,13 @@ impl Strategy for RuntimeClass {
             };
             resources::validate(Some(&limits), Path::new("overhead"), errors);
         }
+
+        let Some(scheduling) = &self.scheduling else { return };
+        if let Some(labels) = &scheduling.node_selector {
+            metadata::validate_labels(Path::new("scheduling.nodeSelector"), labels, errors);
+        }
+        let tolerations = scheduling.tolerations.as_deref().unwrap_or_default();
+        pod_spec::validate_tolerations(tolerations, Path::new("scheduling.tolerations"), errors);
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {

@@ -749,3 +749,410 @@ spec:
   selector: {}
   persistentVolumeClaimRetentionPolicy: {whenDeleted: Maybe}
   template: {metadata: {labels: {app: w}}, spec: {restartPolicy: OnFailure, activeDeadlineSeconds: 5, containers: [{name: c, image: nginx}]}}
+---
+#! spec.paramRef.parameterNotFoundAction: Required value
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: {name: no-action}
+spec: {policyName: p, validationActions: [Deny], paramRef: {name: x}}
+---
+#! spec.policyName: Invalid value: "P": a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')
+#! spec.paramRef.name: Invalid value: "a/b": may not contain '/'
+#! spec.paramRef.name: Forbidden: name and selector are mutually exclusive
+#! spec.paramRef.selector.matchExpressions[0].values: Required value: must be specified when `operator` is 'In' or 'NotIn'
+#! spec.paramRef.selector: Forbidden: name and selector are mutually exclusive
+#! spec.paramRef.parameterNotFoundAction: Unsupported value: "Skip": supported values: "Deny", "Allow"
+#! spec.matchResources.matchPolicy: Unsupported value: "Near": supported values: "Equivalent", "Exact"
+#! spec.matchResources.namespaceSelector.matchExpressions[0].operator: Invalid value: "Is": not a valid selector operator
+#! spec.matchResources.objectSelector.matchExpressions[0].values: Forbidden: may not be specified when `operator` is 'Exists' or 'DoesNotExist'
+#! spec.matchResources.resourceRules[0].resourceNames[1]: Duplicate value: "a"
+#! spec.matchResources.resourceRules[0].resourceNames[2]: Invalid value: "..": may not be '..'
+#! spec.matchResources.resourceRules[0].operations[0]: Unsupported value: "create": supported values: "*", "CONNECT", "CREATE", "DELETE", "UPDATE"
+#! spec.matchResources.excludeResourceRules[0].operations: Required value
+#! spec.matchResources.excludeResourceRules[0].apiGroups: Required value
+#! spec.matchResources.excludeResourceRules[0].apiVersions: Required value
+#! spec.matchResources.excludeResourceRules[0].resources: Required value
+#! spec.matchResources.excludeResourceRules[0].scope: Unsupported value: "Global": supported values: "*", "Cluster", "Namespaced"
+#! spec.validationActions[1]: Unsupported value: "deny": supported values: "Audit", "Deny", "Warn"
+#! spec.validationActions[2]: Duplicate value: "Deny"
+#! spec.validationActions: Invalid value: ["Deny","deny","Deny","Warn"]: must not contain both Deny and Warn (repeating the same validation failure information in the API response and headers serves no purpose)
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: {name: many-faults}
+spec:
+  policyName: P
+  validationActions: [Deny, deny, Deny, Warn]
+  paramRef: {name: a/b, selector: {matchExpressions: [{key: a, operator: In}]}, parameterNotFoundAction: Skip}
+  matchResources:
+    matchPolicy: Near
+    namespaceSelector: {matchExpressions: [{key: a, operator: Is}]}
+    objectSelector: {matchExpressions: [{key: a, operator: Exists, values: [b]}]}
+    resourceRules: [{resourceNames: [a, a, ..], operations: [create], apiGroups: [""], apiVersions: [v1], resources: [pods]}]
+    excludeResourceRules: [{scope: Global}]
+---
+#! spec.policyName: Required value
+#! spec.paramRef: Required value: one of name or selector must be specified
+#! spec.paramRef.parameterNotFoundAction: Required value
+#! spec.validationActions: Required value: at least one validation action is required
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: {name: empty}
+spec: {paramRef: {}}
+---
+#! spec.paramKind.apiVersion: Invalid value: "A": a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')
+#! spec.paramKind.apiVersion: Invalid value: "1": a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')
+#! spec.paramKind.kind: Invalid value: "Config Map": may have mixed case, but should otherwise match: a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')
+#! spec.matchConstraints.resourceRules[0].operations: Invalid value: ["*","CREATE"]: if '*' is present, must not specify other operations
+#! spec.matchConstraints.resourceRules[0].apiGroups: Invalid value: ["*","apps"]: if '*' is present, must not specify other API groups
+#! spec.matchConstraints.resourceRules[0].apiVersions: Invalid value: ["*",""]: if '*' is present, must not specify other API versions
+#! spec.matchConstraints.resourceRules[0].apiVersions[1]: Required value
+#! spec.matchConstraints.resourceRules[0].resources[1]: Invalid value: "pods/log": if 'pods/*' is present, must not specify pods/log
+#! spec.matchConstraints.resourceRules[0].resources[3]: Invalid value: "a/scale": if '*/scale' is present, must not specify a/scale
+#! spec.matchConstraints.resourceRules[0].resources[4]: Required value
+#! spec.matchConstraints.resourceRules[0].resources: Invalid value: ["pods/*","pods/log","*/scale","a/scale","","*/*","*","pods"]: if '*/*' is present, must not specify other resources
+#! spec.matchConstraints.resourceRules[0].resources: Invalid value: ["pods/*","pods/log","*/scale","a/scale","","*/*","*","pods"]: if '*' is present, must not specify other resources without subresources
+#! spec.matchConditions[1].expression: Required value
+#! spec.matchConditions[1].name: Duplicate value: "a"
+#! spec.matchConditions[2].name: Required value
+#! spec.matchConditions[3].name: Invalid value: "a b": name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')
+#! spec.variables[0].name: Invalid value: "my-var": must be a valid CEL identifier
+#! spec.variables[1].name: Required value: name is not specified
+#! spec.variables[1].expression: Required value: expression is not specified
+#! spec.variables[2].name: Invalid value: "namespace": must be a valid CEL identifier
+#! spec.validations[0].message: Invalid value: "a\nb": must not contain line breaks
+#! spec.validations[0].reason: Unsupported value: "Unauthorized": supported values: "Forbidden", "Invalid", "RequestEntityTooLarge"
+#! spec.validations[1].expression: Required value: expression is not specified
+#! spec.validations[1].messageExpression: Invalid value: " ": must be non-empty if specified
+#! spec.validations[1].message: Invalid value: " ": must be non-empty if specified
+#! spec.auditAnnotations[1].valueExpression: Required value: valueExpression is not specified
+#! spec.auditAnnotations[1].key: Duplicate value: "a"
+#! spec.auditAnnotations[2].key: Invalid value: "many-faults/a b": name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: many-faults}
+spec:
+  paramKind: {apiVersion: A/1, kind: Config Map}
+  matchConstraints:
+    resourceRules:
+    - {operations: ["*", CREATE], apiGroups: ["*", apps], apiVersions: ["*", ""], resources: [pods/*, pods/log, "*/scale", a/scale, "", "*/*", "*", pods]}
+  matchConditions: [{name: a, expression: "true"}, {name: a, expression: " "}, {expression: "true"}, {name: a b, expression: "true"}]
+  variables: [{name: my-var, expression: "1"}, {name: "", expression: ""}, {name: namespace, expression: "1"}]
+  validations:
+  - {expression: "true", message: "a\nb", reason: Unauthorized}
+  - {expression: "", message: " ", messageExpression: " "}
+  auditAnnotations: [{key: a, valueExpression: "'x'"}, {key: a, valueExpression: ""}, {key: a b, valueExpression: "'x'"}]
+---
+#! spec.paramKind.apiVersion: Invalid value: "a/b/c": unexpected GroupVersion string: a/b/c
+#! spec.paramKind.kind: Required value
+#! spec.matchConstraints.resourceRules: Required value
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: parameters}
+spec:
+  paramKind: {apiVersion: a/b/c}
+  matchConstraints: {}
+  validations: [{expression: "true"}]
+---
+#! spec.paramKind.apiVersion: Invalid value: "apps/": version must be specified
+#! spec.matchConstraints.resourceRules.operations: Unsupported value: "DELETE": supported values: "*", "CONNECT", "CREATE", "UPDATE"
+#! spec.variables[0].name: Invalid value: "1a": must be a valid CEL identifier
+#! spec.mutations[0].patchType: Required value
+#! spec.mutations[1].jsonPatch: Required value: must be specified when patchType is JSONPatch
+#! spec.mutations[1].applyConfiguration: Invalid value: "{applyConfiguration}": must not be specified when patchType is JSONPatch
+#! spec.mutations[2].applyConfiguration.expression: Required value
+#! spec.mutations[2].jsonPatch: Invalid value: "{jsonPatch}": must not be specified when patchType is ApplyConfiguration
+#! spec.mutations[3].patchType: Unsupported value: "Merge": supported values: "ApplyConfiguration", "JSONPatch"
+#! spec.reinvocationPolicy: Required value
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicy
+metadata: {name: many-faults}
+spec:
+  paramKind: {apiVersion: apps/, kind: Deployment}
+  matchConstraints:
+    resourceRules: [{operations: [DELETE], apiGroups: [""], apiVersions: [v1], resources: [pods]}]
+  variables: [{name: 1a, expression: "1"}]
+  mutations:
+  - {}
+  - {patchType: JSONPatch, applyConfiguration: {expression: "Object{}"}}
+  - {patchType: ApplyConfiguration, applyConfiguration: {}, jsonPatch: {expression: "[]"}}
+  - {patchType: Merge}
+---
+#! spec.policyName: Required value
+#! spec.paramRef.parameterNotFoundAction: Required value
+#! spec.matchResources.resourceRules.operations: Unsupported value: "DELETE": supported values: "*", "CONNECT", "CREATE", "UPDATE"
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicyBinding
+metadata: {name: many-faults}
+spec:
+  paramRef: {name: x}
+  matchResources:
+    resourceRules: [{operations: [DELETE], apiGroups: [""], apiVersions: [v1], resources: [pods]}]
+---
+#! webhooks[0].rules[0].operations[0]: Unsupported value: "create": supported values: "*", "CONNECT", "CREATE", "DELETE", "UPDATE"
+#! webhooks[0].rules[0].scope: Unsupported value: "namespaced": supported values: "*", "Cluster", "Namespaced"
+#! webhooks[0].namespaceSelector.matchExpressions[0].values: Required value: must be specified when `operator` is 'In' or 'NotIn'
+#! webhooks[0].clientConfig.url: Invalid value: "http": 'https' is the only allowed URL scheme; desired format: https://host[/path]
+#! webhooks[0].clientConfig.url: Invalid value: "me:pw": user information is not permitted in the URL
+#! webhooks[0].clientConfig.url: Invalid value: "d": fragments are not permitted in the URL
+#! webhooks[0].clientConfig.url: Invalid value: "b=c": query parameters are not permitted in the URL
+#! webhooks[0].matchConditions[1].expression: Required value
+#! webhooks[0].matchConditions[1].name: Duplicate value: "a"
+#! webhooks[0].admissionReviewVersions[1]: Invalid value: "v1": duplicate version
+#! webhooks[0].admissionReviewVersions[2]: Invalid value: "2": a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')
+#! webhooks[1].sideEffects: Unsupported value: "Some": supported values: "None", "NoneOnDryRun"
+#! webhooks[1].clientConfig.service.name: Required value
+#! webhooks[1].clientConfig.service.port: Invalid value: 0: port is not valid: must be between 1 and 65535, inclusive
+#! webhooks[1].clientConfig.service.path: Invalid value: "validate//Pods/": must start with a '/'
+#! webhooks[1].clientConfig.service.path: Invalid value: "validate//Pods/": segment[1] may not be empty
+#! webhooks[1].clientConfig.service.path: Invalid value: "validate//Pods/": segment[2]: a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')
+#! webhooks[1].admissionReviewVersions: Invalid value: ["v2"]: must include at least one of v1, v1beta1
+#! webhooks[1].name: Duplicate value: "a.example.com"
+#! webhooks[2].name: Required value
+#! webhooks[2].sideEffects: Required value: must specify one of None, NoneOnDryRun
+#! webhooks[2].clientConfig.url: Invalid value: "": 'https' is the only allowed URL scheme; desired format: https://host[/path]
+#! webhooks[2].clientConfig.url: Invalid value: "": host must be specified; desired format: https://host[/path]
+#! webhooks[2].admissionReviewVersions: Required value: must specify one of v1, v1beta1
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: many-faults}
+webhooks:
+- name: a.example.com
+  rules: [{operations: [create], apiGroups: [""], apiVersions: [v1], resources: [pods], scope: namespaced}]
+  sideEffects: None
+  namespaceSelector: {matchExpressions: [{key: a, operator: In}]}
+  clientConfig: {url: "http://me:pw@hook.example.com/a?b=c#d"}
+  matchConditions: [{name: a, expression: "true"}, {name: a, expression: ""}]
+  admissionReviewVersions: [v1, v1, "2"]
+- name: a.example.com
+  sideEffects: Some
+  clientConfig: {service: {name: hook, port: 0, path: "validate//Pods/"}}
+  admissionReviewVersions: [v2]
+- clientConfig: {url: hook}
+---
+#! webhooks[0].name: Invalid value: "Hook": a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')
+#! webhooks[0].timeoutSeconds: Invalid value: 31: the timeout value must be between 1 and 30 seconds
+#! webhooks[0].objectSelector.matchExpressions[0].values: Required value: must be specified when `operator` is 'In' or 'NotIn'
+#! webhooks[0].reinvocationPolicy: Unsupported value: "Always": supported values: "IfNeeded", "Never"
+#! webhooks[0].clientConfig.service.namespace: Required value
+#! webhooks[0].clientConfig.service.path: Invalid value: "//": segment[0] may not be empty
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingWebhookConfiguration
+metadata: {name: many-faults}
+webhooks:
+- name: Hook
+  sideEffects: None
+  timeoutSeconds: 31
+  objectSelector: {matchExpressions: [{key: a, operator: In}]}
+  reinvocationPolicy: Always
+  clientConfig: {service: {namespace: a, path: //}}
+  admissionReviewVersions: [v1]
+---
+#! spec.limited.limitResponse.queuing.handSize: Invalid value: 5: should not be greater than queues (4)
+apiVersion: flowcontrol.apiserver.k8s.io/v1
+kind: PriorityLevelConfiguration
+metadata: {name: large-hand}
+spec: {type: Limited, limited: {limitResponse: {type: Queue, queuing: {queues: 4, handSize: 5}}}}
+---
+#! spec.limited.limitResponse.queuing.handSize: Invalid value: 9: required entropy bits of deckSize 128 and handSize 9 should not be greater than 60
+apiVersion: flowcontrol.apiserver.k8s.io/v1
+kind: PriorityLevelConfiguration
+metadata: {name: entropy}
+spec: {type: Limited, limited: {limitResponse: {type: Queue, queuing: {queues: 128, handSize: 9}}}}
+---
+#! spec.exempt: Forbidden: must be nil if the type is Limited
+#! spec.limited.nominalConcurrencyShares: Invalid value: -1: must be a non-negative integer
+#! spec.limited.limitResponse.queuing.queueLengthLimit: Invalid value: -1: must be positive
+#! spec.limited.limitResponse.queuing.queues: Invalid value: -1: must be positive
+#! spec.limited.limitResponse.queuing.handSize: Invalid value: -1: must be positive
+#! spec.limited.lendablePercent: Invalid value: 101: must be between 0 and 100, inclusive
+#! spec.limited.borrowingLimitPercent: Invalid value: -1: if specified, must be a non-negative integer
+apiVersion: flowcontrol.apiserver.k8s.io/v1
+kind: PriorityLevelConfiguration
+metadata: {name: negative}
+spec:
+  type: Limited
+  exempt: {}
+  limited:
+    nominalConcurrencyShares: -1
+    lendablePercent: 101
+    borrowingLimitPercent: -1
+    limitResponse: {type: Queue, queuing: {queues: -1, handSize: -1, queueLengthLimit: -1}}
+---
+#! spec.limited.limitResponse.type: Unsupported value: "": supported values: "Queue", "Reject"
+apiVersion: flowcontrol.apiserver.k8s.io/v1
+kind: PriorityLevelConfiguration
+metadata: {name: no-response}
+spec: {type: Limited, limited: {}}
+---
+#! spec.limited.limitResponse.queuing: Required value: must not be empty if limited.limitResponse.type is Limited
+apiVersion: flowcontrol.apiserver.k8s.io/v1
+kind: PriorityLevelConfiguration
+metadata: {name: no-queuing}
+spec: {type: Limited, limited: {limitResponse: {type: Queue}}}
+---
+#! spec.limited.limitResponse.queuing: Forbidden: must be nil if limited.limitResponse.type is not Limited
+apiVersion: flowcontrol.apiserver.k8s.io/v1
+kind: PriorityLevelConfiguration
+metadata: {name: reject-and-queue}
+spec: {type: Limited, limited: {limitResponse: {type: Reject, queuing: {}}}}
+---
+#! spec.type: Invalid value: "Exempt": must be 'Exempt' if and only if `name` is 'exempt'
+#! spec.limited: Forbidden: must be nil if the type is not Limited
+#! spec.exempt.nominalConcurrencyShares: Invalid value: -1: must be a non-negative integer
+#! spec.exempt.lendablePercent: Invalid value: -1: must be between 0 and 100, inclusive
+apiVersion: flowcontrol.apiserver.k8s.io/v1
+kind: PriorityLevelConfiguration
+metadata: {name: also-exempt}
+spec: {type: Exempt, limited: {}, exempt: {nominalConcurrencyShares: -1, lendablePercent: -1}}
+---
+#! spec.matchingPrecedence: Invalid value: 1: only the schema named 'exempt' may have matchingPrecedence 1
+#! spec.distinguisherMethod.type: Unsupported value: {"Type":"ByGroup"}: supported values: "ByNamespace", "ByUser"
+#! spec.priorityLevelConfiguration.name: Invalid value: "Low": a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')
+#! spec.rules[0].subjects: Required value: subjects must contain at least one value
+#! spec.rules[0]: Required value: at least one of resourceRules and nonResourceRules has to be non-empty
+#! spec.rules[1].subjects[0].kind: Unsupported value: "Robot": supported values: "Group", "ServiceAccount", "User"
+#! spec.rules[1].subjects[1].user: Required value: user is required when subject kind is 'User'
+#! spec.rules[1].subjects[1].serviceAccount: Forbidden: serviceAccount is forbidden when subject kind is not 'ServiceAccount'
+#! spec.rules[1].subjects[1].group: Forbidden: group is forbidden when subject kind is not 'Group'
+#! spec.rules[1].subjects[2].group.name: Required value
+#! spec.rules[1].subjects[2].user: Forbidden: user is forbidden when subject kind is not 'User'
+#! spec.rules[1].subjects[3].serviceAccount.name: Invalid value: "A": a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')
+#! spec.rules[1].subjects[3].serviceAccount.namespace: Required value: must specify namespace for service account
+#! spec.rules[1].subjects[4].serviceAccount.name: Required value
+#! spec.rules[1].subjects[4].serviceAccount.namespace: Invalid value: "*": a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')
+#! spec.rules[1].resourceRules[0].verbs: Required value: verbs must contain at least one value
+#! spec.rules[1].resourceRules[0].apiGroups: Required value: resource rules must supply at least one api group
+#! spec.rules[1].resourceRules[0].resources: Required value: resource rules must supply at least one resource
+#! spec.rules[1].resourceRules[0].namespaces: Required value: resource rules that are not cluster scoped must supply at least one namespace
+#! spec.rules[1].resourceRules[1].verbs: Invalid value: ["*","get"]: if '*' is present, must not specify other verbs
+#! spec.rules[1].resourceRules[1].apiGroups: Invalid value: ["*","a"]: if '*' is present, must not specify other api groups
+#! spec.rules[1].resourceRules[1].resources: Invalid value: ["*","a"]: if '*' is present, must not specify other resources
+#! spec.rules[1].resourceRules[1].namespaces: Invalid value: ["*","a"]: if '*' is present, must not specify other namespaces
+#! spec.rules[1].resourceRules[2].verbs: Unsupported value: ["get","read"]: supported values: "create", "delete", "deletecollection", "get", "list", "patch", "proxy", "update", "watch"
+#! spec.rules[1].resourceRules[2].namespaces[0]: Invalid value: "A": each member of this list must be '*' or a DNS-1123 label; a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')
+#! spec.rules[1].nonResourceRules[0].verbs: Required value: verbs must contain at least one value
+#! spec.rules[1].nonResourceRules[0].nonResourceURLs: Required value: nonResourceURLs must contain at least one value
+#! spec.rules[1].nonResourceRules[1].nonResourceURLs: Invalid value: ["*","/a"]: if '*' is present, must not specify other non-resource URLs
+#! spec.rules[1].nonResourceRules[2].nonResourceURLs[0]: Invalid value: "": must not be empty
+#! spec.rules[1].nonResourceRules[2].nonResourceURLs[1]: Invalid value: "a": must start with slash
+#! spec.rules[1].nonResourceRules[2].nonResourceURLs[2]: Invalid value: "/a b": must not contain white-space
+#! spec.rules[1].nonResourceRules[2].nonResourceURLs[3]: Invalid value: "//a": must not contain double slash
+#! spec.rules[1].nonResourceRules[2].nonResourceURLs[4]: Invalid value: "/a*": wildcard can only do suffix matching
+apiVersion: flowcontrol.apiserver.k8s.io/v1
+kind: FlowSchema
+metadata: {name: many-faults}
+spec:
+  matchingPrecedence: 1
+  distinguisherMethod: {type: ByGroup}
+  priorityLevelConfiguration: {name: Low}
+  rules:
+  - {}
+  - subjects:
+    - {kind: Robot}
+    - {kind: User, group: {name: a}, serviceAccount: {name: a, namespace: a}}
+    - {kind: Group, group: {}, user: {name: a}}
+    - {kind: ServiceAccount, serviceAccount: {name: A}}
+    - {kind: ServiceAccount, serviceAccount: {namespace: "*"}}
+    resourceRules:
+    - {}
+    - {verbs: ["*", get], apiGroups: ["*", a], resources: ["*", a], namespaces: ["*", a]}
+    - {verbs: [get, read], apiGroups: [""], resources: [pods], namespaces: [A]}
+    nonResourceRules:
+    - {}
+    - {verbs: [get], nonResourceURLs: ["*", /a]}
+    - {verbs: [get], nonResourceURLs: ["", a, /a b, //a, /a*, /a/*, /]}
+---
+#! spec.dataSource: Invalid value: "VolumeSnapshot": must be 'PersistentVolumeClaim' when referencing the default apiGroup
+#! spec.dataSourceRef: Invalid value: "VolumeSnapshot": must be 'PersistentVolumeClaim' when referencing the default apiGroup
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: snapshot-without-group}
+spec:
+  accessModes: [ReadWriteOnce]
+  resources: {requests: {storage: 1Gi}}
+  dataSourceRef: {kind: VolumeSnapshot, name: s}
+---
+#! spec.dataSource.name: Required value
+#! spec.dataSourceRef.kind: Required value
+#! spec.dataSourceRef.apiGroup: Invalid value: "A": a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')
+#! spec: Invalid value: {}: must match dataSourceRef
+#! spec.volumeAttributesClassName: Invalid value: "Fast": a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: two-sources}
+spec:
+  accessModes: [ReadWriteOnce]
+  resources: {requests: {storage: 1Gi}}
+  dataSource: {kind: PersistentVolumeClaim}
+  dataSourceRef: {apiGroup: A, name: s}
+  volumeAttributesClassName: Fast
+---
+#! spec.validation.openAPIV3Schema.properties[spec].x-kubernetes-validations[0].rule: Invalid value: {"Rule":"self.replica \u003e 0","Message":"","MessageExpression":"","Reason":null,"FieldPath":"","OptionalOldSelf":null}: compilation failed: ERROR: <input>:1:5: undefined field 'replica'
+#!  | self.replica > 0
+#!  | ....^
+#! spec.validation.openAPIV3Schema.properties[spec].x-kubernetes-validations[1].rule: Invalid value: {"Rule":"self.ports.all(p, p.number \u003e 0)","Message":"no","MessageExpression":"","Reason":"FieldValueForbidden","FieldPath":"","OptionalOldSelf":null}: compilation failed: ERROR: <input>:1:20: undefined field 'number'
+#!  | self.ports.all(p, p.number > 0)
+#!  | ...................^
+#! spec.validation.openAPIV3Schema.properties[spec].x-kubernetes-validations[2].rule: Invalid value: {"Rule":"has(self.nope)","Message":"","MessageExpression":"","Reason":null,"FieldPath":"","OptionalOldSelf":null}: compilation failed: ERROR: <input>:1:4: undefined field 'nope'
+#!  | has(self.nope)
+#!  | ...^
+#! spec.validation.openAPIV3Schema.properties[spec].x-kubernetes-validations[3].messageExpression: Invalid value: {"Rule":"self.replicas \u003e 0","Message":"","MessageExpression":"self.text","Reason":null,"FieldPath":"","OptionalOldSelf":null}: messageExpression compilation failed: ERROR: <input>:1:5: undefined field 'text'
+#!  | self.text
+#!  | ....^
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: rules.example.com}
+spec:
+  group: example.com
+  scope: Namespaced
+  names: {plural: rules, kind: Rule}
+  versions:
+  - name: v1
+    served: true
+    storage: true
+    schema:
+      openAPIV3Schema:
+        type: object
+        properties:
+          spec:
+            type: object
+            properties: {replicas: {type: integer}, ports: {type: array, maxItems: 5, items: {type: object, properties: {port: {type: integer}}}}}
+            x-kubernetes-validations:
+            - {rule: self.replica > 0}
+            - {rule: "self.ports.all(p, p.number > 0)", message: "no", reason: FieldValueForbidden}
+            - {rule: "has(self.nope)"}
+            - {rule: "self.replicas > 0", messageExpression: "self.text"}
+---
+#! spec.validation.openAPIV3Schema.x-kubernetes-validations[0].rule: Required value: rule is not specified
+#! spec.validation.openAPIV3Schema.x-kubernetes-validations[1].message: Invalid value: " ": must be non-empty if specified
+#! spec.validation.openAPIV3Schema.x-kubernetes-validations[2].message: Invalid value: "a\nb": must not contain line breaks
+#! spec.validation.openAPIV3Schema.x-kubernetes-validations[2].messageExpression: Required value: messageExpression must be non-empty if specified
+#! spec.validation.openAPIV3Schema.x-kubernetes-validations[2].reason: Unsupported value: "Wrong": supported values: "FieldValueDuplicate", "FieldValueForbidden", "FieldValueInvalid", "FieldValueRequired"
+#! spec.validation.openAPIV3Schema.x-kubernetes-validations[3].message: Required value: message must be specified if rule contains line breaks
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: parts.example.com}
+spec:
+  group: example.com
+  scope: Namespaced
+  names: {plural: parts, kind: Part}
+  versions:
+  - name: v1
+    served: true
+    storage: true
+    schema:
+      openAPIV3Schema:
+        type: object
+        x-kubernetes-validations:
+        - {rule: " "}
+        - {rule: "true", message: " "}
+        - {rule: "true", message: "a\nb", messageExpression: " ", reason: Wrong}
+        - {rule: "true &&\ntrue"}
+---
+#! scheduling.nodeSelector: Invalid value: "a b": name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')
+#! scheduling.tolerations[0].operator: Invalid value: "b": value must be empty when `operator` is 'Exists'
+apiVersion: node.k8s.io/v1
+kind: RuntimeClass
+metadata: {name: scheduling}
+handler: runc
+scheduling: {nodeSelector: {a b: c}, tolerations: [{key: a, operator: Exists, value: b}]}

@@ -1,4 +1,4 @@
-//! Checks a CEL expression for references to fields that a kind does not have.
+//! Checks a CEL expression for references to fields that a kind or a schema does not have.
 //!
 //! The other type checks of `cel-go` are not modelled. Source:
 //! `apiserver/pkg/admission/plugin/policy/validating/typechecking.go`.
@@ -8,23 +8,60 @@ use ::cel::common::ast::{EntryExpr, Expr, IdedExpr};
 
 use crate::Kind;
 use crate::api_types::{Cardinality, Field, Fields, MessageId, Type};
+use crate::apiextensions::JSONSchemaProps;
+use crate::custom_schema;
+use crate::zero_value::SCALAR_MESSAGES;
 
 use super::ENVIRONMENT;
+use super::schema_value::escape_field_name;
 use super::type_check::format_error;
 
-/// Types with a custom JSON encoding, which an expression may treat as strings or numbers.
-const SCALAR_MESSAGES: [&str; 7] =
-    ["Quantity", "IntOrString", "Time", "MicroTime", "FieldsV1", "RawExtension", "JSON"];
-
 #[derive(Clone, Copy, Debug)]
-enum StaticType {
+enum StaticType<'a> {
     Unknown,
     Message(MessageId),
+    /// A whole object of a built-in kind.
+    Object(MessageId),
     List(Type),
     Map(Type),
+    Schema(&'a JSONSchemaProps),
+    /// A whole custom object.
+    Resource(&'a JSONSchemaProps),
+    /// What a rule sees of the metadata of a custom object: its names.
+    Names,
 }
 
-impl StaticType {
+impl<'a> StaticType<'a> {
+    fn from_schema(schema: &'a JSONSchemaProps) -> Self {
+        // The metadata of an embedded object may have a schema of its own.
+        let is_embedded = schema.x_kubernetes_embedded_resource == Some(true);
+        if is_embedded { Self::Unknown } else { Self::Schema(schema) }
+    }
+
+    fn is_list(self) -> bool {
+        match self {
+            Self::Schema(schema) => schema.items.is_some(),
+            other => matches!(other, Self::List(_)),
+        }
+    }
+
+    /// `None` if there is no such field.
+    fn field(self, name: &str) -> Option<Self> {
+        match (self, name) {
+            (Self::Object(_) | Self::Resource(_), "apiVersion" | "kind") => Some(Self::Unknown),
+            (Self::Resource(_), "metadata") => Some(Self::Names),
+            (Self::Names, _) => matches!(name, "name" | "generateName").then_some(Self::Unknown),
+            (Self::Object(id) | Self::Message(id), _) => find_field(id, name).map(Self::from_field),
+            (Self::Resource(schema) | Self::Schema(schema), _) if is_struct(schema) => {
+                let mut properties = schema.properties.iter().flatten();
+                let found =
+                    properties.find(|(key, _)| *key == name || escape_field_name(key) == name);
+                found.map(|(_, inner)| Self::from_schema(inner))
+            }
+            _ => Some(self.element()),
+        }
+    }
+
     fn single(type_: Type) -> Self {
         match type_ {
             Type::Message(id @ (_, name)) if !SCALAR_MESSAGES.contains(&name) => Self::Message(id),
@@ -44,9 +81,20 @@ impl StaticType {
     fn element(self) -> Self {
         match self {
             Self::List(type_) | Self::Map(type_) => Self::single(type_),
+            Self::Schema(schema) => {
+                // No property has the empty name, so that finds the schema of a map's values.
+                let inner =
+                    custom_schema::items(schema).or_else(|| custom_schema::field(schema, ""));
+                inner.map_or(Self::Unknown, Self::from_schema)
+            }
             _ => Self::Unknown,
         }
     }
+}
+
+/// An object with fixed fields. Rules cannot reach the unknown fields that it may preserve.
+fn is_struct(schema: &JSONSchemaProps) -> bool {
+    schema.type_.as_deref() == Some("object") && schema.additional_properties.is_none()
 }
 
 /// Returns the errors in `cel-go`'s format. Custom kinds are not checked.
@@ -57,11 +105,23 @@ pub fn undefined_fields(source: &str, kind: Kind) -> Vec<String> {
     }
 
     let root = Fields::get().message_for_kind(&kind.api_version(), kind.name());
-    let (Some(root), Ok(program)) = (root, ENVIRONMENT.compile(source)) else { return Vec::new() };
+    let Some(root) = root else { return Vec::new() };
+    check(source, ["object", "oldObject"], StaticType::Object(root))
+}
 
-    let names = ["object", "oldObject"].map(|name| (name.to_owned(), StaticType::Message(root)));
-    let mut checker =
-        Checker { source, program: &program, root, names: names.into(), errors: Vec::new() };
+/// Like [`undefined_fields`], for a rule of `schema`, which may be that of the whole object.
+#[must_use]
+pub fn undefined_properties(source: &str, schema: &JSONSchemaProps, is_root: bool) -> Vec<String> {
+    let type_ =
+        if is_root { StaticType::Resource(schema) } else { StaticType::from_schema(schema) };
+    check(source, ["self", "oldSelf"], type_)
+}
+
+fn check(source: &str, names: [&str; 2], type_: StaticType<'_>) -> Vec<String> {
+    let Ok(program) = ENVIRONMENT.compile(source) else { return Vec::new() };
+
+    let names = names.map(|name| (name.to_owned(), type_)).into();
+    let mut checker = Checker { source, program: &program, names, errors: Vec::new() };
     checker.infer(program.expression());
     checker.errors
 }
@@ -69,14 +129,13 @@ pub fn undefined_fields(source: &str, kind: Kind) -> Vec<String> {
 struct Checker<'a> {
     source: &'a str,
     program: &'a Program,
-    root: MessageId,
     /// Names in scope, the innermost last.
-    names: Vec<(String, StaticType)>,
+    names: Vec<(String, StaticType<'a>)>,
     errors: Vec<String>,
 }
 
-impl Checker<'_> {
-    fn infer(&mut self, expression: &IdedExpr) -> StaticType {
+impl<'a> Checker<'a> {
+    fn infer(&mut self, expression: &IdedExpr) -> StaticType<'a> {
         match &expression.expr {
             Expr::Ident(name) => {
                 let known = self.names.iter().rev().find(|(known, _)| known == name);
@@ -92,7 +151,7 @@ impl Checker<'_> {
                 if let Some(target) = &call.target {
                     self.infer(target);
                 }
-                let arg_types: Vec<StaticType> =
+                let arg_types: Vec<StaticType<'a>> =
                     call.args.iter().map(|one| self.infer(one)).collect();
                 match (call.func_name.as_str(), &arg_types[..]) {
                     ("_[_]", [container, _]) => container.element(),
@@ -102,11 +161,7 @@ impl Checker<'_> {
             }
             Expr::Comprehension(loop_) => {
                 let range = self.infer(&loop_.iter_range);
-                let element = if let StaticType::List(_) = range {
-                    range.element()
-                } else {
-                    StaticType::Unknown
-                };
+                let element = if range.is_list() { range.element() } else { StaticType::Unknown };
 
                 let before = self.names.len();
                 self.infer(&loop_.accu_init);
@@ -139,14 +194,9 @@ impl Checker<'_> {
         }
     }
 
-    fn select(&mut self, container: StaticType, name: &str, id: u64) -> StaticType {
-        let StaticType::Message(message) = container else { return container.element() };
-        // Every object has these two.
-        if message == self.root && matches!(name, "apiVersion" | "kind") {
-            return StaticType::Unknown;
-        }
-        if let Some(field) = find_field(message, name) {
-            return StaticType::from_field(field);
+    fn select(&mut self, container: StaticType<'a>, name: &str, id: u64) -> StaticType<'a> {
+        if let Some(field) = container.field(name) {
+            return field;
         }
 
         self.errors.push(format_error(

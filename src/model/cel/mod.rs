@@ -81,6 +81,14 @@ impl Scope {
     }
 }
 
+/// Whether `name` can name a variable.
+#[must_use]
+pub fn is_identifier(name: &str) -> bool {
+    name.starts_with(|letter: char| !letter.is_ascii_digit())
+        && name.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '_')
+        && !schema_value::RESERVED.contains(&name)
+}
+
 /// Checks the syntax of an expression.
 pub fn check(source: &str) -> Result<(), String> {
     compile(source).map(|_| ())

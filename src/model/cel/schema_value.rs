@@ -19,7 +19,7 @@ use crate::apiextensions::JSONSchemaProps;
 use crate::custom_schema::{field, items};
 
 /// CEL's reserved words.
-const RESERVED: [&str; 21] = [
+pub(super) const RESERVED: [&str; 21] = [
     "true",
     "false",
     "null",
@@ -76,7 +76,7 @@ fn convert_entry(name: &str, value: &Value, parent: &JSONSchemaProps) -> (String
     (key, typed)
 }
 
-fn escape_field_name(name: &str) -> String {
+pub(super) fn escape_field_name(name: &str) -> String {
     if RESERVED.contains(&name) {
         return format!("__{name}__");
     }

@@ -79,6 +79,7 @@ metadata: {{name: {name}}}
 spec:
   matchConstraints:
     resourceRules: [{{apiGroups: ['', apps], apiVersions: [v1], operations: [CREATE], resources: [{resources}]}}]
+  reinvocationPolicy: Never
   mutations:
 {mutations}---
 apiVersion: admissionregistration.k8s.io/v1

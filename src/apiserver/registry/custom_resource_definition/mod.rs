@@ -5,6 +5,7 @@
 //! Simplified: a CRD is accepted and established in the write that creates it; upstream, two
 //! controllers do so asynchronously. Name conflicts are rejected in that write too.
 
+mod rules;
 mod validation;
 
 use crate::field_errors::Errors;

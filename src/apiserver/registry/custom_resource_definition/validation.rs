@@ -351,6 +351,7 @@ fn validate_schema(schema: Option<&CustomResourceValidation>, field: &str, error
     let Some(schema) = schema.and_then(|schema| schema.open_api_v3_schema.as_ref()) else {
         return;
     };
+    let before = errors.count();
     validate_patterns(schema, field, errors);
 
     if schema.type_.as_deref() != Some("object") {
@@ -363,6 +364,7 @@ fn validate_schema(schema: Option<&CustomResourceValidation>, field: &str, error
     }
 
     validate_structure(schema, field, errors);
+    super::rules::validate(schema, errors.count() == before, field, errors);
 }
 
 fn validate_patterns(schema: &JSONSchemaProps, field: &str, errors: &mut Errors) {
@@ -399,7 +401,7 @@ fn validate_structure(schema: &JSONSchemaProps, field: &str, errors: &mut Errors
 }
 
 /// Visits the schemas of the fields and of the items.
-fn for_each_subschema(
+pub(super) fn for_each_subschema(
     schema: &JSONSchemaProps,
     field: &str,
     visit: &mut dyn FnMut(&JSONSchemaProps, &str),

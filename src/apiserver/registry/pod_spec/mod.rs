@@ -25,6 +25,7 @@ pub(super) use affinity::validate_node_selector;
 pub(super) use container::validate_pod_only;
 pub(super) use defaults::{default_host_ports, default_pull_policy, set_defaults};
 pub(super) use label_keys::fill_in as fill_in_label_keys;
+pub(super) use toleration::validate as validate_tolerations;
 
 const RESTART_POLICIES: [&str; 3] = ["Always", "OnFailure", "Never"];
 const DNS_POLICIES: [&str; 4] = ["ClusterFirstWithHostNet", "ClusterFirst", "Default", "None"];
