@@ -85,7 +85,11 @@ fn write_patched(text: &mut String, value: &Value, patch: &Value, message: Optio
 }
 
 fn write(text: &mut String, value: &Value, message: Option<MessageId>) {
+    // The data of a ControllerRevision is compared byte for byte with a map that Go has encoded.
+    let is_raw = matches!(message, Some((_, "RawExtension"))) && value.get("kind").is_none();
+
     match value {
+        _ if is_raw => text.push_str(&json_text::compact(value)),
         Value::Object(fields) => write_object(text, fields, message),
         Value::Array(items) => {
             text.push('[');

@@ -85,8 +85,9 @@ impl Accept {
         };
 
         let parameters: Vec<&str> = parts.collect();
+        // The two versions have the same fields. **Simplified:** the response always says `v1`.
         let is_meta = parameter(&parameters, "g") == Some("meta.k8s.io")
-            && parameter(&parameters, "v") == Some("v1");
+            && matches!(parameter(&parameters, "v"), Some("v1" | "v1beta1"));
 
         let representation = match parameter(&parameters, "as") {
             None => Representation::Object,

@@ -123,8 +123,7 @@ impl Rendering {
 
     fn table(&self, objects: &[Object], meta: Value, with_headers: bool, now: SimTime) -> Value {
         let mut value = typed("Table", META_VERSION, meta);
-        value["columnDefinitions"] =
-            if with_headers { columns(table::columns(self.kind)) } else { Value::Null };
+        value["columnDefinitions"] = if with_headers { columns(self.kind) } else { Value::Null };
         value["rows"] = objects.iter().map(|object| self.row(object, now)).collect();
         value
     }
@@ -133,16 +132,20 @@ impl Rendering {
     fn scale_table(&self, scale: &Scale, now: SimTime) -> Value {
         let mut table =
             self.table(&[], json!({"resourceVersion": scale.revision.to_string()}), false, now);
+        let types = ["string", "integer", "integer", "string"];
+        let columns = Scale::COLUMNS.map(|name| table::Column { name, wide: false });
         table["columnDefinitions"] =
-            columns(&Scale::COLUMNS.map(|name| table::Column { name, wide: false }));
-        let cells = scale.cells(now);
+            columns.iter().zip(types).map(|(column, type_)| definition(column, type_)).collect();
+
+        let age = scale.cells(now).pop();
+        let cells = json!([&*scale.key.name, scale.spec_replicas, scale.status_replicas, age]);
         let object = (self.include != IncludeObjectPolicy::None).then(|| scale.to_value());
         table["rows"] = json!([{"cells": cells, "object": object}]);
         table
     }
 
     fn row(&self, object: &Object, now: SimTime) -> Value {
-        let mut row = json!({"cells": table::cells(object, now)});
+        let mut row = json!({"cells": table::typed_cells(object, now)});
         match self.include {
             IncludeObjectPolicy::None => {}
             IncludeObjectPolicy::Metadata => row["object"] = metadata_only(object),
@@ -223,14 +226,15 @@ fn metadata_only(object: &Object) -> Value {
     typed("PartialObjectMetadata", META_VERSION, metadata)
 }
 
-fn columns(all: &[table::Column]) -> Value {
-    all.iter().map(column_definition).collect()
+fn columns(kind: Kind) -> Value {
+    let all = table::columns(kind).iter().enumerate();
+    all.map(|(index, column)| definition(column, table::column_type(kind, index))).collect()
 }
 
-fn column_definition(column: &table::Column) -> Value {
+fn definition(column: &table::Column, type_: &str) -> Value {
     json!({
         "name": column.name,
-        "type": "string",
+        "type": type_,
         "format": if column.name == "Name" { "name" } else { "" },
         "description": "",
         // kubectl shows a column with a priority above 0 only with `-o wide`.

@@ -6,6 +6,7 @@ mod custom_resources;
 mod defaults;
 mod encryption;
 mod flags;
+mod go_forms;
 mod lifecycle;
 mod listing;
 mod managed_fields;

@@ -36,6 +36,7 @@ mod service;
 mod service_account;
 mod storage;
 mod storage_class;
+mod typed;
 mod workloads;
 
 pub(crate) use networking::ingress_addresses;
@@ -43,6 +44,7 @@ pub use node::roles as node_roles;
 pub use persistent_volume::access_modes;
 pub use requests::certificate_state;
 pub(crate) use storage_class::is_default_class;
+pub use typed::{column_type, typed_cells};
 
 /// Columns of kinds for which upstream has no printer of their own.
 const DEFAULT_COLUMNS: &[Column] = &[column("Name"), column("Age")];
