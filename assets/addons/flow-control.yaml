@@ -30,6 +30,7 @@ spec:
   type: Limited
   limited:
     nominalConcurrencyShares: 40
+    lendablePercent: 25
     limitResponse: {type: Queue, queuing: {queues: 64, handSize: 6, queueLengthLimit: 50}}
 ---
 apiVersion: flowcontrol.apiserver.k8s.io/v1
@@ -39,6 +40,7 @@ spec:
   type: Limited
   limited:
     nominalConcurrencyShares: 30
+    lendablePercent: 33
     limitResponse: {type: Queue, queuing: {queues: 64, handSize: 6, queueLengthLimit: 50}}
 ---
 apiVersion: flowcontrol.apiserver.k8s.io/v1
@@ -48,6 +50,7 @@ spec:
   type: Limited
   limited:
     nominalConcurrencyShares: 40
+    lendablePercent: 50
     limitResponse: {type: Queue, queuing: {queues: 128, handSize: 6, queueLengthLimit: 50}}
 ---
 apiVersion: flowcontrol.apiserver.k8s.io/v1
@@ -57,6 +60,7 @@ spec:
   type: Limited
   limited:
     nominalConcurrencyShares: 100
+    lendablePercent: 90
     limitResponse: {type: Queue, queuing: {queues: 128, handSize: 6, queueLengthLimit: 50}}
 ---
 apiVersion: flowcontrol.apiserver.k8s.io/v1
@@ -66,6 +70,7 @@ spec:
   type: Limited
   limited:
     nominalConcurrencyShares: 20
+    lendablePercent: 50
     limitResponse: {type: Queue, queuing: {queues: 128, handSize: 6, queueLengthLimit: 50}}
 ---
 apiVersion: flowcontrol.apiserver.k8s.io/v1

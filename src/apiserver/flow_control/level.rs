@@ -140,10 +140,9 @@ impl Level {
         hand
     }
 
-    /// A request that is wider than the level runs alone.
+    /// A request that is wider than the level runs alone, even in a level without seats.
     fn has_room_for(&self, work: Work) -> bool {
-        self.seats_in_use() + work.seats <= self.seats()
-            || (self.executing.is_empty() && self.seats() > 0)
+        self.seats_in_use() + work.seats <= self.seats() || self.executing.is_empty()
     }
 
     fn dispatch(&mut self, now: SimTime) {

@@ -97,3 +97,15 @@ fn a_request_leaves_a_long_queue_after_fifteen_seconds() {
     let mut cluster = flooded(true, "{type: Queue, queuing: {queues: 1, handSize: 1}}", "ByUser");
     assert_eq!(get_pod(&mut cluster, "modest"), (REJECTED.into(), 15));
 }
+
+#[test]
+fn a_level_without_shares_serves_one_request_at_a_time() {
+    let mut cluster = flooded(true, "{type: Reject}", "ByUser");
+    assert_eq!(get_pod(&mut cluster, "modest"), (REJECTED.into(), 0));
+
+    let none = r#"{"spec":{"limited":{"nominalConcurrencyShares":0}}}"#;
+    kubectl_ok(&mut cluster, &format!("patch prioritylevelconfiguration staff -p '{none}'"));
+    wait(&mut cluster, 2);
+    assert_eq!(cluster.deciding_server().server.flow_control().levels()["staff"].seats(), 0);
+    assert_eq!(get_pod(&mut cluster, "modest"), (SERVED.into(), 0));
+}
