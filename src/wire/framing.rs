@@ -1,4 +1,4 @@
-//! Multiplexing of port-forward connections over one WebSocket: as SPDY streams or as numbered
+//! Multiplexing of port-forward connections over one connection: as SPDY streams or as numbered
 //! channels.
 //!
 //! Sources:
@@ -37,7 +37,7 @@ pub enum ClientEvent {
 
 /// The multiplexing protocol and its state.
 pub enum Framing {
-    /// SPDY/3.1 in the WebSocket.
+    /// SPDY/3.1, bare or in a WebSocket.
     Spdy {
         reader: Box<Reader>,
         writer: Writer,

@@ -270,9 +270,10 @@ impl ResourceRequest<'_> {
                 }
             };
 
-        // Without a WebSocket the request must have no effect, but a dry run still reports why it
+        // Without an upgrade the request must have no effect, but a dry run still reports why it
         // would be rejected.
-        api_request.options.dry_run |= !upgrade::is_websocket(&parts.headers);
+        api_request.options.dry_run |=
+            !upgrade::is_websocket(&parts.headers) && !upgrade::is_spdy(&parts.headers);
         let body = api_request.body.clone();
         let call = self.state.sender.call(api_request).await.ok_or_else(session_gone)?;
 

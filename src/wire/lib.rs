@@ -17,6 +17,7 @@
 mod aggregator;
 pub mod authority;
 pub mod bare;
+mod channels;
 mod client_clock;
 mod compat;
 pub mod component_status;
@@ -44,6 +45,7 @@ pub mod signer;
 pub mod site;
 pub mod spdy;
 pub mod token_key;
+pub mod transport;
 pub mod upgrade;
 pub mod users;
 

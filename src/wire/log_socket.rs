@@ -7,8 +7,8 @@ use base64::engine::general_purpose::STANDARD;
 use podlab_apiserver::StreamChunk;
 use podlab_session::CallAnswer;
 
-use super::remote_command;
 use super::session_channel::Call;
+use super::transport::Transport;
 
 /// Sends the log until it ends or the client disconnects.
 pub async fn relay(mut socket: WebSocket, mut call: Call, mut chunk: StreamChunk, is_base64: bool) {
@@ -38,5 +38,5 @@ pub async fn relay(mut socket: WebSocket, mut call: Call, mut chunk: StreamChunk
         };
     }
 
-    remote_command::close(socket).await;
+    Transport::from(socket).close().await;
 }

@@ -1,11 +1,9 @@
 //! Port forwarding from local connections to a Pod. kubectl opens any number of connections, each a
-//! pair of SPDY streams in a WebSocket; client libraries open one per port, as a pair of channels.
+//! pair of SPDY streams; client libraries open one per port, as a pair of channels.
 //!
 //! Each connection is dialled into the sandbox immediately, as the runtime does. HTTP/1.1 is passed
 //! on request by request, anything else as it arrives. Source:
 //! `kubelet/pkg/cri/streaming/portforward/{httpstream,websocket}.go`.
-
-use axum::extract::ws::{Message, WebSocket};
 
 use podlab_cluster::streams::{ForwardOutcome, RAW_TCP};
 use podlab_cluster::{ForwardedRequest, Input};
@@ -15,6 +13,7 @@ use podlab_session::CallAnswer;
 use super::framing::{ClientEvent, Framing};
 use super::http1::{self, Parsed};
 use super::session_channel::Call;
+use super::transport::Transport;
 
 /// Concurrent connections per port-forward; a podlab limit.
 const CONNECTIONS_MAX: usize = 256;
@@ -53,13 +52,14 @@ enum State {
 
 /// Runs a port-forward until the client disconnects or, with channel framing, all connections are
 /// closed.
-pub async fn relay(mut socket: WebSocket, call: Call, framing: Framing) {
+pub async fn relay(transport: impl Into<Transport>, call: Call, framing: Framing) {
+    let mut transport = transport.into();
     let mut tunnel = Tunnel { call, framing, connections: SortedMap::new(), out: Vec::new() };
     tunnel.start();
 
     loop {
         for message in std::mem::take(&mut tunnel.out) {
-            if socket.send(Message::Binary(message.into())).await.is_err() {
+            if transport.send(message).await.is_err() {
                 return;
             }
         }
@@ -77,10 +77,9 @@ pub async fn relay(mut socket: WebSocket, call: Call, framing: Framing) {
                 Some(CallAnswer::Outcome(Err(_))) | None => false,
                 Some(_) => true,
             },
-            message = socket.recv() => match message {
-                Some(Ok(Message::Binary(bytes))) => tunnel.on_message(&bytes),
-                Some(Ok(Message::Close(_)) | Err(_)) | None => return,
-                Some(Ok(_)) => true,
+            bytes = transport.receive() => match bytes {
+                Ok(bytes) => tunnel.on_message(&bytes),
+                Err(_) => return,
             },
         };
         if !keep_open {
@@ -88,8 +87,11 @@ pub async fn relay(mut socket: WebSocket, call: Call, framing: Framing) {
         }
     }
 
-    // The client may be gone already.
-    drop(socket.send(Message::Close(None)).await);
+    // A bare connection has no closing handshake, and ends when it is dropped.
+    if matches!(transport, Transport::WebSocket(_)) {
+        drop(tunnel);
+        transport.close().await;
+    }
 }
 
 impl Tunnel {

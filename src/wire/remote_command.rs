@@ -1,11 +1,8 @@
-//! Exec and attach: standard streams as channels of a WebSocket.
+//! Exec and attach: relays the standard streams of a process, and its exit status.
 //!
-//! Each binary message begins with the number of its channel. Source:
-//! `apimachinery/pkg/util/remotecommand/constants.go`, `kubelet/pkg/cri/streaming/remotecommand/websocket.go`.
+//! Source: `kubelet/pkg/cri/streaming/remotecommand`.
 
-use std::time::Duration;
-
-use axum::extract::ws::{CloseFrame, Message, WebSocket, close_code};
+use axum::extract::ws::WebSocket;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -13,22 +10,13 @@ use podlab_apiserver::{Status, StreamChunk};
 use podlab_cluster::Input;
 use podlab_session::CallAnswer;
 
+use super::channels::{CLOSE, Channels, ERROR, RESIZE, STDERR, STDIN, STDOUT};
 use super::session_channel::Call;
+use super::transport::Gone;
 
-const STDIN: u8 = 0;
-const STDOUT: u8 = 1;
-const STDERR: u8 = 2;
-/// Carries the final status; since protocol v4, that of a success too.
-const ERROR: u8 = 3;
-const RESIZE: u8 = 4;
-/// Protocol v5: the peer has closed the channel whose number follows.
-const CLOSE: u8 = 255;
 /// Messages are no longer than this. Source: `client-go/transport/websocket/roundtripper.go`,
 /// `DataBufferSize`.
 const MESSAGE_MAX: usize = 32 * 1024;
-/// kubectl creates its channels after the handshake and drops data for those that do not exist yet.
-/// A real container takes longer than this to start a command.
-const START_DELAY: Duration = Duration::from_millis(200);
 
 /// What the error channel carries at the end.
 #[derive(Clone, Copy, Debug)]
@@ -48,50 +36,60 @@ struct TerminalSize {
 
 /// Relays data in both directions until the command exits or the client disconnects.
 pub async fn relay(
-    mut socket: WebSocket,
-    mut call: Call,
+    socket: WebSocket,
+    call: Call,
     first: Result<StreamChunk, Box<Status>>,
     format: StatusFormat,
 ) {
-    tokio::time::sleep(START_DELAY).await;
-    let first_sent = match &first {
-        Ok(chunk) => send_chunk(&mut socket, format, chunk).await,
-        Err(status) => send_final_status(&mut socket, format, &failure(status)).await,
-    };
-    let Ok(mut is_over) = first_sent else { return };
-
-    while !is_over {
-        let done = tokio::select! {
-            reply = call.next() => match reply.map(|reply| reply.response) {
-                Some(CallAnswer::Stream(chunk)) => send_chunk(&mut socket, format, &chunk).await,
-                Some(CallAnswer::Outcome(Err(status))) => {
-                    send_final_status(&mut socket, format, &failure(&status)).await
-                }
-                Some(_) => Ok(false),
-                None => Ok(true),
-            },
-            message = socket.recv() => match message {
-                Some(Ok(Message::Binary(bytes))) => {
-                    handle_client_message(&call, &bytes);
-                    Ok(false)
-                }
-                Some(Ok(Message::Close(_)) | Err(_)) | None => return,
-                Some(Ok(_)) => Ok(false),
-            },
-        };
-        let Ok(now_over) = done else { return };
-        is_over = now_over;
-    }
-
-    close(socket).await;
+    relay_over(Channels::numbered(socket.into()), call, first, format).await;
 }
 
-pub(super) async fn close(mut socket: WebSocket) {
-    let close_frame = CloseFrame { code: close_code::NORMAL, reason: "".into() };
-    // The client may be gone already.
-    drop(socket.send(Message::Close(Some(close_frame))).await);
-    // Wait for the peer's close frame, so that no data in flight is lost.
-    while let Some(Ok(_)) = socket.recv().await {}
+/// Like [`relay`], over any channels.
+pub(super) async fn relay_over(
+    mut channels: Channels,
+    call: Call,
+    first: Result<StreamChunk, Box<Status>>,
+    format: StatusFormat,
+) {
+    if exchange(&mut channels, call, first, format).await.is_ok() {
+        // The client may be gone already.
+        channels.close().await.unwrap_or_default();
+    }
+}
+
+async fn exchange(
+    channels: &mut Channels,
+    mut call: Call,
+    first: Result<StreamChunk, Box<Status>>,
+    format: StatusFormat,
+) -> Result<(), Gone> {
+    for message in channels.open().await? {
+        handle_client_message(&call, &message);
+    }
+    let mut is_over = match &first {
+        Ok(chunk) => send_chunk(channels, format, chunk).await?,
+        Err(status) => send_final_status(channels, format, &failure(status)).await?,
+    };
+
+    while !is_over {
+        is_over = tokio::select! {
+            reply = call.next() => match reply.map(|reply| reply.response) {
+                Some(CallAnswer::Stream(chunk)) => send_chunk(channels, format, &chunk).await?,
+                Some(CallAnswer::Outcome(Err(status))) => {
+                    send_final_status(channels, format, &failure(&status)).await?
+                }
+                Some(_) => false,
+                None => true,
+            },
+            bytes = channels.receive() => {
+                for message in channels.decode(bytes?).await? {
+                    handle_client_message(&call, &message);
+                }
+                false
+            },
+        };
+    }
+    Ok(())
 }
 
 /// Submits a client message to the session as an input.
@@ -114,40 +112,33 @@ fn handle_client_message(call: &Call, bytes: &[u8]) {
 
 /// Sends stdout and stderr; returns whether the command has exited.
 async fn send_chunk(
-    socket: &mut WebSocket,
+    channels: &mut Channels,
     format: StatusFormat,
     chunk: &StreamChunk,
-) -> Result<bool, axum::Error> {
+) -> Result<bool, Gone> {
     for (channel, bytes) in [(STDOUT, &chunk.stdout), (STDERR, &chunk.stderr)] {
         for piece in bytes.chunks(MESSAGE_MAX) {
-            send(socket, channel, piece).await?;
+            channels.send(channel, piece).await?;
         }
     }
     match chunk.exit_code {
         None => Ok(false),
-        Some(code) => send_final_status(socket, format, &exit_status(code)).await,
+        Some(code) => send_final_status(channels, format, &exit_status(code)).await,
     }
 }
 
 /// Returns `true`, since the command is over.
 async fn send_final_status(
-    socket: &mut WebSocket,
+    channels: &mut Channels,
     format: StatusFormat,
     status: &Value,
-) -> Result<bool, axum::Error> {
+) -> Result<bool, Gone> {
     match (format, status["message"].as_str()) {
-        (StatusFormat::Json, _) => send(socket, ERROR, status.to_string().as_bytes()).await?,
-        (StatusFormat::Text, Some(message)) => send(socket, ERROR, message.as_bytes()).await?,
+        (StatusFormat::Json, _) => channels.send(ERROR, status.to_string().as_bytes()).await?,
+        (StatusFormat::Text, Some(message)) => channels.send(ERROR, message.as_bytes()).await?,
         (StatusFormat::Text, None) => {}
     }
     Ok(true)
-}
-
-async fn send(socket: &mut WebSocket, channel: u8, bytes: &[u8]) -> Result<(), axum::Error> {
-    let mut message = Vec::with_capacity(bytes.len() + 1);
-    message.push(channel);
-    message.extend_from_slice(bytes);
-    socket.send(Message::Binary(message.into())).await
 }
 
 /// The `Status` for an exit code. Source: `kubelet/pkg/cri/streaming/remotecommand/exec.go`.

@@ -1,4 +1,4 @@
-//! SPDY/3.1, as far as port-forward needs it: frames of streams, and their compressed headers.
+//! SPDY/3.1, as far as exec and port-forward need it: frames of streams, and their compressed headers.
 //!
 //! Sources: the draft `mbelshe-httpbis-spdy-00`; `moby/spdystream`, which kubectl uses, has no flow
 //! control, so there is none here.

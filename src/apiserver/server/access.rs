@@ -14,7 +14,7 @@ use super::pending::Pending;
 use crate::admission::webhook::calls::CallKey;
 use crate::admission::{self, Plugin};
 use crate::authentication::{authenticate, impersonation::impersonate};
-use crate::authorization::{Attributes, Opinion};
+use crate::authorization::{Attributes, Decision, Opinion};
 use crate::custom_resources;
 use crate::effect::Ctx;
 use crate::request::{Credentials, Request, User, Verb};
@@ -101,6 +101,25 @@ impl ApiServer {
         Ok(())
     }
 
+    /// Refuses a WebSocket for exec, attach or port-forward to a user who may only `get` it.
+    /// Source: `ensureAuthorizedForVerb` in `pkg/registry/core/pod/rest/authorize.go`.
+    pub(super) fn authorize_connection(
+        &self,
+        request: &Request,
+        store: &Store<Stored>,
+    ) -> Result<(), Box<Status>> {
+        let Some(attrs) = as_creation(request) else { return Ok(()) };
+        match self.authorizer.decide(&attrs, store) {
+            (Decision::Allow, _) => Ok(()),
+            (_, reason) => Err(Box::new(Status::forbidden_resource(
+                attrs.group,
+                attrs.resource,
+                attrs.name,
+                &reason,
+            ))),
+        }
+    }
+
     /// Fails if the server lacks a key that the request needs, or if AlwaysDeny refuses it.
     pub(super) fn check_flags(
         &self,
@@ -176,6 +195,9 @@ impl ApiServer {
         {
             // The checks of impersonation were seen above; this is the request's own.
             on_action(&Attributes::from_request(&request, &request.user));
+            if let Some(attrs) = as_creation(&request) {
+                on_action(&attrs);
+            }
             // A SubjectAccessReview makes checks of its own, which may need the webhook too.
             if !request.kind.is_stored() {
                 let authorizer = &self.authorizer;
@@ -188,4 +210,10 @@ impl ApiServer {
         }
         first.into_inner()
     }
+}
+
+/// The second check of a connection that was not requested with POST.
+fn as_creation(request: &Request) -> Option<Attributes<'_>> {
+    (request.subresource.is_upgraded() && request.verb != Verb::Create)
+        .then(|| Attributes { verb: "create", ..Attributes::from_request(request, &request.user) })
 }

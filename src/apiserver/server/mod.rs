@@ -389,6 +389,7 @@ impl ApiServer {
         custom_resources::resolve_kind(&mut inbound.request, ctx.store)?;
         self.audit_authorization(&inbound, is_impersonated, ctx);
         self.authorizer.authorize_request(&inbound.request, ctx.store)?;
+        self.authorize_connection(&inbound.request, ctx.store)?;
         match self.flow_control.admit(inbound, ctx.store, ctx.now)? {
             Some(inbound) => self.route(inbound, ctx),
             None => Ok(()),

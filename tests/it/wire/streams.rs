@@ -6,11 +6,12 @@ use std::net::TcpStream;
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
-use podlab::engine::{Journal, SimDuration};
+use podlab::engine::{Journal, SimDuration, Sort};
 use podlab::session::history::history;
 use podlab::session::{Input, Session};
 
 use super::ServedCluster;
+use super::socket::Socket;
 use crate::harness::{Judge, needs, real};
 
 /// What kubectl says before it shows what an attached container writes.
@@ -356,19 +357,61 @@ fn logs_go_on_and_are_cut() {
 
 #[needs(kubectl)]
 #[test]
-fn clients_of_spdy_are_told_why_not() {
+fn a_user_who_may_only_create_streams_gets_them_over_spdy() {
     let served = with_web();
-    let ran = served.run_after("export KUBECTL_REMOTE_COMMAND_WEBSOCKETS=false;", "exec web -- ls");
-    assert!(
-        ran.out.contains("podlab answers streams over WebSockets only") && ran.code != 0,
-        "{ran:?}"
-    );
+    grant_streams(&served, "create");
+
     let ran =
-        served.run_after("export KUBECTL_PORT_FORWARD_WEBSOCKETS=false;", "port-forward web :80");
-    assert!(
-        ran.out.contains("podlab answers streams over WebSockets only") && ran.code != 0,
-        "{ran:?}"
-    );
+        served.run_with_stdin("--as=ann exec -i web -- sh -c 'cat; echo b >&2; exit 3'", "a\n");
+    let mut lines: Vec<&str> = ran.out.lines().collect();
+    lines.stable_sort();
+    assert_eq!((ran.code, lines), (3, vec!["a", "b", "command terminated with exit code 3"]));
+
+    served.run_ok("--as=ann cp web:/etc/nginx/nginx.conf copy");
+    assert!(std::fs::read_to_string(served.folder.path().join("copy")).unwrap().contains("http {"));
+
+    let (_forward, port) = BackgroundKubectl::forward(&served, "--as=ann web :80");
+    let mut connection = TcpStream::connect(("127.0.0.1", port)).unwrap();
+    connection.write_all(b"GET / HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n").unwrap();
+    let page = std::io::read_to_string(connection).unwrap();
+    assert!(page.contains("Welcome to nginx"), "{page}");
+}
+
+/// Lets the user `ann` read Pods, and use `verb` on their streams.
+fn grant_streams(served: &ServedCluster, verb: &str) {
+    let streams = "pods/exec,pods/attach,pods/portforward";
+    served.run_ok(&format!("create role streams --verb={verb} --resource={streams}"));
+    served.run_ok("create rolebinding streams --role=streams --user=ann");
+    served.run_ok("create rolebinding view --clusterrole=view --user=ann");
+}
+
+#[needs(kubectl)]
+#[test]
+fn a_user_who_may_only_get_streams_is_refused() {
+    let served = with_web();
+    grant_streams(&served, "get");
+
+    for line in ["exec web -- ls", "attach web", "port-forward web :80"] {
+        let ran = served.run(&format!("--as=ann {line}"));
+        assert!(ran.out.contains("cannot create resource") && ran.code != 0, "{line}: {ran:?}");
+    }
+}
+
+#[needs(kubectl)]
+#[test]
+fn a_text_frame_is_input_like_a_binary_one() {
+    let served = with_web();
+    let mut socket = Socket::open(&served);
+    let path = "/api/v1/namespaces/default/pods/web/exec?command=sh&stdin=true&stdout=true";
+    let headers = "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n\
+        Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\nSec-WebSocket-Protocol: v4.channel.k8s.io";
+    assert_eq!(socket.request_with(&served, "GET", path, headers).code, 101);
+
+    // A final text frame with a mask of zeros, for channel 0.
+    let text = b"\0echo $((6 * 7))\n";
+    assert!(socket.send(&[&[0x81, 0x80 | text.len() as u8, 0, 0, 0, 0], &text[..]].concat()));
+    let output = socket.read_remaining(Duration::from_secs(2));
+    assert!(output.ends_with(b"\x0142\n"), "{output:?}");
 }
 
 #[needs(kubectl)]
