@@ -150,6 +150,24 @@ pub fn pod_limits(spec: &PodSpec) -> Resources {
     pod_sum(spec, limits_of)
 }
 
+/// The memory limit of the cgroup of a whole Pod, in bytes. It has one only if the Pod or each of
+/// its containers has. Source: `ResourceConfigForPod` in `pkg/kubelet/cm`.
+#[must_use]
+pub fn pod_memory_limit(spec: &PodSpec) -> Option<u64> {
+    let is_limited = |resources: Option<&ResourceRequirements>| limits_of(resources).memory > 0;
+    let mut containers = spec.containers.iter().chain(spec.init_containers.iter().flatten());
+    let has_limit = is_limited(spec.resources.as_ref())
+        || containers.all(|container| is_limited(container.resources.as_ref()));
+    has_limit.then(|| pod_limits(spec).memory.unsigned_abs())
+}
+
+/// Whether a Pod's memory limit leaves the runtime no room to start its sandbox. The threshold of
+/// 1 MiB is podlab's own figure.
+#[must_use]
+pub fn is_too_small_for_sandbox(spec: &PodSpec) -> bool {
+    pod_memory_limit(spec).is_some_and(|limit| limit < 1 << 20)
+}
+
 /// A Pod's requests for node scoring, with defaults for containers that have none.
 #[must_use]
 pub fn non_zero_requests(spec: &PodSpec) -> NonZeroRequests {

@@ -55,6 +55,10 @@ impl VolumePlugins for VolumeBackend {
             let handle = empty_dir::handle(request);
             // Secrets and tokens are kept in a tmpfs, so that they never reach the node's disk.
             let in_memory = volume.secret.is_some() || volume.projected.is_some();
+            if in_memory {
+                payload::check_room(&payload, request)?;
+            }
+
             let options = VolumeOptions { size_limit: None, in_memory };
             let mut contents = atomic_writer::directory(payload, request.now);
             fs_group::apply(request, &mut contents, true);

@@ -8,6 +8,7 @@ use std::sync::Arc;
 use podlab_machine::cri::{HttpRequest, Outgoing, SocketId};
 use podlab_machine::{DnsConfig, Machine, PortMapping, SandboxConfig, SandboxId};
 use podlab_model::core::ContainerPort;
+use podlab_model::resources::is_too_small_for_sandbox;
 use podlab_model::{Meta, Pod};
 
 use crate::pod::dns;
@@ -17,6 +18,10 @@ use crate::trace_path::TracePath;
 /// The highest length of a host name. Source: `pkg/kubelet/util/util_linux.go` and
 /// `kubelet_pods.go`.
 const HOSTNAME_MAX: usize = 63;
+/// What containerd passes on from runc.
+const NO_MEMORY: &str = "rpc error: code = Unknown desc = failed to create containerd task: failed \
+    to create shim task: OCI runtime create failed: runc create failed: unable to start container \
+    process: container init was OOM-killed (memory limit too low?): unknown";
 
 /// The running sandbox of a Pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -156,6 +161,10 @@ impl<'a> SandboxBuilder<'a> {
     pub(super) fn run(&self, scope: &mut Scope<'_, '_>) -> Result<(SandboxId, IpAddr), String> {
         let now = scope.now();
         let cause = scope.ctx.record("run sandbox", TracePath::of(self.pod), "");
+        if is_too_small_for_sandbox(&self.pod.spec) {
+            return Err(NO_MEMORY.to_owned());
+        }
+
         let config = self.config(scope);
         let id =
             scope.machine.run_sandbox(now, config, cause).map_err(|error| error.to_string())?;

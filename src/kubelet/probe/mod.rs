@@ -5,6 +5,7 @@
 
 mod control_plane;
 pub(crate) mod prober;
+mod redirect;
 pub(crate) mod result;
 pub(crate) mod target;
 
@@ -62,11 +63,13 @@ pub struct ProbeWorker {
     /// The last result, and how often in a row it was the same.
     last_result: Option<bool>,
     result_run: i32,
+    /// How many redirects the running attempt has had.
+    redirects: u8,
 }
 
 impl ProbeWorker {
     fn new(kind: ProbeKind) -> Self {
-        Self { kind, next_at: None, attempt: None, last_result: None, result_run: 0 }
+        Self { kind, next_at: None, attempt: None, last_result: None, result_run: 0, redirects: 0 }
     }
 
     /// Counts a result, and returns how often in a row it has been the same.

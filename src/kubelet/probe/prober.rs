@@ -7,11 +7,13 @@ use std::sync::Arc;
 
 use podlab_client::{EventType, Timer};
 use podlab_engine::SimTime;
+use podlab_machine::cri::SocketOutcome;
 use podlab_machine::{Machine, MachineEventKind, SocketId};
 use podlab_model::pod_status::State;
 use podlab_model::{LazyPodStatus, Pod};
 
 use super::control_plane::{can_only_pass, is_unauthorized};
+use super::redirect::{REDIRECTS_MAX, Redirect};
 use super::target::Target;
 use super::{Attempt, ProbeKind, ProbeResult, ProbeWorker, result, seconds, timer_number};
 use crate::container::slot::{ContainerSlot, Role};
@@ -136,6 +138,12 @@ impl<'a> Prober<'a> {
         scope: &mut Scope<'_, '_>,
     ) -> Verdict {
         let Some(target) = self.target(kind) else { return Verdict::Unchanged };
+        if let MachineEventKind::SocketDone { outcome: SocketOutcome::Answered(response), .. } =
+            event
+            && let Some(redirect) = Redirect::of(response, target)
+        {
+            return self.follow(kind, target, redirect, scope);
+        }
         let Some(mut result) = result::of_event(target, event) else { return Verdict::Unchanged };
 
         // The container of a component only stands for it, and does not answer itself.
@@ -144,6 +152,33 @@ impl<'a> Prober<'a> {
             result = ProbeResult::Failure("HTTP probe failed with statuscode: 401".into());
         }
         self.on_result(kind, result, scope)
+    }
+
+    /// Continues the running attempt at another path, within the same timeout.
+    fn follow(
+        &mut self,
+        kind: ProbeKind,
+        target: Target<'_>,
+        redirect: Redirect,
+        scope: &mut Scope<'_, '_>,
+    ) -> Verdict {
+        let requester = Requester::Probe(self.number, self.index, kind);
+        let Some(sandbox) = self.sandbox else { return Verdict::Unchanged };
+        let Some(worker) = self.worker(kind) else { return Verdict::Unchanged };
+        let Some(Attempt::Socket(_, until)) = worker.attempt else { return Verdict::Unchanged };
+
+        worker.redirects += 1;
+        if worker.redirects == REDIRECTS_MAX {
+            let location = redirect.location;
+            let text = format!("Get \"{location}\": stopped after {REDIRECTS_MAX} redirects");
+            return self.on_result(kind, ProbeResult::Failure(text), scope);
+        }
+
+        if let Some(socket) = target.follow(redirect, sandbox, scope) {
+            scope.shared.owners.sockets.insert(socket, requester);
+            worker.attempt = Some(Attempt::Socket(socket, until));
+        }
+        Verdict::Unchanged
     }
 
     /// Ends the running attempt.
@@ -207,6 +242,7 @@ impl<'a> Prober<'a> {
 
         if let Some(worker) = self.worker(kind) {
             worker.attempt = Some(attempt);
+            worker.redirects = 0;
         }
     }
 

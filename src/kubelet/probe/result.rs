@@ -3,7 +3,7 @@
 //!
 //! Models `pkg/probe/{exec,http,tcp,grpc}`.
 
-use podlab_machine::{HttpResponse, MachineEventKind, SocketOutcome};
+use podlab_machine::{MachineEventKind, SocketOutcome};
 
 use super::ProbeResult;
 use super::target::Target;
@@ -43,11 +43,11 @@ fn of_socket(target: Target<'_>, outcome: &SocketOutcome) -> Option<ProbeResult>
     let address = target.address();
     Some(match outcome {
         SocketOutcome::Connected => ProbeResult::Success,
-        SocketOutcome::Answered(response) if redirects_to_other_host(response, &address) => {
+        SocketOutcome::Answered(response) if (300..400).contains(&response.status) => {
             let body = output_text(&response.body);
             ProbeResult::Warning(format!("Probe terminated redirects, Response body: {body}"))
         }
-        SocketOutcome::Answered(response) if (200..400).contains(&response.status) => {
+        SocketOutcome::Answered(response) if (200..300).contains(&response.status) => {
             ProbeResult::Success
         }
         SocketOutcome::Answered(response) => {
@@ -72,21 +72,6 @@ fn connection_failure(target: Target<'_>, error: String) -> ProbeResult {
     } else {
         ProbeResult::Failure(error)
     }
-}
-
-/// The prober does not follow a redirect to another host. Source: `RedirectChecker` in
-/// `pkg/probe/http/http.go`.
-fn redirects_to_other_host(response: &HttpResponse, address: &str) -> bool {
-    let mut headers = response.headers.iter();
-    let target = headers
-        .find(|(name, _)| name.eq_ignore_ascii_case("location"))
-        .map(|(_, value)| value.as_str());
-    let host = target
-        .and_then(|target| target.split_once("://"))
-        .map(|(_, rest)| rest.split('/').next().unwrap_or(rest));
-    let own = address.rsplit_once(':').map_or(address, |(host, _)| host);
-    (300..400).contains(&response.status)
-        && host.is_some_and(|host| host.split(':').next() != Some(own))
 }
 
 /// The body holds the serving status. A program that is not ready answers with 503.

@@ -5,10 +5,12 @@
 use std::net::IpAddr;
 
 use podlab_engine::SimDuration;
+use podlab_machine::cri::SocketId;
 use podlab_machine::{ContainerId, ExecConfig, HttpRequest};
-use podlab_model::core::{Container, Probe};
+use podlab_model::core::{Container, HTTPGetAction, Probe};
 use podlab_model::metav1::IntOrString;
 
+use super::redirect::Redirect;
 use super::{Attempt, ProbeKind, seconds};
 use crate::container::hook::{http_request, port_number};
 use crate::pod::sandbox::PodSandbox;
@@ -62,10 +64,7 @@ impl<'a> Target<'a> {
         let from = scope.shared.config.address;
 
         let socket = if let Some(get) = &self.probe.http_get {
-            let mut request = http_request(get, port);
-            request.headers.push(("User-Agent".to_owned(), USER_AGENT.to_owned()));
-            request.from = Some(from);
-            sandbox.connect(get.host.as_deref(), port, Some(request), scope)
+            send_get(get, port, sandbox, scope)
         } else if let Some(grpc) = &self.probe.grpc {
             let request = health_request(port, grpc.service.clone().unwrap_or_default(), from);
             scope.machine.http_request(now, sandbox.id, request, cause)
@@ -73,6 +72,18 @@ impl<'a> Target<'a> {
             sandbox.connect(self.host(), port, None, scope)
         };
         Ok(Some(Attempt::Socket(socket, now + self.timeout())))
+    }
+
+    /// Sends the request of an HTTP probe again, to where it was redirected.
+    pub(super) fn follow(
+        self,
+        redirect: Redirect,
+        sandbox: PodSandbox,
+        scope: &mut Scope<'_, '_>,
+    ) -> Option<SocketId> {
+        let get = HTTPGetAction { path: Some(redirect.path), ..self.probe.http_get.clone()? };
+        let port = redirect.port.or_else(|| port_number(&get.port, self.container))?;
+        Some(send_get(&get, port, sandbox, scope))
     }
 
     fn host(self) -> Option<&'a str> {
@@ -125,6 +136,18 @@ impl<'a> Target<'a> {
             format!("dial tcp {}: i/o timeout", self.address())
         }
     }
+}
+
+fn send_get(
+    get: &HTTPGetAction,
+    port: u16,
+    sandbox: PodSandbox,
+    scope: &mut Scope<'_, '_>,
+) -> SocketId {
+    let mut request = http_request(get, port);
+    request.headers.push(("User-Agent".to_owned(), USER_AGENT.to_owned()));
+    request.from = Some(scope.shared.config.address);
+    sandbox.connect(get.host.as_deref(), port, Some(request), scope)
 }
 
 /// `Check` of `grpc.health.v1.Health` as an HTTP request, with the service name as its body.

@@ -103,6 +103,7 @@ pub fn admit<'a>(
     let pod = &worker.pod;
     check_pressure(worker, scope)?;
     check_sysctls(pod)?;
+    check_os(pod)?;
 
     // `room` can only underestimate what is free, so only a miss needs the exact sum.
     if !scope.shared.room.holds(&worker.requests) {
@@ -195,6 +196,21 @@ fn check_sysctls(pod: &Pod) -> Result<(), Rejection> {
         return Err(Rejection { reason: "SysctlForbidden".to_owned(), message });
     }
     Ok(())
+}
+
+/// The scheduler looks at neither the label nor the field.
+fn check_os(pod: &Pod) -> Result<(), Rejection> {
+    let (reason, why) = if pod.metadata.label("kubernetes.io/os").is_some_and(|os| os != "linux") {
+        ("PodOSSelectorNodeLabelDoesNotMatch", "`kubernetes.io/os` label doesn't match node label")
+    } else if pod.spec.os.as_ref().is_some_and(|os| os.name != "linux") {
+        ("PodOSNotSupported", "OS field doesn't match node OS")
+    } else {
+        return Ok(());
+    };
+    Err(Rejection {
+        reason: reason.to_owned(),
+        message: format!("Failed to admit pod as the {why}"),
+    })
 }
 
 fn predicate_failed(name: &str, why: &str) -> Rejection {

@@ -88,7 +88,7 @@ impl Kernel<'_> {
         let mut text = format!("usage_usec {used}\nuser_usec {used}\nsystem_usec 0\n");
         if let Some(limit) = container.config.cpu_limit_milli.filter(|limit| *limit > 0) {
             // A busy thread is throttled for the part of each period beyond the quota.
-            let quota = limit.saturating_mul(CFS_PERIOD / 1_000);
+            let quota = quota_of(limit);
             let lost = CFS_PERIOD.saturating_sub(quota).max(1);
             let throttled = throttled_micros.div_ceil(lost);
             let periods = throttled.max(used.div_ceil(quota));
@@ -111,12 +111,18 @@ pub(crate) fn limits_of(container: &Container) -> Cgroup {
 
 /// The files that requests and limits set, by name.
 pub(crate) fn limit_files(cgroup: &Cgroup) -> [(&'static str, String); 3] {
-    let quota = cgroup.cpu_limit_milli.map(|milli| milli.saturating_mul(CFS_PERIOD / 1_000));
+    let quota = cgroup.cpu_limit_milli.map(quota_of);
     [
         ("cpu.max", format!("{} {CFS_PERIOD}\n", format_limit(quota))),
         ("cpu.weight", format!("{}\n", weight(cgroup.cpu_request_milli))),
         ("memory.max", format!("{}\n", format_limit(cgroup.memory_limit))),
     ]
+}
+
+/// Microseconds in each period; the kernel takes no less than a millisecond. Source:
+/// `MilliCPUToQuota`.
+fn quota_of(milli: u64) -> u64 {
+    milli.saturating_mul(CFS_PERIOD / 1_000).max(1_000)
 }
 
 fn format_limit(limit: Option<u64>) -> String {

@@ -63,11 +63,14 @@ pub fn directory(payload: Payload, now: SimTime) -> Directory {
 fn write(payload: Payload, now: SimTime) -> Directory {
     let mut version = Directory::default();
     for (path, (data, mode)) in payload {
+        let mut meta = Meta { modified: now, ..Meta::root(mode) };
         let bytes = match data {
             FileData::Bytes(bytes) => bytes,
-            FileData::Token(token) => Arc::new(token.sign().into_bytes()),
+            FileData::Token(token) => {
+                meta.owner = token.owner().unwrap_or(meta.owner);
+                Arc::new(token.sign().into_bytes())
+            }
         };
-        let meta = Meta { modified: now, ..Meta::root(mode) };
         let file = File { content: Content::Bytes(bytes, 0), meta };
         let parts: Vec<&str> = path.split('/').filter(|part| !part.is_empty()).collect();
         // A path below another file cannot be made; the API refuses such volumes.
@@ -75,8 +78,7 @@ fn write(payload: Payload, now: SimTime) -> Directory {
     }
 
     // The visible names point through `..data`, so an update replaces only that one link.
-    let stamp = time::timestamp(now).strftime("..%Y_%m_%d_%H_%M_%S").to_string();
-    let stamp = format!("{stamp}.{:010}", now.as_micros() % 1_000_000 * 1_000);
+    let stamp = version_name(now);
     let mut root = Directory::default();
     let mut put = |name: &str, node| {
         root.put(&[name], node).unwrap_or_default();
@@ -87,6 +89,12 @@ fn write(payload: Payload, now: SimTime) -> Directory {
     put(DATA_LINK, Node::Link(stamp.as_str().into()));
     put(&stamp, Node::Directory(version));
     root
+}
+
+/// The folder of the version that is written at `now`.
+pub(super) fn version_name(now: SimTime) -> String {
+    let seconds = time::timestamp(now).strftime("..%Y_%m_%d_%H_%M_%S");
+    format!("{seconds}.{:010}", now.as_micros() % 1_000_000 * 1_000)
 }
 
 fn current_version(root: &Directory) -> Option<&Directory> {

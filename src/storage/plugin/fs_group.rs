@@ -11,7 +11,7 @@ const READ_WRITE: u16 = 0o660;
 const READ_ONLY: u16 = 0o440;
 const DIRECTORY_BITS: u16 = 0o2110;
 
-fn group_of(request: &VolumeRequest<'_>) -> Option<u32> {
+pub(super) fn group_of(request: &VolumeRequest<'_>) -> Option<u32> {
     let context = request.pod.spec.security_context.as_ref()?;
     u32::try_from(context.fs_group?).ok()
 }

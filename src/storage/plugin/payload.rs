@@ -10,13 +10,18 @@ use podlab_model::core::{
     ConfigMap, DownwardAPIVolumeFile, KeyToPath, Secret, Volume, VolumeProjection,
 };
 use podlab_model::jwt::Key;
+use podlab_model::resources::pod_memory_limit;
 use podlab_model::{Kind, Meta, downward};
 
-use super::atomic_writer::{ContentCache, FileData, Payload};
+use super::atomic_writer::{self, ContentCache, FileData, Payload};
+use super::fs_group;
 use super::service_account_token::Token;
 
 /// The API's default for `defaultMode`.
 const DEFAULT_MODE: i32 = 0o644;
+/// A token that has an owner or a group is not for others to read.
+const PRIVATE_TOKEN_MODE: i32 = 0o600;
+const PAGE_SIZE: u64 = 4_096;
 
 /// Whether the volume's files are made from API objects.
 #[must_use]
@@ -84,6 +89,38 @@ pub fn build(
     }
 }
 
+/// A tmpfs is no larger than the memory limit of its Pod, and each file takes whole pages. Source:
+/// `calculateEmptyDirMemorySize`.
+///
+/// # Errors
+/// For the first file that does not fit.
+pub(crate) fn check_room(
+    payload: &Payload,
+    request: &VolumeRequest<'_>,
+) -> Result<(), VolumeError> {
+    let Some(limit) = pod_memory_limit(&request.pod.spec) else { return Ok(()) };
+
+    let mut pages = 0;
+    for (path, (data, _)) in payload.iter() {
+        pages += match data {
+            FileData::Bytes(bytes) => (bytes.len() as u64).div_ceil(PAGE_SIZE),
+            FileData::Token(_) => 1,
+        };
+        if pages > limit.div_ceil(PAGE_SIZE) {
+            let name = &request.volume.name;
+            let plugin = if request.volume.secret.is_some() { "secret" } else { "projected" };
+            let text = format!(
+                "write /var/lib/kubelet/pods/{}/volumes/kubernetes.io~{plugin}/{name}/{}/{path}: \
+                 no space left on device",
+                request.pod.metadata.uid(),
+                atomic_writer::version_name(request.now)
+            );
+            return Err(VolumeError::Operation("MountVolume.SetUp", name.clone(), text));
+        }
+    }
+    Ok(())
+}
+
 struct PayloadBuilder<'a> {
     payload: Payload,
     contents: &'a mut ContentCache,
@@ -137,7 +174,10 @@ fn project(
         downward_api(source.items.as_deref().unwrap_or_default(), mode, request, payload)?;
     }
     if let Some(source) = &source.service_account_token {
-        let token = FileData::Token(Box::new(Token::new(request, source, payload.signing_key)));
+        let token = Token::new(request, source, payload.signing_key);
+        let is_private = token.owner().is_some() || fs_group::group_of(request).is_some();
+        let mode = if is_private { PRIVATE_TOKEN_MODE } else { mode };
+        let token = FileData::Token(Box::new(token));
         payload.payload.insert(source.path.as_str().into(), (token, mode_bits(mode)));
     }
     if source.cluster_trust_bundle.is_some() || source.pod_certificate.is_some() {

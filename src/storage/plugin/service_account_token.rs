@@ -78,6 +78,19 @@ impl BoundObject {
 }
 
 impl Token {
+    /// The user of the Pod, if all its containers name the same one. Source: `FsUserFrom`.
+    pub(super) fn owner(&self) -> Option<u32> {
+        let of_pod = self.spec.security_context.as_ref().and_then(|context| context.run_as_user);
+        let containers =
+            self.spec.containers.iter().chain(self.spec.init_containers.iter().flatten());
+        let mut users = containers.map(|container| {
+            container.security_context.as_ref().and_then(|own| own.run_as_user).or(of_pod)
+        });
+
+        let first = users.next()??;
+        u32::try_from(first).ok().filter(|_| users.all(|user| user == Some(first)))
+    }
+
     #[must_use]
     pub fn new(
         request: &VolumeRequest<'_>,

@@ -12,6 +12,7 @@ mod probes;
 mod processes;
 mod restarts;
 mod shutdown;
+mod start_conditions;
 mod static_pods;
 mod stuck_terminating;
 mod termination;

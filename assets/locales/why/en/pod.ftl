@@ -254,6 +254,7 @@ oom-needs-more = The container { $container } needs { $needed } of memory. Its l
 oom-keeps-growing = The container { $container } is OOMKilled at its memory limit of { $limit }. Without a limit it takes { $needed } within { $time }, and is still growing.
 oom-under-load = The container { $container } went over its memory limit of { $limit } after { $lifetime }, so the kernel killed it (OOMKilled).
 oom-of-node = { $node } ran out of memory, and its kernel killed the container { $container } (OOMKilled).
+memory-limit-too-small = The Pod cannot start: its memory limit in bytes is { $limit }, too little even for its sandbox. The suffix m means thousandths; mebibytes are Mi.
 memory-without-load = Alone and without requests to serve, it takes { $needed }.
 memory-beyond-node = Even alone on the node, it takes more memory than there is.
 raise-memory-limit = Raise the memory limit to { $limit }.

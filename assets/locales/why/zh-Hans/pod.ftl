@@ -216,6 +216,7 @@ oom-needs-more = 容器 { $container } 需要 { $needed } 的内存，但上限�
 oom-keeps-growing = 容器 { $container } 达到内存上限 { $limit } 而被 OOMKilled。没有上限时，它在 { $time } 内会用到 { $needed }，而且还在增长。
 oom-under-load = 容器 { $container } 运行 { $lifetime } 后超过内存上限 { $limit }，所以被内核终止（OOMKilled）。
 oom-of-node = { $node } 的内存用完了，内核终止了容器 { $container }（OOMKilled）。
+memory-limit-too-small = Pod 无法启动：它的内存上限只有 { $limit } 字节，连 sandbox 都放不下。后缀 m 表示千分之一；MiB 要写成 Mi。
 memory-without-load = 单独运行、没有请求时，它用 { $needed }。
 memory-beyond-node = 就算独占节点，它用的内存也超过节点的总量。
 raise-memory-limit = 把内存上限提高到 { $limit }。

@@ -216,6 +216,7 @@ oom-needs-more = 容器 { $container } 需要 { $needed } 的記憶體，但上�
 oom-keeps-growing = 容器 { $container } 達到記憶體上限 { $limit } 而被 OOMKilled。沒有上限時，它在 { $time } 內會用到 { $needed }，而且還在增加。
 oom-under-load = 容器 { $container } 執行 { $lifetime } 後超過記憶體上限 { $limit }，所以被核心終止（OOMKilled）。
 oom-of-node = { $node } 的記憶體用完了，核心終止了容器 { $container }（OOMKilled）。
+memory-limit-too-small = Pod 無法啟動：它的記憶體上限只有 { $limit } 位元組，連 sandbox 都放不下。字尾 m 表示千分之一；MiB 要寫成 Mi。
 memory-without-load = 單獨執行、沒有請求時，它用 { $needed }。
 memory-beyond-node = 就算獨佔節點，它用的記憶體也超過節點的總量。
 raise-memory-limit = 把記憶體上限提高到 { $limit }。

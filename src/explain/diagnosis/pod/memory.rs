@@ -6,10 +6,12 @@ use podlab_engine::SimDuration;
 use podlab_machine::kernel::Container as Instance;
 use podlab_machine::{ContainerConfig, ExitReason};
 use podlab_model::Quantity;
+use podlab_model::resources::{is_too_small_for_sandbox, pod_memory_limit};
 use serde_json::json;
 
 use super::rehearsal::Stage;
-use super::site::Member;
+use super::site::{Member, Site};
+use crate::diagnosis::field::Field;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::verdict::Verdict;
@@ -25,6 +27,7 @@ findings! {
         },
         "oom-under-load" => UnderLoad { container: String, limit: String, lifetime: SimDuration },
         "oom-of-node" => OfNode { container: String, node: Arc<str> },
+        "memory-limit-too-small" => TooSmall { limit: String },
         "memory-without-load" => Idle { needed: String },
         "memory-beyond-node" => Insatiable {},
         "raise-memory-limit" => RaiseLimit { limit: String },
@@ -90,6 +93,23 @@ pub(super) fn examine(member: Member<'_>, instance: &Instance) -> Verdict {
         }
     };
     verdict.at_field(member.field(LIMIT))
+}
+
+/// The verdict on a Pod whose limit is too small for its sandbox, most often `128m` for `128Mi`.
+pub(super) fn too_small(site: Site<'_>) -> Option<Verdict> {
+    if !is_too_small_for_sandbox(&site.pod.spec) {
+        return None;
+    }
+
+    let limit = pod_memory_limit(&site.pod.spec)?.to_string();
+    let verdict = Verdict::unwell(MemoryFinding::TooSmall { limit });
+    // The limit of the whole Pod overrides those of its containers.
+    if site.pod.spec.resources.is_some() {
+        return Some(verdict.at_field(Field::new(&site.key(), "/spec/resources")));
+    }
+
+    let member = site.members().next()?;
+    Some(verdict.at_field(member.field(LIMIT)).remedy(raise(member, 4 * LIMIT_STEP)))
 }
 
 fn raise(member: Member<'_>, bytes: u64) -> Remedy {

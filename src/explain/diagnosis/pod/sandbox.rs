@@ -5,8 +5,8 @@ use std::sync::Arc;
 use podlab_engine::SimDuration;
 use podlab_model::core::{Node, Volume};
 
-use super::references;
 use super::site::{Site, latest_warning};
+use super::{memory, references};
 use crate::diagnosis::field::Field;
 use crate::diagnosis::lookup::{node_key, read, warnings};
 use crate::diagnosis::message::findings;
@@ -37,7 +37,7 @@ pub(super) fn examine(site: Site<'_>) -> Option<Verdict> {
     }
 
     let node = Arc::clone(&site.node.name);
-    let verdict = no_network(site).or_else(|| unmounted(site));
+    let verdict = memory::too_small(site).or_else(|| no_network(site)).or_else(|| unmounted(site));
     Some(verdict.unwrap_or(Verdict::progressing(SandboxFinding::SetUp { node })))
 }
 

@@ -216,3 +216,14 @@ fn a_password_with_a_line_break_is_pointed_out() {
       cured after 5s
     "#);
 }
+
+#[test]
+fn a_memory_limit_in_thousandths_is_the_root_and_not_the_node() {
+    let answer = why("image: nginx, resources: {limits: {memory: 128m}}", 20);
+    assert!(answer.contains("its memory limit in bytes is 1,"), "{answer}");
+    assert!(
+        answer.contains("root: pod/app .spec.containers[0].resources.limits.memory"),
+        "{answer}"
+    );
+    assert!(answer.contains("cured after"), "{answer}");
+}
