@@ -36,7 +36,8 @@ pub fn inline_source(volume: &Volume) -> Option<CSIPersistentVolumeSource> {
 pub fn persistent_source(volume: &PersistentVolume) -> Option<CSIPersistentVolumeSource> {
     let spec = volume.spec.as_ref()?;
     if let Some(disk) = &spec.gce_persistent_disk {
-        return Some(gce_pd(disk, volume.metadata.label(ZONE_LABEL)));
+        let labels = [well_known::BETA_ZONE_LABEL, ZONE_LABEL];
+        return Some(gce_pd(disk, labels.into_iter().find_map(|key| volume.metadata.label(key))));
     }
     if let Some(disk) = &spec.aws_elastic_block_store {
         return Some(aws_ebs(disk));

@@ -156,17 +156,17 @@ impl Driver {
     }
 
     /// Why `CreateVolume` refuses an access mode.
-    pub(crate) fn access_mode_error(self, mode: &str) -> Option<String> {
+    pub(crate) fn access_mode_error(self, mode: &str, is_block: bool) -> Option<String> {
         let text = match (self, mode) {
+            // A disk can have several writers only without a file system.
+            (_, "ReadWriteMany") if is_block => return None,
             (Self::GcePd, "ReadWriteMany") => {
                 "VolumeCapabilities is invalid: specified multi writer with mount access type"
-                    .to_owned()
             }
-            (Self::AwsEbs, "ReadWriteMany") => aws_capability_error("MULTI_NODE_MULTI_WRITER"),
-            (Self::AwsEbs, "ReadOnlyMany") => aws_capability_error("MULTI_NODE_READER_ONLY"),
+            (Self::AwsEbs, "ReadWriteMany" | "ReadOnlyMany") => "Volume capabilities not supported",
             _ => return None,
         };
-        Some(rpc_error("InvalidArgument", &text))
+        Some(rpc_error("InvalidArgument", text))
     }
 
     /// How `ControllerPublishVolume` words a refusal. `zone` is that of `node`.
@@ -188,6 +188,14 @@ impl Driver {
 fn gce_attach_error(error: &AttachError, handle: &str, zone: Option<&str>) -> String {
     let name = disk_name(handle);
     let detail = match error {
+        // The driver looks for a disk in all zones only if its handle names none.
+        AttachError::NotFound if !handle.contains("/zones/UNSPECIFIED/") => {
+            let zone = handle.split('/').nth(3).unwrap_or_default();
+            let text = format!(
+                "Could not find disk Key{{{name:?}, zone: {zone:?}}}: googleapi: Error 404: notFound"
+            );
+            return rpc_error("NotFound", &text);
+        }
         AttachError::NotFound => {
             let text = format!(
                 "ControllerPublishVolume could not find volume with ID {handle}: googleapi: Error 404: notFound"
@@ -246,10 +254,4 @@ fn aws_id(prefix: &str, name: &str) -> String {
 
 pub(crate) fn sha256(text: &str) -> String {
     hex::encode(&Sha256::digest(text))
-}
-
-fn aws_capability_error(capability: &str) -> String {
-    format!(
-        "Volume capabilities {capability} not supported. Only AccessModes[ReadWriteOnce] supported."
-    )
 }

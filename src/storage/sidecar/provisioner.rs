@@ -156,8 +156,9 @@ fn create_volume(
 ) -> Result<PersistentVolume, String> {
     let driver = scope.driver;
     let spec = claim.spec.clone().unwrap_or_default();
+    let is_block = spec.volume_mode.as_deref() == Some("Block");
     if let Some(error) =
-        spec.access_modes.iter().flatten().find_map(|mode| driver.access_mode_error(mode))
+        spec.access_modes.iter().flatten().find_map(|mode| driver.access_mode_error(mode, is_block))
     {
         return Err(error);
     }
