@@ -234,9 +234,9 @@ impl Program {
             return Step::Exit(ExitStatus::Code(1));
         };
         let mut argv = process.argv[1..].to_vec();
-        if !self.spec.options_for.is_empty() && argv.first().is_some_and(|arg| arg.starts_with('-'))
-        {
-            argv.insert(0, self.spec.options_for.clone());
+        let server = &self.spec.options_for;
+        if !server.is_empty() && argv.first().is_some_and(|arg| is_argument_for(server, arg)) {
+            argv.insert(0, server.clone());
         }
 
         if argv.is_empty() {
@@ -341,4 +341,9 @@ impl Program {
         let filled = Scope::for_process(host, kernel).expand(&template.0);
         filled.rsplit(':').next()?.trim().parse().ok()
     }
+}
+
+/// Whether an entrypoint script takes its first argument for one of `server`, not for a command.
+fn is_argument_for(server: &str, argument: &str) -> bool {
+    argument.starts_with('-') || (server == "redis-server" && argument.ends_with(".conf"))
 }

@@ -323,7 +323,6 @@ impl Expander<'_, '_> {
             "BASHPID" if is_bash => process?.pid.to_string(),
             "BASH_VERSION" if is_bash => crate::startup::VERSION.into(),
             "BASH" if is_bash => "/bin/bash".into(),
-            "SHLVL" if is_bash => "1".into(),
             "BASH_SUBSHELL" if is_bash => self.state.subshell_depth.to_string(),
             // Without a subscript, an array stands for its first element.
             _ if is_bash => return self.dynamic_array(name).into_iter().next(),

@@ -7,7 +7,7 @@ use super::Shell;
 use super::ast::List;
 use super::frame::{Frame, ScriptCursor, ScriptOrigin};
 use super::interactive::InputBuffer;
-use super::parse::{Parser, SyntaxError};
+use super::parse::{Parser, SyntaxError, is_name};
 use super::readline::Work;
 use super::startup::Startup;
 use super::state::{Options, State, Variable};
@@ -86,6 +86,29 @@ fn parse_args(arguments: &[String], dialect: Dialect) -> Invocation {
     invocation
 }
 
+/// The variables that a new shell takes from its environment.
+fn inherited_variables(env: &Variables, dialect: Dialect) -> BTreeMap<String, Variable> {
+    let mut variables = BTreeMap::new();
+    for (name, value) in env.iter() {
+        // Only bash passes on what cannot be the name of a variable, such as `a-b`. `PWD` is set
+        // in the first step, from the working directory.
+        if name != "PWD" && (dialect == Dialect::Bash || is_name(name)) {
+            variables.insert(name.to_owned(), exported(value));
+        }
+    }
+
+    if dialect != Dialect::Dash {
+        let outer = variables.get("SHLVL").and_then(|level| level.value.as_ref()?.parse().ok());
+        let level = outer.unwrap_or(0_u32).saturating_add(1);
+        variables.insert("SHLVL".into(), exported(&level.to_string()));
+    }
+    variables
+}
+
+pub(super) fn exported(value: &str) -> Variable {
+    Variable { is_exported: true, ..unexported(value) }
+}
+
 impl Shell {
     /// A shell with this command line; its first step reads the script.
     #[must_use]
@@ -93,10 +116,7 @@ impl Shell {
         let invocation = parse_args(&argv[1..], dialect);
         let called = argv.first().map_or("sh", String::as_str).to_owned();
 
-        let mut variables = BTreeMap::new();
-        for (name, value) in env.iter() {
-            variables.insert(name.to_owned(), Variable { is_exported: true, ..unexported(value) });
-        }
+        let mut variables = inherited_variables(env, dialect);
         variables.insert("IFS".into(), unexported(" \t\n"));
         variables.insert("OPTIND".into(), unexported("1"));
 

@@ -46,7 +46,7 @@ impl Shell {
         if !self.state.variables.contains_key("PWD")
             && let Some(process) = kernel.sandbox.processes.get(&host)
         {
-            self.state.set("PWD", &process.cwd);
+            self.state.restore("PWD", Some(crate::start::exported(&process.cwd)));
         }
 
         loop {

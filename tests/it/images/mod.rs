@@ -2,6 +2,7 @@
 //! cluster.
 
 mod agnhost;
+mod arguments;
 mod catalogue;
 mod databases;
 mod nginx;

@@ -22,6 +22,7 @@ use std::ops::Range;
 pub use error::{SyntaxError, SyntaxErrorKind};
 pub use lexer::KEYWORDS;
 pub use parameter::name_length;
+pub(crate) use word::is_name;
 
 use self::lexer::{PendingHeredoc, Token};
 use self::word::Until;

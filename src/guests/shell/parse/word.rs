@@ -421,7 +421,7 @@ pub(super) fn closes_together(text: &str) -> bool {
 }
 
 /// Whether it can be the name of a variable.
-pub(super) fn is_name(text: &str) -> bool {
+pub(crate) fn is_name(text: &str) -> bool {
     text.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_')
         && text.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
 }

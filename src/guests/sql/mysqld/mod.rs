@@ -8,7 +8,7 @@ mod settings;
 mod store;
 
 use self::replica::Replica;
-use self::settings::Settings;
+use self::settings::{Settings, SettingsError};
 use self::store::Store;
 use crate::mysql::MysqlError;
 use crate::mysql::protocol::{Answer, ClientSession, Command, PORT};
@@ -17,6 +17,7 @@ use podlab_guest_common::json::to_json;
 use podlab_guest_common::server::{Started, fail, finished, hold_back, reply, reset};
 use podlab_machine::cri::{HttpRequest, SocketId};
 use podlab_machine::guest::{Guest, GuestContext, Reply, format_time};
+use podlab_machine::kernel::process::ExitStatus;
 use podlab_machine::kernel::run::Step;
 use podlab_machine::ready;
 use podlab_machine::signal::Signal;
@@ -37,7 +38,14 @@ struct Mysqld {
 
 /// Starts the server, after setting up its data directory if that is empty.
 pub fn start(ctx: &mut GuestContext<'_, '_>) -> Started {
-    let settings = Settings::read(ctx).map_err(|message| fail(&message, ctx))?;
+    let settings = Settings::read(ctx).map_err(|error| match error {
+        SettingsError::File(message) => fail(&message, ctx),
+        SettingsError::UnknownVariable(option) => {
+            log(&format!("[ERROR] [MY-000067] [Server] unknown variable '{option}'."), ctx);
+            log("[ERROR] [MY-010119] [Server] Aborting", ctx);
+            ExitStatus::Code(1)
+        }
+    })?;
     let version = settings.text("version");
     if ctx.argv().iter().any(|arg| arg == "--version" || arg == "-V") {
         ctx.println(&format!("mysqld  Ver {version} for Linux on x86_64"));

@@ -1,5 +1,5 @@
 //! The system variables of MySQL: defaults, option files and the command line. Unknown options are
-//! accepted.
+//! accepted, except well-known ones that the version no longer has.
 
 use podlab_engine::SortedMap;
 use podlab_guest_common::glob::expand_path;
@@ -13,11 +13,31 @@ const DEFAULTS: &str = "autocommit=ON bind_address=* character_set_server=utf8mb
     innodb_buffer_pool_size=134217728 max_allowed_packet=67108864 max_connections=151 port=3306 read_only=OFF server_id=1 \
     super_read_only=OFF time_zone=SYSTEM wait_timeout=28800";
 
+/// Variables that old configurations often set, after the first series of the image without them.
+const REMOVED: [([u32; 2], &str); 3] = [
+    (
+        [8, 0],
+        "innodb_file_format innodb_large_prefix query_cache_limit query_cache_size query_cache_type",
+    ),
+    (
+        [8, 4],
+        "default_authentication_plugin expire_logs_days master_info_repository relay_log_info_repository",
+    ),
+    ([9, 0], "mysql_native_password"),
+];
+
+pub(super) enum SettingsError {
+    /// The message about an option file.
+    File(String),
+    /// `name=value` of a variable that this version does not have.
+    UnknownVariable(String),
+}
+
 #[derive(Clone, Debug)]
 pub(super) struct Settings(pub(super) SortedMap<String, String>);
 
 impl Settings {
-    pub(super) fn read(ctx: &mut GuestContext<'_, '_>) -> Result<Self, String> {
+    pub(super) fn read(ctx: &mut GuestContext<'_, '_>) -> Result<Self, SettingsError> {
         let mut settings = Self(SortedMap::new());
         let env = ctx.env();
         for option in DEFAULTS.split(' ') {
@@ -39,19 +59,19 @@ impl Settings {
         });
 
         // Later settings win: the defaults, then the files, then the command line.
-        let view = ctx.view().map_err(|error| error.to_string())?;
+        let view = ctx.view().map_err(|error| SettingsError::File(error.to_string()))?;
         for file in FILES.map(|pattern| expand_path(&view, "/", pattern)).concat() {
             settings.read_file(&file, &ctx.read_text(&file).unwrap_or_default())?;
         }
         for option in ctx.argv().iter().filter_map(|arg| arg.strip_prefix("--")) {
             if option != "version" {
-                settings.set(option);
+                settings.set_option(option)?;
             }
         }
         Ok(settings)
     }
 
-    fn read_file(&mut self, file: &str, text: &str) -> Result<(), String> {
+    fn read_file(&mut self, file: &str, text: &str) -> Result<(), SettingsError> {
         let mut group = None;
         for (line, number) in
             text.lines().filter_map(|line| line.split('#').next()).map(str::trim).zip(1..)
@@ -61,15 +81,39 @@ impl Settings {
                 (None | Some(';' | '!'), _) => {}
                 (Some('['), _) => group = Some(line),
                 (_, None) => {
-                    return Err(format!(
+                    return Err(SettingsError::File(format!(
                         "mysqld: [ERROR] Found option without preceding group in config file {file} at line {number}."
-                    ));
+                    )));
                 }
-                (_, Some("[mysqld]" | "[server]" | "[mariadb]" | "[mariadbd]")) => self.set(line),
+                (_, Some("[mysqld]" | "[server]" | "[mariadb]" | "[mariadbd]")) => {
+                    self.set_option(line)?
+                }
                 _ => {}
             }
         }
         Ok(())
+    }
+
+    /// Like `set`, for what the user has written.
+    fn set_option(&mut self, option: &str) -> Result<(), SettingsError> {
+        if let Some((name, value)) = option.split_once('=')
+            && self.is_removed(&name.trim().replace('-', "_"))
+        {
+            return Err(SettingsError::UnknownVariable(format!(
+                "{}={}",
+                name.trim(),
+                value.trim()
+            )));
+        }
+        self.set(option);
+        Ok(())
+    }
+
+    fn is_removed(&self, name: &str) -> bool {
+        let mut numbers = self.text("version").split('.').map(|part| part.parse().unwrap_or(0));
+        let series = [numbers.next(), numbers.next()].map(|number| number.unwrap_or(0));
+        let mut lists = REMOVED.iter().filter(|(since, _)| series >= *since);
+        !self.is_mariadb() && lists.any(|(_, names)| names.split(' ').any(|known| known == name))
     }
 
     /// `name=value`, or the name of a switch.

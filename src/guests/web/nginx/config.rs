@@ -18,6 +18,8 @@ const TUNING: &str = "absolute accept aio charset chunked client connection debu
 const NOT_MODELLED: &str = "add allow auth autoindex dav deny empty fastcgi geo geoip grpc gunzip hash http3 image internal ip js least limit mail \
     memcached mirror mp4 otel perl quic random real satisfy scgi secure set slice split ssi stream stub sub userid uwsgi valid";
 
+const CLUSTER_DNS: &str = "kube-dns.kube-system.svc.cluster.local";
+
 /// The parameters of `listen` that have no value.
 const LISTEN_SWITCHES: [&str; 9] = [
     "default_server",
@@ -96,6 +98,7 @@ impl Config {
                 "break" => (&HTTP[1..], 0..=0, false),
                 "map" => (&["http"], 2..=2, true),
                 "listen" | "server_name" => (&["server"], 1..=usize::MAX, false),
+                "resolver" => (&["http", "server", "location", "upstream"], 1..=usize::MAX, false),
                 "root" => (HTTP, 1..=1, false),
                 "alias" | "proxy_pass" => (&HTTP[2..], 1..=1, false),
                 "return" => (&HTTP[1..], 1..=2, false),
@@ -162,6 +165,7 @@ impl Config {
                     self.compile(operator, pattern)?;
                 }
             }
+            "resolver" => self.check_resolver(directive)?,
             "set" if !first.starts_with('$') => {
                 return Err(format!("invalid variable name \"{first}\""));
             }
@@ -183,6 +187,24 @@ impl Config {
                 }
             }
             _ => {}
+        }
+        Ok(())
+    }
+
+    /// Name servers that are given by name are resolved at the start. Source:
+    /// `ngx_resolver_create`.
+    fn check_resolver(&mut self, directive: &Directive) -> Result<(), String> {
+        let mut servers = directive.args.iter().filter(|arg| !arg.contains('=')).peekable();
+        servers.peek().ok_or("no name servers defined")?;
+
+        // An IPv6 address stands in brackets. The Service `kube-dns` is in every real cluster, but
+        // here only with the add-on.
+        let is_known = |server: &str| server.starts_with('[') || server.starts_with(CLUSTER_DNS);
+        for server in servers.filter(|server| !is_known(server)) {
+            let (host, ..) =
+                split_url(server).map_err(|_| format!("invalid port in resolver \"{server}\""))?;
+            let error = directive.error(&format!("host not found in resolver \"{server}\""));
+            self.hosts.push((host, error));
         }
         Ok(())
     }
