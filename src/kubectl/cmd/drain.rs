@@ -107,7 +107,7 @@ fn drain_node(
     dry_run: DryRun,
 ) -> Result<(), Failure> {
     let pods = pods_to_evict(session, flags, node, true)?;
-    if dry_run != DryRun::None {
+    if dry_run == DryRun::Client {
         for pod in &pods {
             let namespace = pod.metadata.namespace();
             let name = pod.metadata.name();
@@ -116,7 +116,7 @@ fn drain_node(
         return Ok(());
     }
 
-    let Err(failure) = evict_all(session, flags, &pods) else { return Ok(()) };
+    let Err(failure) = evict_all(session, flags, &pods, dry_run) else { return Ok(()) };
 
     // The Pods are listed again to name those that are left; the warnings were printed above.
     let pending = pods_to_evict(session, flags, node, false)?;
@@ -208,7 +208,7 @@ fn drain_action(pod: &Pod, flags: &DrainFlags, now: SimTime) -> DrainAction {
     if pod.metadata.annotation(well_known::MIRROR_POD_ANNOTATION).is_some() {
         return DrainAction::Skip;
     }
-    if flags.skip_wait_for_delete_timeout.is_some_and(|limit| is_overdue(pod, limit, now)) {
+    if is_overdue(pod, flags, now) {
         return DrainAction::Skip;
     }
     // A finished Pod has nothing left to lose, so no further filter applies.
@@ -239,8 +239,10 @@ fn drain_action(pod: &Pod, flags: &DrainFlags, now: SimTime) -> DrainAction {
     }
 }
 
-/// Whether the Pod should have been gone more than `limit` seconds ago. Source: `shouldSkipPod`.
-fn is_overdue(pod: &Pod, limit: i64, now: SimTime) -> bool {
+/// Whether the Pod should have been gone longer ago than `--skip-wait-for-delete-timeout`. Source:
+/// `shouldSkipPod`.
+fn is_overdue(pod: &Pod, flags: &DrainFlags, now: SimTime) -> bool {
+    let limit = flags.skip_wait_for_delete_timeout.unwrap_or(0);
     let due = pod.metadata.common().deletion_timestamp.as_ref();
     limit > 0 && due.is_some_and(|due| time::timestamp(now).as_second() - due.0.as_second() > limit)
 }
@@ -257,6 +259,7 @@ enum Stage {
 struct Eviction {
     key: ObjectKey,
     uid: String,
+    dry_run: DryRun,
     stage: Stage,
     handle: Handle,
 }
@@ -268,7 +271,12 @@ impl Eviction {
     }
 }
 
-fn evict_all(session: &mut Session<'_>, flags: &DrainFlags, pods: &[Pod]) -> Result<(), Failure> {
+fn evict_all(
+    session: &mut Session<'_>,
+    flags: &DrainFlags,
+    pods: &[Pod],
+    dry_run: DryRun,
+) -> Result<(), Failure> {
     if pods.is_empty() {
         return Ok(());
     }
@@ -282,10 +290,11 @@ fn evict_all(session: &mut Session<'_>, flags: &DrainFlags, pods: &[Pod]) -> Res
     let mut evictions = Vec::new();
     for pod in pods {
         let key = ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name());
-        let handle = evict(session, flags, &key);
+        let handle = evict(session, flags, &key, dry_run);
         evictions.push(Eviction {
             key,
             uid: pod.metadata.uid().to_owned(),
+            dry_run,
             stage: Stage::Evicting,
             handle,
         });
@@ -335,8 +344,13 @@ fn evict_all(session: &mut Session<'_>, flags: &DrainFlags, pods: &[Pod]) -> Res
 }
 
 /// Prints `evicting pod` and sends the eviction.
-fn evict(session: &mut Session<'_>, flags: &DrainFlags, key: &ObjectKey) -> Handle {
-    session.line(&format!("evicting pod {}/{}", key.namespace, key.name));
+fn evict(
+    session: &mut Session<'_>,
+    flags: &DrainFlags,
+    key: &ObjectKey,
+    dry_run: DryRun,
+) -> Handle {
+    session.line(&format!("evicting pod {}/{}{}", key.namespace, key.name, dry_run.suffix()));
     // A negative `--grace-period` leaves each Pod its own.
     let grace_period_seconds = flags.grace_period.filter(|&grace| grace >= 0);
     let options = DeleteOptions { grace_period_seconds, ..DeleteOptions::default() };
@@ -344,6 +358,7 @@ fn evict(session: &mut Session<'_>, flags: &DrainFlags, key: &ObjectKey) -> Hand
     let verb = if is_delete { Verb::Delete } else { Verb::Create };
 
     let mut request = session.request_for(verb, key);
+    request.options.dry_run = dry_run == DryRun::Server;
     if !is_delete {
         request = request.part(Subresource::Eviction);
     }
@@ -381,19 +396,25 @@ fn advance(
         }
         (Stage::AwaitingRetry, _) => {
             if let Some(timeout) = expired_timeout {
-                session.line(&format!("evicting pod {namespace}/{name}"));
+                session
+                    .line(&format!("evicting pod {namespace}/{name}{}", eviction.dry_run.suffix()));
                 let why = format!("global timeout reached: {timeout}");
                 let message = format!("error when evicting pods/{name:?} -n {namespace:?}: {why}");
                 return Err(Failure::client(message));
             }
             let key = eviction.key.clone();
             eviction.stage = Stage::Evicting;
-            eviction.handle = evict(session, flags, &key);
+            eviction.handle = evict(session, flags, &key, eviction.dry_run);
         }
+        (Stage::Evicting, _) if eviction.dry_run == DryRun::Server => return Ok(true),
         // A Pod with another UID is a replacement of the same name, and counts as gone.
         (Stage::Polling, Arrival::Outcome(Ok(response)))
             if response.object().is_some_and(|object| object.uid() == eviction.uid) =>
         {
+            let pod = response.object().and_then(Object::get::<Pod>);
+            if pod.is_some_and(|pod| is_overdue(pod, flags, session.now())) {
+                return Ok(true);
+            }
             eviction.stage = Stage::AwaitingPoll;
             eviction.handle = session.timer(POLL_INTERVAL);
         }
