@@ -22,6 +22,8 @@ pub const CLUSTER_DOMAIN: &str = "cluster.local";
 /// The address of `kube-dns`. Source: kubeadm gives DNS the tenth address of the Service network
 /// 10.96.0.0/12.
 pub const CLUSTER_DNS: IpAddr = IpAddr::V4(std::net::Ipv4Addr::new(10, 96, 0, 10));
+/// kube-proxy leaves a Service with this label to another proxy. Source: `LabelServiceProxyName`.
+const PROXY_NAME_LABEL: &str = "service.kubernetes.io/service-proxy-name";
 /// The endpoints of a typical Service, as in the default of `podlab proxies`.
 const TYPICAL_ENDPOINTS: u64 = 10;
 
@@ -148,7 +150,11 @@ impl Network {
     #[must_use]
     pub fn programmed(&self, name: &ServiceName, node: &str, now: SimTime) -> Option<&Version> {
         let synced_until = self.stopped.get(node).map_or(now, |stopped| now.min(*stopped));
-        self.table.programmed(name, node, synced_until, self.lag)
+        let version = self.table.programmed(name, node, synced_until, self.lag)?;
+
+        let service = version.service.as_ref();
+        let other_proxy = service.and_then(|service| service.metadata.label(PROXY_NAME_LABEL));
+        other_proxy.is_none().then_some(version)
     }
 
     /// Recently removed endpoints, oldest first.

@@ -1,11 +1,13 @@
 //! Tests of API behaviour in a whole cluster, written as transcripts.
 
 mod custom_resources;
+mod drain;
 mod host_access;
 mod image_volumes;
 mod in_cluster;
 mod kubectl_verbs;
 mod nodes;
+mod ownership_by_others;
 mod requests;
 mod revisions;
 mod transition_rules;
