@@ -295,6 +295,7 @@ pub(super) fn error_response(error: EtcdError) -> EtcdResponse {
     let code = match error {
         EtcdError::Compacted | EtcdError::FutureRevision => "OutOfRange",
         EtcdError::NoSpace | EtcdError::TooManyRequests => "ResourceExhausted",
+        EtcdError::NotLeader => "FailedPrecondition",
         error if error.is_unavailable() => "Unavailable",
         _ => "InvalidArgument",
     };

@@ -1,7 +1,7 @@
 //! `kubeadm certs` and `kubeadm kubeconfig`. They need only the files of the machine.
 
 use podlab_engine::{SimDuration, SimTime};
-use podlab_model::age::short_human_duration;
+use podlab_model::age::human_duration;
 
 use super::{Options, table};
 use crate::nodes::node::ClusterNode;
@@ -32,7 +32,7 @@ fn row(node: &ClusterNode, now: SimTime, name: &str, file: &str, rest: &str) -> 
     let left = u64::try_from(certificate.valid.1 - unix_seconds(now) - 1);
     let left = left.map_or_else(
         |_| "<invalid>".to_owned(),
-        |left| short_human_duration(SimDuration::from_secs(left)),
+        |left| human_duration(SimDuration::from_secs(left)),
     );
     format!(
         "{name}\t{}\t{left}\t{rest}\n",

@@ -28,22 +28,21 @@ fn next_stage(stage: u32, text: String) -> HostReply {
 }
 
 impl Kubeadm<'_> {
-    fn check_api(&self) -> Result<(), String> {
+    /// `context` is how the command begins its error.
+    fn check_api(&self, context: &str) -> Result<(), String> {
         match &self.health.api_error {
-            Some(error) => {
-                Err(format!("[upgrade/config] FATAL: failed to get config map: {error}"))
-            }
+            Some(error) => Err(format!("{context}: failed to get config map: {error}")),
             None => Ok(()),
         }
     }
 
     /// The checks that `plan` and `apply` share. Returns the first lines of their output.
-    fn preflight(&self) -> Result<String, String> {
+    fn preflight(&self, context: &str) -> Result<String, String> {
         let admin =
             self.nodes[self.node].read_certificate(files::ADMIN_CONF).ok_or(NO_KUBECONFIG)?;
-        self.check_api()?;
+        self.check_api(context)?;
         if admin.valid.1 < unix_seconds(self.now) {
-            return Err("[upgrade/config] FATAL: failed to get config map: Unauthorized".into());
+            return Err(format!("{context}: failed to get config map: Unauthorized"));
         }
 
         let not_ready = &self.health.not_ready;
@@ -73,7 +72,8 @@ impl Kubeadm<'_> {
     }
 
     pub(super) fn plan_upgrade(&self, target: Version) -> Result<String, String> {
-        let head = self.preflight()? + &format!("[upgrade/versions] Target version: {target}\n");
+        let head = self.preflight("[upgrade/init config] FATAL")?
+            + &format!("[upgrade/versions] Target version: {target}\n");
         if target <= self.oldest_server() {
             return Ok(head);
         }
@@ -117,7 +117,7 @@ impl Kubeadm<'_> {
 
         // Stage 0 checks and renews; each further one replaces a component.
         if call.stage == 0 {
-            let text = self.preflight()?;
+            let text = self.preflight("[upgrade] FATAL")?;
             let kubelets = self.nodes.iter().map(|node| node.config.version).collect();
             Upgrade { cluster: self.oldest_server(), target, kubeadm: self.version, kubelets }
                 .check(options.is_forced)?;
@@ -144,7 +144,7 @@ impl Kubeadm<'_> {
         call: &HostCall,
     ) -> Result<HostReply, String> {
         if call.stage == 0 {
-            self.check_api()?;
+            self.check_api("unable to fetch the kubeadm-config ConfigMap")?;
         }
         let reply = match self.control_plane() {
             Some(_) if call.stage == 0 => {
