@@ -71,7 +71,8 @@ pub(super) const ROWS: &[Row] = &[
         "webhook authorization",
         Simplified,
         "The webhook is called for resource requests, impersonation and access reviews, without \
-         retries. Other checks reuse its last answer.",
+         retries, and always with a SubjectAccessReview of v1. Other checks reuse its last \
+         answer.",
     ),
     row(
         "API",
@@ -110,7 +111,8 @@ pub(super) const ROWS: &[Row] = &[
         "priority and fairness",
         Simplified,
         "Concurrency seats, fair queuing and 429 apply once a FlowSchema exists or a limit is \
-         set. How long a request holds a seat is podlab's own figure.",
+         set. How long a request holds a seat is podlab's own figure. A list takes seats by the \
+         number of objects that it reads, not by their size, and Retry-After is always 1.",
     ),
     row(
         "APIService",
@@ -172,8 +174,9 @@ pub(super) const ROWS: &[Row] = &[
         "CustomResourceDefinition",
         "x-kubernetes-validations",
         Simplified,
-        "CEL rules are evaluated, without cost limits. A rule with optionalOldSelf is evaluated \
-         only on updates.",
+        "CEL rules are evaluated, without cost limits. A definition is refused if a rule does not \
+         parse or names a field that does not exist; other type errors show only when the rule \
+         runs. A rule with optionalOldSelf is evaluated only on updates.",
     ),
     row(
         "CustomResourceDefinition",

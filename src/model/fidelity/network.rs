@@ -34,7 +34,8 @@ pub(super) const ROWS: &[Row] = &[
         "LoadBalancer",
         Simplified,
         "Pending without a controller; the add-on metallb gives addresses out of its pools, and \
-         one node answers for each.",
+         one node answers for each. A healthCheckNodePort is allocated, but nothing listens on \
+         it.",
     ),
     row(
         "Service",

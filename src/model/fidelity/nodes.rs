@@ -103,7 +103,8 @@ pub(super) const ROWS: &[Row] = &[
         "probes",
         Simplified,
         "exec, HTTP, TCP and gRPC probes run. A gRPC probe is one request with the state in its \
-         body, and an HTTPS probe is sent as HTTP.",
+         body, and an HTTPS probe is sent as HTTP. The first liveness probe runs when its initial \
+         delay ends, not at the next tick of its period.",
     ),
     row("Pod", "ephemeral containers", Modelled, ""),
     row(
@@ -117,9 +118,8 @@ pub(super) const ROWS: &[Row] = &[
         "Pod",
         "exec, attach, cp, port-forward",
         Simplified,
-        "Over WebSockets, as kubectl 1.31 and client libraries use them, but not over plain \
-         SPDY. Terminals have no raw mode. On a forwarded port the client must send first, there \
-         is no TLS, and PostgreSQL accepts only simple queries.",
+        "Over WebSockets and SPDY. Terminals have no raw mode. On a forwarded port the client \
+         must send first, there is no TLS, and PostgreSQL accepts only simple queries.",
     ),
     row(
         "Pod",
@@ -186,7 +186,8 @@ pub(super) const ROWS: &[Row] = &[
         Simplified,
         "Users, groups, fsGroup and read-only root file systems are enforced. Capabilities, \
          setuid, seccomp and AppArmor are enforced for files, signals, listening ports and the \
-         tools that need them. SELinux has no effect.",
+         tools that need them. SELinux has no effect, and a user does not get the groups of the \
+         image's /etc/group.",
     ),
     row(
         "Pod",
