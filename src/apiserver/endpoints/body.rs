@@ -125,7 +125,9 @@ fn note_fields(parsed: Parsed, options: &mut Options) -> Value {
 fn yaml(bytes: &[u8], options: &mut Options) -> Result<Value, Box<Status>> {
     let text = podlab_model::text::decode(bytes)
         .map_err(|_| bad_request("yaml: control characters are not allowed"))?;
-    let documents = yaml::read("body", &text).map_err(|error| bad_request(&error.to_string()))?;
+    // A body that looks like JSON is YAML all the same, so it may have a trailing comma.
+    let documents = yaml::Reader::default().read_manifests("body", &text);
+    let documents = documents.map_err(|error| bad_request(&error.to_string()))?;
     let Some(document) = documents.into_iter().next() else {
         return Err(bad_request("Object 'Kind' is missing in ''"));
     };
