@@ -4,11 +4,12 @@
 //! an operator of the shell and without a variable that the script has set. Its words are taken
 //! literally: `$HOME`, `*` and `{a,b}` stay as they are. Everything else is [`Command::Shell`].
 //!
-//! Reading order: `reader`, `simple`, `outline`.
+//! Reading order: `reader`, `simple`, `outline`, `looking`.
 //!
 //! [`Command::Shell`]: crate::Command::Shell
 
 mod endless;
+mod looking;
 mod outline;
 mod reader;
 mod simple;
@@ -16,6 +17,7 @@ mod simple;
 mod tests;
 
 pub use endless::{has_word, is_endless};
+pub use looking::only_looks;
 pub(crate) use outline::Call;
 pub use reader::ScriptReader;
 pub(crate) use reader::{calls_in, outline_of};

@@ -33,6 +33,9 @@ pub(crate) struct Outline {
     pub(super) is_opaque: bool,
     /// Whether it sets `PATH`, or names a folder of programs.
     pub(super) may_add_programs: bool,
+    /// Whether it sends output to a file other than `/dev/null`.
+    pub(super) writes_files: bool,
+    pub(super) defines_function: bool,
     function_depth: usize,
 }
 
@@ -97,6 +100,7 @@ impl Outline {
             }
             Command::Function(function) => {
                 self.commands.push(function.name.to_string());
+                self.defines_function = true;
                 self.function_depth += 1;
                 self.compound(&function.body);
                 self.function_depth -= 1;
@@ -184,6 +188,15 @@ impl Outline {
 
     fn redirects(&mut self, redirects: &[Redirect]) {
         for redirect in redirects {
+            if let RedirectAction::Write(file)
+            | RedirectAction::Clobber(file)
+            | RedirectAction::Append(file)
+            | RedirectAction::ReadWrite(file)
+            | RedirectAction::Both(file, _) = &redirect.action
+            {
+                self.writes_files |= literal(file).is_none_or(|path| path != "/dev/null");
+            }
+
             if let RedirectAction::Read(word)
             | RedirectAction::Write(word)
             | RedirectAction::HereString(word) = &redirect.action

@@ -2,19 +2,17 @@
 
 use podlab_cluster::Cluster;
 use podlab_engine::SimDuration;
-use podlab_kubectl::commands::is_read_only;
 use podlab_kubectl::completion::complete;
+use podlab_kubectl::ssh::is_ssh;
 use podlab_kubectl::words;
 use podlab_model::{Kind, ObjectKey, Pod};
+use podlab_scenario::script::only_looks;
 use podlab_terminal::{Command, Terminal};
 
 use super::actions::{is_refusal, patch_to, portable_command, with_script, without_name_of};
 use crate::session::Session;
 
 const EDITORS: [&str; 3] = ["vi", "vim", "nano"];
-/// Programs that leave nothing behind, unless their output is redirected.
-const READERS: [&str; 12] =
-    ["ls", "cat", "less", "watch", "clear", "history", "exit", "pwd", "grep", "head", "tail", "jq"];
 /// The status of a command that bash has not found.
 const NOT_FOUND: u8 = 127;
 
@@ -28,7 +26,7 @@ pub(super) fn lines(
     let output = terminal.output(command);
     let status = command.ending.and_then(|ending| ending.status);
     let was_refused = status == Some(NOT_FOUND) || status == Some(1) && is_refusal(&output);
-    if was_refused && !command.has_got_keys || only_reads(&command.line) {
+    if was_refused && !command.has_got_keys || only_looks(&with_kubectl(&command.line)) {
         return Some(Vec::new());
     }
 
@@ -52,7 +50,8 @@ pub(super) fn lines(
             edited.map(|object| patch(object, &words, before, &after)).collect()
         }
         _ if !replies.is_empty() => {
-            Some(vec![portable_command(&with_script(words, replies.as_bytes())?, before)])
+            let line = portable_command(&with_script(words, replies.as_bytes())?, before);
+            Some(if only_looks(&line) { Vec::new() } else { vec![line] })
         }
         _ => {
             let pods = before.all::<Pod>();
@@ -66,16 +65,12 @@ fn without_kubectl(line: &str) -> &str {
     line.strip_prefix("kubectl ").or(line.strip_prefix("k ")).unwrap_or(line)
 }
 
-fn only_reads(line: &str) -> bool {
-    !line.contains(['>', ';', '&', '\n']) && line.split('|').map(str::trim).all(is_reader)
-}
-
-fn is_reader(stage: &str) -> bool {
-    let arguments = without_kubectl(stage);
-    let first = arguments.split(' ').next().unwrap_or_default();
+/// At the prompt the word `kubectl` may be left out.
+fn with_kubectl(line: &str) -> String {
+    let first = line.split(' ').next().unwrap_or_default();
     let verbs = complete(first, first.len(), "", &|_, _| Vec::new());
-    let is_kubectl = arguments != stage || verbs.iter().any(|verb| verb == first);
-    if is_kubectl { is_read_only(arguments) } else { READERS.contains(&first) }
+    let is_implied = verbs.iter().any(|verb| verb == first) && !is_ssh(line);
+    if is_implied { format!("kubectl {line}") } else { line.to_owned() }
 }
 
 /// `object` is as kubectl reports it: `deployment.apps/web`.

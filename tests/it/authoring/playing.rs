@@ -112,6 +112,8 @@ fn what_was_typed_at_the_shell_becomes_a_solution_too() {
     for keys in [
         "; 'kubectl get pods | grep web' enter",
         "'kubectl craete it' enter",
+        "'kubectl get cm 2>&1 | wc -l && helm list' enter",
+        "'ssh node-1' enter wait:1s 'ls /tmp' enter wait:1s ctrl-d",
         "'nano a.txt' enter 'one' ctrl-s ctrl-x",
         "'ssh node-1' enter wait:1s 'touch /tmp/b' backspace 'c' enter wait:1s ctrl-d",
         "'kubectl create cm notes --from-file=a.txt' enter",
