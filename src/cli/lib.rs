@@ -62,6 +62,7 @@ pub mod sources;
 pub mod terminal;
 pub mod test;
 mod test_pages;
+mod test_why;
 mod text_lines;
 mod threads;
 pub mod timeline;

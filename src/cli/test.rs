@@ -5,15 +5,15 @@ use std::sync::Arc;
 
 use serde_json::json;
 
-use podlab_scenario::test::{Check, Report, test as test_scenario};
+use podlab_scenario::test::{Check, Report, test_explained};
 use podlab_scenario::{Scenario, mutation};
 
-use super::NOT_MET;
 use super::args::{Format, Paths};
 use super::failure::{Failure, warn};
 use super::killercoda;
 use super::sources::LessonFile;
 use super::test_pages::PagesTest;
+use super::{NOT_MET, test_why};
 
 /// Arguments of `test`.
 #[derive(Debug, clap::Args)]
@@ -56,7 +56,7 @@ pub fn test(args: &Test, out: &mut dyn Write) -> Result<u8, Failure> {
             continue;
         }
 
-        let mut report = test_scenario(&scenario, args.seed);
+        let mut report = test_explained(&scenario, args.seed, &test_why::explain);
 
         // Other seeds would mostly repeat the failures of the first.
         let has_passed = report.is_passed();
@@ -85,7 +85,7 @@ pub fn test(args: &Test, out: &mut dyn Write) -> Result<u8, Failure> {
 
 /// The checks that fail with this seed, or one that stands for all.
 fn other_seed(scenario: &Arc<Scenario>, seed: u64) -> Vec<Check> {
-    let report = test_scenario(scenario, seed);
+    let report = test_explained(scenario, seed, &test_why::explain);
     if report.is_passed() {
         return vec![Check {
             name: format!("seed {seed}"),

@@ -4,9 +4,9 @@
 use std::sync::Arc;
 
 use podlab_cluster::Cluster;
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, SimTime};
 
-use super::goal::{Breakdown, Part};
+use super::goal::{Breakdown, LookedAt, Part, looked_at};
 use super::history::history;
 use super::host::RunningHost;
 use super::lint::{self, Severity};
@@ -46,8 +46,26 @@ impl Report {
     }
 }
 
+/// A cluster in which a solution has not reached a goal.
+#[non_exhaustive]
+pub struct Stuck<'r> {
+    pub cluster: &'r Cluster,
+    pub arrived_at: SimTime,
+    /// What the conditions that do not hold are about.
+    pub looked_at: Vec<LookedAt>,
+}
+
+/// Says what is wrong there, in lines that each begin with a line feed.
+pub type Explain<'e> = &'e dyn Fn(&Stuck<'_>) -> String;
+
 #[must_use]
 pub fn test(scenario: &Arc<Scenario>, seed: u64) -> Report {
+    test_explained(scenario, seed, &|_| String::new())
+}
+
+/// Like [`test()`], for a caller that has the texts of *why*.
+#[must_use]
+pub fn test_explained(scenario: &Arc<Scenario>, seed: u64, explain: Explain<'_>) -> Report {
     let mut report = Report { scenario: scenario.name().to_owned(), checks: Vec::new() };
     let mut add = |name: String, outcome| report.checks.push(Check { name, outcome });
     add("lint".into(), check_lint(scenario));
@@ -73,7 +91,7 @@ pub fn test(scenario: &Arc<Scenario>, seed: u64) -> Report {
     let mut first_run = None;
     for solution in &spec.solutions {
         let outcome = after(&solution.run).and_then(|mut run| {
-            let outcome = check_solution(&mut run);
+            let outcome = check_solution_explained(&mut run, explain);
             first_run.get_or_insert((run, &solution.run));
             outcome
         });
@@ -101,7 +119,8 @@ fn check_lint(scenario: &Scenario) -> Result<String, String> {
         None if findings.is_empty() => Ok("clean".into()),
         None => {
             let mistakes = findings.iter().filter(|finding| !finding.is_about_unwritten_part());
-            Ok(mistakes.fold(format!("{} warnings", findings.len()), |text, finding| {
+            let noun = if findings.len() == 1 { "warning" } else { "warnings" };
+            Ok(mistakes.fold(format!("{} {noun}", findings.len()), |text, finding| {
                 format!("{text}\n{finding}")
             }))
         }
@@ -146,6 +165,10 @@ fn check_unsolved(mut run: Run) -> Result<String, String> {
 /// # Errors
 /// Why the scenario is not solved.
 pub fn check_solution(run: &mut Run) -> Result<String, String> {
+    check_solution_explained(run, &|_| String::new())
+}
+
+fn check_solution_explained(run: &mut Run, explain: Explain<'_>) -> Result<String, String> {
     let began_at = run.lesson().arrived_at();
     if run.run_until_solved(SOLVED_WITHIN) {
         if let Some((wrong, _)) = run.lesson().mistakes().find(|(_, mistake)| mistake.is_present) {
@@ -153,7 +176,7 @@ pub fn check_solution(run: &mut Run) -> Result<String, String> {
         }
         return Ok(format!("solved in {}{}", run.now().since(began_at), exceeded_limits(run)));
     }
-    Err(format!("not solved: {}", progress_text(run)))
+    Err(format!("not solved: {}", progress_text(run, explain)))
 }
 
 fn check_wrong_answer(mut run: Run, wrong: &WrongAnswer) -> Result<String, String> {
@@ -169,9 +192,10 @@ fn check_wrong_answer(mut run: Run, wrong: &WrongAnswer) -> Result<String, Strin
 }
 
 /// The present step and the output of failed commands, for the author of the scenario.
-fn progress_text(run: &Run) -> String {
+fn progress_text(run: &Run, explain: Explain<'_>) -> String {
     let lesson = run.lesson();
     let mut text = format!("step {} of {}", lesson.current() + 1, lesson.steps().len());
+    text += &failed_commands(run);
     let missed = lesson.goals().find(|(_, _, state)| matches!(state, GoalState::Missed { .. }));
 
     let open = lesson.goals().find(|(index, _, state)| match lesson.assessment() {
@@ -200,8 +224,9 @@ fn progress_text(run: &Run) -> String {
         text += &format!("\n{place}: \"{}\" {verdict}", goal.title.get(Language::English));
         text += &learner_text(run, index, state);
         text += &parts_text(&Breakdown::of(goal), run, lesson.host(index));
+        text += &explain(&stuck(&Breakdown::of(goal), run, lesson.host(index)));
     }
-    text + &failed_commands(run)
+    text
 }
 
 /// A line for each question of an exam that has earned nothing.
@@ -249,6 +274,14 @@ fn parts_text(breakdown: &Breakdown, run: &Run, host: Option<&RunningHost>) -> S
         text += &format!("\n  {value:<7}  {}{source}", "  ".repeat(depth));
     }
     text
+}
+
+fn stuck<'r>(breakdown: &Breakdown, run: &'r Run, host: Option<&'r RunningHost>) -> Stuck<'r> {
+    let cluster = host.map_or(run.cluster(), RunningHost::cluster);
+    let lesson = host.map_or(run.lesson(), RunningHost::lesson);
+
+    let looked_at = looked_at(&breakdown.evaluate(cluster, lesson), cluster);
+    Stuck { cluster, arrived_at: lesson.arrived_at(), looked_at }
 }
 
 fn exceeded_limits(run: &Run) -> String {

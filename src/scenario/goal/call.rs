@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use podlab_model::{Kind, Selector, suggest};
+use podlab_model::selector::Operator;
+use podlab_model::{Kind, Meta, Object, Selector, suggest, well_known};
 
 pub(super) use super::functions::STANDARD;
 pub use super::functions::{FUNCTIONS, Function};
@@ -62,6 +63,19 @@ impl PodFilter {
             Self::Labelled(selector) => selector.matches(labels),
         }
     }
+}
+
+/// Whether an object is in the list that a call such as `pods('default', 'app=web')` gives. To
+/// Kubernetes a single word is the key of a label; an author mostly means a name by it.
+pub(super) fn selects(selector: &Selector, object: &Object) -> bool {
+    let labels = object.label_map();
+    let is_named = |name: &str| {
+        let service = labels.get(well_known::SERVICE_NAME_LABEL);
+        object.name() == name || service.is_some_and(|service| service == name)
+    };
+
+    selector.matches(labels)
+        || matches!(selector.requirements(), [only] if only.operator() == Operator::Exists && is_named(only.key()))
 }
 
 /// An argument of a call, before it is checked.

@@ -47,6 +47,8 @@ pub(super) struct Dependencies {
     loads: SortedSet<String>,
     /// Namespaces, names and selectors.
     object_names: SortedSet<String>,
+    /// Its calls that list or get objects.
+    pub(super) lookups: Vec<Call>,
     /// The Pods that it names, by namespace.
     pods: Vec<(String, PodFilter)>,
 }
@@ -313,6 +315,8 @@ fn add_call(call: &CallExpr, dependencies: &mut Dependencies) {
     let arguments: Vec<Argument> = call.args.iter().map_while(super::type_check::literal).collect();
     let parsed = Call::new(&call.func_name, &arguments);
     dependencies.object_names.extend(parsed.iter().filter_map(object_names).flatten());
+    let is_lookup = |call: &&Call| matches!(call, Call::List { .. } | Call::Get { .. });
+    dependencies.lookups.extend(parsed.iter().filter(is_lookup).cloned());
 
     match parsed {
         Ok(Call::Load(name)) => {

@@ -9,7 +9,7 @@
 //!
 //! Reading order: [`expression`], `functions`, [`call`], `type_check`, [`observed_objects`],
 //! `object_value`, [`container_exit`], `scripts`, `resolver`, [`cached_expression`], [`breakdown`],
-//! `mismatch`, `demands`.
+//! `mismatch`, `demands`, `looked_at`.
 
 pub mod breakdown;
 pub mod cached_expression;
@@ -19,6 +19,7 @@ mod demands;
 pub mod expression;
 mod functions;
 mod hall_value;
+mod looked_at;
 mod machine_value;
 mod mismatch;
 mod object_value;
@@ -33,6 +34,8 @@ pub use call::{FUNCTIONS, Function};
 pub use container_exit::{ContainerExit, ContainerExits};
 pub(crate) use demands::Demand;
 pub use expression::{Expression, ExpressionError, Verdict};
+pub use looked_at::LookedAt;
+pub(crate) use looked_at::looked_at;
 pub use mismatch::{Fact, Mismatch};
 pub(crate) use object_value::short_fields;
 pub use observed_objects::ObservedObjects;

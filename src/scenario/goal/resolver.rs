@@ -12,7 +12,7 @@ use podlab_engine::SimTime;
 use podlab_guest_program::prometheus::AlertInstance;
 use podlab_machine::Machine;
 use podlab_machine::cri::{ContainerId, ContainerState};
-use podlab_model::{Meta, Object};
+use podlab_model::Object;
 use podlab_network::{Load, LoadStats, Outcome};
 
 use super::call::{self, Call};
@@ -42,7 +42,7 @@ impl Resolver<'_> {
         Some(match call {
             Call::List { kind, namespace, selector } => {
                 let all = self.observed.list(*kind, namespace);
-                list(all.filter(|observed| selector.matches(observed.object.label_map())))
+                list(all.filter(|observed| super::call::selects(selector, &observed.object)))
             }
             Call::Get { kind, namespace, name } => {
                 boxed(self.observed.get(*kind, namespace, name)?.value())

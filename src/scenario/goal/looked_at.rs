@@ -1,0 +1,43 @@
+//! The things in a cluster that the failing conditions of a goal are about.
+
+use podlab_cluster::Cluster;
+use podlab_model::{Object, ObjectKey};
+
+use super::breakdown::{Part, PartValue};
+use super::call::{Call, selects};
+use super::expression::Expression;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum LookedAt {
+    Object(ObjectKey),
+    /// A client of the scenario, by its name.
+    Load(String),
+}
+
+pub(crate) fn looked_at(parts: &[Part<'_>], cluster: &Cluster) -> Vec<LookedAt> {
+    let failing =
+        parts.iter().filter(|part| part.depth == 0 && part.value != PartValue::Flag(true));
+    let mut found = Vec::new();
+
+    for condition in failing.flat_map(|part| Expression::compile(part.source)) {
+        let objects = condition.dependencies.lookups.iter().flat_map(|call| objects(call, cluster));
+        found.extend(objects.map(|object| LookedAt::Object(object.key())));
+        found.extend(condition.loads().cloned().map(LookedAt::Load));
+    }
+    found
+}
+
+fn objects(call: &Call, cluster: &Cluster) -> Vec<Object> {
+    match call {
+        Call::List { kind, namespace, selector } => {
+            let all = cluster.objects(*kind).into_iter();
+            let near = all.filter(|it| namespace.is_empty() || it.namespace() == namespace);
+            near.filter(|object| selects(selector, object)).collect()
+        }
+        Call::Get { kind, namespace, name } => {
+            cluster.object(&ObjectKey::new(*kind, &**namespace, &**name)).into_iter().collect()
+        }
+        _ => Vec::new(),
+    }
+}
