@@ -76,7 +76,8 @@ impl Profile {
     }
 
     /// What it has besides its add-ons.
-    pub(crate) fn objects(self) -> Vec<Object> {
+    #[must_use]
+    pub fn objects(self) -> Vec<Object> {
         let mut objects = match self {
             Self::Killercoda => addon::parse_manifest(addon::LOCAL_PATH),
         };
@@ -107,7 +108,7 @@ impl ClusterSpec {
         Err(SpecError::Profile(why))
     }
 
-    pub(crate) fn add_defaults_of_profile(&mut self) {
+    pub fn add_defaults_of_profile(&mut self) {
         if self.profile.is_none() {
             return;
         }

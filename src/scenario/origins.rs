@@ -105,7 +105,9 @@ impl Origins {
 
         let start = Location { file: &output.file, place: Place::START };
         match inputs {
-            Inputs::Kustomized(resources) => in_resources(resources, object, rest).unwrap_or(start),
+            Inputs::Kustomized(resources) => in_resources(resources, object, rest)
+                .or_else(|| in_kustomization(resources, object.pointer(rest)?))
+                .unwrap_or(start),
             Inputs::Template(text) => {
                 Location { place: in_template(text, rest).unwrap_or(Place::START), ..start }
             }
@@ -148,6 +150,18 @@ fn in_resources<'o>(
         .max_by_key(|it| name_length(it))?;
 
     Some(Written { source: &found.source, pointer: pointer.to_owned() }.location())
+}
+
+/// The line of a kustomization that has this text, or the name of this image.
+fn in_kustomization<'o>(resources: &'o [Resource], value: &Value) -> Option<Location<'o>> {
+    let text = value.as_str()?;
+    let word = text.rsplit_once(':').map_or(text, |(name, _)| name);
+
+    let mut kustomizations = resources.iter().filter(|it| it.value["metadata"]["name"].is_null());
+    kustomizations.find_map(|Resource { source, .. }| {
+        let place = Place::at(&source.text, source.text.find(word)?);
+        Some(Location { file: &source.file, place })
+    })
 }
 
 /// The line of a template that has the field, if only one has.

@@ -1,5 +1,4 @@
-//! Checks the manifests: they have to decode without unknown fields, and their images have to
-//! exist.
+//! Checks the manifests: they have to decode without unknown fields.
 
 use serde_json::Value;
 
@@ -7,50 +6,34 @@ use crate::diagnosis::{BadValue, Diagnosis, pointer_in};
 use crate::field_suggestion;
 use crate::origins::SourceText;
 use crate::spec::ScenarioSpec;
-use podlab_machine::Catalogue;
-use podlab_machine::image::{OWN_REGISTRY, Reference};
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::custom_kind::kinds_of;
 use podlab_model::yaml::span::pointer_of_field;
-use podlab_model::{Kind, Object, Resource, decode, suggest};
+use podlab_model::{Kind, Object, Resource, decode};
 
 use super::Lint;
 
-/// Where Pods, workloads and CronJobs have their PodSpec.
-const POD_SPECS: [&str; 3] =
-    ["/spec", "/spec/template/spec", "/spec/jobTemplate/spec/template/spec"];
-
-struct Known<'a> {
-    catalogue: Option<&'a Catalogue>,
-    /// Kinds that add-ons and other manifests define.
-    defined: &'a [Kind],
-}
+const UNKNOWN_KIND_HINT: &str = "if it is a custom kind, add its CustomResourceDefinition, or leave it \
+    out of a folder with {from: FOLDER, skip: [KIND]}";
 
 impl Lint<'_> {
     pub(super) fn manifests(&mut self) {
         let scenario = self.scenario;
         let spec = scenario.spec();
-        let catalogue = scenario.image_catalogue().ok().map(|catalogue| {
-            if scenario.spec().cluster.stand_in_images {
-                catalogue.with_stand_ins().into()
-            } else {
-                catalogue
-            }
-        });
         let defined = defined_kinds(spec);
-        let known = Known { catalogue: catalogue.as_deref(), defined: &defined };
 
         for (index, object) in spec.manifests.iter().enumerate() {
-            self.manifest(&format!("/spec/manifests/{index}"), object, &known);
+            self.manifest(&format!("/spec/manifests/{index}"), object, &defined);
         }
         for (index, entry) in spec.timeline.iter().enumerate() {
             for (number, object) in entry.apply.iter().enumerate() {
-                self.manifest(&format!("/spec/timeline/{index}/apply/{number}"), object, &known);
+                self.manifest(&format!("/spec/timeline/{index}/apply/{number}"), object, &defined);
             }
         }
     }
 
-    fn manifest(&mut self, at: &str, value: &Value, known: &Known<'_>) {
+    /// `defined` are the kinds that add-ons and other manifests define.
+    fn manifest(&mut self, at: &str, value: &Value, defined: &[Kind]) {
         if !value.is_object() || value["kind"] == "List" {
             let hint = "give each object an entry of its own: `- apiVersion: …`".to_owned();
             return self.error(at, "this is not one Kubernetes object", hint);
@@ -60,7 +43,7 @@ impl Lint<'_> {
         let is_its_kind = |kind: &&Kind| {
             value["kind"] == kind.info().name && value["apiVersion"] == *kind.api_version()
         };
-        let read = match known.defined.iter().find(is_its_kind) {
+        let read = match defined.iter().find(is_its_kind) {
             Some(kind) => Object::from_value(*kind, value.clone(), &mut unknown),
             None => decode(value.clone(), &mut unknown),
         };
@@ -74,6 +57,8 @@ impl Lint<'_> {
                 let SourceText { text, spans, .. } = written.source;
                 let bad = BadValue { text, spans, pointer: &written.pointer, value };
                 let Diagnosis { message, hint } = bad.diagnose(&error.message);
+                let is_unknown_kind = message.starts_with("no matches for kind");
+                let hint = hint.or_else(|| is_unknown_kind.then(|| UNKNOWN_KIND_HINT.to_owned()));
                 return self.error(&pointer, message, hint);
             }
         };
@@ -89,44 +74,6 @@ impl Lint<'_> {
             };
             self.error(&pointer, format!("unknown field \"{path}\""), field_hint(&object, &path));
         }
-
-        if let Some(catalogue) = known.catalogue {
-            self.images(at, value, catalogue);
-        }
-    }
-
-    fn images(&mut self, at: &str, object: &Value, catalogue: &Catalogue) {
-        let lists = POD_SPECS
-            .iter()
-            .flat_map(|spec| ["initContainers", "containers"].map(|list| format!("{spec}/{list}")));
-        for list in lists {
-            for (index, container) in
-                object.pointer(&list).and_then(Value::as_array).into_iter().flatten().enumerate()
-            {
-                let image = container["image"].as_str().unwrap_or_default();
-                // An image in the learner's registry may be one that is still to be built.
-                if !Reference::parse(image)
-                    .is_ok_and(|it| it.registry == OWN_REGISTRY || catalogue.get(&it).is_some())
-                {
-                    let message =
-                        format!("the image \"{image}\" does not exist; its Pods will not start");
-                    self.warning(
-                        &format!("{at}{list}/{index}/image"),
-                        message,
-                        image_hint(image, catalogue),
-                    );
-                }
-            }
-        }
-    }
-}
-
-fn image_hint(image: &str, catalogue: &Catalogue) -> String {
-    let name = image.rsplit_once(':').map_or(image, |(name, _)| name);
-    match suggest::closest(name, catalogue.iter().map(|image| image.spec.name.as_str())) {
-        Some(close) if close != name => format!("did you mean {close}?"),
-        Some(_) => format!("`podlab images {name}` lists its tags"),
-        None => "describe it under `images:`, or take one that `podlab images` lists".to_owned(),
     }
 }
 

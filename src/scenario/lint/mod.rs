@@ -1,12 +1,14 @@
 //! Checks a scenario beyond its schema. Each finding has a place in the file and a suggestion.
 //!
-//! Reading order: [`finding`], `texts`, `commands`, `manifests`, `names`, `goals`.
+//! Reading order: [`finding`], `texts`, `commands`, `manifests`, `needs`, `references`, `names`, `goals`.
 
 mod commands;
 pub mod finding;
 mod goals;
 mod manifests;
 mod names;
+mod needs;
+mod references;
 mod texts;
 
 use podlab_cluster::workstation;
@@ -24,7 +26,7 @@ use super::text::Language;
 
 pub use finding::{Finding, Severity};
 
-/// The allowed values of the label `track`.
+/// The tracks of podlab's own lessons.
 pub const TRACKS: [&str; 11] = [
     "first-steps",
     "applications",
@@ -100,6 +102,9 @@ pub fn lint(scenario: &Scenario) -> Vec<Finding> {
         let beside = (finding.file != *scenario.source).then(|| finding.file.clone());
         (beside, finding.line, finding.column)
     });
+    // Two overlays have the same mistakes as their base.
+    lint.findings.dedup_by(|one, other| one.to_string() == other.to_string());
+    references::say_image_hint_once(&mut lint.findings);
     lint.findings
 }
 
@@ -122,6 +127,7 @@ impl<'s> Lint<'s> {
     /// Checks one cluster, with the commands and the goals that are meant for it.
     fn set_up(&mut self) {
         self.manifests();
+        self.references();
         self.files();
         self.commands();
         if !self.scenario.has_hosts() {
@@ -194,12 +200,11 @@ impl<'s> Lint<'s> {
                 self.warning(&pointer, format!("podlab knows no label \"{key}\""), hint);
             }
 
-            if key == "track" && !TRACKS.contains(&value.as_str()) {
-                let close = suggest::closest(&value, TRACKS);
-                let hint = close.map_or_else(
-                    || format!("tracks: {}", TRACKS.join(", ")),
-                    |close| format!("did you mean {close}?"),
-                );
+            // Authors may have tracks of their own, so only a near miss is a mistake.
+            if key == "track"
+                && let Some(close) = suggest::closest(&value, TRACKS).filter(|it| *it != value)
+            {
+                let hint = format!("did you mean {close}?");
                 self.warning(&pointer, format!("there is no track \"{value}\""), hint);
             }
 

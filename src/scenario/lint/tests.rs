@@ -1,12 +1,24 @@
 //! The scenarios of podlab have no findings; mistakes are found at their place.
 
-use crate::{catalog, lint_text};
+use crate::{Language, catalog, lint_text};
 
 #[test]
 fn the_scenarios_of_podlab_are_clean() {
     let findings = catalog::FILES.iter().flat_map(|(file, text)| lint_text(file, text));
     let found: String = findings.map(|finding| format!("{finding}\n")).collect();
     assert!(found.is_empty(), "{found}");
+}
+
+/// The lint asks for a language in all texts once one of them has it.
+#[test]
+fn the_scenarios_of_podlab_have_all_languages_and_a_known_track() {
+    for scenario in catalog::all().unwrap() {
+        let title = &scenario.spec().title;
+        assert!(Language::ALL.iter().all(|language| title.has(*language)), "{}", scenario.name());
+
+        let is_known = |track: &str| super::TRACKS.contains(&track);
+        assert!(scenario.label("track").is_none_or(is_known), "{}", scenario.name());
+    }
 }
 
 /// The Pending scenario with one thing changed, and the first finding.

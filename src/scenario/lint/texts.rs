@@ -165,8 +165,9 @@ impl Lint<'_> {
         }
     }
 
-    /// One finding for the whole file.
+    /// One finding for the whole file, about the languages that some of its texts have.
     pub(super) fn translations(&mut self) {
+        self.untranslated.retain(|_, pointers| pointers.len() < self.text_count);
         let Some(first) =
             self.untranslated.values().flatten().min_by_key(|at| self.place(at)).cloned()
         else {
@@ -183,10 +184,6 @@ impl Lint<'_> {
 
     /// A language with the lines of the texts that lack it.
     fn describe_missing(&self, language: Language, pointers: &[String]) -> String {
-        if pointers.len() == self.text_count {
-            return format!("{language} (all texts)");
-        }
-
         let lines: SortedSet<usize> = pointers.iter().map(|at| self.place(at).line).collect();
         let shown: Vec<String> = lines.iter().take(LINES_SHOWN).map(usize::to_string).collect();
         match lines.len() {
