@@ -23,7 +23,10 @@ pub(super) const COMMANDS: &[(&str, &str)] = &[
     ("pod app=web", "prints the name of the oldest such Pod, for `kubectl logs $(pod app=web)`"),
     ("wait 30s", "lets time pass"),
     ("wait-goal 1m", "waits until the current step is complete, for at most that long"),
-    ("answer 1", "answers the question; options count from 1 here, as on the screen"),
+    (
+        "answer 1",
+        "answers the question; options count from 1 here, as on the screen; an entry may have the text instead",
+    ),
     ("hint", "takes a hint"),
     ("next", "leaves a step that has no goal"),
     ("finish", "hands in an exam, or ends a night on call"),

@@ -191,6 +191,7 @@ fn only_document(
 fn scenario(source: SourceText, origins: Origins, document: &Value) -> Result<Scenario, LoadError> {
     let mut plain = document.clone();
     shorthand::number_answers(&mut plain).map_err(|flaw| flaw.into_error(&origins))?;
+    shorthand::number_answer_commands(&mut plain);
     let early_entries = shorthand::take_early_entries(&mut plain);
     borrowed_image::without_from(&mut plain);
     let pages = take_pages(&origins, document, &mut plain)?;

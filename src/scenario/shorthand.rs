@@ -31,6 +31,32 @@ pub(super) fn number_answers(document: &mut Value) -> Result<(), Flaw> {
     Ok(())
 }
 
+/// Replaces `answer TEXT` in solutions and wrong answers by `answer NUMBER`.
+pub(super) fn number_answer_commands(document: &mut Value) {
+    let steps = document["spec"]["steps"].as_array().into_iter().flatten();
+    let questions: Vec<Vec<Value>> =
+        steps.filter_map(|step| step["predict"]["options"].as_array().cloned()).collect();
+
+    for script in [items(document, "/spec/solutions"), items(document, "/spec/wrong")].concat() {
+        // A script answers in the order of the questions, but may leave some out.
+        let mut open = questions.iter();
+        for entry in items(document, &format!("{script}/run")) {
+            let Some(Value::String(line)) = document.pointer_mut(&entry) else { continue };
+            let Some(answer) = line.trim().strip_prefix("answer ").map(str::trim) else { continue };
+            if answer.parse::<usize>().is_ok() {
+                open.next();
+                continue;
+            }
+
+            let spellings = [answer, answer.trim_matches(['"', '\''])];
+            let is_meant = |option: &Value| texts(option).any(|text| spellings.contains(&text));
+            if let Some(index) = open.find_map(|options| options.iter().position(is_meant)) {
+                *line = format!("answer {}", index + 1);
+            }
+        }
+    }
+}
+
 /// An option in each of its languages.
 fn texts(option: &Value) -> impl Iterator<Item = &str> {
     let translations = option.as_object().into_iter().flat_map(|texts| texts.values());

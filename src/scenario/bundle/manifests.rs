@@ -28,6 +28,9 @@ pub(crate) struct ManifestSource {
     /// For the objects that name none. It is created if need be.
     #[serde(default)]
     pub(super) namespace: Option<String>,
+    /// Objects to leave out, each as `KIND` or `KIND/NAME`.
+    #[serde(default)]
+    skip: Vec<String>,
     /// For a chart: the name of the release; the chart's own when absent.
     #[serde(default)]
     pub(super) release: Option<String>,
@@ -103,6 +106,16 @@ impl Bundler<'_> {
         if found.is_empty() {
             let message = format!("there is no Kubernetes object in {}", source.from);
             return Err(self.error(pointer, message, "each has an `apiVersion` and a `kind`"));
+        }
+
+        for (index, unwanted) in source.skip.iter().enumerate() {
+            let count = found.len();
+            found.retain(|manifest| !is_called(&manifest.object, unwanted));
+            if found.len() == count {
+                let message = format!("there is no {unwanted} in {}", source.from);
+                let hint = "write it like ServiceMonitor, or Deployment/web";
+                return Err(self.error(&format!("{pointer}/skip/{index}"), message, hint));
+            }
         }
 
         if let Some(name) = &source.namespace {
@@ -236,6 +249,13 @@ impl Bundler<'_> {
 
 fn is_source(entry: &Value) -> bool {
     entry.is_string() || entry.get("from").is_some() && entry.get("kind").is_none()
+}
+
+/// `name` is `KIND` or `KIND/NAME`.
+fn is_called(object: &Value, name: &str) -> bool {
+    let (kind, name) = name.split_once('/').unwrap_or((name, ""));
+    object["kind"].as_str().is_some_and(|own| own.eq_ignore_ascii_case(kind))
+        && (name.is_empty() || object["metadata"]["name"] == name)
 }
 
 /// `None` for a folder that is neither a kustomization nor a chart.

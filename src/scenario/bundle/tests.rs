@@ -71,6 +71,12 @@ fn a_folder_gives_its_objects_in_an_order_that_works_and_no_base_twice() {
 }
 
 #[test]
+fn objects_can_be_left_out() {
+    let scenario = open("manifests: [{from: k8s, skip: [Deployment/prod-web]}]", &[]).unwrap();
+    assert_eq!(objects(&scenario), ["Namespace shop"]);
+}
+
+#[test]
 fn a_chart_is_rendered_with_its_values_and_without_its_tests() {
     let entry = "manifests: [{from: chart, namespace: cache, values: [fast.yaml, {size: 3}]}]";
     let scenario = open(entry, &[]).unwrap();
@@ -150,6 +156,7 @@ fn what_cannot_be_bundled_is_told_at_its_place() {
         ("manifests: [chart]", &[(template, "kind: Pod\nspec: {{ .Values.a.b }}\n")]),
         ("manifests: [{from: chart, release: Big}]", &[]),
         ("files: {a: {from: /etc/passwd}}", &[]),
+        ("manifests: [{from: k8s, skip: [Ingress]}]", &[]),
         ("debrief: story.md#end", &[]),
     ];
 
@@ -169,5 +176,5 @@ fn lint_names_the_line_of_a_manifest_a_base_and_a_template() {
     let of_manifests = findings.iter().filter(|it| it.path.starts_with("spec.manifests"));
     let places: Vec<_> = of_manifests.map(|it| format!("{}:{}", it.file, it.line)).collect();
     let base = "team/k8s/base/web.yaml:11";
-    assert_eq!(places, ["team/a.yaml:6", "team/chart/templates/settings.yaml:5", base, base]);
+    assert_eq!(places, ["team/a.yaml:6", "team/chart/templates/settings.yaml:5", base]);
 }
