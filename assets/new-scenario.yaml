@@ -16,6 +16,7 @@ spec:
     nodes: [{name: node, count: 2}]
 
   # What exists when the learner arrives. `podlab images` lists the images.
+  # An entry may also be the path of a file, folder, kustomization or chart beside this one.
   manifests:
   - apiVersion: apps/v1
     kind: Deployment
@@ -39,7 +40,7 @@ spec:
   load:
   - {name: customers, target: "http://web.default", rate: 1}
 
-  # What happens by itself; see `podlab explain faults`.
+  # What happens by itself, with `at: -1m` before the learner arrives; see `podlab explain faults`.
   # timeline:
   # - {at: 1m, fault: {kind: NodeDown, node: pod/app=web}}
 

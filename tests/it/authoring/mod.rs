@@ -1,7 +1,9 @@
 //! What the author of a lesson does: new, lint, test, watch, record, and files for kubectl.
 
+mod beside;
 mod files;
 mod playing;
+mod shorthand;
 
 use std::ffi::OsString;
 
@@ -83,10 +85,7 @@ fn a_new_lesson_passes_and_is_never_overwritten() {
     let folder = Folder::with(&[]);
     assert_has(&folder.podlab("new @shop"), &["Wrote shop.yaml", "[exit 0]"]);
     assert_has(&folder.podlab("test @shop.yaml"), &["[exit 0]"]);
-    assert_has(
-        &folder.podlab("lint @shop.yaml"),
-        &["zh-Hant (all texts), zh-Hans (all texts)\n1 file, 1 finding\n"],
-    );
+    assert_eq!(folder.podlab("lint @shop.yaml"), "1 file, nothing wrong\n[exit 0]");
     assert_has(&folder.podlab("new @shop"), &["exists already", "[exit 2]"]);
 }
 

@@ -1,0 +1,5 @@
+resources:
+- checkout.yaml
+configMapGenerator:
+- name: settings
+  envs: [settings.env]
