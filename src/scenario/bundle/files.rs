@@ -29,7 +29,7 @@ impl<'b> Bundler<'b> {
 
         for Placement { source, mut target } in singles {
             if target.ends_with('/') {
-                target += file_name(&source.path);
+                target = format!("{}{}", target.trim_start_matches("./"), file_name(&source.path));
             }
             let contents = self.contents(&source, &source.path)?;
             self.add_file(&mut files, at, target, &source, &source.path, contents);
@@ -61,6 +61,15 @@ impl<'b> Bundler<'b> {
                     };
                     placements.push(self.under_own_name(name, &pointer)?);
                 }
+            }
+            // Nobody means a file that is called `from`.
+            Value::Object(only)
+                if only.len() == 1
+                    && let Some(Value::String(name)) = only.get("from") =>
+            {
+                placements
+                    .push(Placement { source: self.find(name, at)?, target: "./".to_owned() });
+                only.clear();
             }
             Value::Object(files) => {
                 for (target, value) in files.iter() {

@@ -84,7 +84,7 @@ impl Bundler<'_> {
             for (inner, _) in Reading::Kustomization.paths_in(&path, &contents) {
                 let Some(inner) = folder::normalize(&inner) else {
                     let place = Place::at(&contents, contents.find(file_name(&inner)).unwrap_or(0));
-                    let message = format!("{inner} is outside the lesson's folder");
+                    let message = "this path leads out of the lesson's folder".to_owned();
                     let hint = Some(OUTSIDE_HINT.to_owned());
                     return Err(LoadError::at(
                         &named.folder.display(&path),
@@ -136,7 +136,9 @@ pub(super) fn printed(steps: impl IntoIterator<Item = Step>) -> Result<String, S
         }
     }
 
-    let lines = err.lines().filter(|line| !line.is_empty() && !line.starts_with("# Warning"));
+    // Both programs warn and log before their error.
+    let is_remark = |line: &str| line.starts_with("# Warning") || line.starts_with("level=");
+    let lines = err.lines().filter(|line| !line.is_empty() && !is_remark(line));
     let message = lines.collect::<Vec<_>>().join("\n");
     Err(message.trim_start_matches("error: ").trim_start_matches("Error: ").to_owned())
 }

@@ -94,6 +94,9 @@ fn the_learner_gets_files_and_folders_but_never_the_lesson() {
     assert_eq!(scenario.files()["team/story.md"], "other");
     assert_eq!(scenario.files()["/opt/fast.yaml"], "mode: fast\n");
     assert!(!scenario.files().contains_key("team/a.yaml"));
+
+    let at_home = open("files: {from: k8s/base}", &[]).unwrap();
+    assert_eq!(Vec::from_iter(at_home.files().keys()), ["kustomization.yaml", "web.yaml"]);
 }
 
 #[test]
