@@ -11,7 +11,6 @@ use podlab_scenario::{Scenario, mutation};
 use super::args::{Format, Paths};
 use super::failure::{Failure, warn};
 use super::killercoda;
-use super::sources::LessonFile;
 use super::test_pages::PagesTest;
 use super::{NOT_MET, test_why};
 
