@@ -6,6 +6,7 @@ use std::sync::Arc;
 use podlab_engine::{SortedMap, SortedSet, hex};
 use sha2::{Digest, Sha256};
 
+use super::behaviour::Behaviour;
 use super::reference::Reference;
 use super::root::build_root;
 use super::spec::ImageSpec;
@@ -61,6 +62,8 @@ pub struct Catalogue {
     stand_in: Option<Arc<Source>>,
     /// The unknown repositories that get no stand-in.
     withheld: Arc<SortedSet<String>>,
+    /// The first that applies to a container counts.
+    behaviours: Arc<[Arc<Behaviour>]>,
     guests: Arc<Registry>,
     /// `/usr/bin` of a node, which all machines share.
     node_programs: Directory,
@@ -237,6 +240,14 @@ impl Catalogue {
             }
         }
         Ok(())
+    }
+
+    pub fn set_behaviours(&mut self, behaviours: &[Behaviour]) {
+        self.behaviours = behaviours.iter().cloned().map(Arc::new).collect();
+    }
+
+    pub(crate) fn behaviours(&self) -> &[Arc<Behaviour>] {
+        &self.behaviours
     }
 
     /// Stores an image under its tag and its digest, as a push does.

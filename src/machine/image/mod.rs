@@ -7,6 +7,7 @@
 //!
 //! **Not modelled.** Layers, which only the builder knows, and architectures.
 
+mod behaviour;
 pub mod catalogue;
 pub mod document;
 pub mod executable;
@@ -20,6 +21,7 @@ pub mod store;
 pub mod tags;
 pub mod units;
 
+pub use behaviour::Behaviour;
 pub use catalogue::{Catalogue, Image, OWN_REGISTRY};
 pub use executable::{Dialect, Executable, Tool};
 pub use reference::Reference;

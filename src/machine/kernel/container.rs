@@ -28,6 +28,8 @@ pub struct Container {
     pub sandbox: SandboxId,
     pub config: Arc<ContainerConfig>,
     pub image: Arc<Image>,
+    /// What runs in place of its command.
+    pub(crate) behaviour: Option<Arc<crate::image::Behaviour>>,
     pub confinement: Confinement,
     /// What it runs: entrypoint and arguments put together.
     pub argv: Arc<[String]>,

@@ -76,6 +76,10 @@ impl Machine {
 
         let confinement = Confinement::load(&config, &self.shared.host)?;
         let id = ContainerId(self.allocate_id());
+        let behaviour = self.sandboxes.get(&sandbox).and_then(|holder| {
+            let mut behaviours = self.catalogue().behaviours().iter();
+            behaviours.find(|behaviour| behaviour.applies_to(&holder.config, &config)).cloned()
+        });
         let Some(holder) = self.sandboxes.get_mut(&sandbox) else {
             return Err(RuntimeError::NotFound(sandbox.to_string()));
         };
@@ -101,6 +105,7 @@ impl Machine {
         let container = Container {
             id,
             sandbox,
+            behaviour,
             root,
             argv: argv.into(),
             env,

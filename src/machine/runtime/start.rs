@@ -101,8 +101,10 @@ impl Kernel<'_> {
 
         let search = env.get("PATH").map(String::as_str);
         let found = self.find_command(id, user, &cwd, search, &argv);
-        let command = match self.stand_in_command(id, found.as_ref().ok(), cause).map_or(found, Ok)
-        {
+        let replacement = self
+            .behaviour_command(id)
+            .or_else(|| self.stand_in_command(id, found.as_ref().ok(), cause));
+        let command = match replacement.map_or(found, Ok) {
             // These three fail only once they run, so the container starts and then exits.
             Ok(command) if is_wrong_arch => exec_format_error_command(command.argv),
             Err(Errno::ExecFormat) => exec_format_error_command(argv),
@@ -161,6 +163,11 @@ impl Kernel<'_> {
             cause,
         };
         self.spawn(spawn, body)
+    }
+
+    fn behaviour_command(&self, id: ContainerId) -> Option<ResolvedCommand> {
+        let Container { behaviour, argv, .. } = self.sandbox.containers.get(&id)?;
+        Some(described_command(behaviour.as_ref()?.program(), Arc::clone(argv)))
     }
 
     fn fail_start(
@@ -287,6 +294,12 @@ impl Kernel<'_> {
         let cwd = working_dir(container);
         let search = env.get("PATH").map(String::as_str);
 
+        // Only a probe has a timeout.
+        let behaviour = container.behaviour.as_ref().filter(|_| config.timeout.is_some());
+        let probe = behaviour.map(|behaviour| {
+            described_command(behaviour.probe(&config.argv), config.argv.as_slice().into())
+        });
+
         // A stand-in lacks the commands of the real image's probes, so they are made to pass.
         if let Some(expected) = &container.config.stand_in
             && expected.commands.contains(&config.argv)
@@ -294,7 +307,9 @@ impl Kernel<'_> {
             config.argv = vec!["/bin/true".into()];
         }
 
-        let command = match self.find_command(id, user, &cwd, search, &config.argv) {
+        let found =
+            probe.map_or_else(|| self.find_command(id, user, &cwd, search, &config.argv), Ok);
+        let command = match found {
             Ok(command) => command,
             Err(Errno::ExecFormat) => exec_format_error_command(config.argv.as_slice().into()),
             Err(error) => {
