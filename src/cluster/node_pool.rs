@@ -20,8 +20,7 @@ pub struct NodePool {
     /// The number of nodes.
     pub count: u32,
     /// A pool of one keeps the bare name, whatever it ends in.
-    #[serde(skip)]
-    #[schemars(skip)]
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub keeps_name: bool,
     /// How far they are set up. Unless they have `joined`, `kubeadm join` is left to the learner.
     #[serde(skip_serializing_if = "Setup::is_joined")]

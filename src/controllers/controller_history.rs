@@ -23,7 +23,7 @@ use super::deployment::hash;
 /// `apps.DefaultDaemonSetUniqueLabelKey`.
 pub const REVISION_LABEL: &str = "controller-revision-hash";
 /// The label of a StatefulSet's ControllerRevision. Source: `history.ControllerRevisionHashLabel`.
-const HASH_LABEL: &str = "controller.kubernetes.io/hash";
+pub const HASH_LABEL: &str = "controller.kubernetes.io/hash";
 /// The default of `revisionHistoryLimit`.
 const DEFAULT_LIMIT: i32 = 10;
 
@@ -246,7 +246,8 @@ fn hash_of_data(data: &Value, collisions: Option<i32>) -> String {
 }
 
 /// The data of a revision: a strategic merge patch that restores the template, as Go writes it.
-fn data(template: &PodTemplateSpec) -> Value {
+#[must_use]
+pub fn data(template: &PodTemplateSpec) -> Value {
     let mut template = serde_json::to_value(template).expect("a template is valid JSON");
 
     // Go's `omitempty` does not omit an empty struct.

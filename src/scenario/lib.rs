@@ -48,6 +48,7 @@ pub mod schema;
 pub mod script;
 mod shared_runs;
 mod shorthand;
+pub mod snapshot;
 mod solution_text;
 pub mod spec;
 pub mod step_progress;

@@ -18,6 +18,7 @@ use super::goal_parts::{GoalPart, GoalParts};
 use super::goals::Goals;
 use super::origins::{Location, Origins, SourceText, Written};
 use super::pages::{self, Pages};
+use super::snapshot::Refusal;
 use super::spec::{Duration, Load, ScenarioFile, ScenarioSpec, Step};
 use super::text::Text;
 use super::{host, prelude};
@@ -245,6 +246,7 @@ impl Scenario {
     pub fn image_catalogue(&self) -> Result<Arc<Catalogue>, String> {
         let mut catalogue = podlab_guests::catalogue()?;
         catalogue.overlay(self.spec().images.clone())?;
+        catalogue.set_behaviours(&self.spec().behaviours);
         Ok(Arc::new(catalogue))
     }
 
@@ -291,6 +293,16 @@ impl Scenario {
         }
     }
 
+    /// Restores the snapshot alone, in a cluster of its own, to learn all that is refused of it.
+    ///
+    /// # Errors
+    /// When no such cluster can be built.
+    pub fn refusals_of_snapshot(&self, seed: u64) -> Result<Vec<Refusal>, SpecError> {
+        let mut cluster = self.boot(seed)?;
+        cluster.run_until(cluster.now() + BOOT_TIME);
+        Ok(self.spec().snapshot.restore(&mut cluster))
+    }
+
     fn set_up(&self, cluster: &mut Cluster) -> Option<String> {
         if self.spec().cluster.is_bare() && !self.spec().manifests.is_empty() {
             let place = self.place("/spec/manifests");
@@ -313,6 +325,10 @@ impl Scenario {
 
         if let Some(Err(error)) = self.pages().map(|pages| pages::upload(pages, cluster)) {
             return Some(format!("{}: an asset cannot be written: {error}", self.source));
+        }
+
+        if let Some(Refusal { pointer, message }) = self.spec().snapshot.restore(cluster).first() {
+            return Some(format!("{}: {message}", self.place(&format!("/spec/snapshot{pointer}"))));
         }
 
         for load in 0..self.spec().load.len() {

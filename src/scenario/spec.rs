@@ -8,10 +8,11 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use podlab_cluster::{ClusterSpec, Fault};
-use podlab_machine::image::ImageSpec;
+use podlab_machine::image::{Behaviour, ImageSpec};
 
 use super::assessment::{Assessment, Task};
 use super::goal_parts::WrittenGoal;
+use super::snapshot::Snapshot;
 use super::text::Text;
 
 /// A lesson in one YAML file: a cluster, a story, goals, hints, solutions.
@@ -79,6 +80,12 @@ pub struct ScenarioSpec {
     /// What the programs of this lesson do, over the image catalogue.
     #[serde(default)]
     pub images: Vec<ImageSpec>,
+    /// What chosen containers do in place of their command; the first that applies counts.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub behaviours: Vec<Behaviour>,
+    /// Objects with a past: revisions, and Pods on their nodes. `podlab new --from` writes it.
+    #[serde(default, skip_serializing_if = "Snapshot::is_empty")]
+    pub snapshot: Snapshot,
     /// Files on the learner's workstation, by path: absolute, or from the home folder. A path that
     /// ends with `/` is an empty folder. `{from: PATH}` is a file or folder beside the lesson.
     #[serde(default)]

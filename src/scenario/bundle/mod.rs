@@ -38,6 +38,16 @@ pub fn bundle(folder: &Folder, path: &str) -> Result<Scenario, LoadError> {
     load::load_in(&own, &folder.display(path), &text)
 }
 
+/// The objects of a folder, as `manifests` takes them: kustomizations and charts are built.
+///
+/// # Errors
+/// With the place in the file that is wrong.
+pub fn objects_in(folder: &Folder) -> Result<Vec<Value>, LoadError> {
+    let lesson = "apiVersion: podlab.dev/v1\nkind: Scenario\nmetadata: {name: objects}\n\
+        spec: {title: Objects, steps: [], manifests: [.]}\n";
+    Ok(load::load_in(folder, &folder.display(""), lesson)?.spec().manifests.clone())
+}
+
 /// The paths of the lessons in a folder, at any depth.
 ///
 /// # Errors

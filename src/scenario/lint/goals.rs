@@ -49,6 +49,7 @@ impl Lint<'_> {
 
         let mut told = Told(IMPLICIT_NAMES.to_owned());
         told.add(&start.to_string().replace("\\n", " "));
+        told.add(&json!(spec.snapshot).to_string());
         told.add(spec.summary.get(Language::English));
         told
     }

@@ -30,6 +30,12 @@ impl Lint<'_> {
                 self.manifest(&format!("/spec/timeline/{index}/apply/{number}"), object, &defined);
             }
         }
+
+        // An image that is missing there is part of the trouble.
+        let known = Known { catalogue: None, ..known };
+        for (pointer, object) in spec.snapshot.written_objects() {
+            self.manifest(&format!("/spec/snapshot{pointer}"), object, &known);
+        }
     }
 
     /// `defined` are the kinds that add-ons and other manifests define.
@@ -80,8 +86,12 @@ impl Lint<'_> {
 fn defined_kinds(spec: &ScenarioSpec) -> Vec<Kind> {
     let installed =
         spec.cluster.addons.iter().flat_map(|addon| addon.objects(&spec.cluster.dns.domain));
-    let own =
-        spec.manifests.iter().filter_map(|object| decode(object.clone(), &mut Vec::new()).ok());
+    let restored = spec.snapshot.written_objects().map(|(_, object)| object);
+    let own = spec
+        .manifests
+        .iter()
+        .chain(restored)
+        .filter_map(|object| decode(object.clone(), &mut Vec::new()).ok());
     let definitions = installed.chain(own);
     definitions
         .flat_map(|object| {

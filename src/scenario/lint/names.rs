@@ -26,6 +26,7 @@ impl Lint<'_> {
         // Objects also come from commands and files, so every word of those may be a name.
         let sources = json!([
             spec.manifests,
+            spec.snapshot,
             spec.files,
             spec.timeline,
             spec.cluster,
