@@ -43,6 +43,7 @@
 //! | [`cluster`] | the composition root: boots the parts, carries signals, breaks things on purpose; it has the learner's [workstation](cluster::workstation) too |
 //! | `explain` | what is wrong with an object, and what has led to it; it only reads a cluster, and tries remedies in a copy |
 //! | [`scenario`] | lessons in YAML: load, lint, grade, test |
+//! | `import` | makes a lesson of a cluster's dump, or of a folder of manifests |
 //! | [`session`] | the façade: one learner, one cluster, one journal |
 //! | [`classroom`] | a class: its state, its protocol, the clients of seats and teacher |
 //! | [`tui`] [`wire`] [`class_server`] [`cli`] | faces: the app, the Kubernetes API over HTTPS, a class over HTTPS, the arguments and the real terminal |

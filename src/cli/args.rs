@@ -57,7 +57,7 @@ pub enum Command {
     Run(Run),
     /// List the scenarios that come with podlab
     List(List),
-    /// Write a new lesson that already passes, with comments
+    /// Write a new lesson: one to begin with, or one made of your cluster
     New(super::new::New),
     /// Play a lesson while you edit it: reloads on save, and shows each part of the goal
     Watch(super::watch::Watch),
@@ -119,10 +119,12 @@ pub enum Command {
 pub struct Play {
     /// A scenario that comes with podlab, a file, an exam (exam-cka-N, exam-ckad-N, exam-kcna-N), a
     /// full exam (such as exam-cka-full-N) or an on-call night (night-N).
-    #[arg(required_unless_present = "plain")]
+    #[arg(required_unless_present_any = ["plain", "from"], conflicts_with = "from")]
     pub scenario: Option<String>,
     #[command(flatten)]
     pub fetch: FetchOptions,
+    #[command(flatten)]
+    pub origin: super::import::Origin,
     /// Begin anew, although there is an unfinished attempt.
     #[arg(long)]
     pub restart: bool,

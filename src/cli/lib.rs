@@ -33,6 +33,8 @@ mod grade_process;
 mod held_file;
 mod help;
 pub mod images;
+mod import;
+mod import_context;
 mod killercoda;
 mod kubeconfig;
 pub mod kubectl;

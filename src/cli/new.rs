@@ -5,10 +5,12 @@ use std::path::PathBuf;
 
 use anyhow::Context;
 
+use podlab_import::Purpose;
 use podlab_session::quoted;
 
 use super::failure::Failure;
 use super::files::{folder_of, free_name, write_shared};
+use super::import::{Origin, REPORT_LINES};
 
 const TEMPLATE: &str = include_str!("../../assets/new-scenario.yaml");
 /// The first line of the template names it.
@@ -19,6 +21,8 @@ const SCHEMA_FILE: &str = "scenario.schema.json";
 pub struct New {
     /// The name of the lesson, which may follow a folder: lessons/shop-down.
     pub name: PathBuf,
+    #[command(flatten)]
+    pub origin: Origin,
 }
 
 /// Writes `NAME.yaml`, and the schema beside it.
@@ -39,9 +43,16 @@ pub fn new(args: &New, out: &mut dyn Write) -> Result<u8, Failure> {
 
     let file = quoted(&path.display().to_string());
     // Unlike `exists`, this also sees a link that leads nowhere.
-    if path.symlink_metadata().is_ok() {
-        return Err(Failure::input(format!("{file} exists already; choose another name")));
-    }
+    let check_is_free = || match path.symlink_metadata() {
+        Ok(_) => Err(Failure::input(format!("{file} exists already; choose another name"))),
+        Err(_) => Ok(()),
+    };
+    check_is_free()?;
+
+    let import = args.origin.is_given().then(|| args.origin.import(&name, Purpose::Lesson));
+    let import = import.transpose()?;
+    // An import takes its time.
+    check_is_free()?;
 
     let folder = folder_of(&path);
     std::fs::create_dir_all(folder).with_context(|| folder.display().to_string())?;
@@ -51,10 +62,18 @@ pub fn new(args: &New, out: &mut dyn Write) -> Result<u8, Failure> {
     let schema_path = free_name(&folder.join(SCHEMA_FILE), is_schema_of_podlab);
     let schema_file = schema_path.file_name().unwrap_or_default().to_string_lossy();
     write_shared(&schema_path, &podlab_scenario::schema())?;
-    write_shared(
-        &path,
-        &TEMPLATE.replacen("NAME", &name, 1).replacen(SCHEMA_FILE, &schema_file, 1),
-    )?;
+    let text = match &import {
+        Some(import) => format!("# yaml-language-server: $schema={schema_file}\n{}", import.text),
+        None => TEMPLATE.replacen("NAME", &name, 1).replacen(SCHEMA_FILE, &schema_file, 1),
+    };
+    write_shared(&path, &text)?;
+
+    if let Some(import) = &import {
+        writeln!(out, "{:.REPORT_LINES$}", import.report)?;
+        if import.report.longest_list() > REPORT_LINES {
+            writeln!(out, "The whole lists are at the end of the lesson.")?;
+        }
+    }
 
     writeln!(out, "Wrote {file}, and {schema_file} for your editor. Next:\n")?;
     writeln!(out, "  podlab watch {file}    # play it while you edit it")?;

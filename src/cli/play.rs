@@ -21,6 +21,9 @@ use super::progress_file::ProgressFile;
 use super::terminal::TerminalGuard;
 use super::{args, environment, killercoda, plain, signals, sources};
 
+/// The name of the scenario of `--from`.
+const IMPORTED_NAME: &str = "imported";
+
 #[derive(Clone, Debug)]
 pub struct Options {
     /// The seed of sessions.
@@ -56,6 +59,9 @@ pub fn play(
     if !(0.1..=1_000.0).contains(&args.speed) {
         return Err(Failure::input("--speed goes from 0.1 to 1000"));
     }
+    if args.origin.is_given() {
+        return play_imported(args, language, out);
+    }
 
     // A course opens at home, which lists its scenarios.
     let course = args.scenario.as_ref().map(PathBuf::from).filter(|it| killercoda::is_course(it));
@@ -87,6 +93,36 @@ pub fn play(
         app.serve();
     }
 
+    if args.plain { plain::play(&mut app, out) } else { run_on_terminal(&mut app) }?;
+    Ok(0)
+}
+
+/// Nothing of the user's cluster is kept on the disk, so there is no attempt and no progress.
+fn play_imported(
+    args: &args::Play,
+    language: Option<Language>,
+    out: &mut dyn Write,
+) -> Result<u8, Failure> {
+    if args.origin.reads_stdin() {
+        return Err(Failure::input(
+            "the app reads its keys from standard input; save the dump, and write --from FILE",
+        ));
+    }
+    if !args.plain {
+        needs_terminal()?;
+    }
+
+    let import = args.origin.import(IMPORTED_NAME, podlab_import::Purpose::Inspection)?;
+    let scenario = podlab_scenario::load(IMPORTED_NAME, &import.text).map_err(Failure::input)?;
+    let options = Options { progress: None, ..options(args.seed, args.speed, language) };
+    let mut app = app(Some(Arc::new(scenario)), options)?;
+    if args.serve {
+        app.serve();
+    }
+
+    // The app hides the report, which is there again afterwards.
+    writeln!(out, "{}", import.report)?;
+    out.flush()?;
     if args.plain { plain::play(&mut app, out) } else { run_on_terminal(&mut app) }?;
     Ok(0)
 }

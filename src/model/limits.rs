@@ -12,6 +12,9 @@ pub const DOCUMENT_BYTES: usize = 64 << 20;
 /// The files and folders, at any depth, in a folder that podlab is given.
 pub const FOLDER_ENTRIES: usize = 20_000;
 
+/// The Pods of a cluster that is imported.
+pub const IMPORTED_PODS: usize = 3_000;
+
 /// Bytes of all the files beside a lesson that it names. Each attempt holds them.
 pub const BUNDLE_BYTES: usize = 16 << 20;
 

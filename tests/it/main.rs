@@ -53,6 +53,8 @@ mod hall;
 mod harness;
 /// Images, and the programs and files in containers.
 mod images;
+/// Lessons that are made of dumps and of manifests.
+mod import;
 /// Several API servers whose steps happen in any order.
 mod interleaving;
 /// Invariants under random commands and faults.

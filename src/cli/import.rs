@@ -1,0 +1,66 @@
+//! `--from`: reads the dump of a cluster, or manifests, for `podlab new` and `podlab play`.
+
+use std::path::{Path, PathBuf};
+
+use podlab_import::{Dump, Import, Purpose};
+
+use super::failure::Failure;
+use super::files::{STDIN, read_stdin_text, read_text};
+use super::{disk_folder, import_context};
+
+/// So many lines of each list of the report are printed.
+pub(super) const REPORT_LINES: usize = 12;
+
+/// Where the objects of an imported lesson come from.
+#[derive(Debug, Default, clap::Args)]
+pub struct Origin {
+    /// A folder of manifests, the output of `kubectl get -o yaml` or `kubectl cluster-info dump` (a
+    /// file, a folder, or - for standard input), or a context of your kubeconfig. May be repeated.
+    #[arg(long, value_name = "SOURCE")]
+    from: Vec<PathBuf>,
+    /// With --from: take only this namespace. May be repeated.
+    #[arg(short, long, value_name = "NAME", requires = "from")]
+    namespace: Vec<String>,
+}
+
+impl Origin {
+    pub(super) fn is_given(&self) -> bool {
+        !self.from.is_empty()
+    }
+
+    pub(super) fn reads_stdin(&self) -> bool {
+        self.from.iter().any(|source| source == "-")
+    }
+
+    pub(super) fn import(&self, name: &str, purpose: Purpose) -> Result<Import, Failure> {
+        let mut dump = Dump::default();
+        for source in &self.from {
+            self.read(source, &mut dump)?;
+        }
+        if !self.namespace.is_empty() {
+            dump.keep_namespaces(&self.namespace);
+        }
+
+        podlab_import::import(dump, name, purpose).map_err(|error| {
+            let sources: Vec<_> = self.from.iter().map(|source| source.to_string_lossy()).collect();
+            let narrowed: String =
+                self.namespace.iter().map(|name| format!(" -n {name}")).collect();
+            Failure::input(format!("{}{narrowed}: {error}", sources.join(", ")))
+        })
+    }
+
+    fn read(&self, source: &Path, dump: &mut Dump) -> Result<(), Failure> {
+        let name = source.to_string_lossy();
+        let read = if name == "-" {
+            dump.read_text(STDIN, &read_stdin_text()?)
+        } else if source.is_dir() {
+            dump.read_folder(&disk_folder::open(source)?)
+        } else if source.exists() {
+            dump.read_text(&name, &read_text(source)?)
+        } else {
+            let context = name.strip_prefix("context:").unwrap_or(&name);
+            return import_context::read(context, &self.namespace, dump);
+        };
+        read.map_err(Failure::input)
+    }
+}

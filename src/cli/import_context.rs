@@ -1,0 +1,134 @@
+//! Dumps a context of the user's kubeconfig with their own kubectl. It runs `kubectl get` and
+//! nothing else, and never asks for a Secret.
+
+use std::io::ErrorKind;
+use std::process::{Command, Output, Stdio};
+
+use podlab_import::Dump;
+use podlab_model::suggest;
+
+use super::failure::Failure;
+
+/// Without these there is no lesson, so an error ends the import.
+const PODS: &str = "pods";
+/// A user may lack the right to list any of these.
+const OTHER_RESOURCES: &str = "nodes,namespaces,deployments.apps,replicasets.apps,statefulsets.apps,\
+    daemonsets.apps,controllerrevisions.apps,replicationcontrollers,jobs.batch,cronjobs.batch,services,\
+    ingresses.networking.k8s.io,networkpolicies.networking.k8s.io,configmaps,serviceaccounts,\
+    persistentvolumeclaims,persistentvolumes,storageclasses.storage.k8s.io,poddisruptionbudgets.policy,\
+    horizontalpodautoscalers.autoscaling,resourcequotas,limitranges,priorityclasses.scheduling.k8s.io,\
+    validatingwebhookconfigurations,mutatingwebhookconfigurations,events,customresourcedefinitions";
+/// Custom resources with these words in their names may hold what Secrets hold.
+const SECRET_WORDS: [&str; 4] = ["secret", "credential", "password", "token"];
+
+pub(super) fn read(context: &str, namespaces: &[String], dump: &mut Dump) -> Result<(), Failure> {
+    check_exists(context)?;
+
+    let scopes = match namespaces {
+        [] => vec!["--all-namespaces".to_owned()],
+        _ => namespaces.iter().map(|name| format!("--namespace={name}")).collect(),
+    };
+    for scope in &scopes {
+        if let Some(error) = fetch(context, scope, PODS, dump)?.last() {
+            let advice = if error.contains("orbidden") {
+                "; name a namespace that you may read with --namespace"
+            } else {
+                ""
+            };
+            return Err(Failure::input(format!("context {context}: {error}{advice}")));
+        }
+
+        let mut errors = fetch(context, scope, OTHER_RESOURCES, dump)?;
+        let is_secret = |name: &String| SECRET_WORDS.iter().any(|word| name.contains(word));
+        let (secret, custom): (Vec<_>, Vec<_>) =
+            dump.custom_resources().into_iter().partition(is_secret);
+
+        if !custom.is_empty() {
+            errors.extend(fetch(context, scope, &custom.join(","), dump)?);
+        }
+        if !secret.is_empty() {
+            dump.note_left_out(format!("what may hold secrets: {}", secret.join(", ")));
+        }
+        note_errors(&errors, dump);
+    }
+    Ok(())
+}
+
+fn note_errors(errors: &[String], dump: &mut Dump) {
+    let mut forbidden = Vec::new();
+    for error in errors {
+        let refusal = error.strip_prefix("Error from server (Forbidden): ");
+        match refusal.and_then(|it| it.split([' ', '.']).next()) {
+            Some(resource) => forbidden.push(resource),
+            None => dump.note_left_out(error.clone()),
+        }
+    }
+
+    if !forbidden.is_empty() {
+        dump.note_left_out(format!("what you may not list: {}", forbidden.join(", ")));
+    }
+}
+
+fn check_exists(context: &str) -> Result<(), Failure> {
+    let output = kubectl(&["config", "get-contexts", "--output=name"]).map_err(|error| {
+        let why = if error.kind() == ErrorKind::NotFound {
+            "is not in PATH".to_owned()
+        } else {
+            format!("does not start: {error}")
+        };
+        Failure::input(format!(
+            "{context}: no such file or folder; to read a context podlab needs kubectl, which {why}"
+        ))
+    })?;
+
+    let names = String::from_utf8_lossy(&output.stdout);
+    if names.lines().any(|name| name == context) {
+        return Ok(());
+    }
+
+    let hint = match suggest::closest(context, names.lines()) {
+        Some(close) => format!("did you mean {close}?"),
+        None => "`kubectl config get-contexts` lists the contexts".to_owned(),
+    };
+    Err(Failure::input(format!("{context}: no such file, folder or context; {hint}")))
+}
+
+/// Returns kubectl's errors. It prints what it may list even if it may not list everything.
+fn fetch(
+    context: &str,
+    scope: &str,
+    resources: &str,
+    dump: &mut Dump,
+) -> Result<Vec<String>, Failure> {
+    let context_flag = format!("--context={context}");
+    let output = kubectl(&[
+        &context_flag,
+        "get",
+        scope,
+        "--output=json",
+        "--request-timeout=2m",
+        "--",
+        resources,
+    ])?;
+
+    let listed = String::from_utf8_lossy(&output.stdout);
+    if !listed.trim().is_empty() {
+        dump.read_text(context, &listed).map_err(Failure::input)?;
+    }
+    if output.status.success() {
+        return Ok(Vec::new());
+    }
+
+    let mut errors: Vec<String> =
+        String::from_utf8_lossy(&output.stderr).lines().map(str::to_owned).collect();
+    errors.retain(|line| !line.starts_with("Warning:") && !line.trim().is_empty());
+    if errors.is_empty() {
+        errors.push(format!("kubectl ended with {}", output.status));
+    }
+    Ok(errors)
+}
+
+/// Standard input stays the user's, for a plugin that asks them to log in.
+fn kubectl(arguments: &[&str]) -> std::io::Result<Output> {
+    Command::new("kubectl").args(arguments).stdin(Stdio::inherit()).output()
+}
