@@ -133,6 +133,10 @@ pub struct SeatAttempt {
     pub(super) has_moved: bool,
     #[serde(default)]
     pub(super) graded: Option<Graded>,
+    /// An exam as it was when a replay first found it finished. A seat may rewind after that, to try
+    /// what it has missed.
+    #[serde(default)]
+    pub(super) handed_in: Option<Transcript>,
 }
 
 impl Class {
@@ -195,7 +199,8 @@ impl Class {
             hints: attempt.own_hints(),
             answers: attempt.own_answers(),
         });
-        Some(header.line() + attempt.transcript.complete_inputs() + &attempt.transcript.clock)
+        let transcript = attempt.counted();
+        Some(header.line() + transcript.complete_inputs() + &transcript.clock)
     }
 }
 
@@ -263,6 +268,11 @@ impl SeatAttempt {
     pub fn awaits_replay(&self) -> bool {
         self.status.is_finished && !self.disclosed.debrief && !self.awaits_release
             || !self.status.mistakes.is_subset(&self.disclosed.mistakes)
+    }
+
+    /// The lines that are graded.
+    pub(super) fn counted(&self) -> &Transcript {
+        self.handed_in.as_ref().unwrap_or(&self.transcript)
     }
 
     /// When the seat last sent inputs, or its clock.

@@ -52,8 +52,8 @@ impl SeatAttempt {
     #[must_use]
     pub fn basis(&self) -> Basis {
         Basis {
-            revision: self.transcript.revision,
-            position: self.transcript.position(),
+            revision: self.counted().revision,
+            position: self.counted().position(),
             status: self.status.clone(),
         }
     }
@@ -62,9 +62,10 @@ impl SeatAttempt {
     pub fn lag(&self) -> Lag {
         let Some(Graded { basis, grade, .. }) = &self.graded else { return Lag::Inputs };
 
-        if basis.position != self.transcript.position() || basis.status != self.status {
+        let has_news = basis.status != self.status && self.handed_in.is_none();
+        if has_news || basis.position != self.counted().position() {
             Lag::Inputs
-        } else if basis.revision != self.transcript.revision && !grade.finished {
+        } else if basis.revision != self.counted().revision && !grade.finished {
             Lag::Time
         } else {
             Lag::None
@@ -83,6 +84,12 @@ impl Class {
 
         let lesson = &self.lessons[attempt.lesson];
         let grade = &graded.grade;
+        let is_handed_in = lesson.is_exam() && grade.finished;
+        // It was rewound during the replay, and earns its answers only when it is handed in again.
+        if is_handed_in && graded.basis.position.generation != attempt.counted().generation {
+            return Ok(());
+        }
+
         let own = grade.goals.iter().flat_map(|goal| &goal.wrong_answers);
         let teachers = grade.details.iter().flat_map(|it| &it.teachers_wrong_answers);
         let is_withheld = self.withholds(lesson);
@@ -96,6 +103,9 @@ impl Class {
         let attempt = &mut seat.attempts[id.number];
         attempt.awaits_release |= grade.finished && !disclosed.debrief;
         attempt.disclosed = disclosed;
+        if is_handed_in {
+            attempt.handed_in.get_or_insert_with(|| attempt.transcript.clone());
+        }
         attempt.graded = Some(graded);
         Ok(())
     }

@@ -107,6 +107,24 @@ fn each_person_has_a_total_and_a_verdict_and_unanswered_is_not_wrong() {
 }
 
 #[test]
+fn an_exam_counts_as_it_was_first_handed_in() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = Server::start(folder.path(), &[EXAM]);
+    let eve = seated(&server, "Eve");
+    send_exam(&server);
+
+    let first = inputs(&["choose 0 0", "hand in"]);
+    server.request("api/seat", &eve, in_exam(upload(0, 0, &first, json!({}))));
+    let results = server.page("Results", "results.csv");
+    assert!(results.contains("Eve,quiz,false,0,2"), "{results}");
+
+    let rewound = inputs(&["choose 0 1", "choose 1 0", "hand in"]);
+    let (_, view) = server.request("api/seat", &eve, in_exam(upload(1, 0, &rewound, json!({}))));
+    assert!(view.contains("\"revision\":2"), "{view}");
+    assert_eq!(server.page("Results", "results.csv"), results);
+}
+
+#[test]
 fn the_projector_shows_how_the_answers_are_spread_and_the_clock_of_an_exam() {
     let folder = tempfile::tempdir().unwrap();
     let server = Server::start(folder.path(), &[EXAM]);
