@@ -1,5 +1,6 @@
 // Files that the user gives to the page or takes from it.
 
+import { chosenFolder, droppedFolder } from "./folder.js";
 import { text } from "./texts.js";
 
 // An attempt holds its scenario, and browsers store about 5 MB for a site.
@@ -50,6 +51,25 @@ export function onFile(input, listener) {
   addEventListener("drop", (event) => {
     if (event.dataTransfer.files.length === 0) return;
     event.preventDefault();
-    listener(event.dataTransfer.files[0]);
+    if (!droppedEntry(event)?.isDirectory) listener(event.dataTransfer.files[0]);
   });
+}
+
+/**
+ * @param {HTMLInputElement} input
+ * @param {(folder: import("./folder.js").Folder) => void} listener for a folder that is chosen with `input` or dropped on the page
+ */
+export function onFolder(input, listener) {
+  input.onchange = () => {
+    if (input.files[0]) listener(chosenFolder([...input.files]));
+    input.value = "";
+  };
+  addEventListener("drop", (event) => {
+    if (droppedEntry(event)?.isDirectory) listener(droppedFolder(droppedEntry(event)));
+  });
+}
+
+/** @param {DragEvent} event */
+function droppedEntry({ dataTransfer }) {
+  return [...dataTransfer.items].find(({ kind }) => kind === "file")?.webkitGetAsEntry();
 }

@@ -2,7 +2,8 @@
 
 import isClass from "./class-mode.js";
 import * as classroom from "./class.js";
-import { download, onFile, readText } from "./files.js";
+import { download, onFile, onFolder, readText } from "./files.js";
+import { readFolder } from "./folder.js";
 import { fromLink, LINK_PREFIX, toLink } from "./link.js";
 import { Simulation } from "./simulation.js";
 import { load, loadAll, onStoredByOtherTab, setAside, store } from "./storage.js";
@@ -184,7 +185,7 @@ async function enterClass(request) {
 async function onCrash(kind, detail) {
   // The open lesson is not to blame for a file that was dropped on it, nor the teacher's app for a seat.
   const isTeacher = isClass && classroom.isTeacher();
-  const isRepeated = !isTeacher && !["openFile", "viewAttempt"].includes(opening) && Date.now() - crashes.at < CRASH_INTERVAL_MILLIS;
+  const isRepeated = !isTeacher && !["openFile", "openFolder", "viewAttempt"].includes(opening) && Date.now() - crashes.at < CRASH_INTERVAL_MILLIS;
   crashes = { count: isRepeated ? crashes.count + 1 : 0, at: Date.now() };
   const rewindSeconds = REWIND_SECONDS[crashes.count];
   const hasAttempt = recoverable !== null && load(attemptKey(recoverable)) !== null;
@@ -246,6 +247,18 @@ async function openFile(file) {
   }
 }
 
+/** @param {import("./folder.js").Folder} folder a lesson with its files, a Killercoda scenario, or a course of either */
+async function openFolder(folder) {
+  if (isClass) return;
+  $("#notice").hidden = true;
+  const files = await readFolder(folder).catch((error) => notify(error.message));
+  if (!files) return;
+  showProgress(0);
+  const isOpened = await open({ type: "openFolder", name: folder.name, files });
+  // The text view prints the list of lessons only when it begins.
+  if (isOpened && state.lesson === null) await showView(viewName);
+}
+
 $("#view").onclick = () => {
   store("view", viewName === "text" ? "terminal" : "text");
   showView(load("view"));
@@ -255,6 +268,7 @@ $("#theme").onclick = () => {
   applyTheme();
 };
 $("#open").onclick = $("#import").onclick = () => $("#file").click();
+$("#open-folder").onclick = () => $("#folder").click();
 $("#export").onclick = () => download("progress.json", load("progress") ?? "{}");
 $("#export-attempt").onclick = async () => {
   const { lesson, exported } = await send({ type: "exportAttempt", isForLink: false });
@@ -285,6 +299,7 @@ prefersLight.onchange = applyTheme;
 prefersStillness.onchange = applyMotion;
 document.onvisibilitychange = () => send({ type: "focus", hasFocus: !document.hidden });
 onFile($("#file"), openFile);
+onFolder($("#folder"), openFolder);
 onStoredByOtherTab("progress", (progress) => send({ type: "mergeProgress", file: "progress", text: progress }));
 onStoredByOtherTab(attemptKey(""), (attempt, lesson) => send({ type: "attemptStored", lesson, text: attempt }));
 addEventListener("hashchange", isClass ? () => location.reload() : onAddressChanged);

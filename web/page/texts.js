@@ -37,6 +37,7 @@ const TEXTS = {
   menu: ["Menu", "選單", "菜单"],
   theme: ["Dark or light", "深色或淺色", "深色或浅色"],
   open: ["Open a scenario or an attempt", "開啟情境檔或紀錄", "打开场景文件或记录"],
+  openFolder: ["Open a folder of lessons", "開啟課程資料夾", "打开课程文件夹"],
   export: ["Export progress", "匯出進度", "导出进度"],
   import: ["Import progress", "匯入進度", "导入进度"],
   imported: ["The progress of the file was added.", "已加入檔案中的進度。", "已加入文件中的进度。"],
@@ -99,6 +100,11 @@ const TEXTS = {
     "You are in the middle of this lesson. Start it again at the instant of the link?",
     "這堂課還在進行中。要從連結指定的時間重新開始嗎？",
     "这堂课还在进行中。要从链接指定的时间重新开始吗？",
+  ],
+  folderTooLarge: [
+    "the folder has more than 30 MB or 20,000 files, the limits of this page. Open one of its subfolders.",
+    "資料夾超過本頁的上限 30 MB 或 20,000 個檔案。請開啟其中一個子資料夾。",
+    "文件夹超过本页的上限 30 MB 或 20,000 个文件。请打开其中一个子文件夹。",
   ],
   tooLarge: [
     "the file is larger than 1 MB, the limit of this page.",

@@ -5,10 +5,11 @@
 //! page. `page/module.js` calls it: [`reserve`], write the request there, [`call`], then read
 //! [`output_length`] bytes at [`output`].
 //!
-//! Reading order: [`protocol`], [`runtime`], [`view`], [`page`], [`link`], [`keys`], [`ansi`].
+//! Reading order: [`protocol`], [`runtime`], [`view`], [`page`], [`link`], [`folder`], [`keys`], [`ansi`].
 #![expect(unsafe_code, reason = "for the names of the exports; there is no unsafe block")]
 
 mod ansi;
+mod folder;
 mod keys;
 mod link;
 mod page;

@@ -82,6 +82,11 @@ pub(crate) enum Request {
         file: String,
         text: String,
     },
+    /// Opens the one lesson of a folder, or lists several at home. The files are in base64, by path.
+    OpenFolder {
+        name: String,
+        files: BTreeMap<String, String>,
+    },
     /// Replays an attempt; with `rewind_seconds`, only until that long before its end.
     Resume {
         attempt: String,

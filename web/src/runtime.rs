@@ -1,5 +1,6 @@
 //! Handles the requests of the page: the browser's counterpart of the terminal's event loop.
 
+use std::collections::BTreeMap;
 use std::mem::take;
 use std::sync::Arc;
 
@@ -22,7 +23,7 @@ use podlab_tui::theme::{Colours, Glyphs, Theme};
 use crate::page::Page;
 use crate::protocol::{Request, Response};
 use crate::view::View;
-use crate::{keys, link};
+use crate::{folder, keys, link};
 
 /// The defaults of `podlab play`.
 const START: Start = Start { seed: 1, speed: 1_000 };
@@ -144,6 +145,7 @@ impl Runtime {
                 let scenario = load(&file, &text).map_err(|error| error.to_string())?;
                 self.app.load(Attempt::new(Arc::new(scenario), START.seed), Opening::New)?;
             }
+            Request::OpenFolder { name, files } => self.open_folder(&name, files)?,
             Request::Resume { attempt, rewind_seconds } => self.resume(&attempt, rewind_seconds)?,
             Request::MergeProgress { file, text } => self.merge_progress(&file, &text)?,
             Request::History { name, solution } => {
@@ -179,6 +181,21 @@ impl Runtime {
         self.app.set_language(Language::from_tag(tag));
         self.app.set_progress(progress);
         Ok(())
+    }
+
+    fn open_folder(&mut self, name: &str, files: BTreeMap<String, String>) -> Result<(), String> {
+        let lessons = folder::lessons(name, files).map_err(|error| error.to_string())?;
+        match &lessons[..] {
+            [] => Err(format!(
+                "{name}: there is no lesson in it, and no Killercoda scenario on Kubernetes"
+            )),
+            [only] => self.app.load(Attempt::new(only.clone()?, START.seed), Opening::New),
+            _ => {
+                self.app.go_home();
+                self.app.replace_lessons(lessons);
+                Ok(())
+            }
+        }
     }
 
     fn resume(&mut self, text: &str, rewind_seconds: Option<u64>) -> Result<(), String> {

@@ -48,11 +48,14 @@ test("join, stuck, raised hand, looked into, broken for all, handed in, graded",
     await page.locator("#join:visible, .xterm-rows, table").first().waitFor();
     return page;
   };
-  const teacher = await open(printed("Teacher"));
+  const teacher = await open(`${printed("Address")}#teach=MIST-YPED`);
+  await sees(teacher, "does not have the teacher's secret");
+  await teacher.goto(printed("Teacher"));
   await sees(teacher, "Nobody has joined yet");
   assert.equal(teacher.url(), printed("Address"));
   // Everybody starts at the same moment.
   await press(teacher, "p");
+  await sees(teacher, "The class is paused");
 
   const ada = await open(printed("Address").replace("https", "http"));
   await press(ada, "X", "Tab", "A", "d", "a", "Enter");
@@ -119,7 +122,8 @@ test("join, stuck, raised hand, looked into, broken for all, handed in, graded",
   await picture(results, "class-results");
   const csv = await (await results.request.get(`${printed("Results")}results.csv`)).text();
   assert.equal(csv.match(/,pending-cpu,true,/g).length, SEATS);
-  assert.equal(csv.match(/fault node-?down node-1/gi).length, SEATS);
+  assert.doesNotMatch(csv, /fault node-?down node-1/i);
+  assert.equal(csv.match(/commands and faults of the teacher, left out: 2/g).length, SEATS);
   assert.match(csv, /Ada,.*,1,1,0,more-replicas,[^]*--replicas=1/);
   assert.deepEqual(errors, []);
 });

@@ -2,6 +2,8 @@
 
 import assert from "node:assert/strict";
 import fs from "node:fs";
+import os from "node:os";
+import path from "node:path";
 import { test } from "node:test";
 import { visit } from "./harness.mjs";
 
@@ -219,6 +221,45 @@ test("links, Chinese, paste, copy, mouse and the window's size", () =>
     await sees("did you mean pending-cpu?");
     await page.goto(`${url}#quota@999h`);
     await sees("1h at most");
+  }));
+
+test("the site's own lessons and those of a dropped folder are listed first, and played", (t) =>
+  visit({}, async ({ context, page, faults, url, sees, press, picture }) => {
+    const lesson = (name, rest) => `apiVersion: podlab.dev/v1\nkind: Scenario\nmetadata: {name: ${name}}\nspec:\n  title: Lesson ${name}\n  ${rest}\n`;
+    const published = { version: 1, lessons: [{ file: "ours.yaml", text: lesson("ours", "steps: [{say: Hello}]") }] };
+    faults.set("lessons.json", (response) => response.end(JSON.stringify(published)));
+    await page.goto(url);
+    await sees("Lesson ours");
+
+    const folder = fs.mkdtempSync(path.join(os.tmpdir(), "podlab-"));
+    t.after(() => fs.rmSync(folder, { recursive: true }));
+    const write = (name, text) => {
+      fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
+      fs.writeFileSync(path.join(folder, name), text);
+    };
+    const index = { title: "A scenario", details: { steps: [{ text: "one.md" }] }, backend: { imageid: "kubernetes-kubeadm-1node" } };
+    write("first/index.json", JSON.stringify(index));
+    write("first/one.md", "A page of the course");
+    write("team/lesson.yaml", lesson("team", "manifests: [k8s]\n  steps: [{say: Look}]"));
+    write("team/k8s/settings.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: beside}}");
+    write("team/empty", "");
+
+    // Only the browser itself can make a drop of a folder.
+    const devtools = await context.newCDPSession(page);
+    const data = { items: [], files: [folder], dragOperationsMask: 1 };
+    for (const type of ["dragEnter", "dragOver", "drop"]) await devtools.send("Input.dispatchDragEvent", { type, x: 300, y: 300, data });
+    await sees(/A scenario[^]*Lesson team/);
+    await picture("folder");
+
+    await page.locator("#folder").setInputFiles(path.join(folder, "first"));
+    await sees("A page of the course");
+    await page.locator("#folder").setInputFiles(path.join(folder, "team/k8s"));
+    await sees("k8s: there is no lesson in it");
+    await page.locator("#folder").setInputFiles(path.join(folder, "team"));
+    await sees("Look");
+    await press(";");
+    await page.keyboard.type("kubectl get configmaps -o name\n");
+    await sees("configmap/beside");
   }));
 
 test("dropped files: progress is merged, a scenario's words stay text, a damaged or endless one gets a message", () =>

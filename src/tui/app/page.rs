@@ -1,6 +1,10 @@
 //! What a web page shows and offers around the app: a picture of the cluster, the next lesson, and
 //! the way home.
 
+use std::sync::Arc;
+
+use podlab_scenario::Scenario;
+
 use super::App;
 use crate::action::Action;
 use crate::guidance::ending;
@@ -43,6 +47,15 @@ impl App {
         self.ui.dispatch_to_app(&Action::NextLesson);
         self.ui.is_dirty = true;
         self.settle();
+    }
+
+    /// Like [`App::add_lessons`], in the place of earlier ones with their names: an author opens the
+    /// same folder again after each change.
+    pub fn replace_lessons(&mut self, lessons: Vec<Result<Arc<Scenario>, String>>) {
+        for lesson in lessons.iter().flatten() {
+            self.ui.lesson_list.remove_own(lesson.name());
+        }
+        self.add_lessons(lessons, true);
     }
 
     /// Leaves the open session, or the replay that leads to one, without a question.

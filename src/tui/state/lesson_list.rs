@@ -85,6 +85,13 @@ impl LessonList {
         Ok(())
     }
 
+    pub(crate) fn remove_own(&mut self, name: &str) {
+        if let Some(index) = self.scenarios[..self.own].iter().position(|own| own.name() == name) {
+            self.scenarios.remove(index);
+            self.own -= 1;
+        }
+    }
+
     #[must_use]
     pub fn get(&self, name: &str) -> Option<&Arc<Scenario>> {
         self.scenarios.iter().find(|scenario| scenario.name() == name)

@@ -1,0 +1,54 @@
+//! The lessons in a folder that was dropped on the page.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+
+use podlab_engine::Sort;
+use podlab_scenario::bundle::is_lesson;
+use podlab_scenario::killercoda::{self, Refusal};
+use podlab_scenario::{Folder, FolderError, Scenario, load_in};
+
+/// A lesson, or why it cannot be played.
+type Loaded = Result<Arc<Scenario>, String>;
+
+/// `files` has the contents in base64, by path. The scenarios of a Killercoda course come first, in
+/// its order; then the other lessons by their label `order`, then by path.
+pub(crate) fn lessons(
+    name: &str,
+    files: BTreeMap<String, String>,
+) -> Result<Vec<Loaded>, FolderError> {
+    let decoded = files
+        .into_iter()
+        .map(|(path, contents)| (path, STANDARD.decode(contents).expect("the page sends base64")));
+    let folder = Folder::in_memory(name, decoded);
+
+    let mut own = Vec::new();
+    for path in folder.files()? {
+        let is_yaml = path.ends_with(".yaml") || path.ends_with(".yml");
+        if is_yaml && is_lesson(&folder.bytes(&path)?) {
+            own.push(lesson(&folder, &path));
+        }
+    }
+    own.stable_sort_by_key(|lesson| lesson.as_deref().ok().and_then(order).unwrap_or(u64::MAX));
+
+    // A course on Kubernetes may well have a scenario on Linux. That is told only if it is alone.
+    let mut course = killercoda::convert(&folder)?;
+    if course.len() + own.len() > 1 {
+        course.retain(|it| !matches!(it.text, Err(Refusal::NotKubernetes { .. })));
+    }
+    Ok(course.iter().map(|converted| converted.load().map(Arc::new)).chain(own).collect())
+}
+
+fn lesson(folder: &Folder, path: &str) -> Loaded {
+    let parent = path.rsplit_once('/').map_or("", |(parent, _)| parent);
+    let beside = folder.subfolder(parent).expect("it has the lesson");
+    let text = folder.text(path).map_err(|error| error.to_string())?;
+    load_in(&beside, &folder.display(path), &text).map(Arc::new).map_err(|error| error.to_string())
+}
+
+fn order(lesson: &Scenario) -> Option<u64> {
+    lesson.label("order")?.parse().ok()
+}
