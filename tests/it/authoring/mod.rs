@@ -167,7 +167,10 @@ fn mutation_finds_needless_commands_and_early_goals() {
             "  solutions:",
             "  - {say: Again., goal: {title: Early, expr: 'nodes().size() > 0'}}\n  solutions:",
         ),
-        ("run:", "run:\n    - kubectl get cm\n    - kubectl create namespace spare"),
+        (
+            "run:",
+            "run:\n    - kubectl get cm\n    - helm list\n    - kubectl create namespace spare",
+        ),
     ]);
     let output = Folder::with(&[("a.yaml", &lesson)]).podlab("test @a.yaml --mutate --seeds 2");
     assert_has(
