@@ -72,6 +72,13 @@ impl Problem {
 
     /// What is wrong with a command, given its output.
     pub(super) fn of_command(place: &str, command: &str, output: &str, code: i32) -> Option<Self> {
+        // `curl -s` does not print podlab's own note. The names of Ingresses have no `https`.
+        let is_download = command.contains("https://") && !command.contains(" -k");
+        let unresolved = output.lines().find(|line| line.contains("Could not resolve host"));
+        if let Some(line) = unresolved.filter(|_| is_download) {
+            return Some(Self { is_lack: true, ..Self::new(place, command, line) });
+        }
+
         let lack = output.lines().find(|line| is_lack(line));
         if lack.is_none() && code == 0 {
             return None;

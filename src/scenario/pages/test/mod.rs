@@ -14,8 +14,9 @@ use podlab_model::{Meta, Pod};
 pub use super::problem::Problem;
 use super::scripts::{Hidden, Role, read_log};
 use super::solution::{self, Deed, Entry, only_looks};
-use super::{CHECK_TIME_MAX, CheckState, PageAction, PageKind, Pages, Verdict};
+use super::{CHECK_TIME_MAX, CheckState, PageAction, PageKind, Pages, Source, Verdict, programs};
 use crate::scenario::Scenario;
+use crate::script::calls_in;
 use player::{COMMAND_TIME_MAX, Ending, Player};
 pub use report::{Outcome, PagesReport, Stage};
 
@@ -222,6 +223,7 @@ impl Test<'_> {
         let hidden = Hidden { pages: self.pages, page, role: Role::Verify };
         let of_check = script_problems(&hidden, &watched);
         played.problems.extend(of_check.into_iter().filter(|problem| problem.is_lack));
+        played.problems.extend(missing_tools(hidden.source(), &self.player));
 
         let earlier = self.report.stages.iter().map(|stage| stage.outcome).max();
         let outcome = match outcome_of(&played.problems) {
@@ -291,6 +293,21 @@ fn troubled_pods(player: &Player) -> Vec<Problem> {
         Some(Problem { is_lack: false, ..Problem::new(&place, "", event.message.as_deref()?) })
     });
     problems.collect()
+}
+
+/// A check may give up on a tool without calling it, after `command -v`.
+fn missing_tools(script: &Source, player: &Player) -> Vec<Problem> {
+    let calls = calls_in(&script.content);
+    let asking =
+        calls.iter().filter(|call| matches!(call.name(), Some("command" | "which" | "type")));
+    let names = asking.filter_map(|call| call.words.last()?.as_deref());
+
+    let missing = names.filter(|name| {
+        programs::advice(name).is_some() && !programs::exists(name, &player.cluster)
+    });
+    missing
+        .map(|name| Problem::new(&script.file, "", &format!("{name}: command not found")))
+        .collect()
 }
 
 fn script_problems(hidden: &Hidden<'_>, player: &Player) -> Vec<Problem> {
