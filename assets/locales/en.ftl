@@ -921,6 +921,42 @@ plain-help =
     - `restart`: start over
     - `language`, `home`, `quit`: switch language, list the lessons, exit
 
+# A story in pages
+pages-intro = Introduction
+pages-finish = The end
+pages-details = Details
+pages-links = Links
+pages-check = Check
+pages-check-again = Check again
+pages-skip = Skip this step
+pages-skipped = You have skipped this step.
+pages-passed = The check has passed.
+pages-failed = The check has not passed.
+pages-timed-out = The check has no result after { $limit }.
+pages-trouble = The set-up may be incomplete: { $reason } (see { $log })
+pages-solved = Finished in { $time }.
+pages-ended = Finished. Steps skipped: { $skipped }.
+pages-copied = Copied. With an editor open in the shell, it is pasted there too
+pages-checking = Checking: { $seconds } s
+pages-setting-up = Still setting up: { $seconds } s
+pages-do-run = Press enter to run this command
+pages-do-copy = Press enter to copy this
+pages-do-unfold = Press enter to show this
+pages-do-fold = Press enter to hide this
+pages-do-check = ; opens the shell, enter checks
+pages-do-check-shell = When you are done, type check
+pages-do-skip = Press enter to go on without it
+pages-do-offer = Enter alone types the next command
+pages-do-passed = Passed. Press enter to continue
+pages-do-passed-shell = Passed. Enter alone goes on
+pages-do-forward = An earlier page. Enter turns it
+pages-plain-lesson = Type shell and kubectl commands, or `help`. A number runs that command of the page, or shows that tip.
+pages-plain-run = Run the lines above
+pages-plain-show = Show: { $summary }
+pages-plain-setting-up = The scenario is being set up.
+pages-plain-ready = The set-up is complete.
+pages-plain-check-first = This step ends when `check` passes. `check --skip` goes on without it.
+
 # Attempts
 attempt-loading = Replaying the attempt: { $percent } %   (esc cancels)
 attempt-continued = You are back at { $time }. To start over, type :restart

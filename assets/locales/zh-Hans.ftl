@@ -890,6 +890,42 @@ plain-help =
     - `restart`：重新开始
     - `language`, `home`, `quit`：切换语言、课程列表、离开
 
+# A story in pages
+pages-intro = 简介
+pages-finish = 结束
+pages-details = 详细内容
+pages-links = 链接
+pages-check = 检查
+pages-check-again = 再检查一次
+pages-skip = 跳过这一步
+pages-skipped = 你跳过了这一步。
+pages-passed = 检查通过。
+pages-failed = 检查未通过。
+pages-timed-out = 检查在 { $limit } 后仍没有结果。
+pages-trouble = 环境可能没有准备完整：{ $reason }（见 { $log }）
+pages-solved = 用时 { $time } 完成。
+pages-ended = 已结束。跳过的步骤：{ $skipped }。
+pages-copied = 已复制。如果 shell 里开着编辑器，也会粘贴到那里
+pages-checking = 检查中：{ $seconds } 秒
+pages-setting-up = 环境准备中：{ $seconds } 秒
+pages-do-run = 按 enter 运行这个命令
+pages-do-copy = 按 enter 复制
+pages-do-unfold = 按 enter 展开
+pages-do-fold = 按 enter 收起
+pages-do-check = 按 ; 打开 shell，按 enter 检查
+pages-do-check-shell = 完成后输入 check
+pages-do-skip = 按 enter 跳过并继续
+pages-do-offer = 只按 enter 会输入下一个命令
+pages-do-passed = 已通过。按 enter 继续
+pages-do-passed-shell = 已通过。只按 enter 即可继续
+pages-do-forward = 这是之前的页面。按 enter 翻页
+pages-plain-lesson = 输入 shell 和 kubectl 命令，或 `help`。输入数字可运行页面上的那个命令，或显示那个提示。
+pages-plain-run = 运行上面这几行
+pages-plain-show = 显示：{ $summary }
+pages-plain-setting-up = 正在准备环境。
+pages-plain-ready = 环境准备好了。
+pages-plain-check-first = `check` 通过后这一步才会结束。`check --skip` 可以跳过它。
+
 # Attempts
 attempt-loading = 正在回放：{ $percent }%（按 esc 取消）
 attempt-continued = 已回到 { $time }。要重新开始，请输入 :restart

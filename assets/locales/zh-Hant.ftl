@@ -890,6 +890,42 @@ plain-help =
     - `restart`：重新開始
     - `language`, `home`, `quit`：切換語言、課程清單、離開
 
+# A story in pages
+pages-intro = 簡介
+pages-finish = 結束
+pages-details = 詳細內容
+pages-links = 連結
+pages-check = 檢查
+pages-check-again = 再檢查一次
+pages-skip = 略過這一步
+pages-skipped = 你略過了這一步。
+pages-passed = 檢查通過。
+pages-failed = 檢查未通過。
+pages-timed-out = 檢查在 { $limit } 後仍沒有結果。
+pages-trouble = 環境可能沒有準備完整：{ $reason }（見 { $log }）
+pages-solved = 用時 { $time } 完成。
+pages-ended = 已結束。略過的步驟：{ $skipped }。
+pages-copied = 已複製。如果 shell 裡開著編輯器，也會貼到那裡
+pages-checking = 檢查中：{ $seconds } 秒
+pages-setting-up = 環境準備中：{ $seconds } 秒
+pages-do-run = 按 enter 執行這個命令
+pages-do-copy = 按 enter 複製
+pages-do-unfold = 按 enter 展開
+pages-do-fold = 按 enter 收起
+pages-do-check = 按 ; 開啟 shell，按 enter 檢查
+pages-do-check-shell = 完成後輸入 check
+pages-do-skip = 按 enter 略過並繼續
+pages-do-offer = 只按 enter 會輸入下一個命令
+pages-do-passed = 已通過。按 enter 繼續
+pages-do-passed-shell = 已通過。只按 enter 即可繼續
+pages-do-forward = 這是之前的頁面。按 enter 翻頁
+pages-plain-lesson = 輸入 shell 和 kubectl 命令，或 `help`。輸入數字可執行頁面上的那個命令，或顯示那個提示。
+pages-plain-run = 執行上面這幾行
+pages-plain-show = 顯示：{ $summary }
+pages-plain-setting-up = 正在準備環境。
+pages-plain-ready = 環境準備好了。
+pages-plain-check-first = `check` 通過後這一步才會結束。`check --skip` 可以略過它。
+
 # Attempts
 attempt-loading = 正在重播：{ $percent }%（按 esc 取消）
 attempt-continued = 已回到 { $time }。要重新開始，請輸入 :restart

@@ -3,6 +3,7 @@
 use podlab_cluster::workstation::{ScriptInput, TERMINALS_MAX, WordCall};
 use podlab_cluster::{Cluster, Input};
 use podlab_engine::{SimDuration, Sort};
+use podlab_scenario::pages::PageAction;
 use podlab_scenario::words::Answerer;
 use podlab_terminal::{Command, ShellState, Terminal};
 
@@ -64,6 +65,18 @@ impl Session {
     pub fn reply_to_word(&mut self, reply: Input) {
         self.submit(reply);
         self.advance(self.present());
+    }
+
+    /// Asks for the check of a step, or skips it. If time is paused, a check runs on until it has a
+    /// result, for two seconds at most.
+    pub fn act_on_page(&mut self, action: PageAction) {
+        self.submit(action.to_input());
+        self.observe_if_paused();
+
+        let end = self.present() + PAUSED_COMMAND_TIME_MAX;
+        while self.pace.is_paused() && self.lesson.is_checking() && self.present() < end {
+            self.advance(self.present() + PAUSED_KEY_TIME);
+        }
     }
 
     /// Replaces a file of the workstation, with an input that a replay repeats.

@@ -7,6 +7,7 @@ use ratatui::layout::{Position, Rect};
 use serde::Serialize;
 
 use crate::action::{Action, Half, View};
+use crate::state::reading::Item;
 use crate::topology_item::TopologyItem;
 
 /// What a part of a frame stands for.
@@ -36,6 +37,11 @@ pub(crate) enum Target {
     Command {
         line: String,
         node: Option<String>,
+    },
+    /// Code, a fold or a button of a page, whose first row in sight is `top`.
+    OnPage {
+        item: Item,
+        top: usize,
     },
     /// The running cluster of home, and the action that opens one like it.
     Cluster(Action),
@@ -147,9 +153,10 @@ impl HitAreas {
         };
 
         match hit.target {
-            Target::Command { .. } | Target::Choice(_) | Target::Row { .. } => {
-                self.areas.iter().filter(is_part).collect()
-            }
+            Target::Command { .. }
+            | Target::OnPage { .. }
+            | Target::Choice(_)
+            | Target::Row { .. } => self.areas.iter().filter(is_part).collect(),
             _ => vec![hit],
         }
     }
@@ -172,6 +179,13 @@ impl Target {
 
     /// Whether a drag that begins here selects text. A click then counts when the button comes up.
     pub(crate) fn is_text(&self) -> bool {
-        matches!(self, Self::Pane | Self::Outside | Self::Row { .. } | Self::Command { .. })
+        matches!(
+            self,
+            Self::Pane
+                | Self::Outside
+                | Self::Row { .. }
+                | Self::Command { .. }
+                | Self::OnPage { .. }
+        )
     }
 }

@@ -59,6 +59,7 @@ mod import;
 mod interleaving;
 /// Invariants under random commands and faults.
 mod invariants;
+mod killercoda;
 /// Clusters that are made with kubeadm.
 mod kubeadm;
 /// The in-process kubectl against a whole cluster.

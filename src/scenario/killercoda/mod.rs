@@ -6,8 +6,6 @@
 mod assets;
 mod course;
 mod index;
-#[cfg(test)]
-mod tests;
 
 use std::fmt;
 

@@ -3,8 +3,8 @@
 
 use ratatui::layout::Position;
 
-use super::shell;
 use super::ui::Ui;
+use super::{pages, shell};
 use crate::action::{Action, Half, TimeCommand};
 use crate::hit::{Border, HitArea, Target};
 use crate::screen::ScreenName;
@@ -14,6 +14,7 @@ use crate::widget::time_bar;
 pub(super) fn perform(ui: &mut Ui, hit: &HitArea) {
     match &hit.target {
         Target::Command { line, node } => shell::offer(ui, line, node.as_deref()),
+        Target::OnPage { item, top } => pages::click(ui, *item, *top),
         Target::Outside => ui.dispatch(&Action::Back),
         Target::View(view) if is_free_to_leave(ui) => ui.show(*view),
         Target::Screen(depth) if is_free_to_leave(ui) => go_back_to(ui, *depth),
@@ -41,6 +42,7 @@ pub(super) fn repeat(ui: &mut Ui, first: &HitArea, is_double: bool) -> bool {
         Target::Command { .. } if is_in_shell => perform(ui, first),
         Target::Row { opens: false, .. } => ui.dispatch(&Action::Enter),
         Target::Item { is_selected: false, .. } => open_menu(ui, first),
+        Target::OnPage { .. } if is_double => {}
         // Whoever double-clicks a lesson does not mean the answer that has appeared there.
         Target::Choice(_) | Target::Cluster(_) | Target::Row { opens: true, .. } if is_double => {}
         _ => return false,

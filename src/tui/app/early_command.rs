@@ -14,9 +14,9 @@ use crate::screen::ScreenName;
 /// After a longer pause, two letters are two keys.
 const PAUSE_MAX_MICROS: u64 = 1_500_000;
 /// The programs of the workstation that commands often begin with, besides those of [`OWN_WORDS`].
-const PROGRAMS: [&str; 12] = [
+const PROGRAMS: [&str; 13] = [
     "kubectl", "help", "helm", "vim", "nano", "curl", "echo", "export", "alias", "watch", "sudo",
-    "podman",
+    "podman", "check",
 ];
 
 #[derive(Default)]

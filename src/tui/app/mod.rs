@@ -34,6 +34,7 @@ mod layout;
 mod mouse;
 mod notifier;
 mod page;
+mod pages;
 mod screen_stack;
 mod selection;
 mod session_command;
@@ -258,7 +259,7 @@ impl App {
 
     /// The text that has been selected with the mouse since the last call, for the clipboard.
     pub fn take_copied(&mut self) -> Option<String> {
-        self.mouse.copied.take()
+        self.mouse.copied.take().or_else(|| self.ui.active.as_mut()?.reading.copied.take())
     }
 
     pub fn set_motion(&mut self, motion: Motion) {

@@ -1,14 +1,15 @@
 //! Carries out what the shell's pane asks for, and keeps its terminal as large as the pane.
 
-use podlab_terminal::Terminal;
+use podlab_terminal::{ShellState, Terminal};
 
 use super::layout::{behind, covered};
 use super::ui::Ui;
 use crate::action::Action;
 use crate::guidance::{node_shell, story_commands};
-use crate::screen::ui_command::ShellCommand;
+use crate::screen::ui_command::{ShellCommand, UiCommand};
 use crate::screen::{PastedKeys, ScreenName, prompt};
 use crate::state::active_session::ActiveSession;
+use crate::state::command_line;
 use crate::theme::Meaning;
 
 pub(super) const CTRL_C: u8 = 0x03;
@@ -56,6 +57,37 @@ pub(super) fn run(ui: &mut Ui, line: &str) {
     if type_text(ui, line) {
         type_keys(ui, b"\r".to_vec());
     }
+}
+
+/// Runs the code of a page where the learner is, which may be a node. It waits behind a command that
+/// will end, unless it `interrupts` that. Returns whether a terminal has taken it.
+pub(super) fn send(ui: &mut Ui, code: &str, interrupts: bool) -> bool {
+    ui.in_session(|active| active.session.look_at_present());
+    open(ui);
+
+    let terminal = ui.active.as_ref().and_then(ActiveSession::terminal);
+    if terminal.is_some_and(|it| {
+        it.shell_state() == ShellState::Continuation || interrupts && !it.is_free()
+    }) {
+        type_and_wait(ui, &[CTRL_C]);
+    }
+
+    let terminal = ui.active.as_ref().and_then(ActiveSession::terminal);
+    let running = terminal.and_then(Terminal::running);
+    let is_endless = running.is_some_and(|command| command_line::is_endless(&command.line));
+    if terminal.is_none_or(Terminal::is_full_screen) || is_endless {
+        if !use_free_tab(ui) {
+            return false;
+        }
+    } else if terminal
+        .is_some_and(|it| it.is_at_prompt() && !it.is_free() || node_shell::prompt(it).is_some())
+    {
+        type_keys(ui, vec![CTRL_E, CTRL_U]);
+    }
+
+    ui.dispatch(&Action::Paste(code.to_owned()));
+    type_keys(ui, b"\r".to_vec());
+    true
 }
 
 /// What runs in the terminal is for the learner to end.
@@ -112,7 +144,7 @@ pub(super) fn open_for_typing(ui: &mut Ui) -> bool {
     is_waiting || use_free_tab(ui)
 }
 
-fn open(ui: &mut Ui) {
+pub(super) fn open(ui: &mut Ui) {
     if ui.stack.front().name() != ScreenName::Prompt {
         ui.stack.open_prompt("");
         ui.stack.take_beginning();
@@ -256,8 +288,14 @@ fn give_to_screen_behind(ui: &mut Ui, action: &Action) {
     let mut context = ui.context(ScreenName::Prompt);
     context.body = behind(context.body, pane.as_ref(), &context);
     context.is_front = false;
-    screen.update(action, &context);
+    let mut commands = screen.update(action, &context);
 
     ui.stack.push(screen);
     ui.stack.push(pane);
+
+    // Other screens keep their scrolling themselves.
+    commands.retain(|command| matches!(command, UiCommand::Page(_)));
+    for command in commands {
+        ui.execute(command);
+    }
 }

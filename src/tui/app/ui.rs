@@ -273,6 +273,7 @@ impl Ui {
                 shell::run(self, &format!("kubectl {}", command_line::without_kubectl(&line)))
             }
             UiCommand::Shell(command) => shell::execute(self, command),
+            UiCommand::Page(command) => super::pages::execute(self, command),
             UiCommand::Interrupt => session_command::interrupt(self),
             UiCommand::InjectFault(fault) => session_command::inject(self, fault),
             UiCommand::FinishEdit(edited) => editing::finish(self, edited),
@@ -301,6 +302,7 @@ impl Ui {
 
     /// See [`App::settle`](super::App::settle).
     pub(super) fn settle(&mut self) {
+        super::pages::settle(self);
         shell::settle(self);
         let Some(active) = &mut self.active else { return };
         active.console.run_queued(&mut active.session);

@@ -64,7 +64,7 @@ pub fn text(
     })
 }
 
-fn is_at_own_pace(context: &ScreenContext<'_>) -> bool {
+pub(crate) fn is_at_own_pace(context: &ScreenContext<'_>) -> bool {
     context.class.and_then(ClassLink::seat).is_some_and(Seat::is_at_own_pace)
 }
 

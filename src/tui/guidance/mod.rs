@@ -7,6 +7,7 @@ pub(crate) mod ending;
 pub(crate) mod exam_report;
 pub mod instruction;
 pub(crate) mod node_shell;
+pub(crate) mod pages;
 pub(crate) mod story_code;
 pub mod story_commands;
 pub mod tabs;

@@ -29,10 +29,21 @@ struct StoryCommand {
 /// The commands of the story for the prompt that the learner is at: a node's or the workstation's.
 #[must_use]
 pub fn all(context: &ScreenContext<'_>) -> Vec<String> {
+    if let Some(commands) = of_page(context) {
+        return commands;
+    }
     match present_host(context) {
         Some(host) => for_node(context, &host),
         None => for_workstation(context).into_iter().map(|command| command.line).collect(),
     }
+}
+
+/// In a story of pages only the next command is suggested, if it has one line.
+fn of_page(context: &ScreenContext<'_>) -> Option<Vec<String>> {
+    let active = context.active.filter(|active| active.session.scenario().pages().is_some())?;
+    let next = active.reading.next_command(active.session.lesson());
+    let code = next.map(|(_, snippet)| snippet.code.clone());
+    Some(Vec::from_iter(code.filter(|code| !code.contains('\n'))))
 }
 
 /// Whether the present step has commands that are worth trying once its goal is reached.
@@ -109,6 +120,9 @@ fn for_workstation(context: &ScreenContext<'_>) -> Vec<StoryCommand> {
 /// delete comes a second create.
 #[must_use]
 pub fn next(context: &ScreenContext<'_>, typed: &str) -> Option<usize> {
+    if let Some(commands) = of_page(context) {
+        return commands.iter().position(|command| extends(command, typed));
+    }
     if let Some(host) = present_host(context) {
         return next_on_node(context, &host, typed);
     }

@@ -1,6 +1,7 @@
 //! The commands of the plain mode. Every other line goes to the shell of the workstation.
 
 use podlab_engine::{SimDuration, SimTime};
+use podlab_scenario::pages::document::Marker;
 use podlab_scenario::words::Word;
 use podlab_scenario::{Command, LessonAction};
 use podlab_session::Session;
@@ -8,6 +9,7 @@ use podlab_session::Session;
 use super::PlainMode;
 use super::block::{Block, from_markdown};
 use super::exam::Exam;
+use super::pages::{self, Numbered};
 use super::programme;
 use super::shell::{self, Shell};
 use super::words::refusal;
@@ -66,6 +68,14 @@ impl PlainMode {
             ("eof", "") if is_continued && let Some(active) = &mut app.ui.active => {
                 Shell::end_input(active)
             }
+            // At the prompt of a node, a number still means a command of the page.
+            (number, "")
+                if app.ui.active.as_ref().is_some_and(shell::is_at_login)
+                    && let Some(chosen) =
+                        pages::choose(&app.ui.context(ScreenName::Lesson), number) =>
+            {
+                blocks = self.follow_page(app, chosen)
+            }
             _ if is_continued || is_compound && app.ui.active.is_some() => {
                 blocks.extend(self.run_in_shell(app, typed).map(Block::Text))
             }
@@ -106,6 +116,12 @@ impl PlainMode {
                 Ok(scenario) => app.ui.execute(UiCommand::Play(scenario)),
                 Err(error) => blocks.push(Block::Text(error)),
             },
+            (number, "")
+                if let Some(chosen) =
+                    pages::choose(&app.ui.context(ScreenName::Lesson), number) =>
+            {
+                blocks = self.follow_page(app, chosen)
+            }
             ("restart", "") => app.ui.execute(UiCommand::Restart),
             ("finish", "") => app.ui.execute(UiCommand::Lesson(LessonAction::HandIn)),
             _ if let Some(text) = Word::from_name(word).and_then(|word| refusal(app, word)) => {
@@ -136,6 +152,19 @@ impl PlainMode {
         app.settle();
         blocks.extend(self.poll(app));
         blocks
+    }
+
+    fn follow_page(&mut self, app: &mut App, chosen: Numbered) -> Vec<Block> {
+        let snippet = match chosen {
+            Numbered::Text(blocks) => return blocks,
+            Numbered::Command(snippet) => snippet,
+        };
+        if let Some(active) =
+            app.ui.active.as_mut().filter(|_| snippet.marker == Marker::ExecInterrupt)
+        {
+            self.shell.interrupt(active);
+        }
+        Vec::from_iter(self.run_in_shell(app, &snippet.code).map(Block::Text))
     }
 
     /// Returns a message if the line cannot have its effect now.
@@ -175,6 +204,9 @@ fn session_command(app: &mut App, word: &str, rest: &str) -> Handled {
         }
         ("next", "") if let Some(next) = lesson.next_action() => {
             app.ui.execute(UiCommand::Lesson(next))
+        }
+        ("next", "") if lesson.awaits_check() => {
+            return Handled::With(app.ui.locale.text("pages-plain-check-first"));
         }
         ("next", "") if lesson.is_sandbox() || lesson.is_finished() => {}
         ("next", "") => return Handled::With(app.ui.locale.text("plain-goal-first")),

@@ -9,6 +9,7 @@ mod commands;
 mod editor;
 mod exam;
 pub mod page;
+mod pages;
 mod programme;
 mod shell;
 mod story;

@@ -57,6 +57,11 @@ pub(super) fn takes_line(active: &ActiveSession) -> bool {
     is_reading(active) || is_remote
 }
 
+/// Whether the shell of a node or a container waits for a command.
+pub(super) fn is_at_login(active: &ActiveSession) -> bool {
+    active.terminal().is_some_and(Terminal::is_at_prompt_of_program)
+}
+
 /// Whether a command runs and does not wait for the user.
 pub(crate) fn is_busy(active: &ActiveSession) -> bool {
     active.terminal().is_some_and(|terminal| !terminal.is_at_prompt()) && !is_reading(active)

@@ -8,8 +8,8 @@ use podlab_scenario::spec::Predict;
 use podlab_scenario::{GoalState, Lesson, Miss, Scenario};
 
 use super::block::{AnswerOption, Block, LessonEntry, from_markdown};
-use super::exam;
 use super::page::Device;
+use super::{exam, pages};
 use crate::guidance::{assessment, ending, unmet};
 use crate::screen::home::{other_entries, searched_text, track_title};
 use crate::screen::story::solved_sentence;
@@ -30,6 +30,9 @@ pub(super) enum Part {
     Missed(usize),
     /// The index of a wrong answer of the scenario.
     Mistake(usize),
+    /// The index of a background script of a page that runs, and of one that has ended.
+    SetUp(usize),
+    SetUpEnded(usize),
     Debrief,
     /// A task of an exam, or a page.
     Task(usize),
@@ -70,7 +73,7 @@ pub(super) fn parts(lesson: &Lesson) -> Vec<Part> {
     {
         let is_present = index == lesson.shown();
         parts.push(Part::Step(index));
-        let is_reached = index < lesson.current();
+        let is_reached = index < lesson.current() && !lesson.is_skipped(index);
         parts.extend(is_reached.then_some(Part::Reached(index)));
         if is_present && lesson.shown_question().is_some() {
             parts.push(Part::Options(index));
@@ -90,7 +93,11 @@ pub(super) fn parts(lesson: &Lesson) -> Vec<Part> {
             spec.wrong.iter().position(|known| known.name == wrong.name).map(Part::Mistake),
         );
     }
-    parts.extend(lesson.solved_at().filter(|_| lesson.is_finished()).map(|_| Part::Debrief));
+    parts.extend(lesson.is_finished().then_some(Part::Debrief));
+    for (index, set_up) in lesson.set_ups().iter().enumerate() {
+        let has_ended = set_up.exit_code.is_some();
+        parts.push(if has_ended { Part::SetUpEnded(index) } else { Part::SetUp(index) });
+    }
 
     // In a class, these texts are withheld at first, and are printed once the server sends them.
     parts.retain(|part| match *part {
@@ -116,7 +123,19 @@ pub(super) fn blocks(
 
     let session = context.session().expect("a lesson is open");
 
+    let written_pages = lesson.scenario().pages();
+
     match part {
+        Part::Title if written_pages.is_some() && device.is_none() => {
+            section(spec.title.get(language).to_owned(), &context.text("pages-plain-lesson"))
+        }
+        Part::Step(step) if let Some(all) = written_pages => pages::page(context, all, step),
+        Part::Goal(_) if written_pages.is_some() => vec![
+            choice(context, "check", "pages-check"),
+            choice(context, "check --skip", "pages-skip"),
+        ],
+        Part::SetUp(_) => vec![Block::Text(context.text("pages-plain-setting-up"))],
+        Part::SetUpEnded(index) => vec![pages::set_up_ended(context, &lesson.set_ups()[index])],
         Part::Title => section(
             spec.title.get(language).to_owned(),
             &introduction(context, ("plain-lesson", "page-lesson"), device),
@@ -198,8 +217,13 @@ pub(super) fn blocks(
             blocks
         }
         Part::Debrief => {
-            let mut blocks = section(solved_sentence(context, lesson), spec.debrief.get(language));
-            blocks.extend(deeds(context));
+            let mut blocks = match written_pages {
+                Some(all) => pages::finish(context, lesson, all),
+                None => {
+                    let solved = solved_sentence(context, lesson);
+                    [section(solved, spec.debrief.get(language)), deeds(context)].concat()
+                }
+            };
             blocks.extend(next_lesson(context, device));
             if context.class.is_none() {
                 blocks.push(choice(context, "home", "home-title"));

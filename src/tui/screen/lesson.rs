@@ -6,6 +6,7 @@ use ratatui::layout::Rect;
 use podlab_scenario::LessonAction;
 
 use super::hall::{HallScreen, summary};
+use super::page::PageView;
 use super::story_pane::StoryPane;
 use super::topology::{Topology, pod_strip};
 use super::ui_command::UiCommand;
@@ -55,6 +56,10 @@ impl LessonScreen {
     }
 }
 
+fn has_pages(context: &ScreenContext<'_>) -> bool {
+    context.session().is_some_and(|session| session.scenario().pages().is_some())
+}
+
 impl Screen for LessonScreen {
     fn name(&self) -> ScreenName {
         ScreenName::Lesson
@@ -68,6 +73,19 @@ impl Screen for LessonScreen {
         let (story, cluster) = self.halves(context, context.body);
         // `g` and `k` scroll, but may turn out to be the first letter of a command.
         let before = std::mem::replace(&mut self.story_before, self.story);
+
+        let is_for_story = self.half == Half::Story
+            || *action == Action::Hint
+            || context.front == ScreenName::Prompt;
+        if is_for_story
+            && let Some(page) = PageView::new(context, story.unwrap_or(context.body))
+            && let Some(command) = page.handle(action)
+        {
+            self.half = Half::Story;
+            return vec![command];
+        }
+
+        let story = story.filter(|_| !has_pages(context) || context.front != ScreenName::Prompt);
         match action {
             Action::UndoMove => self.story = before,
             // The shell's pane passes on the keys that scroll the task.
@@ -127,6 +145,8 @@ impl Screen for LessonScreen {
                 );
                 if applies_to_selection {
                     self.handle_in_cluster(action, context, cluster.unwrap_or(context.body))
+                } else if has_pages(context) {
+                    Vec::new()
                 } else {
                     Vec::from_iter(self.story.handle(action, context, area))
                 }
@@ -148,7 +168,10 @@ impl Screen for LessonScreen {
             hits.begin_half(Half::Story);
             hits.add(area, Target::Pane);
             let focus = pane::Focus::here_if(self.half == Half::Story);
-            self.story.paint(context, area, focus, buffer, hits);
+            match PageView::new(context, area) {
+                Some(page) => page.paint(area, focus, buffer, hits),
+                None => self.story.paint(context, area, focus, buffer, hits),
+            }
         }
 
         hits.begin_half(Half::Cluster);

@@ -36,6 +36,7 @@ pub mod menu;
 pub mod namespaces;
 pub mod network;
 pub mod object_actions;
+mod page;
 pub mod prompt;
 pub mod quota;
 pub mod releases;

@@ -10,6 +10,7 @@ use podlab_session::Fault;
 use super::Screen;
 pub use crate::action::TimeCommand;
 use crate::action::{Action, ClassCommand, View};
+use crate::state::reading::PageCommand;
 
 /// What a screen asks the app to do.
 pub enum UiCommand {
@@ -49,6 +50,7 @@ pub enum UiCommand {
     InjectFault(Fault),
     Time(TimeCommand),
     Lesson(LessonAction),
+    Page(PageCommand),
     /// Send Ctrl-C to the running command.
     Interrupt,
     FinishEdit(EditResult),

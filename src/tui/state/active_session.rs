@@ -8,6 +8,7 @@ use super::console::Console;
 use super::object_cache::ObjectCache;
 use super::pod_changes::PodChanges;
 use super::preferences::Preferences;
+use super::reading::Reading;
 use super::terminals::ShellPane;
 use crate::action::TimeCommand;
 
@@ -26,6 +27,7 @@ pub struct ActiveSession {
     /// What ran without the workstation.
     pub console: Console,
     pub(crate) shell: ShellPane,
+    pub(crate) reading: Reading,
     pub object_cache: ObjectCache,
     /// The selected task of an exam.
     pub task: usize,
@@ -53,6 +55,7 @@ impl ActiveSession {
             is_fork: false,
             console,
             shell: ShellPane::default(),
+            reading: Reading::default(),
             object_cache: ObjectCache::default(),
             task,
             host: None,
@@ -87,6 +90,14 @@ impl ActiveSession {
 
         self.object_cache.refresh(&self.session, self.epoch);
         self.pod_changes.refresh(&self.session, &self.object_cache);
+
+        let lesson = self.session.lesson();
+        if lesson.scenario().pages().is_some() {
+            let mut reading = std::mem::take(&mut self.reading);
+            reading.follow(lesson, self.session.present());
+            reading.compare(lesson, self.commands().collect());
+            self.reading = reading;
+        }
     }
 
     #[must_use]

@@ -173,8 +173,11 @@ impl LessonList {
     pub fn tracks(&self) -> Vec<Track<'_>> {
         let mut tracks: Vec<Track<'_>> = Vec::new();
         for (index, scenario) in self.scenarios.iter().enumerate() {
-            let name =
-                if index < self.own { "own" } else { scenario.label("track").unwrap_or_default() };
+            let name = if index < self.own {
+                scenario.label("course").unwrap_or("own")
+            } else {
+                scenario.label("track").unwrap_or_default()
+            };
             match tracks.iter_mut().find(|track| track.name == name) {
                 Some(track) => track.scenarios.push(index),
                 None => tracks.push(Track { name, scenarios: vec![index] }),

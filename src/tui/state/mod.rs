@@ -15,5 +15,6 @@ pub mod object_cache;
 pub(crate) mod pod_changes;
 pub mod preferences;
 pub(crate) mod preview;
+pub(crate) mod reading;
 mod terminals;
 pub(crate) mod tour;

@@ -5,6 +5,7 @@ use ratatui::layout::{Position, Rect};
 use ratatui::text::{Line, Span};
 
 use podlab_scenario::assessment::AssessmentKind;
+use podlab_scenario::pages::document::Content;
 use podlab_session::Session;
 use podlab_terminal::Terminal;
 
@@ -154,6 +155,7 @@ fn is_useless(context: &ScreenContext<'_>, screen: ScreenName, action: &Action) 
     }
 
     let lesson = session.map(Session::lesson).filter(|_| screen == ScreenName::Lesson);
+    let page = context.active.zip(lesson).and_then(|(it, lesson)| it.reading.document(lesson));
     let is_exam = session.and_then(assessment::running) == Some(AssessmentKind::Exam);
     match action {
         Action::Flag => !is_exam,
@@ -162,6 +164,9 @@ fn is_useless(context: &ScreenContext<'_>, screen: ScreenName, action: &Action) 
         }
         Action::Enter => lesson.is_some_and(|lesson| !instruction::awaits_key(lesson)),
         Action::Back => screen == ScreenName::Lesson,
+        Action::Hint if let Some(document) = page => {
+            !document.parts.iter().any(|part| matches!(part.content, Content::Fold { .. }))
+        }
         Action::Hint => lesson.is_some_and(|lesson| lesson.hints_left() == 0 || lesson.is_behind()),
         Action::NextTab => context.active.is_none_or(|active| active.tabs().count() < 2),
         Action::HandIn => session.and_then(assessment::running).is_none(),

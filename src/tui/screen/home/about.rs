@@ -91,11 +91,12 @@ fn about_lesson(context: &ScreenContext<'_>, scenario: &Scenario) -> Vec<Paragra
         ));
     }
 
+    let steps = scenario.pages().map_or(spec.steps.len(), |pages| pages.step_count());
     let nodes = spec.cluster.worker_count();
     let machines = [("controlPlanes", spec.cluster.control_planes.into()), ("nodes", nodes.into())];
     let facts = [
         format!("{} {} min", stars(context.theme, scenario), spec.minutes),
-        locale.with("home-steps", &[("steps", spec.steps.len().into())]),
+        locale.with("home-steps", &[("steps", steps.into())]),
         locale.with("home-cluster", &machines),
     ];
     paragraphs.push((facts.join(context.theme.pick(" · ", " - ")), Meaning::Muted));

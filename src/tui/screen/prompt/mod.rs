@@ -23,6 +23,7 @@ use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
 use crate::state::active_session::ActiveSession;
 use crate::state::command_line;
+use crate::state::reading::PageCommand;
 use crate::widget::{pane, scroll};
 use page::{Anchor, Page};
 pub(crate) use suggestion::typed;
@@ -129,6 +130,11 @@ impl Prompt {
         }
 
         match action {
+            Action::Enter
+                if let Some((part, _)) = active.reading.next_command(active.session.lesson()) =>
+            {
+                Some(UiCommand::Page(PageCommand::Offer(part)))
+            }
             // Enter in an empty line leads back to a story that waits for a key.
             Action::Enter if instruction::awaits_key(active.session.lesson()) => {
                 Some(UiCommand::Close)

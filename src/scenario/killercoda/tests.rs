@@ -1,1 +1,0 @@
-//! Conversion of folders of our own.

@@ -1,0 +1,102 @@
+//! Carries out what a page of a story asks for, and follows the scripts that pages start.
+
+use podlab_engine::SimDuration;
+use podlab_scenario::pages::PageAction;
+use podlab_scenario::pages::document::{Marker, Snippet};
+
+use super::shell;
+use super::ui::Ui;
+use crate::action::Action;
+use crate::guidance::{node_shell, story_commands};
+use crate::screen::ScreenName;
+use crate::state::active_session::ActiveSession;
+use crate::state::reading::{Item, Look, PageCommand, Place};
+use crate::theme::Meaning;
+
+/// A foreground script that has begun and ended longer ago is no news.
+const NEWS_TIME: SimDuration = SimDuration::from_secs(2);
+
+pub(super) fn execute(ui: &mut Ui, command: PageCommand) {
+    let Some(active) = &mut ui.active else { return };
+    match command {
+        PageCommand::Move(place) => active.reading.move_to(place),
+        PageCommand::UndoMove => active.reading.undo_move(),
+        PageCommand::Turn(page) => active.reading.turn_to(page),
+        PageCommand::Choose(Item::Check) => active.session.act_on_page(PageAction::Check),
+        PageCommand::Choose(Item::Skip) => active.session.act_on_page(PageAction::Skip),
+        PageCommand::Choose(Item::Links) => toggle(active, Item::Links),
+        PageCommand::Choose(Item::Part(part)) => match snippet(active, part) {
+            Some(snippet) if snippet.marker.runs() => run(ui, part, &snippet),
+            Some(snippet) => copy(ui, &snippet),
+            None => toggle(active, Item::Part(part)),
+        },
+        PageCommand::Offer(part) => {
+            let snippet = snippet(active, part).expect("only a command is offered");
+            active.reading.move_to(Place { look: Look::At(Item::Part(part)), selected: None });
+            ui.dispatch(&Action::Paste(snippet.code));
+        }
+    }
+}
+
+/// A click, while `top` was the first row in sight.
+pub(super) fn click(ui: &mut Ui, item: Item, top: usize) {
+    execute(ui, PageCommand::Move(Place { look: Look::Row(top), selected: None }));
+    execute(ui, PageCommand::Choose(item));
+}
+
+fn snippet(active: &ActiveSession, part: usize) -> Option<Snippet> {
+    active.reading.document(active.session.lesson())?.parts.get(part)?.snippet().cloned()
+}
+
+fn toggle(active: &mut ActiveSession, fold: Item) {
+    active.reading.toggle(fold);
+    active.reading.move_to(Place { look: Look::At(fold), selected: None });
+}
+
+fn run(ui: &mut Ui, part: usize, snippet: &Snippet) {
+    if shell::send(ui, &snippet.code, snippet.marker == Marker::ExecInterrupt) {
+        ui.in_session(|active| active.reading.note_sent(part, &snippet.code, active.session.now()));
+    }
+}
+
+/// Besides the clipboard, it goes where it is most likely needed: into an open editor, or to the
+/// prompt.
+fn copy(ui: &mut Ui, snippet: &Snippet) {
+    let Some(active) = &mut ui.active else { return };
+    active.reading.copied = Some(snippet.code.clone());
+
+    let code = &snippet.code;
+    let is_manifest =
+        code.lines().any(|line| line.starts_with("apiVersion:")) && !code.contains("<<");
+    let is_command = !is_manifest && (snippet.is_shell() || story_commands::is_command(code));
+
+    if active.has_full_screen_program() && !is_command {
+        shell::open(ui);
+        ui.dispatch(&Action::Paste(format!("{code}\n")));
+    } else if is_command {
+        let host = active.terminal().and_then(node_shell::prompt).map(|prompt| prompt.host);
+        shell::offer(ui, code, host.as_deref());
+    } else {
+        ui.notifier.show(ui.locale.text("pages-copied"), Meaning::Accent);
+    }
+}
+
+/// Shows the terminal in which a foreground script has started.
+pub(super) fn settle(ui: &mut Ui) {
+    let is_at_story = matches!(ui.stack.front().name(), ScreenName::Lesson | ScreenName::Prompt);
+    let Some(active) = ui.active.as_mut().filter(|active| !active.session.is_in_the_past()) else {
+        return;
+    };
+
+    let foreground = active.session.lesson().foreground();
+    let page = foreground.map(|foreground| foreground.page);
+    let is_known = std::mem::replace(&mut active.reading.foreground, page) == page;
+    let now = active.session.now();
+    let news =
+        foreground.filter(|it| !is_known && (it.is_running || now.since(it.since) < NEWS_TIME));
+
+    if let Some(foreground) = news.filter(|_| is_at_story && !active.has_full_screen_program()) {
+        active.shell.chosen = foreground.terminal;
+        shell::open(ui);
+    }
+}

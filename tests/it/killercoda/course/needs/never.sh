@@ -1,0 +1,2 @@
+echo not yet
+exit 3

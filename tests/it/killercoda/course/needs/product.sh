@@ -1,0 +1,1 @@
+istioctl analyze 2> /dev/null

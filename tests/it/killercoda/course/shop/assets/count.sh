@@ -1,0 +1,1 @@
+kubectl get deployment shop -o jsonpath={.status.readyReplicas}

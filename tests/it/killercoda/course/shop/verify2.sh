@@ -1,0 +1,1 @@
+kubectl get configmap count -o yaml | grep -q "pods: .2"

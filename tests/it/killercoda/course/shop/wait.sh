@@ -1,0 +1,3 @@
+until [ -f /tmp/ready ]; do sleep 1; done
+SHOP=shop
+echo Ready for you
