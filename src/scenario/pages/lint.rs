@@ -145,7 +145,8 @@ impl Lint<'_> {
             let Some(image) = image_in(line) else { continue };
             let found = Reference::parse(image).ok().and_then(|it| self.catalogue.get(&it));
 
-            if found.is_some_and(|found| found.spec.stand_in) && self.named.insert(image.to_owned())
+            if found.is_some_and(|found| found.info.is_stand_in)
+                && self.named.insert(image.to_owned())
             {
                 let message = format!("podlab does not know the image {image}");
                 let hint =
