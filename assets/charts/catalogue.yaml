@@ -143,3 +143,19 @@
     "namespace: ingress-nginx": "namespace: {{ .Release.Namespace }}"
     "serviceAccountName: ingress-nginx": "serviceAccountName: traefik"
     "--ingress-class=nginx": "--ingress-class=traefik"
+
+- name: nginx-ingress
+  description: podlab's ingress-nginx, under the names of the NGINX Ingress Controller
+  at: [https://helm.nginx.com/stable]
+  kind: addon
+  addon: ingress-nginx
+  versions: {2.0.0: 1.14.0}
+  values: |
+    controller:
+      replicaCount: 1
+      service: {type: LoadBalancer}
+  replace:
+    "namespace: ingress-nginx": "namespace: {{ .Release.Namespace }}"
+    "ingress-nginx-controller": "{{ .Release.Name }}{{ if not (contains .Chart.Name .Release.Name) }}-{{ .Chart.Name }}{{ end }}-controller"
+    "minReadySeconds: 0": "replicas: {{ .Values.controller.replicaCount }}"
+    "LoadBalancer\n  externalTrafficPolicy: Local": "{{ .Values.controller.service.type }}"

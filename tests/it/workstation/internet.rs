@@ -19,9 +19,7 @@ fn the_manifests_of_ingress_nginx_and_metallb_give_an_ingress_an_address() {
             k apply -n metallb-system -f -
         k run web --image nginx --port 80 --expose; k create ingress web --class nginx --rule '/*=web:80'
         sleep 20; curl -s 192.168.1.240 | grep title >&3"#;
-    assert_snapshot!(sh(&mut two_nodes(), script), @r"
-    <title>Welcome to nginx!</title>
-    ");
+    assert_eq!(sh(&mut two_nodes(), script), "<title>Welcome to nginx!</title>\n");
 }
 
 #[test]
@@ -93,12 +91,14 @@ fn charts_exist_in_pinned_versions_and_in_their_registry() {
         helm repo add bitnami https://charts.bitnami.com/bitnami >/dev/null
         helm show chart bitnami/nginx --version 18.2.5 | grep -i ^[a-z]*version:
         helm show chart oci://registry-1.docker.io/bitnamicharts/redis | grep ^version:
+        helm template edge nginx-ingress --repo https://helm.nginx.com/stable | grep -om1 'edge-[a-z-]*'
         helm show chart bitnami/nginx --version 99.0.0 2>&1 | grep -o 'not found in bitnami index'";
     assert_snapshot!(sh(&mut cluster(), script), @r#"
     apiVersion: v2
     appVersion: "1.27"
     version: 18.2.5
     version: 20.0.0
+    edge-nginx-ingress-controller
     not found in bitnami index
     "#);
 }
