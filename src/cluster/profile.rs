@@ -27,6 +27,7 @@ pub(crate) const CONTEXT: &str = "kubernetes-admin@kubernetes";
 const WORKERS_MAX: u64 = 99;
 /// Scripts put a port in the place of `PORT` to get a link for the learner.
 const HOST_ADDRESS: &str = "http://localhost:PORT\n";
+const UPLINK: &str = "enp1s0";
 const ADDONS: [Addon; 2] = [Addon::CoreDns, Addon::KubeProxy];
 const KUBECONFIGS: [&str; 3] = [
     "/etc/kubernetes/admin.conf",
@@ -150,6 +151,7 @@ impl Cluster {
 
         for index in self.nodes.indices() {
             let node = &mut self.nodes[index];
+            node.machine.host_system_mut().uplink = Some(UPLINK);
             for file in KUBECONFIGS {
                 if let Some(text) = node.read_file(file) {
                     node.write_file(file, &text.replace(balancer::URL, &server), self.now);

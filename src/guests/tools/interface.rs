@@ -55,7 +55,7 @@ pub(super) fn in_subnet(address: Ipv4Addr, last: u8) -> Ipv4Addr {
     Ipv4Addr::new(one, two, three, last)
 }
 
-/// `eth0` is first.
+/// The one that leads out is first.
 pub(super) fn interfaces(kernel: &Kernel<'_>) -> Vec<Interface> {
     let Some(IpAddr::V4(own)) = kernel.sandbox.config.ip else { return Vec::new() };
     let mtu = kernel.shared.pod_mtu;
@@ -67,7 +67,8 @@ pub(super) fn interfaces(kernel: &Kernel<'_>) -> Vec<Interface> {
         }];
     }
 
-    let mut all = vec![Interface::new(2, "eth0", own, ETHERNET_MTU)];
+    let uplink = kernel.shared.system.uplink.unwrap_or("eth0");
+    let mut all = vec![Interface::new(2, uplink, own, ETHERNET_MTU)];
     let veths = kernel.veths();
     // The plugin creates the bridge for the first Pod.
     let first = veths.first().filter(|_| !bridge.is_empty());

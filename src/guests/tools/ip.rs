@@ -10,7 +10,7 @@ use podlab_machine::image::executable::Flavour;
 /// podlab has only IPv4, and colours are for terminals that ask for them.
 const OPTIONS: [&str; 5] = ["-4", "-br", "-brief", "-c", "-color"];
 
-/// `ip [-4] [-br] addr|link|route`
+/// `ip [-4] [-br] addr|link [show [dev] NAME]`, `ip route`
 pub fn ip(context: &mut Context<'_, '_>) -> i32 {
     let (letters, operands) = context.options();
     let mut options = context.argv[1..].iter().filter(|arg| arg.starts_with('-'));
@@ -33,15 +33,32 @@ pub fn ip(context: &mut Context<'_, '_>) -> i32 {
         return 2;
     }
 
+    // `show [dev] NAME`
+    let is_of_links = !object.starts_with('r');
+    let device = match operands.get(2..) {
+        Some(["dev", name] | [name]) if is_of_links && *name != "up" => Some(*name),
+        _ => None,
+    };
+    if let Some(name) = device.filter(|name| *name != "lo")
+        && interfaces(context.kernel).iter().all(|interface| interface.name != name)
+    {
+        let text = match context.flavour {
+            Flavour::Gnu => format!("Device \"{name}\" does not exist.\n"),
+            Flavour::Busybox => format!("ip: can't find device '{name}'\n"),
+        };
+        context.err.extend_from_slice(text.as_bytes());
+        return 1;
+    }
+
     if !object.is_empty() && "address".starts_with(object) {
         return if letters.contains("br") {
-            print_brief(context)
+            print_brief(context, device)
         } else {
-            print_links(context, true)
+            print_links(context, device, true)
         };
     }
     match object {
-        "l" | "link" => print_links(context, false),
+        "l" | "link" => print_links(context, device, false),
         "r" | "ro" | "route" => print_routes(context),
         other => {
             context.err.extend_from_slice(
@@ -52,7 +69,7 @@ pub fn ip(context: &mut Context<'_, '_>) -> i32 {
     }
 }
 
-fn print_links(context: &mut Context<'_, '_>, with_addresses: bool) -> i32 {
+fn print_links(context: &mut Context<'_, '_>, device: Option<&str>, with_addresses: bool) -> i32 {
     let is_gnu = context.flavour == Flavour::Gnu;
     let (lo, eth, group) = if is_gnu {
         (
@@ -72,7 +89,12 @@ fn print_links(context: &mut Context<'_, '_>, with_addresses: bool) -> i32 {
         text += &format!("    inet 127.0.0.1/8 scope host lo\n{forever}");
     }
 
-    for interface in interfaces(context.kernel) {
+    if !is_shown("lo", device) {
+        text.clear();
+    }
+
+    for interface in interfaces(context.kernel).into_iter().filter(|it| is_shown(&it.name, device))
+    {
         let label = interface.label();
         let Interface { index, name, peer, master, mtu, mac, address } = interface;
         let master = if master.is_empty() { String::new() } else { format!("master {master} ") };
@@ -94,9 +116,16 @@ fn print_links(context: &mut Context<'_, '_>, with_addresses: bool) -> i32 {
     0
 }
 
-fn print_brief(context: &mut Context<'_, '_>) -> i32 {
-    context.print("lo               UNKNOWN        127.0.0.1/8 \n");
-    for interface in interfaces(context.kernel) {
+fn is_shown(name: &str, device: Option<&str>) -> bool {
+    device.is_none_or(|wanted| wanted == name)
+}
+
+fn print_brief(context: &mut Context<'_, '_>, device: Option<&str>) -> i32 {
+    if is_shown("lo", device) {
+        context.print("lo               UNKNOWN        127.0.0.1/8 \n");
+    }
+    for interface in interfaces(context.kernel).into_iter().filter(|it| is_shown(&it.name, device))
+    {
         let address = interface.address.map(|ip| format!("{ip}/24 ")).unwrap_or_default();
         context.print_line(&format!("{:<16} UP             {address}", interface.label()));
     }
@@ -110,8 +139,8 @@ pub(super) fn print_routes(context: &mut Context<'_, '_>) -> i32 {
     let gateway = if context.kernel.sandbox.config.host_network { 254 } else { 1 };
     for Interface { name, address, .. } in interfaces(context.kernel) {
         let Some(ip) = address else { continue };
-        if name == "eth0" {
-            context.print_line(&format!("default via {} dev eth0 ", in_subnet(ip, gateway)));
+        if name == "eth0" || context.kernel.shared.system.uplink == Some(&*name) {
+            context.print_line(&format!("default via {} dev {name} ", in_subnet(ip, gateway)));
         }
         context.print_line(&format!(
             "{}/24 dev {name} {kernel}scope link  src {ip} ",

@@ -30,6 +30,8 @@ pub struct HostSystem {
     pub containerd: Option<SystemService>,
     /// `None` where it runs in a Pod.
     pub kube_proxy: Option<SystemService>,
+    /// The name of its network card, unless that is `eth0`.
+    pub uplink: Option<&'static str>,
     /// How the name of the other end of a Pod's `eth0` begins.
     pub veth_prefix: &'static str,
     /// Empty if each Pod has a route of its own.
