@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use podlab_apiserver::CallId;
-use podlab_client::Incoming;
-use podlab_engine::{CauseId, SortedMap};
+use podlab_client::{Incoming, Timer};
+use podlab_engine::{CauseId, SimDuration, SortedMap};
 use podlab_kubectl::Defaults;
 use podlab_kubectl::connection::{FromServer, RemoteInput, ToServer};
 use podlab_kubelet::{StreamId, StreamInput};
@@ -18,6 +18,12 @@ use crate::actor::{ActorId, Role};
 use crate::channels::Peer;
 use crate::index::NodeIndex;
 use crate::state::Cluster;
+
+/// How long kubectl takes to start in a cluster with a profile; podlab's own figure. Scripts rely on
+/// it: they wait for the Pods of a Deployment in the line after the one that creates it.
+const START_TIME: SimDuration = SimDuration::from_millis(150);
+/// The purpose of its timer, apart from those in `requests`.
+const START_DUE: u16 = 100;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Connections {
@@ -100,6 +106,14 @@ impl Cluster {
         connections.open.insert(peer, connection);
         connections.peers.insert(actor, peer);
 
+        if self.spec.profile.is_some() && is_shown && program == "kubectl" {
+            self.deliver(actor, cause, Incoming::Timer(Timer::new(START_DUE, 0)), START_TIME);
+        } else {
+            self.confirm_api_connection(peer);
+        }
+    }
+
+    fn confirm_api_connection(&mut self, peer: Peer) {
         let defaults = Defaults {
             client_version: self.spec.release(None),
             server_version: self.control_plane.served_version(),
@@ -131,6 +145,10 @@ impl Cluster {
         let (Some(&peer), Some(incoming)) = (connections.peers.get(&actor), incoming) else {
             return;
         };
+        if matches!(incoming, Incoming::Timer(Timer { purpose: START_DUE, .. })) {
+            return self.confirm_api_connection(peer);
+        }
+
         match self.reply_for(peer, incoming) {
             Some(reply) if self.is_kubeadm(peer) => self.on_kubeadm_reply(peer, reply),
             Some(reply) => self.send_to(peer, Message::new(FromServer::Reply(reply))),

@@ -4,7 +4,7 @@ use insta::assert_snapshot;
 use podlab::cluster::{Cluster, ClusterSpec, NodePool, Profile};
 
 use super::sh;
-use crate::harness::{boot, wait};
+use crate::harness::{boot, podlab, wait};
 
 pub(super) fn spec(workers: u32) -> ClusterSpec {
     let nodes = vec![NodePool { count: workers, ..NodePool::default() }];
@@ -149,4 +149,36 @@ fn curl_logs_in_to_the_api_with_a_certificate() {
     curl: (58) could not load PEM client certificate from missing
     [exit 58]
     ");
+}
+
+#[test]
+fn the_pods_of_a_deployment_exist_when_the_next_kubectl_starts() {
+    let script = "k create deployment web --image nginx >/dev/null
+        k wait pod --all --for condition=ready | grep -c met";
+    assert_eq!(sh(&mut two_nodes(), script), "1\n");
+}
+
+#[test]
+fn the_network_card_has_the_name_that_scripts_ask_for() {
+    let script =
+        "ip -4 addr show enp1s0 | grep -o 'inet [0-9.]*'; ip route | grep -o '^default.*s0'";
+    assert_eq!(
+        sh(&mut two_nodes(), script),
+        "inet 172.30.1.2\ndefault via 172.30.1.254 dev enp1s0\n"
+    );
+}
+
+#[test]
+fn a_test_gets_the_prompt_of_a_shell_that_kubectl_attaches_to() {
+    let index = r#"{"backend": {"imageid": "kubernetes-kubeadm-1node"}, "title": "Shell",
+        "details": {"steps": [{"text": "page.md"}]}}"#;
+    let data = tempfile::TempDir::new().unwrap();
+    std::fs::write(data.path().join("index.json"), index).unwrap();
+    std::fs::write(data.path().join("page.md"), "`k run box -it --image busybox`{{exec}}").unwrap();
+
+    let (code, printed) = podlab(data.path(), "test .");
+    assert!(
+        code == 0 && printed.contains("1 command") && !printed.contains("interrupted"),
+        "{printed}"
+    );
 }
