@@ -31,10 +31,8 @@ impl Lint<'_> {
             }
         }
 
-        // An image that is missing there is part of the trouble.
-        let known = Known { catalogue: None, ..known };
         for (pointer, object) in spec.snapshot.written_objects() {
-            self.manifest(&format!("/spec/snapshot{pointer}"), object, &known);
+            self.manifest(&format!("/spec/snapshot{pointer}"), object, &defined);
         }
     }
 
