@@ -7,7 +7,7 @@
 use std::str::FromStr;
 use std::sync::Arc;
 
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, go_parse};
 
 use crate::admission::Plugins;
 use crate::authentication::token_file::TokenFile;
@@ -198,14 +198,9 @@ impl Flags<'_> {
         lists.flat_map(|list| list.split(',')).collect()
     }
 
-    /// Source: Go's `strconv.ParseBool`.
     fn boolean(&self, name: &str, default: bool) -> Result<bool, String> {
-        match self.last(name) {
-            None => Ok(default),
-            Some("1" | "t" | "T" | "true" | "TRUE" | "True") => Ok(true),
-            Some("0" | "f" | "F" | "false" | "FALSE" | "False") => Ok(false),
-            Some(text) => Err(invalid_syntax(name, text, "ParseBool")),
-        }
+        let Some(text) = self.last(name) else { return Ok(default) };
+        go_parse::boolean(text).map_err(|_| invalid_syntax(name, text, "ParseBool"))
     }
 
     pub(crate) fn integer(&self, name: &str, default: i64) -> Result<i64, String> {

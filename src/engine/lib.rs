@@ -8,12 +8,14 @@
 //! so a checkpoint is a clone.
 //!
 //! Reading order: [`time`], [`agenda`], [`random`], [`trace`], [`journal`], [`history`],
-//! [`sorted`], [`vec_map`], [`fast_map`], [`sequence_map`], [`sort`], [`fnv`], [`hex`].
+//! [`sorted`], [`vec_map`], [`fast_map`], [`sequence_map`], [`sort`], [`fnv`], [`hex`],
+//! [`go_parse`].
 
 pub mod agenda;
 mod compat;
 pub mod fast_map;
 pub mod fnv;
+pub mod go_parse;
 pub mod hex;
 pub mod history;
 pub mod journal;

@@ -34,8 +34,9 @@ impl Heapster {
     #[must_use]
     pub fn new<'a>(arguments: impl Iterator<Item = &'a str> + Clone) -> Self {
         let resolution =
-            flag_value(arguments.clone(), "metric_resolution").and_then(parse_duration);
-        let retention = flag_value(arguments.clone(), "cache_duration").and_then(parse_duration);
+            flag_value(arguments.clone(), "metric_resolution").and_then(SimDuration::parse);
+        let retention =
+            flag_value(arguments.clone(), "cache_duration").and_then(SimDuration::parse);
         Self {
             resolution: resolution.unwrap_or(DEFAULT_RESOLUTION).max(RESOLUTION_MIN),
             retention: retention.unwrap_or(DEFAULT_RETENTION),
@@ -71,11 +72,6 @@ impl Heapster {
 fn flag_value<'a>(mut arguments: impl Iterator<Item = &'a str>, name: &str) -> Option<&'a str> {
     arguments
         .find_map(|argument| argument.trim_start_matches('-').strip_prefix(name)?.strip_prefix('='))
-}
-
-/// Go takes zero, and only zero, without a unit.
-fn parse_duration(text: &str) -> Option<SimDuration> {
-    if text == "0" { Some(SimDuration::ZERO) } else { SimDuration::parse(text) }
 }
 
 #[cfg(test)]

@@ -5,6 +5,7 @@
 use serde_json::Value;
 
 use crate::{Reason, Status};
+use podlab_engine::go_parse;
 use podlab_model::{json_text, ordered_json, yaml};
 
 use super::query::Query;
@@ -34,7 +35,7 @@ impl Encoding {
     #[must_use]
     pub fn json(query: &Query, user_agent: &str) -> Self {
         let is_pretty = match query.get("pretty").filter(|value| !value.is_empty()) {
-            Some(value) => matches!(value, "1" | "t" | "T" | "true" | "True" | "TRUE"),
+            Some(value) => go_parse::boolean(value) == Ok(true),
             None => ["curl", "Wget", "Mozilla/5.0"].iter().any(|name| user_agent.starts_with(name)),
         };
         if is_pretty { Self::IndentedJson } else { Self::Json }

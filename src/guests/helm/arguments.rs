@@ -1,9 +1,8 @@
 //! Reads a command line, with the errors of Go's `cobra` and `pflag`.
 
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, go_parse};
 use podlab_model::suggest::edit_distance;
 
-use crate::clock;
 use crate::error::{Result, bail, log_line, not_modelled};
 use crate::help::{Command, Flag, Manual, Support};
 use crate::host::Host;
@@ -144,9 +143,8 @@ impl Arguments {
 
     /// The value in its plain form, or why it is wrong.
     fn checked(&mut self, flag: Flag, value: &str) -> std::result::Result<String, String> {
-        match (flag.type_name, parse_bool(value)) {
-            ("", Some(is_on)) => Ok(is_on.to_string()),
-            ("", None) => Err(format!("strconv.ParseBool: parsing {value:?}: invalid syntax")),
+        match (flag.type_name, go_parse::boolean(value)) {
+            ("", is_on) => is_on.map(|is_on| is_on.to_string()),
             ("int" | "uint", _) => match podlab_gotemplate::parse_integer(value) {
                 Some(number) if number >= 0 || flag.type_name == "int" => Ok(number.to_string()),
                 _ => Err(format!(
@@ -154,14 +152,14 @@ impl Arguments {
                     if flag.type_name == "int" { "Int" } else { "Uint" }
                 )),
             },
-            ("duration", _) => clock::parse_duration(value).map(|_| value.to_owned()),
+            ("duration", _) => go_parse::duration(value).map(|_| value.to_owned()),
             ("format", _) if !["table", "json", "yaml"].contains(&value) => {
                 Err("invalid format type".to_owned())
             }
             ("stringToString", _) if !value.split(',').all(|pair| pair.contains('=')) => {
                 Err(format!("{value} must be formatted as key=value"))
             }
-            ("WaitStrategy", Some(is_on)) => {
+            ("WaitStrategy", Ok(is_on)) => {
                 let strategy = if is_on { "watcher" } else { "hookOnly" };
                 let message = format!(
                     "--wait={is_on} is deprecated (boolean value) and can be replaced with \
@@ -170,7 +168,7 @@ impl Arguments {
                 self.warnings += &log_line("WARN", &message, &[]);
                 Ok(strategy.to_owned())
             }
-            ("WaitStrategy", None) if !["watcher", "hookOnly", "legacy"].contains(&value) => {
+            ("WaitStrategy", Err(_)) if !["watcher", "hookOnly", "legacy"].contains(&value) => {
                 Err(format!(
                     "invalid wait input {value:?}. Valid inputs are watcher, hookOnly, and legacy"
                 ))
@@ -239,18 +237,10 @@ impl Arguments {
 
     /// `--timeout`. helm takes 0 for half a minute.
     pub(crate) fn timeout(&self) -> SimDuration {
-        match clock::parse_duration(self.text("timeout")) {
+        match go_parse::duration(self.text("timeout")) {
             Ok(0) | Err(_) => SimDuration::from_secs(30),
             Ok(nanos) => SimDuration::from_micros(nanos.max(0).unsigned_abs() / 1000),
         }
-    }
-}
-
-pub(crate) fn parse_bool(text: &str) -> Option<bool> {
-    match text {
-        "1" | "t" | "T" | "true" | "TRUE" | "True" => Some(true),
-        "0" | "f" | "F" | "false" | "FALSE" | "False" => Some(false),
-        _ => None,
     }
 }
 

@@ -146,46 +146,6 @@ pub(crate) fn parse(layout: &str, text: &str) -> Option<Timestamp> {
     offset.to_timestamp(parsed.to_datetime().ok()?).ok()
 }
 
-/// `1h30m` in nanoseconds, or Go's message.
-pub(crate) fn parse_duration(text: &str) -> Result<i64, String> {
-    let invalid = format!("time: invalid duration {text:?}");
-    let mut rest = text.strip_prefix(['+', '-']).unwrap_or(text);
-    if rest == "0" {
-        return Ok(0);
-    }
-
-    let mut total = 0_i64;
-    loop {
-        let after = rest.trim_start_matches(is_in_number);
-        let number: f64 = rest[..rest.len() - after.len()].parse().map_err(|_| invalid.clone())?;
-        rest = after.trim_start_matches(|letter| !is_in_number(letter));
-
-        let unit = match &after[..after.len() - rest.len()] {
-            "ns" => 1,
-            "us" | "µs" => 1_000,
-            "ms" => 1_000_000,
-            "s" => SECOND,
-            "m" => 60 * SECOND,
-            "h" => 3600 * SECOND,
-            "" => return Err(format!("time: missing unit in duration {text:?}")),
-            other => return Err(format!("time: unknown unit {other:?} in duration {text:?}")),
-        };
-
-        let part = (number * unit as f64).round() as i64;
-        total = total
-            .checked_add(part)
-            .filter(|total| *total < i64::MAX)
-            .ok_or_else(|| invalid.clone())?;
-        if rest.is_empty() {
-            return Ok(if text.starts_with('-') { -total } else { total });
-        }
-    }
-}
-
-fn is_in_number(letter: char) -> bool {
-    letter == '.' || letter.is_ascii_digit()
-}
-
 /// `1h0m5s`.
 pub(crate) fn seconds_text(seconds: i64) -> String {
     let sign = if seconds < 0 { "-" } else { "" };

@@ -14,7 +14,7 @@ use podlab_engine::SimDuration;
 use crate::failure::Failure;
 
 pub use crate::compat::flags::*;
-pub(crate) use spec::{FlagSpec, Name, ValueKind, parse_bool};
+pub(crate) use spec::{FlagSpec, Name, ValueKind};
 pub(crate) use typed::{Args, Field, FlagSet, Ignored, List, SignedDuration, Text, flags};
 
 /// A parsed command line. Verbs read it through their own structs.

@@ -2,6 +2,8 @@
 
 use std::fmt::{self, Write};
 
+use podlab_engine::go_parse;
+
 use super::parse_duration;
 
 /// The name of a flag, made from that of a field: `dry_run` is `--dry-run`.
@@ -58,25 +60,15 @@ impl ValueKind {
     /// Go's error for a value that is not of this kind.
     pub(super) fn error_in(self, value: &str) -> Option<String> {
         match self {
-            Self::Switch if parse_bool(value).is_none() => {
-                Some(format!("strconv.ParseBool: parsing {value:?}: invalid syntax"))
-            }
+            Self::Switch => go_parse::boolean(value).err(),
             Self::Integer if value.parse::<i64>().is_err() => {
                 Some(format!("strconv.ParseInt: parsing {value:?}: invalid syntax"))
             }
             Self::Duration if parse_duration(value).is_none() => {
-                Some(format!("time: invalid duration {value:?}"))
+                Some(go_parse::duration_error(value))
             }
             _ => None,
         }
-    }
-}
-
-pub(crate) fn parse_bool(text: &str) -> Option<bool> {
-    match text {
-        "true" | "True" | "t" | "T" | "1" => Some(true),
-        "false" | "False" | "f" | "F" | "0" => Some(false),
-        _ => None,
     }
 }
 

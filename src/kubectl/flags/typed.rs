@@ -3,9 +3,8 @@
 use std::marker::PhantomData;
 use std::ops::Deref;
 
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, go_parse};
 
-use super::spec::parse_bool;
 use super::{FlagSpec, Flags, Name, ValueKind, parse_duration};
 
 /// Declares a struct whose fields are flags, in the order in which `--help` lists them.
@@ -103,7 +102,7 @@ impl Field for bool {
     }
 
     fn read(name: Name, parsed: &Flags) -> Self {
-        parsed.last(name).and_then(parse_bool).unwrap_or(false)
+        parsed.last(name).is_some_and(|text| go_parse::boolean(text) == Ok(true))
     }
 }
 
@@ -113,7 +112,7 @@ impl Field for Option<bool> {
     }
 
     fn read(name: Name, parsed: &Flags) -> Self {
-        parse_bool(parsed.last(name)?)
+        go_parse::boolean(parsed.last(name)?).ok()
     }
 }
 

@@ -4,7 +4,7 @@
 
 use std::net::IpAddr;
 
-use podlab_engine::SimDuration;
+use podlab_engine::go_parse;
 
 use super::failure::{Failure, Form};
 use crate::fault::ComponentName;
@@ -166,20 +166,14 @@ impl ValueType {
 
     /// Fails with the error of Go's parser for this type.
     fn check(self, value: &str) -> Result<(), String> {
-        const BOOLEANS: &str = "1 t T true TRUE True 0 f F false FALSE False";
-
         let function = match self {
-            Self::Switch if !BOOLEANS.split(' ').any(|word| word == value) => "ParseBool",
+            Self::Switch => return go_parse::boolean(value).map(drop),
             Self::Integer if value.parse::<i64>().is_err() => "ParseInt",
             Self::Level if value.parse::<u32>().is_err() => "ParseUint",
             Self::Address if value.parse::<IpAddr>().is_err() => {
                 return Err(format!("failed to parse IP: {value:?}"));
             }
-            Self::Duration if SimDuration::parse(value.trim_start_matches('-')).is_none() => {
-                let is_number = value.parse::<u64>().is_ok();
-                let problem = if is_number { "missing unit in" } else { "invalid" };
-                return Err(format!("time: {problem} duration {value:?}"));
-            }
+            Self::Duration => return go_parse::duration(value).map(drop),
             _ => return Ok(()),
         };
         Err(format!("strconv.{function}: parsing {value:?}: invalid syntax"))

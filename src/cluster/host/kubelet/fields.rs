@@ -4,7 +4,7 @@ use std::sync::OnceLock;
 
 use serde_json::{Map, Value};
 
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, go_parse};
 
 const TABLE: &str = include_str!("../../../../assets/kubernetes/kubelet-fields.txt");
 
@@ -139,11 +139,5 @@ pub(super) fn json_type(value: &Value) -> &'static str {
 
 /// The error is that of Go's `time.ParseDuration`.
 pub(super) fn parse_duration(text: &str) -> Result<SimDuration, String> {
-    SimDuration::parse(text).ok_or_else(|| {
-        if text.parse::<u64>().is_ok() {
-            format!("time: missing unit in duration {text:?}")
-        } else {
-            format!("time: invalid duration {text:?}")
-        }
-    })
+    SimDuration::parse(text).ok_or_else(|| go_parse::duration_error(text))
 }

@@ -4,6 +4,7 @@
 
 use serde_json::{Map, Value};
 
+use podlab_engine::go_parse;
 use podlab_kubelet::log::Line;
 use podlab_model::version::Version;
 
@@ -180,11 +181,7 @@ fn may_set_label(key: &str) -> bool {
 fn value(field: Field, text: &str) -> Result<Value, String> {
     let list = text.split(',').filter(|item| !item.is_empty());
     Ok(match field.type_ {
-        Type::Bool => match text {
-            "1" | "t" | "T" | "true" | "TRUE" | "True" => true.into(),
-            "0" | "f" | "F" | "false" | "FALSE" | "False" => false.into(),
-            _ => return Err(format!("strconv.ParseBool: parsing {text:?}: invalid syntax")),
-        },
+        Type::Bool => go_parse::boolean(text)?.into(),
         Type::Int32 | Type::Int64 => {
             let error = format!("strconv.ParseInt: parsing {text:?}: invalid syntax");
             text.parse::<i64>().map_err(|_| error)?.into()

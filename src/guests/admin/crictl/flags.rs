@@ -3,6 +3,8 @@
 //! Source: `cmd/crictl` of cri-tools, and its library `urfave/cli`: one dash does as well as two,
 //! and the first operand ends the flags.
 
+use podlab_engine::go_parse;
+
 use super::Error;
 
 pub(super) struct Syntax {
@@ -245,7 +247,9 @@ impl Syntax {
     /// Source of the texts: Go's `flag` package.
     fn check(&self, flag: &Flag, name: &str, value: &str) -> Result<(), Error> {
         let what = match flag.kind {
-            Kind::Switch if parse_switch(value).is_none() => format!("boolean value {value:?} for"),
+            Kind::Switch if go_parse::boolean(value).is_err() => {
+                format!("boolean value {value:?} for")
+            }
             Kind::Number if value.parse::<i64>().is_err() => format!("value {value:?} for flag"),
             _ => return Ok(()),
         };
@@ -287,7 +291,7 @@ impl<'a> Flags<'a> {
     }
 
     pub(super) fn is_on(&self, name: &str) -> bool {
-        self.text(name).and_then(parse_switch) == Some(true)
+        self.text(name).is_some_and(|text| go_parse::boolean(text) == Ok(true))
     }
 
     /// A negative number is none.
@@ -298,13 +302,4 @@ impl<'a> Flags<'a> {
 
 fn is_flag(word: &str) -> bool {
     word.len() > 1 && word.starts_with('-')
-}
-
-/// Source: Go's `strconv.ParseBool`.
-fn parse_switch(text: &str) -> Option<bool> {
-    match text {
-        "1" | "t" | "T" | "true" | "TRUE" | "True" => Some(true),
-        "0" | "f" | "F" | "false" | "FALSE" | "False" => Some(false),
-        _ => None,
-    }
 }

@@ -5,7 +5,7 @@ use super::snapshot::RestoreOptions;
 use super::syntax::CommandLine;
 use super::tls::{HandshakeError, Keys};
 use super::{EXIT_NOT_SAVED, VERSION, bad_arguments, bad_feature, membership, usage_error};
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, go_parse};
 use podlab_machine::data::etcd::Call;
 use podlab_machine::guest::{CommandError, Context};
 use podlab_machine::image::spec::parse_duration;
@@ -102,7 +102,7 @@ impl Settings<'_> {
     fn timeout(&self) -> Result<SimDuration, CommandError> {
         const NAME: &str = "command-timeout";
         let Some(text) = self.text(NAME) else { return Ok(SimDuration::from_secs(5)) };
-        let wrong = || invalid_argument(NAME, &text, &format!("time: invalid duration {text:?}"));
+        let wrong = || invalid_argument(NAME, &text, &go_parse::duration_error(&text));
         parse_duration(&text).ok_or_else(wrong)
     }
 

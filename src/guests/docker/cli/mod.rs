@@ -4,6 +4,7 @@
 
 mod table;
 
+use podlab_engine::go_parse;
 use podlab_gotemplate::text::quote;
 use podlab_machine::options::{Arg, Parser};
 
@@ -207,11 +208,9 @@ impl Command<'_> {
         };
 
         if flag.value.is_none() {
-            return match parser.attached().filter(|_| !is_short) {
-                None | Some("true" | "True" | "TRUE" | "t" | "T" | "1") => Ok(Some("")),
-                Some("false" | "False" | "FALSE" | "f" | "F" | "0") => Ok(None),
-                Some(other) => Err(invalid(other, "ParseBool")),
-            };
+            let text = parser.attached().filter(|_| !is_short).unwrap_or("true");
+            let is_on = go_parse::boolean(text).map_err(|_| invalid(text, "ParseBool"))?;
+            return Ok(is_on.then_some(""));
         }
 
         let word = parser.word();

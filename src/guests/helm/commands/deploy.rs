@@ -3,10 +3,9 @@
 
 use std::sync::Arc;
 
-use podlab_engine::SortedMap;
+use podlab_engine::{SortedMap, go_parse};
 use podlab_kubectl::{Failure, Session};
 
-use crate::arguments::parse_bool;
 use crate::chart::{Chart, subcharts};
 use crate::cluster::hooks::Runner;
 use crate::cluster::objects::{Method, Resource};
@@ -33,7 +32,7 @@ pub(super) enum DryRun {
 /// Reads `--dry-run`, and warns of its old forms.
 pub(super) fn dry_run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<DryRun> {
     let value = helm.arguments.text("dry-run");
-    let (mode, warning) = match (value, parse_bool(value)) {
+    let (mode, warning) = match (value, go_parse::boolean(value).ok()) {
         ("none", _) => return Ok(DryRun::None),
         ("client", _) => return Ok(DryRun::Client),
         ("server", _) => return Ok(DryRun::Server),

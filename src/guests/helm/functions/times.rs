@@ -3,6 +3,7 @@
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Span, Timestamp};
+use podlab_engine::go_parse;
 use podlab_gotemplate::Parameter::{Any, Int, Named, String as Text};
 use podlab_gotemplate::Value;
 
@@ -110,7 +111,7 @@ fn format(call: &Call<'_, '_>, layout: &str, index: usize, zone: &str) -> Outcom
 
 fn modify(call: &mut Call<'_, '_>) -> Outcome {
     let at = time(call, 1);
-    match clock::parse_duration(call.text(0)) {
+    match go_parse::duration(call.text(0)) {
         Ok(nanos) => {
             Ok(time_value(at.checked_add(SignedDuration::from_nanos(nanos)).unwrap_or(at)))
         }
@@ -126,7 +127,7 @@ fn round(call: &mut Call<'_, '_>) -> Outcome {
         [(365 * DAY, "y"), (30 * DAY, "mo"), (DAY, "d"), (3600, "h"), (60, "m"), (1, "s")];
 
     let nanos = match call.any(0) {
-        Value::String(text) => clock::parse_duration(text).unwrap_or(0),
+        Value::String(text) => go_parse::duration(text).unwrap_or(0),
         Value::Int64(nanos) => *nanos,
         Value::Record(_) => {
             (call.library.now.as_second() - time(call, 0).as_second()).saturating_mul(SECOND)

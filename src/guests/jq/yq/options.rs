@@ -1,5 +1,6 @@
 //! yq's command line. Source: yq's `cmd/root.go` and `cmd/utils.go`.
 
+use podlab_engine::go_parse;
 use podlab_machine::fs::Errno;
 
 use super::error::{Outcome, fail, not_modelled};
@@ -294,11 +295,7 @@ fn format(name: &str) -> Outcome<Format> {
 }
 
 fn switch(name: &str, value: &str) -> Outcome<bool> {
-    match value {
-        "true" | "True" | "TRUE" | "t" | "T" | "1" => Ok(true),
-        "false" | "False" | "FALSE" | "f" | "F" | "0" => Ok(false),
-        _ => invalid(value, &format!("--{name}"), "ParseBool"),
-    }
+    go_parse::boolean(value).or_else(|_| invalid(value, &format!("--{name}"), "ParseBool"))
 }
 
 fn invalid<T>(value: &str, flag: &str, function: &str) -> Outcome<T> {

@@ -3,9 +3,11 @@
 use base64::Engine;
 use serde_json::{Map, Value};
 
+use podlab_engine::go_parse;
+
 use super::{save, unexpected_args};
 use crate::failure::Failure;
-use crate::flags::{Args, flags, parse_bool};
+use crate::flags::{Args, flags};
 use crate::kubeconfig::document::{Document, Section};
 use crate::kubeconfig::loading::{Files, Paths};
 use crate::kubeconfig::schema::{self, BASE64, Field, Shape, Type};
@@ -116,9 +118,7 @@ pub(crate) fn set(
 fn value_of(field: &Field, text: &str, flags: &SetFlags) -> Result<Value, Failure> {
     let value = match field.r#type {
         Type::Text => Ok(text.into()),
-        Type::Switch => parse_bool(text)
-            .map(Value::Bool)
-            .ok_or_else(|| format!("strconv.ParseBool: parsing {text:?}: invalid syntax")),
+        Type::Switch => go_parse::boolean(text).map(Value::Bool),
         Type::Bytes if flags.set_raw_bytes => Ok(BASE64.encode(text).into()),
         Type::Bytes => schema::decode(text)
             .map(|bytes| BASE64.encode(bytes).into())

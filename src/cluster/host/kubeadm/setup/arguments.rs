@@ -1,6 +1,6 @@
 //! kubeadm's command line, read as Go's `pflag` does.
 
-use podlab_engine::{SimDuration, Sort};
+use podlab_engine::{SimDuration, Sort, go_parse};
 
 use super::workflow::{Attempt, Failure};
 
@@ -133,23 +133,15 @@ pub(super) fn modelled(accepted: &str) -> Vec<String> {
 }
 
 fn parse_switch(name: &str, value: Option<&str>) -> Result<bool, String> {
-    match value {
-        None | Some("1" | "t" | "T" | "true" | "True" | "TRUE") => Ok(true),
-        Some("0" | "f" | "F" | "false" | "False" | "FALSE") => Ok(false),
-        Some(other) => Err(format!(
-            "invalid argument {other:?} for \"--{name}\" flag: strconv.ParseBool: parsing {other:?}: invalid syntax"
-        )),
-    }
+    let Some(text) = value else { return Ok(true) };
+    go_parse::boolean(text)
+        .map_err(|error| format!("invalid argument {text:?} for \"--{name}\" flag: {error}"))
 }
 
 fn check_value(name: &str, value: &str) -> Result<(), String> {
     let error = match name {
         "ttl" | "token-ttl" if SimDuration::parse(value).is_none() => {
-            let is_number = value.parse::<u64>().is_ok();
-            format!(
-                "time: {} duration {value:?}",
-                if is_number { "missing unit in" } else { "invalid" }
-            )
+            go_parse::duration_error(value)
         }
         "apiserver-bind-port" | "v" if value.parse::<i32>().is_err() => {
             format!("strconv.ParseInt: parsing {value:?}: invalid syntax")

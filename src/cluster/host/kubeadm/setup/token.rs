@@ -5,7 +5,7 @@
 use serde_json::{Value, json};
 
 use podlab_apiserver::{Reason, Verb};
-use podlab_engine::{SimDuration, hex};
+use podlab_engine::{SimDuration, go_parse, hex};
 use podlab_kubectl::kubeconfig::{Server, Trust};
 use podlab_model::age::short_human_duration;
 use podlab_model::bootstrap_token::{
@@ -90,8 +90,7 @@ impl Workflow<'_> {
             }
 
             let ttl = entry["ttl"].as_str().unwrap_or("24h");
-            let ttl =
-                SimDuration::parse(ttl).ok_or_else(|| format!("time: invalid duration {ttl:?}"))?;
+            let ttl = SimDuration::parse(ttl).ok_or_else(|| go_parse::duration_error(ttl))?;
             if entry["expires"].is_null() && ttl > SimDuration::ZERO {
                 entry["expires"] = time::timestamp(self.now() + ttl).to_string().into();
             }
