@@ -4,7 +4,7 @@
 
 use serde_json::Value;
 
-use podlab_model::yaml;
+use podlab_model::{json_error, yaml};
 
 /// A Go struct of the package `v1`.
 pub(crate) struct Struct {
@@ -108,7 +108,7 @@ impl Checker {
             }
             _ => Err(format!(
                 "json: cannot unmarshal {} into Go struct field {}.{} of type {}",
-                json_type(value),
+                json_error::type_name(value),
                 at.holder.name,
                 at.names,
                 type_.go_name()
@@ -126,16 +126,5 @@ impl Type {
             Self::List(inner) => format!("[]{}", inner.go_name()),
             Self::Any => "interface {}".to_owned(),
         }
-    }
-}
-
-fn json_type(value: &Value) -> &'static str {
-    match value {
-        Value::Null => "null",
-        Value::Bool(_) => "bool",
-        Value::Number(_) => "number",
-        Value::String(_) => "string",
-        Value::Array(_) => "array",
-        Value::Object(_) => "object",
     }
 }

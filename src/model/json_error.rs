@@ -2,6 +2,21 @@
 //!
 //! Source: `encoding/json/scanner.go`, `encoding/base64`, `CorruptInputError`.
 
+use serde_json::Value;
+
+/// How Go's `cannot unmarshal` names the type of a value.
+#[must_use]
+pub fn type_name(value: &Value) -> &'static str {
+    match value {
+        Value::Null => "null",
+        Value::Bool(_) => "bool",
+        Value::Number(_) => "number",
+        Value::String(_) => "string",
+        Value::Array(_) => "array",
+        Value::Object(_) => "object",
+    }
+}
+
 /// Translates a syntax error in `text` to its byte offset and Go's message.
 #[must_use]
 pub fn describe(text: &str, error: &serde_json::Error) -> (usize, String) {

@@ -8,7 +8,7 @@ use base64::Engine;
 use serde_json::{Map, Value, json};
 
 use podlab_engine::SortedMap;
-use podlab_model::yaml;
+use podlab_model::{json_error, yaml};
 
 use super::schema::{self, BASE64, Shape, Unknown};
 use crate::workspace;
@@ -242,7 +242,7 @@ fn top_level_fields(bytes: &[u8]) -> Result<Map<String, Value>, String> {
             "couldn't get version/kind; json parse error: json: cannot unmarshal {} into Go value \
              of type struct {{ APIVersion string \"json:\\\"apiVersion,omitempty\\\"\"; Kind \
              string \"json:\\\"kind,omitempty\\\"\" }}",
-            schema::json_type(&other)
+            json_error::type_name(&other)
         )),
     }
 }

@@ -7,6 +7,8 @@ use base64::alphabet::STANDARD;
 use base64::engine::general_purpose::{GeneralPurpose, PAD};
 use serde_json::{Map, Value};
 
+use podlab_model::json_error;
+
 /// Go does not look at the unused bits of the last letter.
 pub(crate) const BASE64: GeneralPurpose =
     GeneralPurpose::new(&STANDARD, PAD.with_decode_allow_trailing_bits(true));
@@ -209,7 +211,7 @@ impl Type {
             }
             _ => Err(format!(
                 "json: cannot unmarshal {} into Go struct field {}.{} of type {}",
-                json_type(value),
+                json_error::type_name(value),
                 owner.name,
                 path.join("."),
                 self.go_name()
@@ -289,17 +291,6 @@ fn is_empty(value: &Value) -> bool {
         Value::Array(items) => items.is_empty(),
         Value::Object(fields) => fields.is_empty(),
         Value::Bool(true) | Value::Number(_) => false,
-    }
-}
-
-pub(super) fn json_type(value: &Value) -> &'static str {
-    match value {
-        Value::Null => "null",
-        Value::Bool(_) => "bool",
-        Value::Number(_) => "number",
-        Value::String(_) => "string",
-        Value::Array(_) => "array",
-        Value::Object(_) => "object",
     }
 }
 

@@ -9,7 +9,7 @@ use podlab_engine::{SimDuration, SortedMap};
 use podlab_kubelet::log::Line;
 use podlab_kubelet::static_pods::manifests::yaml_error;
 use podlab_machine::fs::{Node, path};
-use podlab_model::yaml;
+use podlab_model::{json_error, yaml};
 
 use super::fields;
 use super::flags::Flags;
@@ -237,7 +237,7 @@ fn check_kind<'v>(value: &'v Value, text: &str) -> Result<&'v Map<String, Value>
             "couldn't get version/kind; json parse error: json: cannot unmarshal {} into Go value of \
              type struct {{ APIVersion string \"json:\\\"apiVersion,omitempty\\\"\"; Kind string \
              \"json:\\\"kind,omitempty\\\"\" }}",
-            fields::json_type(value)
+            json_error::type_name(value)
         )
     })?;
 

@@ -5,6 +5,7 @@ use std::sync::OnceLock;
 use serde_json::{Map, Value};
 
 use podlab_engine::{SimDuration, go_parse};
+use podlab_model::json_error;
 
 const TABLE: &str = include_str!("../../../../assets/kubernetes/kubelet-fields.txt");
 
@@ -116,24 +117,13 @@ impl Field {
     fn mismatch(self, value: &Value, go_type: &str) -> String {
         let found = match value {
             Value::Number(number) if go_type.starts_with("int") => format!("number {number}"),
-            _ => json_type(value).to_owned(),
+            _ => json_error::type_name(value).to_owned(),
         };
         format!(
             "json: cannot unmarshal {found} into Go struct field KubeletConfiguration.{} of type \
              {go_type}",
             self.name
         )
-    }
-}
-
-pub(super) fn json_type(value: &Value) -> &'static str {
-    match value {
-        Value::Null => "null",
-        Value::Bool(_) => "bool",
-        Value::Number(_) => "number",
-        Value::String(_) => "string",
-        Value::Array(_) => "array",
-        Value::Object(_) => "object",
     }
 }
 

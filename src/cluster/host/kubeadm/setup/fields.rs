@@ -4,6 +4,7 @@
 
 use serde_json::{Value, json};
 
+use podlab_model::json_error;
 use podlab_model::version::Version;
 
 use super::workflow::{Attempt, Failure};
@@ -183,14 +184,7 @@ impl<'a> Overlay<'a> {
             return items.iter().try_for_each(|item| self.check_type(path, wanted, item));
         }
 
-        let found = match value {
-            Value::Null => "null",
-            Value::Bool(_) => "bool",
-            Value::Number(_) => "number",
-            Value::String(_) => "string",
-            Value::Array(_) => "array",
-            Value::Object(_) => "object",
-        };
+        let found = json_error::type_name(value);
         let is_struct = !wanted.starts_with("[]") && !matches!(wanted, "string" | "bool");
         if found == wanted || is_struct && value.is_object() {
             return Ok(());
