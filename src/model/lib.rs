@@ -13,7 +13,7 @@
 //! formats: [`quantity`], [`selector`], [`field_selector`], [`names`], [`age`], [`text`], [`yaml`],
 //! [`json_read`], [`json_text`], [`patch`], [`fields`], [`jsonpath`], [`suggest`],
 //! [`unified_diff`], [`ustar`], [`go_dump`], [`mod@cel`], [`api_types`], [`schema`], [`fidelity`],
-//! [`packed`], [`pod_event`].
+//! [`packed`], [`pod_event`], [`klog`].
 
 pub mod age;
 pub mod api_types;
@@ -44,6 +44,7 @@ pub mod key;
 pub mod kind;
 mod kind_table;
 mod kinds;
+pub mod klog;
 pub mod lazy_meta;
 pub mod limits;
 pub mod meta;

@@ -3,10 +3,10 @@
 use podlab_apiserver::Status;
 use podlab_engine::SimTime;
 use podlab_kubelet::log::Line;
-use podlab_model::time;
 
 use super::{Pki, Rotation};
 use crate::actor::{Actor, Role};
+use crate::control_plane::launch::failure::lease_error;
 use crate::fault::ComponentName;
 use crate::host::Hosts;
 use crate::index::{ControlPlaneIndex, NodeIndex};
@@ -60,9 +60,7 @@ impl<'a> Tls<'a> {
             _ => return,
         };
 
-        let time = time::timestamp(self.now).strftime("%m%d %H:%M:%S");
-        let name = component.as_str();
-        let line = format!("E{time} error retrieving resource lock kube-system/{name}: {error}");
+        let line = lease_error(component.as_str(), error, self.now);
         self.nodes.log_component(&client.identity.host, component, &line, self.now);
     }
 

@@ -1,7 +1,7 @@
 //! Why a component does not work, what is to blame, and how its container shows that.
 
 use podlab_engine::{SimDuration, SimTime};
-use podlab_model::time;
+use podlab_model::{klog, time};
 
 /// How long the API server waits for etcd. Source: `dialTimeout` in
 /// `apiserver/pkg/storage/storagebackend/factory/etcd3.go`.
@@ -138,10 +138,7 @@ impl Failure {
                     "Unauthorized" => message.clone(),
                     _ => format!("Get \"{url}/apis/coordination.k8s.io/v1/{lease}\": {message}"),
                 };
-                let text = format!(
-                    "\"Error retrieving lease lock\" err={error:?} lock=\"kube-system/{program}\""
-                );
-                Some(klog('E', "leaderelection.go:461", &text, now))
+                Some(lease_error(program, &error, now))
             }
             _ => None,
         }
@@ -150,8 +147,14 @@ impl Failure {
 
 /// A line of Kubernetes' logger, from the first process of a container.
 pub(crate) fn klog(severity: char, caller: &str, text: &str, now: SimTime) -> String {
-    let time = time::timestamp(now).strftime("%m%d %H:%M:%S%.6f");
-    format!("{severity}{time}       1 {caller}] {text}")
+    klog::line(severity, now, 1, caller, text)
+}
+
+/// What the scheduler or the controller manager logs when it cannot read its Lease.
+pub(crate) fn lease_error(program: &str, error: &str, now: SimTime) -> String {
+    let text =
+        format!("\"Error retrieving lease lock\" err={error:?} lock=\"kube-system/{program}\"");
+    klog('E', "leaderelection.go:461", &text, now)
 }
 
 /// A line of etcd's logger. Source: `server/etcdmain/etcd.go`.

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_kubelet::log::Line;
 use podlab_machine::fs::path;
-use podlab_model::time;
+use podlab_model::{klog, time};
 
 use super::systemd::unit_file::UnitFile;
 use super::systemd::{Unit, title};
@@ -145,8 +145,7 @@ impl Entry {
     fn text(&self) -> String {
         let message = &self.message;
         let Some((letter, source)) = message.header else { return message.text.clone() };
-        let time = time::timestamp(self.at).strftime("%m%d %H:%M:%S%.6f");
-        format!("{letter}{time} {:>7} {source}] {}", message.pid, message.text)
+        klog::line(letter, self.at, message.pid, source, &message.text)
     }
 }
 

@@ -8,7 +8,7 @@ use podlab_apiserver::{Body, Subresource};
 use podlab_engine::{Sort, SortedMap};
 use podlab_machine::cri::{HttpRequest, SocketId};
 use podlab_model::core::Service;
-use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, time};
+use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, klog};
 
 use super::listen::{self, Listener, PENDING_MAX};
 use super::ports::Mapping;
@@ -185,9 +185,10 @@ fn log_error(session: &mut Session<'_>, forward: Forward, why: &str) -> Result<(
         unreachable!("every process has an ID")
     };
 
-    let at = time::timestamp(session.now()).strftime("%m%d %H:%M:%S%.6f");
     let local = forward.listener.port;
     let error = format!("an error occurred forwarding {local} -> {}: {why}", forward.remote);
-    session.err_line(&format!("E{at} {pid:>7} {LOG_PLACE}] \"Unhandled Error\" err={error:?}"));
+    let text = format!("\"Unhandled Error\" err={error:?}");
+    let line = klog::line('E', session.now(), pid as u32, LOG_PLACE, &text);
+    session.err_line(&line);
     Ok(())
 }

@@ -8,13 +8,15 @@ use serde_json::{Value, json};
 
 use podlab_apiserver::{Body, PatchType, Verb};
 use podlab_controllers::node_ipam::CidrSet;
+use podlab_engine::SimTime;
 use podlab_machine::kernel::settings::BR_NETFILTER;
 use podlab_model::core::Node;
-use podlab_model::{Kind, ObjectKey, time};
+use podlab_model::{Kind, ObjectKey};
 
 use super::client;
 use super::workflow::{Attempt, Failure};
 use crate::boot::manager_options;
+use crate::control_plane::launch::failure::klog;
 use crate::fault::ComponentName;
 use crate::index::{ControlPlaneIndex, NodeIndex};
 use crate::nodes::Placement;
@@ -101,10 +103,13 @@ pub enum FlannelProblem {
 
 impl FlannelProblem {
     /// Source: flannel, `main.go` and `pkg/subnet/kube/kube.go`.
-    fn message(&self, node: &str) -> String {
-        const NO_LEASE: &str = "main.go:359] Error registering network: failed to acquire lease";
-        match self {
-            Self::NoBridgeFilter => "main.go:278] Failed to check br_netfilter: stat \
+    fn log_line(&self, node: &str, now: SimTime) -> String {
+        const NO_LEASE: &str = "Error registering network: failed to acquire lease";
+
+        let caller =
+            if matches!(self, Self::NoBridgeFilter) { "main.go:278" } else { "main.go:359" };
+        let text = match self {
+            Self::NoBridgeFilter => "Failed to check br_netfilter: stat \
                 /proc/sys/net/bridge/bridge-nf-call-iptables: no such file or directory"
                 .to_owned(),
             Self::NoRange => format!("{NO_LEASE}: node {node:?} pod cidr not assigned"),
@@ -112,7 +117,8 @@ impl FlannelProblem {
                 "{NO_LEASE}: subnet {network:?} specified in the flannel net config doesn't contain \
                  {range:?} PodCIDR of the {node:?} node"
             ),
-        }
+        };
+        klog('E', caller, &text, now)
     }
 }
 
@@ -146,8 +152,7 @@ impl Cluster {
         }
 
         let Some(problem) = self.check_flannel(agent) else { return true };
-        let time = time::timestamp(self.now).strftime("%m%d %H:%M:%S.%6f");
-        let line = format!("E{time}       1 {}", problem.message(&self.nodes[agent.node].name));
+        let line = problem.log_line(&self.nodes[agent.node].name, self.now);
         self.machines().fail(agent, &line, 1);
         self.installer.flannel.insert(agent.node, problem);
         false

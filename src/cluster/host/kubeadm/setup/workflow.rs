@@ -8,7 +8,7 @@ use podlab_apiserver::{Credentials, Outcome};
 use podlab_engine::{CauseId, SimDuration, SimTime, Stream};
 use podlab_machine::cri::{LogStream, Message};
 use podlab_machine::data::kubeadm::{FromKubeadm, Launch};
-use podlab_model::time;
+use podlab_model::klog;
 
 use super::arguments::Arguments;
 use super::client::Question;
@@ -273,9 +273,8 @@ impl Workflow<'_> {
 
     /// A line of klog. `level` is `I` or `W`, and `source` the place in kubeadm.
     pub(super) fn log(&mut self, level: char, source: &str, text: &str) {
-        let time = time::timestamp(self.now()).strftime("%m%d %H:%M:%S.%6f");
-        let pid = self.run.launch.pid;
-        self.complain(&format!("{level}{time} {pid:>7} {source}] {text}\n"));
+        let line = klog::line(level, self.now(), self.run.launch.pid, source, text);
+        self.complain(&format!("{line}\n"));
     }
 
     fn write(&mut self, stream: LogStream, text: &str) {
