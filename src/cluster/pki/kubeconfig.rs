@@ -20,6 +20,10 @@ use crate::control_plane::balancer;
 /// The key of a certificate inside a kubeconfig.
 pub(super) const EMBEDDED: &str = "client-certificate-data:";
 
+/// client-go's error for a kubeconfig that names no server.
+pub(crate) const NO_CONFIGURATION: &str = "invalid configuration: no configuration has been provided, try \
+                                setting KUBERNETES_MASTER environment variable";
+
 /// `notBefore` and `notAfter`, in Unix seconds.
 pub(crate) type Validity = (i64, i64);
 

@@ -1,4 +1,4 @@
-//! C `printf` formatting of numbers and strings: flags, width, precision.
+//! C `printf` formatting of numbers and strings: flags, width, precision. And ages in words.
 
 /// The upper limit for width and precision.
 pub const WIDTH_MAX: usize = 65_000;
@@ -93,4 +93,23 @@ fn format_exponential(number: f64, places: usize) -> String {
     let (sign, exponent) =
         exponent.strip_prefix('-').map_or(("+", exponent), |exponent| ("-", exponent));
     format!("{digits}e{sign}{exponent:0>2}")
+}
+
+/// `About a minute`. Source: docker/go-units, `HumanDuration`.
+#[must_use]
+pub fn human_duration(seconds: u64) -> String {
+    let hours = (seconds + 1_800) / 3_600;
+    match seconds {
+        0 => "Less than a second".to_owned(),
+        1 => "1 second".to_owned(),
+        2..60 => format!("{seconds} seconds"),
+        60..120 => "About a minute".to_owned(),
+        120..3_600 => format!("{} minutes", seconds / 60),
+        _ if hours == 1 => "About an hour".to_owned(),
+        _ if hours < 48 => format!("{hours} hours"),
+        _ if hours < 24 * 14 => format!("{} days", hours / 24),
+        _ if hours < 24 * 60 => format!("{} weeks", hours / 24 / 7),
+        _ if hours < 24 * 365 * 2 => format!("{} months", hours / 24 / 30),
+        _ => format!("{} years", hours / 24 / 365),
+    }
 }

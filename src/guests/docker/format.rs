@@ -4,7 +4,7 @@ use podlab_engine::SimTime;
 use podlab_gotemplate::{
     Error, Execution, Functions, MissingKey, Parameter, Signature, Templates, Value,
 };
-use podlab_guest_common::format::format_float;
+use podlab_guest_common::format::{format_float, human_duration};
 use podlab_machine::guest::{format_time, unix_millis};
 use podlab_model::json_text;
 use podlab_printers::tabwriter::{Spacing, align};
@@ -21,23 +21,10 @@ pub(crate) fn size(bytes: u64, digits: usize) -> String {
     format_float(bytes as f64 / unit as f64, 'g', Some(digits)) + name
 }
 
-/// The time from `millis` after 1970 until now. Source: docker/go-units, `HumanDuration`.
+/// The time from `millis` after 1970 until now.
 pub(crate) fn age(millis: i64, now: SimTime) -> String {
     let seconds = (unix_millis(now) - millis) / 1_000;
-    let hours = (seconds + 1_800) / 3_600;
-    match seconds {
-        ..=0 => "Less than a second".to_owned(),
-        1 => "1 second".to_owned(),
-        2..60 => format!("{seconds} seconds"),
-        60..120 => "About a minute".to_owned(),
-        120..3_600 => format!("{} minutes", seconds / 60),
-        _ if hours == 1 => "About an hour".to_owned(),
-        _ if hours < 48 => format!("{hours} hours"),
-        _ if hours < 24 * 14 => format!("{} days", hours / 24),
-        _ if hours < 24 * 60 => format!("{} weeks", hours / 24 / 7),
-        _ if hours < 24 * 365 * 2 => format!("{} months", hours / 24 / 30),
-        _ => format!("{} years", hours / 24 / 365),
-    }
+    human_duration(seconds.try_into().unwrap_or(0))
 }
 
 pub(crate) fn rfc3339(millis: i64) -> String {

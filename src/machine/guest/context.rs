@@ -227,6 +227,12 @@ pub fn format_time(millis: i64, format: &str) -> String {
     time.strftime(format).to_string()
 }
 
+/// RFC 3339 with nanoseconds, as container runtimes write the time of a line of a log.
+pub fn format_instant(at: SimTime) -> String {
+    let seconds = format_time(unix_millis(at), "%Y-%m-%dT%H:%M:%S");
+    format!("{seconds}.{:06}000Z", at.as_micros() % 1_000_000)
+}
+
 /// Writes a line to one of the process's descriptors.
 pub fn write_line(host: HostPid, descriptor: i32, line: &str, kernel: &mut Kernel<'_>) {
     let process = kernel.sandbox.processes.get(&host);

@@ -9,7 +9,7 @@
 use super::Machine;
 use crate::cri::{LogStream, Mount, MountSource, SandboxId};
 use crate::fs::{Directory, File, Node, path};
-use crate::guest::{format_time, unix_millis};
+use crate::guest::format_instant;
 use crate::kernel::container::Log;
 use podlab_engine::{SortedMap, fnv};
 
@@ -111,11 +111,10 @@ fn folder_of(attempts: &[(String, Log)]) -> Directory {
 fn text_of(log: &Log) -> String {
     let mut text = String::new();
     for line in log.lines() {
-        let seconds = format_time(unix_millis(line.at), "%Y-%m-%dT%H:%M:%S");
-        let micros = line.at.as_micros() % 1_000_000;
+        let time = format_instant(line.at);
         let stream = if line.stream == LogStream::Stdout { "stdout" } else { "stderr" };
         let tag = if line.is_partial { 'P' } else { 'F' };
-        text += &format!("{seconds}.{micros:06}000Z {stream} {tag} {}\n", line.text);
+        text += &format!("{time} {stream} {tag} {}\n", line.text);
     }
     text
 }

@@ -8,10 +8,7 @@ use podlab_kubectl::kubeconfig::{FileError, Kubeconfig, Overrides, Server, Trust
 
 use super::failure::{Failure, Form};
 use super::{Launch, api_server};
-use crate::pki::kubeconfig;
-
-const NO_CONFIGURATION: &str = "invalid configuration: no configuration has been provided, try \
-                                setting KUBERNETES_MASTER environment variable";
+use crate::pki::kubeconfig::{self, NO_CONFIGURATION};
 
 /// A kubeconfig that has been read.
 pub(super) struct Connection<'a> {

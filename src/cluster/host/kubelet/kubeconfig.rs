@@ -21,10 +21,8 @@ use crate::control_plane::balancer;
 use crate::host::problem::{ServiceCause, ServiceFailure};
 use crate::networking::connection_path::API_PORT;
 use crate::pki::files::KUBELET_CONF;
+use crate::pki::kubeconfig::NO_CONFIGURATION;
 use crate::pki::{self, unix_seconds, x509};
-
-const NO_CONFIGURATION: &str = "invalid configuration: no configuration has been provided, try \
-    setting KUBERNETES_MASTER environment variable";
 
 const UNKNOWN_AUTHORITY: &str =
     "tls: failed to verify certificate: x509: certificate signed by unknown authority";

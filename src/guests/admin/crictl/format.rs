@@ -1,7 +1,7 @@
 //! The tables of `crictl`, and how it writes IDs, ages and sizes.
 
 use podlab_engine::SimTime;
-use podlab_machine::guest::{format_time, unix_millis};
+use podlab_guest_common::format::human_duration;
 
 const SHORT_ID_LENGTH: usize = 13;
 const COLUMN_WIDTH_MIN: usize = 20;
@@ -34,30 +34,9 @@ pub(super) fn header_row(names: &str) -> Vec<String> {
     names.split(',').map(str::to_owned).collect()
 }
 
-/// With nanoseconds, as in the CRI's logs.
-pub(super) fn format_instant(at: SimTime) -> String {
-    let seconds = format_time(unix_millis(at), "%Y-%m-%dT%H:%M:%S");
-    format!("{seconds}.{:06}000Z", at.as_micros() % 1_000_000)
-}
-
-/// `About a minute ago`. Source: `HumanDuration` of docker/go-units.
+/// `About a minute ago`.
 pub(super) fn format_age(since: SimTime, now: SimTime) -> String {
-    let seconds = now.since(since).as_secs();
-    let minutes = seconds / 60;
-    let hours = (seconds + 1_800) / 3_600;
-
-    let text = match (seconds, minutes, hours) {
-        (0, ..) => "Less than a second".to_owned(),
-        (1, ..) => "1 second".to_owned(),
-        (..60, ..) => format!("{seconds} seconds"),
-        (_, 1, _) => "About a minute".to_owned(),
-        (_, ..60, _) => format!("{minutes} minutes"),
-        (.., 1) => "About an hour".to_owned(),
-        (_, _, ..48) => format!("{hours} hours"),
-        _ if hours < 24 * 14 => format!("{} days", hours / 24),
-        _ => format!("{} weeks", hours / 24 / 7),
-    };
-    text + " ago"
+    format!("{} ago", human_duration(now.since(since).as_secs()))
 }
 
 /// `72.1MB`: three significant digits, decimal units.

@@ -6,11 +6,11 @@
 use serde_json::{Value, json};
 
 use super::flags::Flags;
-use super::format::format_instant;
 use super::{Error, eprint_line, find_container, list, sandboxes};
 use podlab_engine::SimTime;
 use podlab_machine::cri::{ContainerState, Mount, MountSource};
 use podlab_machine::guest::Context;
+use podlab_machine::guest::format_instant;
 use podlab_machine::kernel::{Container, Sandbox};
 use podlab_machine::runtime::cni;
 use podlab_model::yaml;

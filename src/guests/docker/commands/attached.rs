@@ -2,7 +2,7 @@
 
 use podlab_engine::{CauseId, SimTime};
 use podlab_machine::cri::{ContainerId, ExecConfig, ExecId, LogLine, RuntimeError, StreamOptions};
-use podlab_machine::guest::{format_time, unix_millis};
+use podlab_machine::guest::format_instant;
 use podlab_machine::{Machine, MachineEventKind};
 
 use super::Job;
@@ -155,10 +155,6 @@ pub(super) fn logs(call: &mut Call<'_>) -> Turn {
 }
 
 fn log_text(line: &LogLine, has_time: bool) -> String {
-    let mut text = String::new();
-    if has_time {
-        let second = format_time(unix_millis(line.at), "%Y-%m-%dT%H:%M:%S");
-        text = format!("{second}.{:06}000Z ", line.at.as_micros() % 1_000_000);
-    }
-    text + &line.text + line.ending()
+    let time = if has_time { format_instant(line.at) + " " } else { String::new() };
+    time + &line.text + line.ending()
 }
