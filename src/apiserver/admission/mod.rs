@@ -10,6 +10,7 @@ mod anti_affinity_topology;
 mod attributes;
 pub(super) mod cache;
 mod certificate_approval;
+mod certificate_subject_restriction;
 mod default_ingress_class;
 mod default_storage_class;
 mod default_toleration_seconds;
@@ -263,6 +264,11 @@ pub(super) fn validate(
             let old = old.and_then(Service::of);
             let result = deny_service_external_ips::validate(service, old.map(|old| &**old));
             ctx.blame(Plugin::DenyServiceExternalIPs, result)?;
+        }
+        (Object::CertificateSigningRequest(request), None)
+            if ctx.has(Plugin::CertificateSubjectRestriction) =>
+        {
+            certificate_subject_restriction::validate(request, ctx)?;
         }
         _ => {}
     }

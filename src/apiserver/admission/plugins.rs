@@ -28,6 +28,7 @@ pub(crate) enum Plugin {
     PersistentVolumeClaimResize,
     RuntimeClass,
     CertificateApproval,
+    CertificateSubjectRestriction,
     DefaultIngressClass,
     DenyServiceExternalIPs,
     PodTopologyLabels,
@@ -40,7 +41,7 @@ pub(crate) enum Plugin {
     AlwaysDeny,
 }
 
-const ON_BY_DEFAULT: [Plugin; 20] = [
+const ON_BY_DEFAULT: [Plugin; 21] = [
     Plugin::NamespaceLifecycle,
     Plugin::LimitRanger,
     Plugin::ServiceAccount,
@@ -53,6 +54,7 @@ const ON_BY_DEFAULT: [Plugin; 20] = [
     Plugin::PersistentVolumeClaimResize,
     Plugin::RuntimeClass,
     Plugin::CertificateApproval,
+    Plugin::CertificateSubjectRestriction,
     Plugin::DefaultIngressClass,
     Plugin::PodTopologyLabels,
     Plugin::PodResizeValidator,
@@ -77,12 +79,11 @@ const OFF_BY_DEFAULT: [Plugin; 9] = [
 
 /// AlwaysAdmit does nothing. The others are on by default and refuse nothing in podlab, so that it
 /// makes no difference whether a flag names them.
-const WITHOUT_CODE: [&str; 8] = [
+const WITHOUT_CODE: [&str; 7] = [
     "AlwaysAdmit",
     "PodGroupProtection",
     "CertificateSigning",
     "ClusterTrustBundleAttest",
-    "CertificateSubjectRestriction",
     "PodGroupWorkloadExists",
     "NodeDeclaredFeatureValidator",
     "JobValidation",

@@ -24,10 +24,6 @@ pub(super) enum Refusal {
     Malformed,
     #[error("unable to verify certificate request signature")]
     Forged,
-    #[error(
-        "use of kubernetes.io/kube-apiserver-client signer with system:masters group is not allowed"
-    )]
-    PrivilegedGroup,
     #[error("podlab: keys other than RSA and P-256 are not modelled")]
     UnknownKey,
     #[error("invalid usage for client certificate: {0}")]
@@ -65,7 +61,7 @@ impl Signer {
         }
 
         match self {
-            Self::ApiServerClient => check_client(request, usages),
+            Self::ApiServerClient => check_client(usages),
             Self::KubeletClient => {
                 check_organization(request)?;
                 forbid_names(request, &["DNS", "Email", "IP", "URI"])?;
@@ -85,10 +81,7 @@ impl Signer {
     }
 }
 
-fn check_client(request: &Request, usages: &[String]) -> Result<(), Refusal> {
-    if request.subject.organizations().iter().any(|group| group == "system:masters") {
-        return Err(Refusal::PrivilegedGroup);
-    }
+fn check_client(usages: &[String]) -> Result<(), Refusal> {
     if let Some(usage) = unlisted(usages, [CLIENT, SIGNATURE, ENCIPHERMENT]) {
         return Err(Refusal::InvalidUsage(usage.clone()));
     }

@@ -29,9 +29,9 @@ pub(super) const ROWS: &[Row] = &[
         "CertificateSigningRequest",
         "asking, approval, denial",
         Simplified,
-        "Approved, denied and signed as in Kubernetes. A malformed request, or one for \
-         system:masters, fails when it is approved, not when it is created. None is approved or \
-         deleted automatically.",
+        "Approved, denied and signed as in Kubernetes. A request with a damaged body fails when \
+         it is approved, not when it is created. Only a kubelet's is approved automatically, and \
+         none is deleted.",
     ),
     row(
         "Role",

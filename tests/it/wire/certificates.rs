@@ -8,8 +8,8 @@ use podlab::model::ByteString;
 use super::ServedCluster;
 use crate::harness::{Judge, needs, real};
 
-/// Leaves the key in the file `name`.key.
-fn request_certificate(served: &ServedCluster, name: &str, group: &str) {
+/// Leaves the key in the file `name`.key. Returns what kubectl says.
+fn request_certificate(served: &ServedCluster, name: &str, group: &str) -> String {
     let key = KeyPair::generate().unwrap();
     let mut params = CertificateParams::default();
     params.distinguished_name.push(DnType::CommonName, name);
@@ -20,10 +20,7 @@ fn request_certificate(served: &ServedCluster, name: &str, group: &str) {
         "apiVersion": "certificates.k8s.io/v1", "kind": "CertificateSigningRequest", "metadata": {"name": name},
         "spec": {"request": request, "signerName": "kubernetes.io/kube-apiserver-client", "usages": ["client auth"]}
     });
-    assert_eq!(
-        served.run_with_stdin("create --validate=false -f -", &manifest.to_string()).code,
-        0
-    );
+    served.run_with_stdin("create --validate=false -f -", &manifest.to_string()).out
 }
 
 #[needs(kubectl)]
@@ -42,7 +39,10 @@ fn an_approved_request_gives_a_certificate_to_log_in_with() {
 #[test]
 fn approval_needs_a_right_to_the_signer_and_makes_no_superuser() {
     let served = ServedCluster::start(real(Judge::Kubectl));
-    request_certificate(&served, "bob", "system:masters");
+    let refusal = request_certificate(&served, "bob", "system:masters");
+    assert!(refusal.contains("with system:masters group is not allowed"), "{refusal}");
+
+    request_certificate(&served, "bob", "shop");
     served.run_ok("create clusterrole csr --verb=get,update --resource=csr,csr/approval");
     served.run_ok("create clusterrolebinding csr --clusterrole=csr --user=bob");
     let refusal = served.run("--as=bob certificate approve bob").out;
@@ -51,8 +51,5 @@ fn approval_needs_a_right_to_the_signer_and_makes_no_superuser() {
         "{refusal}"
     );
     served.run_ok("certificate approve bob");
-    assert_eq!(
-        served.run("get csr bob -o jsonpath={..certificate}{.status..type}").out,
-        "Approved Failed"
-    );
+    assert_eq!(served.run("get csr bob -o jsonpath={.status..type}").out, "Approved");
 }

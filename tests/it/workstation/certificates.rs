@@ -51,6 +51,20 @@ fn an_approved_request_gets_a_certificate_of_the_clusters_authority() {
 }
 
 #[test]
+fn nobody_may_ask_for_a_superusers_certificate() {
+    let script = format!(
+        r#"openssl genrsa -out key 2048; openssl req -new -key key -subj /CN=b/O=system:masters -out csr
+        echo "{{apiVersion: certificates.k8s.io/v1, kind: CertificateSigningRequest, metadata: {{name: b}},
+          spec: {{request: $(base64 -w0 csr), signerName: {CLIENT}, usages: [client auth]}}}}" |
+          kubectl create -f -"#
+    );
+    insta::assert_snapshot!(sh(&mut cluster(), &script), @r#"
+    Error from server (Forbidden): error when creating "STDIN": certificatesigningrequests.certificates.k8s.io "b" is forbidden: use of kubernetes.io/kube-apiserver-client signer with system:masters group is not allowed
+    [exit 1]
+    "#);
+}
+
+#[test]
 fn each_signer_has_its_rules() {
     let node = "-subj /O=system:nodes/CN=system:node:node-1";
     let named = format!("{node} -addext subjectAltName=DNS:node-1");
@@ -60,7 +74,6 @@ fn each_signer_has_its_rules() {
     let mut cluster = cluster();
     for (name, options, signer, usages) in [
         ("a", "-subj /CN=a", CLIENT, "server auth"),
-        ("b", "-subj /CN=b/O=system:masters", CLIENT, "client auth"),
         ("c", "-subj /CN=c", "example.com/own", "any"),
         ("d", node, serving, "digital signature, server auth"),
         ("e", &named, serving, "digital signature, server auth"),
@@ -73,14 +86,13 @@ fn each_signer_has_its_rules() {
     }
 
     let script = r#"
-        kubectl certificate approve a b c d e f g h >/dev/null
+        kubectl certificate approve a c d e f g h >/dev/null
         kubectl certificate deny i >/dev/null
         sleep 1
         kubectl get csr --no-headers | awk '{print $1, $NF}'
         kubectl get csr -o json | jq -r '.items[].status.conditions[1].message // empty'"#;
     insta::assert_snapshot!(sh(&mut cluster, script), @r"
     a Approved,Failed
-    b Approved,Failed
     c Approved
     d Approved,Failed
     e Approved,Issued
@@ -89,7 +101,6 @@ fn each_signer_has_its_rules() {
     h Approved,Issued
     i Denied
     invalid usage for client certificate: server auth
-    use of kubernetes.io/kube-apiserver-client signer with system:masters group is not allowed
     DNS or IP subjectAltName is required
     DNS subjectAltNames are not allowed
     usages did not match [client auth digital signature key encipherment]
