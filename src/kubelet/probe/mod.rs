@@ -3,7 +3,7 @@
 //!
 //! Models `pkg/kubelet/prober/worker.go` and `pkg/probe/`.
 
-mod control_plane;
+pub mod control_plane;
 pub(crate) mod prober;
 mod redirect;
 pub(crate) mod result;

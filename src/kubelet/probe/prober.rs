@@ -12,7 +12,7 @@ use podlab_machine::{Machine, MachineEventKind, SocketId};
 use podlab_model::pod_status::State;
 use podlab_model::{LazyPodStatus, Pod};
 
-use super::control_plane::{can_only_pass, is_unauthorized};
+use super::control_plane::{self, Reply};
 use super::redirect::{REDIRECTS_MAX, Redirect};
 use super::target::Target;
 use super::{Attempt, ProbeKind, ProbeResult, ProbeWorker, result, seconds, timer_number};
@@ -53,7 +53,8 @@ impl<'a> Prober<'a> {
         let pod = self.pod;
         let node = scope.shared.config.address;
         let is_run = |kind: &ProbeKind| {
-            kind.probe(spec).is_some_and(|probe| !can_only_pass(probe, spec, pod, node))
+            let reply = |probe| control_plane::reply(probe, spec, pod, node);
+            kind.probe(spec).is_some_and(|probe| reply(probe) != Some(Reply::Healthy))
         };
         let kinds = ProbeKind::ALL.into_iter().filter(is_run);
         self.slot.probes = kinds.clone().map(ProbeWorker::new).collect();
@@ -148,8 +149,9 @@ impl<'a> Prober<'a> {
 
         // The container of a component only stands for it, and does not answer itself.
         let node = scope.shared.config.address;
-        if is_unauthorized(target.probe, self.slot.spec(self.pod), self.pod, node) {
-            result = ProbeResult::Failure("HTTP probe failed with statuscode: 401".into());
+        let reply = control_plane::reply(target.probe, self.slot.spec(self.pod), self.pod, node);
+        if let Some(Reply::Status(status)) = reply {
+            result = ProbeResult::Failure(format!("HTTP probe failed with statuscode: {status}"));
         }
         self.on_result(kind, result, scope)
     }

@@ -96,6 +96,21 @@ fn a_manifest_was_moved_away() {
 }
 
 #[test]
+fn a_probe_asks_the_wrong_port_or_path() {
+    let why = ["s/containerPort: 10259/containerPort: 10251/", "s,/livez,/livezz,"].map(|edit| {
+        let mut lab = one_master();
+        lab.sh(&format!(
+            "ssh master-1 \"sed -i '{edit}' {MANIFESTS}/kube-scheduler.yaml\"; sleep 60"
+        ));
+        lab.why("pod/kube-scheduler-master-1 -n kube-system").lines().nth(1).unwrap().to_owned()
+    });
+    assert_snapshot!(why.join("\n"), @"
+    pod/kube-scheduler-master-1: The startup probe asks port 10251. kube-scheduler listens on 10259.
+    pod/kube-scheduler-master-1: The startup probe asks for /livezz. kube-scheduler answers 403.
+    ");
+}
+
+#[test]
 fn a_typo_in_the_manifest_of_the_api_server_silences_every_node() {
     let mut lab = one_master();
     let edit = "s/Node,RBAC/Node,RBCA/";

@@ -2,6 +2,7 @@
 
 use podlab_cluster::trace::Source;
 use podlab_engine::SimDuration;
+use podlab_kubelet::probe::control_plane::{self, Reply};
 use podlab_machine::kernel::{Container as Instance, Sandbox};
 use podlab_model::ObjectKey;
 use podlab_model::core::{HTTPGetAction, Probe};
@@ -149,7 +150,15 @@ fn refused(check: Check<'_>, instance: &Instance, rehearsal: &Rehearsal, port: u
         };
     }
 
-    let open = open_ports(rehearsal);
+    // A component of the control plane does not listen in a rehearsal.
+    let site = member.site;
+    let open =
+        match control_plane::reply(check.probe, member.spec, site.pod, site.node.config.address) {
+            Some(Reply::Status(status)) => return component_status(check, port, status),
+            Some(Reply::OtherPort(own)) => vec![own],
+            Some(Reply::Healthy) | None => open_ports(rehearsal),
+        };
+
     let field = check.field("").child(check.action()).child("port");
     let Some(first) = open.first().copied() else {
         let finding = FailureFinding::NoListener { probe, port, container: member.name() };
@@ -172,6 +181,21 @@ fn refused(check: Check<'_>, instance: &Instance, rehearsal: &Rehearsal, port: u
     let field = member.field(&format!("/ports/{index}/containerPort"));
     let advice = FailureFinding::AskPort { port: first };
     verdict.remedy(Remedy::set(advice, member.cluster(), &field, json!(first))).at_field(field)
+}
+
+fn component_status(check: Check<'_>, port: u16, status: u16) -> Verdict {
+    let probe = check.name();
+    let program = check.member.name();
+    if status == 400 {
+        return Verdict::unwell(FailureFinding::PlainText { probe, port, program })
+            .at_field(check.field("/httpGet/scheme"));
+    }
+
+    // 401 comes from a flag, whatever the path.
+    let root =
+        if status == 401 { check.member.program_field() } else { check.field("/httpGet/path") };
+    let path = check.path().to_owned();
+    Verdict::unwell(FailureFinding::Status { probe, path, program, status }).at_field(root)
 }
 
 fn bad_status(
