@@ -8,6 +8,13 @@ const PRINTER: &str =
     "FROM busybox:1.36\nARG TEXT=one\nENV TEXT=$TEXT\nCMD [\"printenv\", \"TEXT\"]";
 
 #[test]
+fn a_filter_of_names_is_a_regular_expression() {
+    let script = "for name in web-1 web-x db; do docker run -q --name $name busybox:1.36 true; done
+        docker ps -a --filter 'name=^web-[0-9]+$|^/db' --format '{{.Names}}'";
+    assert_eq!(in_project("", script), "db\nweb-1\n");
+}
+
+#[test]
 fn a_container_serves_a_published_port_and_keeps_its_files_until_it_is_removed() {
     let script = "docker run -qd --name web -p 8080:80 nginx:1.27
         docker exec web sh -c 'echo mine > /usr/share/nginx/html/index.html'

@@ -2,6 +2,8 @@
 //!
 //! Source: docker/cli, `cli/command/formatter`; podman, `cmd/podman/{images,containers}`.
 
+use regex::Regex;
+
 use podlab_engine::Sort;
 use podlab_gotemplate::text::quote;
 use podlab_guest_common::pattern;
@@ -234,14 +236,10 @@ fn is_container_like(call: &Call<'_>, container: &Container, filter: &str, value
             let id = &found.stored.image.id;
             *id == container.image.id || below.any(|below| below == id)
         }),
-        // Of a regular expression only the anchors are understood.
-        _ => {
-            let start = value.strip_prefix('^').map(|rest| rest.trim_start_matches('/'));
-            let text = start.unwrap_or(value);
-            let before = if start.is_some() { "" } else { "*" };
-            let rest = text.strip_suffix('$').map_or(format!("{text}*"), str::to_owned);
-            pattern::matches(&format!("{before}{rest}"), &container.name)
-        }
+        // Docker keeps a name with a slash before it. A wrong expression matches nothing.
+        _ => Regex::new(value).is_ok_and(|pattern| {
+            pattern.is_match(&container.name) || pattern.is_match(&format!("/{}", container.name))
+        }),
     }
 }
 
