@@ -150,9 +150,14 @@ pub(crate) fn short_name(pod: &Pod) -> String {
     }
 }
 
-/// Whether it is a Pod of `kube-system` that needs no attention.
+/// Whether its Pods came with the cluster, and are not the learner's.
+pub(crate) fn is_system_namespace(namespace: &str) -> bool {
+    matches!(namespace, "kube-system" | "local-path-storage")
+}
+
+/// Whether it is a Pod of the system that needs no attention.
 pub(crate) fn is_healthy_addon(pod: &Pod) -> bool {
-    pod.metadata.namespace() == "kube-system" && pod_status(pod).1 == Meaning::Good
+    is_system_namespace(pod.metadata.namespace()) && pod_status(pod).1 == Meaning::Good
 }
 
 #[must_use]

@@ -13,7 +13,8 @@ use podlab_session::{Cluster, ComponentName, ComponentState};
 
 use super::activity;
 use super::layout::{
-    COMPONENTS, Layout, NodeBox, PodDisplay, TopologyItem, WIDE_ROW, component_cell,
+    COMPONENTS, Layout, NodeBox, PodDisplay, TopologyItem, WIDE_ROW, behind_long_name,
+    component_cell,
 };
 use crate::guidance::waits;
 use crate::hit::{HitAreas, Target};
@@ -116,6 +117,7 @@ fn draw_control_plane_node(
     };
     text::put_at(buffer, row, (0, 0), &format!("{symbol} {name}"), context.style(meaning));
 
+    let row = behind_long_name(row, name);
     for (index, component) in COMPONENTS.into_iter().enumerate() {
         let cell = component_cell(row, index);
         let Some(state) =

@@ -123,7 +123,7 @@ impl<'a> Layout<'a> {
         for node in cluster.control_plane_nodes() {
             let area = Rect::new(0, self.height, width, 1);
             for (index, component) in COMPONENTS.into_iter().enumerate() {
-                let cell = component_cell(area, index);
+                let cell = component_cell(behind_long_name(area, &node.name), index);
                 self.items.push((
                     TopologyItem::Component { node: Arc::clone(&node.name), component },
                     cell,
@@ -349,6 +349,12 @@ impl NodeBox<'_> {
         };
         (cell.y < self.area.bottom() - 1).then_some(cell)
     }
+}
+
+/// The cells of a row leave room for a name like `master-1`. Behind a longer one they begin later.
+pub(super) fn behind_long_name(row: Rect, name: &str) -> Rect {
+    let excess = name.len().saturating_sub("master-1".len()).min(row.width.into()) as u16;
+    Rect { x: row.x + excess, width: row.width - excess, ..row }
 }
 
 /// The position of the component with this index in the row of its control-plane node.

@@ -92,7 +92,8 @@ pub(crate) fn paint(
 ) {
     let Some(active) = context.active else { return };
     let pods = active.object_cache.strip.get_or_init(|| {
-        let own = context.objects(Kind::Pod).iter().filter(|pod| pod.namespace() != "kube-system");
+        let all = context.objects(Kind::Pod).iter();
+        let own = all.filter(|pod| !status::is_system_namespace(pod.namespace()));
         let mut pods: Vec<Arc<Pod>> = own.filter_map(Pod::of).cloned().collect();
         pods.stable_sort_by_key(|pod| rank(pod, status::pod_status(pod).1));
         pods
