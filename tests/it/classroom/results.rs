@@ -230,7 +230,7 @@ fn open_results(seats: usize) {
             for file in ["", "people.csv", "hardest.csv", "results.csv"] {
                 let began = Instant::now();
                 let text = client.expect(&format!("results/RESULTS/{file}"), "", None).await.unwrap();
-                println!("results/{file}: {} bytes in {:?}", text.len(), began.elapsed());
+                eprintln!("results/{file}: {} bytes in {:?}", text.len(), began.elapsed());
                 assert!(!file.is_empty() || words(&text).contains(&format!("Passed {seats} ")));
             }
         };

@@ -120,11 +120,6 @@ impl ServedCluster {
         self.spawn(&format!("\"$KUBECTL\" {line} 2>&1"), stdin)
     }
 
-    /// Like `run`, after the shell commands in `first`.
-    pub(super) fn run_after(&self, first: &str, line: &str) -> CommandOutput {
-        self.spawn(&format!("{first} \"$KUBECTL\" {line} 2>&1"), "")
-    }
-
     /// Points kubectl at the cluster and isolates it from the user's configuration.
     pub(super) fn env_vars(&self) -> [(&'static str, PathBuf); 5] {
         [
