@@ -77,7 +77,10 @@ pub fn test(args: &Test, out: &mut dyn Write) -> Result<u8, Failure> {
     if format == Format::Text {
         let verdict = if all_passed { "all pass" } else { "not all pass" };
         let verdict = pages.summary().unwrap_or_else(|| verdict.to_owned());
-        writeln!(out, "{} scenarios, {verdict}", lessons.len() + converted.len())?;
+        match lessons.len() + converted.len() {
+            1 => writeln!(out, "1 scenario, {verdict}")?,
+            count => writeln!(out, "{count} scenarios, {verdict}")?,
+        }
     }
     Ok(if all_passed { 0 } else { NOT_MET })
 }

@@ -16,7 +16,7 @@ fn test_plays_solutions_past_watches_logins_and_editors() {
       ok           set-up: set-up.sh has ended, wait.sh has ended after 3s
       ok           step 1: 2 commands; the check passes
       ok           step 2: 6 commands; the check passes
-    1 scenarios, 1 ok
+    1 scenario, 1 ok
     ");
     assert_eq!(code, 0);
 }
