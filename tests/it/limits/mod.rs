@@ -17,6 +17,9 @@ fn the_tables_in_the_docs_have_the_values_of_the_code() {
     let mut rows = vec![
         format!("aliases written out | {} |", mebibytes(limits::DOCUMENT_BYTES as u64)),
         format!("values in such a text | {} |", limits::DOCUMENT_VALUES),
+        format!("(importing.md) cluster | {} |", limits::IMPORTED_PODS),
+        format!("without `.git` | {} |", limits::FOLDER_ENTRIES),
+        format!("(lesson-folders.md) | {} |", mebibytes(limits::BUNDLE_BYTES as u64)),
         format!("bytes of a file | {} |", mebibytes(limits::FILE_BYTES)),
         format!("`logs -f` | {} |", mebibytes(limits::OUTPUT_BYTES as u64)),
         format!("`base64` | {} |", mebibytes(limits::TOOL_INPUT_BYTES)),
