@@ -20,7 +20,7 @@ fn the_exercises_of_a_course_work() {
         "helm install mynode bitnami/node --set replicaCount=5",
         "kubectl get deployments",
         "helm list --pending -A",
-        "helm pull bitnami/redis --version 1.0.0",
+        "helm pull bitnami/redis --version 99.0.0",
         "helm pull --untar bitnami/redis",
         "helm pull --untar bitnami/redis",
         "helm install myredis ./redis",
