@@ -143,7 +143,7 @@ fn mistakes_in_a_host_are_told_with_their_place() {
     hosts.yaml:30:15: error: another task has a host of this name
     hosts.yaml:13:9: error: the base host has no cluster; move `load` to a task's `host`
     hosts.yaml:23:13: error: only a task of an exam has a host
-    hosts.yaml:31:21: error: unknown field "dta"
+    hosts.yaml:31:83: error: unknown field "dta"
       did you mean `data`?
     hosts.yaml:42:7: error: kubectl delete configmap old --froce: error: unknown flag: --froce
     "#);
