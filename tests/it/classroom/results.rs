@@ -202,6 +202,7 @@ fn results_of_a_large_class() {
     open_results(3_000);
 }
 
+#[expect(clippy::print_stderr, reason = "the measurement is for the person who runs it")]
 fn open_results(seats: usize) {
     RUNTIME.block_on(async {
         let folder = tempfile::tempdir().unwrap();
