@@ -21,7 +21,7 @@ pub fn open(path: &Path) -> Result<Folder, Failure> {
     open_with(path, None)
 }
 
-/// Like [`open`]; what is looked at through the folder is noted in `visits`.
+/// Like [`open()`]; what is looked at through the folder is noted in `visits`.
 pub(super) fn open_with(path: &Path, visits: Option<Visits>) -> Result<Folder, Failure> {
     let name = path.display().to_string();
     let root = path.canonicalize().ok().filter(|root| root.is_dir());
