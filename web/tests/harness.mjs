@@ -55,7 +55,7 @@ export async function visit(options, play) {
       // What is underlined has spaces that do not break.
       const indexIn = (row) => row.textContent.replaceAll("\u00a0", " ").indexOf(text);
       const row = [...document.querySelectorAll(".xterm-rows > div")].find((row) => indexIn(row) >= 0);
-      if (!row) return null;
+      if (!row?.checkVisibility({ visibilityProperty: true })) return null;
       const pieces = document.createTreeWalker(row, NodeFilter.SHOW_TEXT);
       let offset = indexIn(row);
       while (pieces.nextNode().length <= offset) offset -= pieces.currentNode.length;

@@ -58,6 +58,21 @@ test("a lesson is played by keyboard from home to solved, with a reload in the m
     await sees("Solved in", tab);
   }));
 
+test("the first screen takes keys as soon as it is there", () =>
+  visit({}, async ({ page, faults, url, sees }) => {
+    // The page starts only when it has this file, which is usually there before the module.
+    const asked = new Promise((resolve) => faults.set("lessons.json", resolve));
+    await page.goto(url);
+    await page.locator("#loading").waitFor({ state: "hidden" });
+    const response = await asked;
+    faults.clear();
+    setTimeout(() => response.end('{"version": 1, "lessons": []}'), 2000);
+
+    await sees("Scenarios");
+    await page.keyboard.type("/full but idle\n");
+    await sees("▶ ○ Full but idle");
+  }));
+
 test("an attempt waits at home, and travels as a file and as a link without replacing the reader's own", () =>
   visit({}, async ({ page, url, sees, press, drop, picture }) => {
     await page.goto(`${url}#pending-cpu`);
