@@ -8,6 +8,7 @@ use podlab_apiserver::{Body, DeleteOptions, Payload, Propagation, Reason, Verb, 
 use podlab_engine::SimDuration;
 use podlab_model::{Meta, ObjectKey};
 
+use super::raw::{self, Write};
 use crate::failure::Failure;
 use crate::flags::{Args, Text, flags};
 use crate::journal::{Arrival, Handle};
@@ -57,6 +58,13 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<(), 
     let propagation = propagation(&flags.cascade)?;
     let dry_run = flags.dry_run.parse()?;
     validate(session, flags)?;
+
+    if let Some(uri) = flags.raw.non_empty() {
+        if flags.interactive {
+            return Err(Failure::client("--interactive can not be used with --raw"));
+        }
+        return raw::write(session, Write::Delete, uri, &flags.files, flags.output.get());
+    }
 
     let selection = flags.query().select(session, &flags.args, false)?;
     let by_selector = matches!(selection, Selection::Kinds(_));
@@ -235,9 +243,6 @@ fn validate(session: &Session<'_>, flags: &DeleteFlags) -> Result<(), Failure> {
         if flags.all && other.is_given() {
             return Err(Failure::client(format!("cannot set --all and {name} at the same time")));
         }
-    }
-    if flags.raw.is_given() {
-        return Err(Failure::not_modelled("delete --raw"));
     }
     if flags.interactive && !session.is_process() {
         return Err(Failure::not_modelled("delete --interactive"));

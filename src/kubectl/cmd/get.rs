@@ -127,7 +127,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &GetFlags) -> Result<(), Fai
     let allows_missing_keys = flags.allow_missing_template_keys.unwrap_or(true);
     let format = Format::parse(flags.output.get(), flags.template.get(), allows_missing_keys)?;
     if let Some(uri) = flags.raw.get() {
-        return super::get_raw::run(session, flags, uri);
+        return super::raw::get(session, flags, uri);
     }
 
     let is_scale = flags.subresource.get() == Some("scale");

@@ -11,6 +11,7 @@ use podlab_printers::manifest as printed;
 
 use super::apply::with_last_applied;
 use super::process;
+use super::raw::{self, Write};
 use crate::failure::Failure;
 use crate::flags::{Text, flags};
 use crate::json::text_at;
@@ -32,6 +33,7 @@ flags! {
         pub(super) wait: bool,
         field_manager: Text,
         subresource: Text,
+        raw: Text,
     }
 }
 
@@ -40,6 +42,9 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ReplaceFlags) -> Result<(),
         process::replace::validate(flags)?;
     } else {
         validate_without_process(flags)?;
+    }
+    if let Some(uri) = flags.raw.non_empty() {
+        return raw::write(session, Write::Replace, uri, &flags.files, flags.output.get());
     }
     if flags.subresource.is_given() {
         return Err(Failure::not_modelled("replace --subresource"));

@@ -278,7 +278,7 @@ pub mod get {
 }
 
 pub mod get_raw {
-    pub use crate::cmd::get_raw::not_found;
+    pub use crate::cmd::raw::not_found;
 }
 
 pub mod label {

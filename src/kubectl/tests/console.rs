@@ -98,8 +98,9 @@ impl Console {
             Step::Exit { code } => printed.1 = Some(code),
             Step::Kubeconfig(kubeconfig) => self.defaults.kubeconfig = kubeconfig,
             Step::Write { file, text } => drop(self.files.insert(file, text.into())),
-            Step::Document { id, .. } => replies
-                .push_back(Reply::Document { id, body: Err(crate::cmd::get_raw::not_found()) }),
+            Step::Document { id, .. } => {
+                replies.push_back(Reply::Document { id, body: Err(crate::cmd::raw::not_found()) })
+            }
             Step::Cancel { .. } | Step::Ssh { .. } | Step::System { .. } => {}
             Step::Edit { text } => {
                 let edited = self.editor.pop_front().map(|edit| edit(&text));

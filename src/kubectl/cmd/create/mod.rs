@@ -6,6 +6,7 @@ use std::ops::Deref;
 
 use serde_json::{Value, json};
 
+use super::raw::{self, Write};
 use podlab_apiserver::{Body, Verb};
 use podlab_model::Kind;
 use podlab_printers::manifest as printed;
@@ -123,8 +124,11 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &FromFileFlags) -> Result<()
     if flags.edit {
         return Err(Failure::not_modelled("create --edit"));
     }
-    if flags.raw.is_given() {
-        return Err(Failure::not_modelled("create --raw"));
+    if let Some(uri) = flags.raw.non_empty() {
+        if flags.selector.is_given() {
+            return Err(Failure::client("--raw and --selector (-l) are mutually exclusive"));
+        }
+        return raw::write(session, Write::Create, uri, &flags.files, flags.output.get());
     }
 
     let format = flags.output.format_with(&flags.template)?;

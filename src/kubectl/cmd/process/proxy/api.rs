@@ -16,7 +16,7 @@ use podlab_machine::http;
 use podlab_model::json_text;
 
 use super::{page_not_found, plain_error};
-use crate::cmd::get_raw;
+use crate::cmd::raw;
 use crate::failure::Failure;
 use crate::journal::{Arrival, Handle};
 use crate::json::text_at;
@@ -77,7 +77,7 @@ pub(crate) fn get_through_proxy(
     let body = String::from_utf8_lossy(&response.body).into_owned();
     match response.status {
         ..400 => Ok(Some(body)),
-        404 => Err(get_raw::not_found()),
+        404 => Err(raw::not_found()),
         code => {
             let message = format!(
                 "an error on the server ({:?}) has prevented the request from succeeding",
@@ -132,8 +132,8 @@ fn resource(
     query: Query,
     request: &HttpRequest,
 ) -> Result<Progress, Failure> {
-    let kind = get_raw::kind_at(session, &target)?;
-    let subresource = path::subresource(&target.subresource).ok_or_else(get_raw::not_found)?;
+    let kind = raw::kind_at(session, &target)?;
+    let subresource = path::subresource(&target.subresource).ok_or_else(raw::not_found)?;
     let user_agent = header(request, "user-agent").to_owned();
     let route = Route { credentials: session.credentials(), target, query, user_agent };
 
