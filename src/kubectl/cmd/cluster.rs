@@ -75,11 +75,7 @@ fn check_server_reachable(session: &mut Session<'_>) -> Result<(), Failure> {
 ///
 /// # Errors
 /// When no server answers.
-pub(crate) fn info(session: &mut Session<'_>, args: &Args) -> Result<(), Failure> {
-    if args.first().is_some_and(|word| word == "dump") {
-        return Err(Failure::not_modelled("cluster-info dump"));
-    }
-
+pub(crate) fn info(session: &mut Session<'_>, _args: &Args) -> Result<(), Failure> {
     let server = session.defaults().server.clone();
     let list = session.list(Kind::Service, "kube-system", "kubernetes.io/cluster-service=true", "");
     // The real one gives this advice before an error too. Saved attempts are without it.

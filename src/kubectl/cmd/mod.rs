@@ -9,6 +9,7 @@ pub(crate) mod autoscale;
 pub(crate) mod certificate;
 pub(crate) mod change;
 pub(crate) mod cluster;
+pub(crate) mod cluster_dump;
 pub(crate) mod config;
 pub(crate) mod containers;
 pub(crate) mod cordon;

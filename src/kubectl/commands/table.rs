@@ -2,9 +2,10 @@
 
 use super::{CommandSpec, command};
 use crate::cmd::{
-    api_resources, apply, attach, auth, autoscale, certificate, cluster, cordon, cp, debug, delete,
-    describe, diff, drain, edit, events, exec, explain, expose, get, label, last_applied, logs,
-    patch, port_forward, replace, rolling_update, rollout, run, scale, set, taint, top, wait,
+    api_resources, apply, attach, auth, autoscale, certificate, cluster, cluster_dump, cordon, cp,
+    debug, delete, describe, diff, drain, edit, events, exec, explain, expose, get, label,
+    last_applied, logs, patch, port_forward, replace, rolling_update, rollout, run, scale, set,
+    taint, top, wait,
 };
 use crate::flags::{Args, FlagSet};
 
@@ -224,6 +225,14 @@ pub(super) static COMMANDS: &[CommandSpec] = &[
         scale::run
     ),
     command!("cluster-info", [], "Display cluster information", "", Args, cluster::info),
+    command!(
+        "cluster-info dump",
+        [],
+        "Dump relevant information for debugging and diagnosis",
+        "",
+        cluster_dump::DumpFlags,
+        cluster_dump::run
+    ),
     command!(
         "top node",
         ["nodes", "no"],
