@@ -39,6 +39,7 @@ mod go_json;
 pub mod health;
 mod held_bytes;
 mod managed_fields;
+pub mod metrics;
 mod object_cell;
 mod options;
 mod pack_queue;

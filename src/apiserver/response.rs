@@ -171,14 +171,20 @@ impl From<Payload> for Response {
     }
 }
 
+impl Payload {
+    pub(crate) fn http_status(&self, verb: Verb, is_new: bool) -> u16 {
+        match self {
+            Self::Status(status) => status.code,
+            _ if verb == Verb::Create || is_new => 201,
+            _ => 200,
+        }
+    }
+}
+
 impl Response {
     #[must_use]
     pub fn http_status(&self, verb: Verb) -> u16 {
-        match &self.payload {
-            Payload::Status(status) => status.code,
-            _ if verb == Verb::Create || self.is_new => 201,
-            _ => 200,
-        }
+        self.payload.http_status(verb, self.is_new)
     }
 
     #[must_use]

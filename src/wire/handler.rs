@@ -10,7 +10,9 @@ use tokio::time::timeout;
 
 use podlab_apiserver::authorization::Attributes;
 use podlab_apiserver::endpoints::route::Route;
-use podlab_apiserver::{Credentials, Payload, Reason, Request, Status, Subresource, User, Verb};
+use podlab_apiserver::{
+    Credentials, Payload, Reason, Request, Status, Subresource, User, Verb, metrics,
+};
 use podlab_model::{Kind, Object};
 use podlab_session::{CallAnswer, ExternalMessage, Session};
 
@@ -73,7 +75,7 @@ async fn route(
     resource_request.handle(request).await
 }
 
-/// `/version`, `/healthz`, discovery, OpenAPI.
+/// `/version`, `/healthz`, `/metrics`, discovery, OpenAPI.
 async fn nonresource(
     state: &ServerState,
     credentials: Credentials,
@@ -103,8 +105,14 @@ async fn nonresource(
         return Ok(health::response(health_result));
     }
 
-    let accept = header_value(headers, "accept").to_owned();
     let accepts_gzip = accepts_gzip(headers);
+    if path == "/metrics" {
+        let text = state.sender.read(|session| session.cluster().api_server_metrics()).await;
+        let text = text.flatten().ok_or_else(session_gone)?;
+        return Ok(reply::from_bytes(200, metrics::CONTENT_TYPE, text.into_bytes(), accepts_gzip));
+    }
+
+    let accept = header_value(headers, "accept").to_owned();
     let path = path.to_owned();
     let found = if first == "openapi" {
         // Building the documents must not hold up the cluster.

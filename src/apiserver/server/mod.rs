@@ -7,7 +7,7 @@
 //!
 //! Reading order: this file, `access`, `pending`, `read`, `write`, `limits`, `webhooks`,
 //! `conversions`, `delete_collection`, `event_lease`, `namespace_provision`, `auditing`,
-//! `decryption`, `timers`, `preview`.
+//! `decryption`, `metrics`, `timers`, `preview`.
 
 mod access;
 mod auditing;
@@ -16,6 +16,7 @@ mod decryption;
 mod delete_collection;
 mod event_lease;
 mod limits;
+mod metrics;
 mod namespace_provision;
 mod pending;
 mod preview;
@@ -41,6 +42,7 @@ use super::custom_resources;
 use super::effect::{Ctx, Effect, Inbound};
 use super::encryption::Encryption;
 use super::flow_control::{self, FlowControl};
+use super::metrics::{RequestCounts, RequestLabels};
 use super::options::ServerOptions;
 use super::pack_queue::PackQueue;
 use super::pod_interner::PodInterner;
@@ -83,6 +85,7 @@ pub struct ApiServer {
     next_collection: u64,
     watches: Watches,
     evaluated_objects: u64,
+    request_counts: RequestCounts,
     timers: SortedSet<(SimTime, Timer)>,
     /// The next [`Timer::Bookmarks`]. Later deadlines of requests get their timers then: few
     /// requests last so long.
@@ -124,6 +127,7 @@ impl ApiServer {
             next_collection: 0,
             watches: Watches::default(),
             evaluated_objects: 0,
+            request_counts: RequestCounts::default(),
             timers: SortedSet::new(),
             next_tick: SimTime::ZERO,
             event_lease: None,
@@ -212,6 +216,7 @@ impl ApiServer {
         self.dynamic_admission_cache = None;
         self.admission_cache = AdmissionCache::default();
         self.flow_control = FlowControl::new(self.options().limits);
+        self.request_counts = RequestCounts::default();
         self.auditor = Auditor::new(&self.authorizer.options, &self.name, ctx.now);
         self.watches.keep_closed(self.is_auditing());
         self.encryption = Encryption::new(Arc::clone(&self.options().encryption.config), ctx.store);
@@ -260,7 +265,11 @@ impl ApiServer {
         let caller = inbound.caller;
         let call_id = inbound.ticket;
         let audited = self.is_audited(&inbound).then(|| inbound.clone());
+        let labels = RequestLabels::of(&inbound.request);
         let result = stage(self, inbound, ctx);
+        if let Err(status) = &result {
+            self.count_refusal(labels, status);
+        }
         if let (Some(inbound), Err(status)) = (audited, &result) {
             self.audit_response(&inbound, Err(status), false, ctx.now);
         }

@@ -237,6 +237,7 @@ impl ApiServer {
             && matches!(payload, Ok(Payload::Object(_)));
         let outcome = payload.as_ref().map_err(Box::as_ref);
         self.audit_response(&pending.inbound, outcome, is_new, ctx.now);
+        self.count_response(request, outcome, is_new);
 
         if caller != Caller::NOBODY {
             let kind = request.kind;
@@ -263,6 +264,7 @@ impl ApiServer {
         }
 
         self.audit_response(&pending.inbound, Err(&status), false, ctx.now);
+        self.count_response(&pending.inbound.request, Err(&status), false);
         let deprecated = deprecation::warning(pending.inbound.request.kind).map(Arc::from);
         status.warnings = deprecated.into_iter().chain(pending.warnings.iter().cloned()).collect();
         let Inbound { caller, ticket: call_id, .. } = *pending.inbound;

@@ -18,6 +18,7 @@ use podlab_model::{Kind, Object};
 
 use super::conversion;
 use super::effect::Effect;
+use super::metrics::Scope;
 use super::request::{CallId, Caller, WatchEvent, WatchEventKind};
 use super::selection::Selection;
 use super::storage_key;
@@ -120,6 +121,17 @@ impl Watch {
 }
 
 impl Watches {
+    pub(super) fn counts(&self) -> SortedMap<(Kind, Scope), u64> {
+        let mut counts = SortedMap::new();
+        for id in self.by_call_id.values() {
+            let selection = &self.watches.get(id).expect("it is open").selection;
+            let is_single = selection.required_value("metadata.name").is_some();
+            let scope = Scope::of(selection.namespace(), is_single);
+            *counts.entry((selection.kind(), scope)).or_default() += 1;
+        }
+        counts
+    }
+
     pub(super) fn open(&mut self, new_watch: NewWatch) -> WatchId {
         let NewWatch { caller, call_id, selection, seen, bookmarks, until, managed_fields } =
             new_watch;

@@ -1,10 +1,22 @@
-//! The health endpoints of the API server.
+//! What the API server says of itself: its health and its metrics.
 
 use podlab_apiserver::endpoints::query::Query;
 
+use super::discovery;
 use crate::state::Cluster;
 
 impl Cluster {
+    /// The body of `/metrics`, from the first running API server.
+    #[must_use]
+    pub fn api_server_metrics(&self) -> Option<String> {
+        let node = self.control_plane_nodes().iter().find(|node| node.is_server_running())?;
+
+        // The versions of one definition follow each other.
+        let mut custom_kinds = discovery::custom_kinds(self);
+        custom_kinds.dedup_by_key(|kind| kind.group_resource());
+        Some(node.server.metrics(self.store()?, &custom_kinds))
+    }
+
     /// The status code and the body of `/healthz`, `/livez` or `/readyz`, from the first running
     /// API server.
     #[must_use]

@@ -1,5 +1,5 @@
-//! `kubectl get --raw` for the paths that are no resources: health, discovery, and the proxy to
-//! kubelets.
+//! `kubectl get --raw` for the paths that are no resources: health, metrics, discovery, and the
+//! proxy to kubelets.
 
 use podlab_apiserver::authorization::Attributes;
 use podlab_apiserver::endpoints::accept::Encoding;
@@ -39,6 +39,7 @@ pub(super) fn get(
             (404, _) => Err(not_found()),
             (_, body) => Err(server_error(&body)),
         },
+        ["metrics"] => cluster.api_server_metrics().ok_or_else(connection_refused),
         ["api", "v1", "nodes", node, "proxy", rest] => {
             cluster.node(node).ok_or_else(not_found)?;
             let answer =

@@ -185,10 +185,17 @@ pub(super) const ROWS: &[Row] = &[
         "Custom resources can be owners and dependents.",
     ),
     row(
+        "API",
+        "/metrics",
+        Simplified,
+        "Counts of requests, open watches, stored objects, deprecated APIs and the seats of \
+         priority levels, from the first running server. No histograms.",
+    ),
+    row(
         "kubectl",
         "the prompt's own kubectl",
         Simplified,
-        "No replacements and Helm charts in kustomize, no streams, metrics and OpenAPI with --raw \
+        "No replacements and Helm charts in kustomize, no streams and OpenAPI with --raw \
          or through proxy; the real kubectl over podlab serve has them.",
     ),
     row(
