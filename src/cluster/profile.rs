@@ -28,7 +28,7 @@ const WORKERS_MAX: u64 = 99;
 /// Scripts put a port in the place of `PORT` to get a link for the learner.
 const HOST_ADDRESS: &str = "http://localhost:PORT\n";
 const UPLINK: &str = "enp1s0";
-const ADDONS: [Addon; 2] = [Addon::CoreDns, Addon::KubeProxy];
+const ADDONS: [Addon; 3] = [Addon::CoreDns, Addon::KubeProxy, Addon::FlowControl];
 const KUBECONFIGS: [&str; 3] = [
     "/etc/kubernetes/admin.conf",
     "/etc/kubernetes/super-admin.conf",
