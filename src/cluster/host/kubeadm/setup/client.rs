@@ -181,8 +181,14 @@ pub(super) fn insist(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) 
 }
 
 fn replace_if_present(workflow: &mut Workflow<'_>, question: &Question, answer: Answer) -> Attempt {
+    // A Service that exists is refused for its address first. Source: `createDNSService`.
+    let is_present = |error: &ApiError| {
+        error.reason == Reason::AlreadyExists
+            || error.reason == Reason::Invalid && question.request.kind == Kind::Service
+    };
+
     match answer {
-        Err(error) if error.reason == Reason::AlreadyExists => {
+        Err(error) if is_present(&error) => {
             let update = Request { verb: Verb::Update, ..question.request.clone() };
             workflow.then_ask(update, &question.context, insist);
             Ok(())
