@@ -105,6 +105,9 @@ impl Cluster {
     }
 
     fn kubeadm(&mut self, node: NodeIndex, args: &[&str], call: &HostCall) -> HostReply {
+        if args.iter().any(|arg| matches!(*arg, "--help" | "-h" | "help")) {
+            return HostReply::done(format!("The commands of this kubeadm:{}\n", kubeadm::USAGE));
+        }
         let Some(options) = kubeadm::Options::parse(args) else {
             return only_modelled(kubeadm::USAGE);
         };
