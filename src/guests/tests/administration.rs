@@ -82,7 +82,7 @@ fn crictl_selects_from_a_log_and_stops_only_what_is_named() {
 fn crictl_refuses_what_it_cannot_do() {
     let script = "crictl pods --al; crictl ps -n x >/dev/null; crictl ps --name >/dev/null
         crictl ps -o json; crictl ps -av; crictl pods -s gone; crictl pods --label app=web
-        crictl -r /none ps; crictl rm a; crictl frob; echo $?; crictl -v";
+        crictl -r /none ps; crictl rmp a; crictl frob; echo $?; crictl -v";
     insta::assert_snapshot!(run(script), @r#"
     level=fatal msg="flag provided but not defined: -al"
     Incorrect Usage: flag provided but not defined: -al
@@ -111,7 +111,7 @@ fn crictl_refuses_what_it_cannot_do() {
     level=fatal msg="--state should be ready or notready"
     level=fatal msg="podlab's crictl does not model the label app of a Pod"
     level=fatal msg="validate service connection: validate CRI v1 runtime API for endpoint \"unix:///none\": rpc error: code = Unavailable desc = connection error: desc = \"transport: Error while dialing: dial unix /none: connect: no such file or directory\""
-    level=fatal msg="podlab's crictl has ps, pods, images, logs, inspect, inspectp, info, version and stop, not \"rm\""
+    level=fatal msg="podlab's crictl has ps, pods, images, logs, inspect, inspectp, info, version, stop and rm, not \"rmp\""
     No help topic for 'frob'
     3
     crictl version v1.36.0

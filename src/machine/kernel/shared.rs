@@ -8,7 +8,7 @@ use super::limits::Restrictions;
 use super::process::HostPid;
 use super::sandbox::Sandbox;
 use super::settings::KernelSettings;
-use crate::cri::{ExecId, MachineConfig, MachineEvent, PullId, SandboxId, SocketId};
+use crate::cri::{ContainerId, ExecId, MachineConfig, MachineEvent, PullId, SandboxId, SocketId};
 use crate::fs::{Directory, Disk, Volumes, host};
 use crate::guest::Registry;
 use crate::image::{Catalogue, Image};
@@ -62,6 +62,8 @@ pub struct Shared {
     pub images: Vec<Arc<Image>>,
     /// Signals from a `hostPID` Pod to processes of other sandboxes.
     pub outgoing_signals: Vec<(HostPid, Signal, CauseId)>,
+    /// Those that `crictl rm` has removed, and that the kubelet has not cleaned up yet.
+    pub removed_containers: Vec<ContainerId>,
     /// Ports taken in the machine's own network namespace.
     pub host_ports: BTreeMap<u16, (SandboxId, HostPid)>,
     pub(crate) restrictions: Restrictions,
@@ -97,6 +99,7 @@ impl Shared {
             other_sandboxes: Vec::new(),
             images: Vec::new(),
             outgoing_signals: Vec::new(),
+            removed_containers: Vec::new(),
             host_ports: BTreeMap::new(),
             restrictions: Restrictions::default(),
             activity: 0,

@@ -219,6 +219,7 @@ impl Machine {
 
         self.containers.remove(&id);
         self.cpu.remove(id);
+        self.shared.removed_containers.retain(|removed| *removed != id);
     }
 
     #[must_use]

@@ -45,7 +45,7 @@ const OUTPUT: Flag = flag("output", "o", Kind::Text, "table");
 const QUIET: Flag = flag("quiet", "q", Kind::Switch, "only IDs");
 
 pub(super) const GLOBAL: Syntax = Syntax {
-    usage: "[global options] ps|pods|images|logs|inspect|inspectp|info|version|stop [command options]",
+    usage: "[global options] ps|pods|images|logs|inspect|inspectp|info|version|stop|rm [command options]",
     flags: &[
         flag("image-endpoint", "i", Kind::Text, "the socket of the image service"),
         flag("runtime-endpoint", "r", Kind::Text, "the socket of the runtime"),
@@ -182,6 +182,16 @@ pub(super) const STOP: Syntax = Syntax {
         HELP,
     ],
     others: &[],
+};
+
+pub(super) const REMOVE: Syntax = Syntax {
+    usage: "rm [command options] CONTAINER-ID [CONTAINER-ID...]",
+    flags: &[
+        flag("all", "a", Kind::Switch, "all containers"),
+        flag("force", "f", Kind::Switch, "also if it runs"),
+        HELP,
+    ],
+    others: &["keep-logs", "k"],
 };
 
 /// A command line that has been read.

@@ -82,7 +82,7 @@ pub(super) fn choose_containers<'c>(
 
     let mut found = Vec::new();
     for sandbox in sandboxes(context).filter(|sandbox| sandbox.id.to_string().starts_with(pod)) {
-        let chosen = sandbox.containers.values().filter(|container| {
+        let chosen = super::containers_in(sandbox, context).filter(|container| {
             filter.accepts(sandbox, Some(container))
                 && state.is_none_or(|state| state.eq_ignore_ascii_case(&state_name(container)))
                 && flags.text("image").is_none_or(|name| is_called(&container.image, name))

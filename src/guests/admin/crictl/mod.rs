@@ -21,14 +21,14 @@ const SOCKET: &str = "/run/containerd/containerd.sock";
 
 /// The real commands that podlab lacks.
 const OTHER_COMMANDS: &str = "attach checkpoint completion config create event events exec \
-    imagefsinfo inspecti metricdescs metricsp port-forward pull rm rmi rmp \
+    imagefsinfo inspecti metricdescs metricsp port-forward pull rmi rmp \
     run runp runtime-config start stats statsp stopp update update-runtime-config";
 
 /// Why a command has failed.
 #[derive(Debug, thiserror::Error)]
 enum Error {
     #[error(
-        "podlab's crictl has ps, pods, images, logs, inspect, inspectp, info, version and stop, not {0:?}"
+        "podlab's crictl has ps, pods, images, logs, inspect, inspectp, info, version, stop and rm, not {0:?}"
     )]
     OtherCommand(String),
     #[error("No help topic for '{0}'")]
@@ -44,6 +44,8 @@ enum Error {
     Invalid(String),
     #[error(transparent)]
     Pattern(#[from] regex::Error),
+    #[error("container {0:?} is running, please stop it first")]
+    Running(String),
     #[error("ID cannot be empty")]
     NoId,
     #[error(
@@ -85,6 +87,7 @@ impl Subcommand {
             "info" => Self { syntax: &flags::INFO, operands_max: 0, run: inspect::info },
             "version" => Self { syntax: &flags::VERSION, operands_max: 0, run: inspect::version },
             "stop" => Self { syntax: &flags::STOP, operands_max: usize::MAX, run: stop },
+            "rm" => Self { syntax: &flags::REMOVE, operands_max: usize::MAX, run: remove },
             _ if OTHER_COMMANDS.split(' ').any(|other| other == name) => {
                 return Err(Error::OtherCommand(name.to_owned()));
             }
@@ -173,7 +176,15 @@ fn sandboxes<'c>(context: &'c Context<'_, '_>) -> impl Iterator<Item = &'c Sandb
 }
 
 fn containers<'c>(context: &'c Context<'_, '_>) -> impl Iterator<Item = &'c Container> {
-    sandboxes(context).flat_map(|sandbox| sandbox.containers.values())
+    sandboxes(context).flat_map(|sandbox| containers_in(sandbox, context))
+}
+
+fn containers_in<'c>(
+    sandbox: &'c Sandbox,
+    context: &'c Context<'_, '_>,
+) -> impl Iterator<Item = &'c Container> {
+    let removed = &context.kernel.shared.removed_containers;
+    sandbox.containers.values().filter(|container| !removed.contains(&container.id))
 }
 
 /// Finds a container by ID prefix.
@@ -217,5 +228,42 @@ fn stop_container(context: &mut Context<'_, '_>, id: &str) -> Result<(), Error> 
         context.kernel.signal_any(init, Signal::Kill, SignalSender::Runtime, cause);
     }
     context.print_line(id);
+    Ok(())
+}
+
+/// The kubelet still has the container's status and log, as if it had only ended.
+fn remove(context: &mut Context<'_, '_>, flags: &Flags<'_>) -> Result<(), Error> {
+    let ids = match (flags.is_on("all"), flags.operands) {
+        (true, _) => containers(context).map(|container| container.id.to_string()).collect(),
+        (false, []) => {
+            return Err(Error::Operands("you must specify at least one CONTAINER-ID or use --all"));
+        }
+        (false, ids) => ids.to_vec(),
+    };
+
+    // One that cannot be removed does not keep the others.
+    let results: Vec<_> = ids.iter().map(|id| remove_container(context, id, flags)).collect();
+    results.into_iter().collect()
+}
+
+fn remove_container(
+    context: &mut Context<'_, '_>,
+    id: &str,
+    flags: &Flags<'_>,
+) -> Result<(), Error> {
+    let container = find_container(context, id)?;
+    let whole_id = container.id;
+
+    // The signal of a `crictl stop` just before has not been delivered yet.
+    let signals = &context.kernel.shared.outgoing_signals;
+    let is_killed = signals
+        .iter()
+        .any(|(pid, signal, _)| Some(*pid) == container.init && *signal == Signal::Kill);
+    if container.state == ContainerState::Running && !is_killed && !flags.is_on("force") {
+        return Err(Error::Running(id.to_owned()));
+    }
+
+    stop_container(context, id)?;
+    context.kernel.shared.removed_containers.push(whole_id);
     Ok(())
 }
