@@ -1,9 +1,12 @@
 //! The three Kubernetes packages of a machine, and the apt commands that an upgrade needs.
 //!
 //! **Simplified.** One repository has every release; pkgs.k8s.io has one for each minor version.
+//! Installing any other package, and removing one, succeeds and says that it has no effect, since
+//! scripts that end at the first error install more than they use.
 
 use podlab_engine::{SortedMap, SortedSet};
 use podlab_machine::data::host::HostReply;
+use podlab_model::suggest::edit_distance;
 use podlab_model::version::Version;
 
 use super::only_modelled;
@@ -11,9 +14,13 @@ use super::only_modelled;
 const NAMES: [&str; 3] = ["kubeadm", "kubectl", "kubelet"];
 /// Packages that scripts make sure of, and whose programs or files a machine has.
 const PRESENT: &str = "apt-transport-https bash-completion bind9-dnsutils ca-certificates containerd \
-    coreutils cri-tools curl dnsutils etcd-client gawk gettext gettext-base helm iproute2 \
-    iputils-ping jq less nano net-tools netcat netcat-openbsd openssl podman procps tar tree vim \
-    watch wget yq";
+    coreutils cri-tools curl dnsutils etcd-client gawk gettext gettext-base gnupg gnupg2 gpg helm iproute2 \
+    iputils-ping iptables jq less nano net-tools netcat netcat-openbsd openssh-client openssl podman \
+    procps psmisc tar tree vim watch wget yq";
+/// The options whose value is the next word.
+const WITH_VALUE: [&str; 4] = ["-o", "--option", "-t", "--target-release"];
+const USAGE: &str = "apt-get update|install|upgrade|remove|purge|autoremove|clean, apt list, \
+    apt-cache madison|policy, apt-mark hold|unhold|showhold";
 /// Source: apt-get(8), "DIAGNOSTICS".
 const APT_FAILED: i32 = 100;
 const READING: &str = "Reading package lists... Done\n";
@@ -35,6 +42,50 @@ enum AptError {
     Downgrade,
     #[error("Held packages were changed and -y was used without --allow-change-held-packages.")]
     Held,
+}
+
+struct Arguments<'a> {
+    options: Vec<&'a str>,
+    words: Vec<&'a str>,
+}
+
+impl<'a> Arguments<'a> {
+    fn read(args: &[&'a str]) -> Self {
+        let mut arguments = Self { options: Vec::new(), words: Vec::new() };
+        let mut args = args.iter().copied();
+        while let Some(arg) = args.next() {
+            if WITH_VALUE.contains(&arg) {
+                args.next();
+            } else if arg.starts_with('-') {
+                arguments.options.push(arg);
+            } else {
+                arguments.words.push(arg);
+            }
+        }
+        arguments
+    }
+}
+
+pub(crate) fn repository(release: Version) -> String {
+    format!("https://pkgs.k8s.io/core:/stable:/v1.{}/deb", release.minor)
+}
+
+fn is_present(name: &str) -> bool {
+    PRESENT.split(' ').any(|present| present == name)
+}
+
+/// Whether it asks for a package that podlab does not have, and is no mistyped one of Kubernetes.
+fn is_foreign(request: &str) -> bool {
+    let name = request.split('=').next().unwrap_or(request);
+    let is_typo = |known: &&str| name.len() <= 2 * known.len() && edit_distance(name, known) <= 1;
+    !is_present(request) && !NAMES.iter().any(is_typo)
+}
+
+fn no_effect(doing: &str, names: &[&str]) -> String {
+    match names {
+        [] => String::new(),
+        names => format!("podlab: {doing} {} has no effect here\n", names.join(", ")),
+    }
 }
 
 fn package_version(release: Version) -> String {
@@ -63,11 +114,7 @@ fn resolve(request: &str) -> Result<(&'static str, Version), AptError> {
 
 fn madison(name: &str) -> String {
     let lines = Version::releases().rev().map(|release| {
-        format!(
-            "{name:>10} | {} | https://pkgs.k8s.io/core:/stable:/v1.{}/deb  Packages\n",
-            package_version(release),
-            release.minor
-        )
+        format!("{name:>10} | {} | {}  Packages\n", package_version(release), repository(release))
     });
     lines.collect()
 }
@@ -82,11 +129,29 @@ impl Packages {
     }
 
     pub(super) fn run(&mut self, tool: &str, args: &[&str]) -> HostReply {
-        let (options, words): (Vec<&str>, Vec<&str>) =
-            args.iter().partition(|arg| arg.starts_with('-'));
+        let Arguments { options, words } = Arguments::read(args);
+        let mut notes = String::new();
+
         let result = match (tool, &words[..]) {
-            ("apt" | "apt-get", ["update"]) => Ok(READING.to_owned()),
-            ("apt" | "apt-get", ["install", requests @ ..]) => self.install(requests, &options),
+            ("apt" | "apt-get", ["update" | "autoremove"]) => Ok(READING.to_owned()),
+            ("apt" | "apt-get", ["clean" | "autoclean"]) => Ok(String::new()),
+            ("apt" | "apt-get", ["install", requests @ ..]) => {
+                let (foreign, known): (Vec<&str>, Vec<&str>) =
+                    requests.iter().partition(|request| is_foreign(request));
+                notes = no_effect("installing", &foreign);
+                self.install(&known, &options)
+            }
+            ("apt" | "apt-get", ["upgrade" | "dist-upgrade" | "full-upgrade"]) => {
+                self.upgrade(&options)
+            }
+            ("apt" | "apt-get", ["remove" | "purge", names @ ..]) => {
+                notes = no_effect("removing", names);
+                Ok(READING.to_owned())
+            }
+            ("apt", ["list", names @ ..]) => Ok(self.list(names, &options)),
+            ("apt" | "apt-cache", ["policy", names @ ..]) if !names.is_empty() => {
+                names.iter().map(|name| Ok(self.policy(locate(name)?))).collect()
+            }
             ("apt-cache", ["madison", name]) => locate(name).map(madison),
             ("apt-mark", ["showhold"]) => {
                 Ok(self.held.iter().flat_map(|name| [*name, "\n"]).collect())
@@ -94,17 +159,81 @@ impl Packages {
             ("apt-mark", [verb @ ("hold" | "unhold"), names @ ..]) => {
                 names.iter().map(|name| Ok(self.mark(locate(name)?, *verb == "hold"))).collect()
             }
-            _ => {
-                return only_modelled(
-                    "apt-get update|install, apt-cache madison, apt-mark hold|unhold|showhold",
-                );
-            }
+            _ => return only_modelled(USAGE),
         };
 
-        result.map_or_else(
-            |error| HostReply::failed(APT_FAILED, &format!("E: {error}")),
-            HostReply::done,
-        )
+        match result {
+            Ok(text) => HostReply { stderr: notes, ..HostReply::done(text) },
+            Err(error) => HostReply::failed(APT_FAILED, &format!("E: {error}")),
+        }
+    }
+
+    /// What a machine with the repository of the installed minor version could upgrade to.
+    fn candidate(&self, name: &str) -> Version {
+        let installed = self.installed[name];
+        let patches = Version::releases().filter(|release| release.minor == installed.minor);
+        patches.chain([installed]).max().expect("there is the installed one")
+    }
+
+    fn upgrade(&mut self, options: &[&str]) -> Result<String, AptError> {
+        let free = NAMES.into_iter().filter(|name| !self.held.contains(name));
+        let outdated = free.filter(|name| self.candidate(name) > self.installed[name]);
+        let requests: Vec<String> = outdated
+            .map(|name| format!("{name}={}", package_version(self.candidate(name))))
+            .collect();
+        self.install(&requests.iter().map(String::as_str).collect::<Vec<_>>(), options)
+    }
+
+    fn list(&self, patterns: &[&str], options: &[&str]) -> String {
+        let is_asked = |name: &&str| {
+            let fits = |pattern: &&str| match pattern.strip_suffix('*') {
+                Some(start) => name.starts_with(start),
+                None => name == pattern,
+            };
+            patterns.is_empty() || patterns.iter().any(fits)
+        };
+        let wants_all = options.iter().any(|option| matches!(*option, "-a" | "--all-versions"));
+
+        let mut text = "Listing... Done\n".to_owned();
+        for name in NAMES.into_iter().filter(is_asked) {
+            let installed = self.installed[name];
+            let candidate = self.candidate(name);
+            if options.contains(&"--upgradable") && candidate == installed {
+                continue;
+            }
+
+            let shown = if options.contains(&"--installed") { installed } else { candidate };
+            for release in Version::releases().rev().filter(|it| wants_all || *it == shown) {
+                let state = match (release == installed, release == candidate) {
+                    (true, true) => " [installed]".to_owned(),
+                    (true, false) => {
+                        format!(" [installed,upgradable to: {}]", package_version(candidate))
+                    }
+                    (false, true) => format!(" [upgradable from: {}]", package_version(installed)),
+                    (false, false) => String::new(),
+                };
+                let now = if release == installed { ",now" } else { "" };
+                text += &format!("{name}/unknown{now} {} amd64{state}\n", package_version(release));
+            }
+        }
+        text
+    }
+
+    fn policy(&self, name: &str) -> String {
+        let installed = self.installed[name];
+        let newest = Version::releases().next_back().expect("there are releases");
+        let mut text = format!(
+            "{name}:\n  Installed: {}\n  Candidate: {}\n  Version table:\n",
+            package_version(installed),
+            package_version(newest)
+        );
+
+        for release in Version::releases().rev() {
+            let mark = if release == installed { "***" } else { "" };
+            text += &format!(" {mark:3} {} 500\n", package_version(release));
+            text += &format!("        500 {}  Packages\n", repository(release));
+        }
+        text
     }
 
     fn mark(&mut self, name: &'static str, hold: bool) -> String {
@@ -118,9 +247,8 @@ impl Packages {
     }
 
     fn install(&mut self, requests: &[&str], options: &[&str]) -> Result<String, AptError> {
-        let is_present = |name: &&str| PRESENT.split(' ').any(|present| present == *name);
         let (present, requests): (Vec<&str>, Vec<&str>) =
-            requests.iter().copied().partition(is_present);
+            requests.iter().copied().partition(|name| is_present(name));
         let wanted =
             requests.iter().map(|request| resolve(request)).collect::<Result<Vec<_>, _>>()?;
 

@@ -7,7 +7,7 @@
 //! Reading order: this file, `installation`, `systemd`, `kubelet`, `journal`, `service_link`;
 //! `kube_proxy`, `apt`, `kubeadm`, `link`; `ssh`, `scp`, `sshd`, `ssh_link`.
 
-mod apt;
+pub(crate) mod apt;
 pub(crate) mod installation;
 mod journal;
 mod kube_proxy;
