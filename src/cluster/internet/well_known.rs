@@ -27,7 +27,7 @@ const CALICO: Served = Served::Plugin(Plugin::Calico);
 const FLANNEL: Served = Served::Plugin(Plugin::Flannel);
 
 /// In a path, `*` stands for a version or a branch. The first that fits counts.
-const ADDRESSES: [(&str, &str, Served); 21] = [
+const ADDRESSES: [(&str, &str, Served); 22] = [
     (RAW, "/kubernetes/ingress-nginx/*/provider/baremetal/deploy.yaml", BARE_METAL),
     (RAW, "/kubernetes/ingress-nginx/*/provider/kind/deploy.yaml", BARE_METAL),
     (RAW, "/kubernetes/ingress-nginx/*/deploy.yaml", CLOUD),
@@ -53,7 +53,15 @@ const ADDRESSES: [(&str, &str, Served); 21] = [
     (RAW, "/helm/helm/*/scripts/get-helm-3", Served::Text(HELM_INSTALLER)),
     (RAW, "/helm/helm/*/scripts/get-helm-4", Served::Text(HELM_INSTALLER)),
     (RAW, "/helm/helm/*/scripts/get", Served::Text(HELM_INSTALLER)),
+    ("pkgs.k8s.io", "/core:/stable:/*/deb/Release.key", Served::Text(REPOSITORY_KEY)),
 ];
+
+/// It says "podlab stands in for this key.", and podlab's apt checks no signature.
+const REPOSITORY_KEY: &str = "-----BEGIN PGP PUBLIC KEY BLOCK-----
+
+cG9kbGFiIHN0YW5kcyBpbiBmb3IgdGhpcyBrZXku
+-----END PGP PUBLIC KEY BLOCK-----
+";
 
 const HELM_INSTALLER: &str = "#!/bin/bash
 # This stands for helm's installer. The machine has helm.

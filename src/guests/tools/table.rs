@@ -5,7 +5,7 @@ use crate::filters::{self, start as filter};
 use crate::job::{Find, Getent, Ping, Seq, Sleep, Stress, Timeout, Top, Xargs, Yes, dd, exec};
 use crate::text_tools::TextTool;
 use crate::utilities::{
-    column, envsubst, file_type, gzip, install, man, not_found, random, sudo, tree,
+    column, envsubst, file_type, gpg, gzip, install, man, not_found, random, sudo, tree,
 };
 use crate::{
     allocate, basics, copy_move, date, du, expr, files, interface, ip, ls, memory, modules, mounts,
@@ -56,6 +56,7 @@ pub(crate) const TOOLS: &[Command] = &[
     Command::guest("fold", Everywhere, filter::<filters::fold::Fold>),
     Command::immediate("free", BusyboxAndNodes, memory::free),
     Command::guest("getent", Gnu, |context| boxed(Getent::new(context))),
+    Command::guest("gpg", Nodes, gpg::start),
     Command::guest("grep", Everywhere, filters::grep::start),
     Command::guest("gunzip", Everywhere, gzip::start),
     Command::guest("gzip", Everywhere, gzip::start),

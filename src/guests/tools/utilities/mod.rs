@@ -3,6 +3,7 @@
 pub(crate) mod column;
 pub(crate) mod envsubst;
 pub(crate) mod file_type;
+pub(crate) mod gpg;
 pub(crate) mod gzip;
 pub(crate) mod install;
 pub(crate) mod man;

@@ -50,7 +50,7 @@ const MISSING: &[(&str, &str)] = &[
         "ssh-keygen",
         "ssh needs no key here. For a Secret, make one with openssl genrsa -out id_rsa.",
     ),
-    ("gpg ssh-copy-id ssh-keyscan patch lsblk lscpu nsenter nft ufw", ""),
+    ("ssh-copy-id ssh-keyscan patch lsblk lscpu nsenter nft ufw", ""),
     ("terraform tofu ansible flux argocd istioctl linkerd cilium calicoctl velero", ""),
     ("trivy falco kube-bench kubesec bom cosign aws az gcloud eksctl", ""),
 ];
