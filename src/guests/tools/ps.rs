@@ -388,6 +388,13 @@ pub fn pgrep(context: &mut Context<'_, '_>) -> i32 {
         }
     }
 
+    if found.is_empty() && context.name() == "killall" {
+        let name = &arguments.operands[0];
+        match context.flavour {
+            Flavour::Busybox => context.print_error(&format!("{name}: no process killed")),
+            Flavour::Gnu => context.err.extend(format!("{name}: no process found\n").bytes()),
+        }
+    }
     i32::from(found.is_empty())
 }
 

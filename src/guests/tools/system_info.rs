@@ -1,10 +1,13 @@
-//! System information: `hostname`, `id`, `whoami`, `uname`, `nproc`, `printenv`.
+//! System information: `hostname`, `hostnamectl`, `id`, `whoami`, `uname`, `nproc`, `printenv`.
 
+use crate::usage::CommandLine;
 use podlab_engine::Sort;
 use podlab_guest_common::users::{NamesById, group_names, user_names};
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::security::Syscall;
+
+const KERNEL_RELEASE: &str = "6.8.0";
 
 /// `hostname [-fdsi]`
 pub fn hostname(context: &mut Context<'_, '_>) -> i32 {
@@ -22,6 +25,40 @@ pub fn hostname(context: &mut Context<'_, '_>) -> i32 {
         _ => config.hostname.to_string(),
     };
     context.print_line(&text);
+    0
+}
+
+/// `hostnamectl [--static] [status|hostname [NAME]|set-hostname NAME]`
+pub(crate) fn hostnamectl(context: &mut Context<'_, '_>) -> i32 {
+    const FILE: &str = "/etc/hostname";
+
+    let line = CommandLine::of(context);
+    let stored = context.view().and_then(|view| view.read(FILE));
+    let name = match stored {
+        Ok(bytes) => String::from_utf8_lossy(&bytes).trim().to_owned(),
+        Err(_) => context.kernel.sandbox.config.hostname.to_string(),
+    };
+
+    match line.operands.iter().map(String::as_str).collect::<Vec<_>>()[..] {
+        [] | ["status"] if !line.has("--static") => context.print(&format!(
+            " Static hostname: {name}\n          Kernel: Linux {KERNEL_RELEASE}\n    Architecture: x86-64\n"
+        )),
+        [] | ["status" | "hostname"] => context.print_line(&name),
+        ["hostname" | "set-hostname", new] => {
+            let text = format!("{new}\n");
+            let written = context.view().and_then(|mut view| view.write(FILE, None, text.as_bytes()));
+            if let Err(error) = written {
+                context.print_error(&format!("Could not set static hostname: {error}"));
+                return 1;
+            }
+            context.err.extend(b"podlab: the new name has no effect on the Node or on other logins\n");
+            return set_hostname(new, context);
+        }
+        _ => {
+            context.print_error("podlab models only: hostnamectl status|hostname|set-hostname");
+            return 1;
+        }
+    }
     0
 }
 
@@ -145,7 +182,7 @@ pub fn uname(context: &mut Context<'_, '_>) -> i32 {
     let facts = [
         ("s", "Linux"),
         ("n", &node),
-        ("r", "6.8.0"),
+        ("r", KERNEL_RELEASE),
         ("v", "#1 SMP"),
         ("mp", "x86_64"),
         ("o", "GNU/Linux"),

@@ -11,9 +11,7 @@ use crate::{
     allocate, basics, copy_move, date, du, expr, files, interface, ip, ls, memory, modules, mounts,
     net, netstat, permissions, ps, readlink, stat, swap, sysctl, system_info, tar, usage,
 };
-use podlab_machine::guest::Installed::{
-    Busybox, BusyboxAndNodes, Everywhere, Gnu, Nodes, OnRequest,
-};
+use podlab_machine::guest::Installed::{BusyboxAndNodes, Everywhere, Gnu, Nodes, OnRequest};
 use podlab_machine::guest::{Command, boxed};
 
 /// The tools of this crate, for the registry.
@@ -64,12 +62,13 @@ pub(crate) const TOOLS: &[Command] = &[
     Command::guest("hexdump", BusyboxAndNodes, filter::<filters::od::Od>),
     Command::guest("host", Nodes, net::start),
     Command::immediate("hostname", Everywhere, system_info::hostname),
+    Command::immediate("hostnamectl", Nodes, system_info::hostnamectl),
     Command::immediate("id", Everywhere, system_info::id),
     Command::immediate("ifconfig", BusyboxAndNodes, interface::ifconfig),
     Command::immediate("install", Gnu, install::install),
     Command::immediate("ip", BusyboxAndNodes, ip::ip),
     Command::guest("join", Gnu, |context| boxed(TextTool::new(context))),
-    Command::immediate("killall", Busybox, ps::pgrep),
+    Command::immediate("killall", BusyboxAndNodes, ps::pgrep),
     Command::immediate("ln", Everywhere, files::ln),
     Command::immediate("ls", Everywhere, ls::ls),
     Command::immediate("lsmod", Nodes, modules::lsmod),

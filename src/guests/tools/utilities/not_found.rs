@@ -40,7 +40,6 @@ const MISSING: &[(&str, &str)] = &[
     ("bc dc", "Use $((1 + 2)), or awk for fractions."),
     ("xxd", "Use hexdump -C or od -An -tx1."),
     ("rg ag", "Use grep -r."),
-    ("killall", "Use pkill."),
     ("cfssl cfssljson", "Use openssl."),
     ("yamllint kubeconform kubeval", "Use kubectl apply --dry-run=server -f FILE."),
     ("crontab at", "Use a CronJob, or a loop with sleep."),
