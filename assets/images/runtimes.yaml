@@ -47,7 +47,9 @@
   programs:
   - {path: /usr/local/bin/docker-entrypoint.sh, thenArguments: true, optionsFor: node}
   - path: /usr/local/bin/node
-    subcommands: {-e: {builtin: node, memory: {start: 12Mi}}}
+    subcommands:
+      -e: {builtin: node, memory: {start: 12Mi}}
+      <file>: {builtin: node, memory: {start: 45Mi}}
     listen:
     - {port: "${env:PORT:-3000}", after: 400ms, routes: [{path: "*", body: "hello from ${hostname}\n", latency: 10ms}]}
     log: [{text: "listening on ${env:PORT:-3000}", after: 400ms}]
@@ -85,7 +87,13 @@
   tools: gnu
   programs:
   - path: /usr/local/bin/python3
-    subcommands: {-c: {builtin: python, memory: {start: 8Mi}, signals: {INT: {log: [KeyboardInterrupt], exit: 130}}}}
+    subcommands:
+      -c: {builtin: python, memory: {start: 8Mi}, signals: {INT: {log: [KeyboardInterrupt], exit: 130}}}
+      <file>: {builtin: python, memory: {start: 20Mi}, signals: {INT: {log: [KeyboardInterrupt], exit: 130}}}
+      http.server:
+        builtin: python
+        memory: {start: 20Mi}
+        signals: {INT: {log: ["Keyboard interrupt received, exiting."], exit: 0, after: 50ms}}
     listen:
     - {port: "${env:PORT:-8000}", after: 300ms, routes: [{path: "*", body: "hello from ${hostname}\n", latency: 15ms}]}
     log: [{text: "Serving HTTP on 0.0.0.0 port ${env:PORT:-8000} ...", after: 300ms}]

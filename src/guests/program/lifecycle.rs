@@ -9,6 +9,7 @@ use super::shutdown::Shutdown;
 use super::template::{Scope, fill};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::fs::Errno;
+use podlab_machine::guest::GuestContext;
 use podlab_machine::guest::{Guest, write_line};
 use podlab_machine::image::spec::{DataServerKind, LogSpec, ProgramSpec, Template, parse_duration};
 use podlab_machine::kernel::Kernel;
@@ -16,6 +17,8 @@ use podlab_machine::kernel::process::{ExitStatus, HostPid};
 use podlab_machine::kernel::run::Step;
 use podlab_machine::ready;
 use podlab_machine::signal::Signal;
+
+const FILE_SUBCOMMAND: &str = "<file>";
 
 /// A running program of the catalogue.
 #[derive(Clone, Debug)]
@@ -132,6 +135,7 @@ impl Program {
     pub(super) fn advance(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Step {
         if self.stage == Stage::New {
             self.stage = Stage::Up;
+            self.choose_by_file(host, kernel);
             if let Some(status) = self.missing_environment(host, kernel) {
                 return Step::Exit(status);
             }
@@ -187,6 +191,18 @@ impl Program {
             exit_at,
             scheduled_exit,
         ])
+    }
+
+    /// Takes the subcommand [`FILE_SUBCOMMAND`], if there is one and the first operand is a file.
+    fn choose_by_file(&mut self, host: HostPid, kernel: &mut Kernel<'_>) {
+        let Some(subcommand) = self.spec.subcommands.get(FILE_SUBCOMMAND) else { return };
+        let mut ctx = GuestContext::new(host, kernel);
+
+        let argv = ctx.argv();
+        let operand = argv.iter().skip(1).find(|arg| !arg.starts_with('-'));
+        if operand.is_some_and(|file| ctx.read(file).is_ok()) {
+            self.spec = Arc::new(subcommand.clone());
+        }
     }
 
     /// Prints the message of the first required variable that is not set, and returns its exit

@@ -173,7 +173,7 @@ pub struct ProgramSpec {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub component: Option<String>,
     /// Alternative behaviours selected by an argument, as in `agnhost netexec`; the first matching
-    /// argument wins.
+    /// argument wins. `<file>` is for a first operand that names a file in the container.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub subcommands: BTreeMap<String, ProgramSpec>,
     /// Environment variables that must be set and non-empty for the program to start.

@@ -1,10 +1,12 @@
 //! `python -c`, `node -e` and `ruby -e`, as far as examples of Jobs use them: printing, sleeping,
 //! exit codes, variables of the environment, whole numbers and strings, and in Python `if`, `while`
-//! and `for … in range`. Any other script says so and fails.
+//! and `for … in range`. A script that listens on a port gets a stand-in; see `server`. Any
+//! other says so: one in a file goes on as a server, and one on the command line fails.
 
 mod compile;
 mod expression;
 mod lexer;
+mod server;
 
 use std::sync::Arc;
 
@@ -34,10 +36,24 @@ struct Script {
 
 pub fn start(language: BuiltinKind, ctx: &mut GuestContext<'_, '_>) -> Started {
     let argv = ctx.argv();
-    let source = Flags::scan(&argv).first(&["-c", "-e"]);
-    let instructions = source
-        .and_then(|source| compile::compile(source, language))
-        .ok_or_else(|| unsupported(language, ctx))?;
+    let given = Flags::scan(&argv).first(&["-c", "-e"]);
+    if given.is_none() && argv.iter().any(|arg| arg == server::MODULE) {
+        return server::start_module(ctx);
+    }
+
+    let file = argv[1..].iter().find(|arg| !arg.starts_with('-'));
+    let source = match given {
+        Some(source) => Some(source.to_owned()),
+        None => file.and_then(|file| ctx.read_text(file).ok()),
+    };
+    let source = source.ok_or_else(|| unsupported(language, ctx))?;
+
+    let Some(instructions) = compile::compile(&source, language) else {
+        // Nearly every file that people put into an image is a server.
+        let usual = given.is_none().then(|| usual_port(language, ctx));
+        let port = server::port_in(&source).or(usual).ok_or_else(|| unsupported(language, ctx))?;
+        return server::start_stand_in(port, ctx);
+    };
     Ok(Box::new(Script {
         language,
         instructions: instructions.into(),
@@ -45,6 +61,12 @@ pub fn start(language: BuiltinKind, ctx: &mut GuestContext<'_, '_>) -> Started {
         variables: Variables::new(),
         due: ctx.now(),
     }))
+}
+
+/// As in the catalogue's programs of these images.
+fn usual_port(language: BuiltinKind, ctx: &GuestContext<'_, '_>) -> u16 {
+    let default = if language == BuiltinKind::Node { 3000 } else { 8000 };
+    ctx.env().get("PORT").and_then(|port| port.parse().ok()).unwrap_or(default)
 }
 
 fn unsupported(language: BuiltinKind, ctx: &mut GuestContext<'_, '_>) -> ExitStatus {
