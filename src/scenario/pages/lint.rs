@@ -31,8 +31,14 @@ pub(crate) fn lint(scenario: &Scenario, pages: &Pages) -> Vec<Finding> {
         }
     };
 
-    let mut lint =
-        Lint { scenario, cluster, catalogue, named: SortedSet::new(), findings: Vec::new() };
+    let mut lint = Lint {
+        scenario,
+        cluster,
+        catalogue,
+        downloadable: missing_downloads(scenario).into_iter().collect(),
+        named: SortedSet::new(),
+        findings: Vec::new(),
+    };
     for page in pages.iter() {
         for script in page.scripts() {
             lint.script(script);
@@ -50,6 +56,8 @@ struct Lint<'s> {
     scenario: &'s Scenario,
     cluster: Cluster,
     catalogue: Catalogue,
+    /// The addresses that `--fetch` would download.
+    downloadable: SortedSet<String>,
     /// The commands, addresses and images that were looked at, so that each is named once.
     named: SortedSet<String>,
     findings: Vec<Finding>,
@@ -134,7 +142,7 @@ impl Lint<'_> {
         let is_served = self.cluster.spec().serves(address) || has_charts_at(address);
         if !is_served && self.named.insert(address.to_owned()) {
             let message = format!("it needs {address}, and the simulation has no internet");
-            let is_file = missing_downloads(self.scenario).iter().any(|it| it == address);
+            let is_file = self.downloadable.contains(address);
             let hint = if is_file { "--fetch downloads it once, and keeps it" } else { "" };
             self.add(Severity::Warning, file, line, message, hint);
         }
