@@ -168,12 +168,8 @@ pub fn lessons_in(folder: &Path) -> Result<Vec<Result<Arc<Scenario>, Failure>>, 
     let paths = lesson_files(&[folder.to_owned()])?;
     let mut lessons: Vec<_> = paths.iter().map(|path| from_file(path)).collect();
 
-    lessons.stable_sort_by_key(|lesson| lesson.as_deref().ok().and_then(order).unwrap_or(u64::MAX));
+    lessons.stable_sort_by_key(|lesson| lesson.as_deref().map_or(u64::MAX, Scenario::order));
     Ok(lessons)
-}
-
-fn order(lesson: &Scenario) -> Option<u64> {
-    lesson.label("order")?.parse().ok()
 }
 
 /// The lessons in `lessons` of the data folder, which need not exist.

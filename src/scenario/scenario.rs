@@ -211,6 +211,12 @@ impl Scenario {
         self.file.metadata.labels.get(key).map(String::as_str)
     }
 
+    /// Its place among the lessons of a folder: the label `order`, or else last.
+    #[must_use]
+    pub fn order(&self) -> u64 {
+        self.label("order").and_then(|order| order.parse().ok()).unwrap_or(u64::MAX)
+    }
+
     /// The files in the learner's directory.
     #[must_use]
     pub fn files(&self) -> &BTreeMap<String, String> {

@@ -32,7 +32,7 @@ pub(crate) fn lessons(
             own.push(lesson(&folder, &path));
         }
     }
-    own.stable_sort_by_key(|lesson| lesson.as_deref().ok().and_then(order).unwrap_or(u64::MAX));
+    own.stable_sort_by_key(|lesson| lesson.as_deref().map_or(u64::MAX, Scenario::order));
 
     // A course on Kubernetes may well have a scenario on Linux. That is told only if it is alone.
     let mut course = killercoda::convert(&folder)?;
@@ -47,8 +47,4 @@ fn lesson(folder: &Folder, path: &str) -> Loaded {
     let beside = folder.subfolder(parent).expect("it has the lesson");
     let text = folder.text(path).map_err(|error| error.to_string())?;
     load_in(&beside, &folder.display(path), &text).map(Arc::new).map_err(|error| error.to_string())
-}
-
-fn order(lesson: &Scenario) -> Option<u64> {
-    lesson.label("order")?.parse().ok()
 }
