@@ -35,6 +35,12 @@ pub fn scenario(name: &str) -> Result<Arc<Scenario>, Failure> {
         return Ok(own);
     }
 
+    if path.is_dir() {
+        return Err(Failure::input(format!(
+            "{name}: this folder has no index.json of a Killercoda scenario. `podlab {name}` \
+             lists the lessons in a folder, and `podlab play --from {name}` opens its manifests"
+        )));
+    }
     if name.contains('/') || name.ends_with(".yaml") || name.ends_with(".yml") {
         return Err(Failure::input(format!("{name}: no such file")));
     }
