@@ -6,18 +6,16 @@
 use podlab_cluster::Cluster;
 use podlab_guest_shell::parse::Parser;
 use podlab_guest_words::Word;
-use podlab_kubectl::commands::is_read_only;
 use podlab_kubectl::words::quoted;
 use podlab_machine::image::Dialect;
 use podlab_model::yaml;
 
 use super::document::{Content, Document, Marker, Snippet};
 use super::programs;
+use crate::script::only_looks;
 
 const EDITORS: [&str; 5] = ["vi", "vim", "nano", "emacs", "code"];
 const KEYWORDS: [&str; 5] = ["for", "while", "until", "if", "case"];
-const LOOKING: [&str; 12] =
-    ["ls", "cat", "echo", "cd", "pwd", "curl", "grep", "watch", "which", "sleep", "man", "clear"];
 /// Blocks in any other language hold neither commands nor manifests.
 const OTHER_LANGUAGES: [&str; 5] = ["", "plain", "plaintext", "yaml", "yml"];
 const STATIC_PODS: &str = "/etc/kubernetes/manifests/";
@@ -292,15 +290,8 @@ fn manifest(text: &str, file: Option<&str>) -> Piece {
 }
 
 /// Whether a command cannot bring a check any closer.
-pub(super) fn only_looks(command: &str) -> bool {
-    let first = command.split('|').next().unwrap_or(command).trim();
-    let (program, arguments) = first.split_once(' ').unwrap_or((first, ""));
-    let is_looking = match program {
-        "kubectl" | "k" => is_read_only(arguments),
-        _ => LOOKING.contains(&program),
-    };
-
-    let passes_on =
-        ["kubectl", " k ", "tee", "sh"].iter().any(|it| command[first.len()..].contains(it));
-    is_looking && !passes_on && !command.contains(['>', ';', '&'])
+pub(super) fn changes_nothing(command: &str) -> bool {
+    let is_alone = !command.contains(['>', ';', '&', '|', '\n']);
+    let program = command.split(' ').next().unwrap_or(command);
+    is_alone && matches!(program, "cd" | "sleep") || only_looks(command)
 }

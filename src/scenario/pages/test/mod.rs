@@ -13,7 +13,7 @@ use podlab_model::{Meta, Pod};
 
 pub use super::problem::Problem;
 use super::scripts::{Hidden, Role, read_log};
-use super::solution::{self, Deed, Entry, only_looks};
+use super::solution::{self, Deed, Entry, changes_nothing};
 use super::{CHECK_TIME_MAX, CheckState, PageAction, PageKind, Pages, Source, Verdict, programs};
 use crate::scenario::Scenario;
 use crate::script::calls_in;
@@ -189,7 +189,7 @@ impl Test<'_> {
                 }
             });
 
-            if !only_looks(command) {
+            if !changes_nothing(command) {
                 played.has_changed_something = true;
                 self.player.let_pods_start();
             }
