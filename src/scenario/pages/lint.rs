@@ -9,7 +9,7 @@ use podlab_machine::image::Reference;
 use super::downloads::{OWN_DOMAINS, missing_downloads};
 use super::programs;
 use super::scripts::{is_bash, upload};
-use super::solution::{self, Deed};
+use super::solution::{self, Deed, Examples};
 use super::spec::{Page, Pages, Source};
 use crate::folder;
 use crate::lint::{Finding, Severity};
@@ -93,7 +93,7 @@ impl Lint<'_> {
 
     fn text(&mut self, page: &Page) {
         let file = &page.text.file;
-        for entry in solution::entries(page.document(), &self.cluster) {
+        for entry in solution::entries(page.document(), &self.cluster, Examples::Skipped) {
             let Deed::Command(command) = &entry.deed else { continue };
             let Ok(outline) = outline_of(command) else { continue };
 

@@ -2,6 +2,8 @@
 
 use podlab_kubectl::commands::is_read_only;
 
+use super::downloads::OWN_DOMAINS;
+
 /// Something that went wrong in a script or a command.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -21,10 +23,21 @@ const MESSAGE_LETTERS: usize = 300;
 /// What begins an entry of `watch-errors.bash`.
 const ENTRY: &str = "\n#podlab ";
 
-const LACKS: [&str; 5] =
-    ["podlab: ", "by podlab", "not modelled", ": command not found", "server: dial tcp: lookup"];
-/// podlab says these where the real machine would fail too.
-const ADVICE: [&str; 3] = ["did you mean", "is a name in the cluster's DNS", "has no effect"];
+const LACKS: [&str; 6] = [
+    "podlab: ",
+    "by podlab",
+    "not modelled",
+    "podlab models only",
+    "podlab's crictl",
+    "server: dial tcp: lookup",
+];
+/// podlab says these where the real machine would fail too, or where nothing has failed.
+const ADVICE: [&str; 4] = [
+    "did you mean",
+    "is a name in the cluster's DNS",
+    "has no effect",
+    "Not modelled by podlab: --",
+];
 const ERRORS: [&str; 10] = [
     "error",
     "no such file",
@@ -40,7 +53,22 @@ const ERRORS: [&str; 10] = [
 
 pub(super) fn is_lack(line: &str) -> bool {
     let has = |words: &[&str]| words.iter().any(|word| line.contains(word));
-    has(&LACKS) && !has(&ADVICE) && !is_trace(line)
+    let is_missing = has(&LACKS) && !names_own_host(line) || names_missing_program(line);
+    is_missing && !has(&ADVICE) && !is_trace(line)
+}
+
+/// The shell says the same of a line of output or of YAML that a page has among its commands.
+fn names_missing_program(line: &str) -> bool {
+    let Some((before, _)) = line.split_once(": command not found") else { return false };
+    let name = before.rsplit(' ').next().unwrap_or(before);
+    name.starts_with(|first: char| first.is_ascii_lowercase()) && !name.ends_with(':')
+}
+
+/// The internet does not know the host of an Ingress either.
+fn names_own_host(line: &str) -> bool {
+    let Some((_, rest)) = line.split_once("no copy of ") else { return false };
+    let host = rest.split(['/', ' ']).next().unwrap_or(rest).trim_end_matches('.');
+    OWN_DOMAINS.iter().any(|domain| host.ends_with(domain))
 }
 
 pub(super) fn is_error(line: &str) -> bool {

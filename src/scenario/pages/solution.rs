@@ -18,6 +18,12 @@ const EDITORS: [&str; 5] = ["vi", "vim", "nano", "emacs", "code"];
 const KEYWORDS: [&str; 5] = ["for", "while", "until", "if", "case"];
 /// Blocks in any other language hold neither commands nor manifests.
 const OTHER_LANGUAGES: [&str; 5] = ["", "plain", "plaintext", "yaml", "yml"];
+/// With one of these, a sentence before `apply -f FILE` asks for a change to that file.
+const EDITING_VERBS: [&str; 5] = ["edit", "fix", "change", "modify", "update"];
+/// So many commands may stand between that sentence and the `apply`.
+const EDIT_DISTANCE_MAX: usize = 8;
+/// What kubectl prints after a command in a container, and pages show with it.
+const EXIT_REPORT: &str = "command terminated with";
 const STATIC_PODS: &str = "/etc/kubernetes/manifests/";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,6 +40,15 @@ pub(super) enum Deed {
     Command(String),
     /// The first line of something that only a person can do.
     ByHand(String),
+    /// A sentence that seems to ask for an edit, which no command makes.
+    Hint(String),
+}
+
+/// Which unmarked blocks outside folds count on a page that has a solution or commands to click.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Examples {
+    Skipped,
+    Typed,
 }
 
 /// What a block holds.
@@ -57,8 +72,8 @@ struct Placed {
     piece: Piece,
 }
 
-pub(super) fn entries(document: &Document, cluster: &Cluster) -> Vec<Entry> {
-    // Beside a solution or commands to click, other code is an example.
+pub(super) fn entries(document: &Document, cluster: &Cluster, examples: Examples) -> Vec<Entry> {
+    // Beside a solution or commands to click, other code is mostly an example.
     let is_guide = |snippet: &Snippet, is_folded: bool| is_folded || snippet.marker.runs();
     let mut snippets = document.parts.iter().filter_map(|it| Some((it.snippet()?, it.fold)));
     let has_guide = snippets.any(|(snippet, fold)| is_guide(snippet, fold.is_some()));
@@ -71,7 +86,7 @@ pub(super) fn entries(document: &Document, cluster: &Cluster) -> Vec<Entry> {
             Marker::Inert => false,
             Marker::Exec | Marker::ExecInterrupt => true,
             Marker::Copy => is_block,
-            Marker::None => part.fold.is_some() || !has_guide,
+            Marker::None => part.fold.is_some() || !has_guide || examples == Examples::Typed,
         };
 
         if is_meant && (snippet.is_shell() || OTHER_LANGUAGES.contains(&snippet.language.as_str()))
@@ -90,7 +105,48 @@ pub(super) fn entries(document: &Document, cluster: &Cluster) -> Vec<Entry> {
         let deed = deed(&pieces, index)?;
         Some(Entry { line: placed.line, fold: placed.fold, deed })
     });
-    entries.collect()
+    let mut entries: Vec<Entry> = entries.collect();
+    entries.extend(missing_edit(document, &pieces));
+    entries
+}
+
+/// The first sentence or comment that asks for an edit, if a file is then applied that nothing has
+/// written since.
+fn missing_edit(document: &Document, pieces: &[Placed]) -> Option<Entry> {
+    let lines = document.parts.iter().flat_map(|part| {
+        let (text, is_prose) = match &part.content {
+            Content::Prose(text) => (text.as_str(), true),
+            Content::Block(snippet) => (snippet.code.as_str(), false),
+            Content::Inline(_) | Content::Fold { .. } => ("", false),
+        };
+        let lines = (part.line..).zip(text.lines());
+        lines.filter(move |(_, line)| is_prose || line.trim_start().starts_with('#'))
+    });
+
+    let (line, text) = lines.filter(|(_, text)| asks_for_edit(text)).find(|(line, _)| {
+        let later = pieces.partition_point(|placed| placed.line <= *line);
+        applies_unwritten_file(&pieces[later..])
+    })?;
+    Some(Entry { line, fold: None, deed: Deed::Hint(text.trim().to_owned()) })
+}
+
+fn asks_for_edit(sentence: &str) -> bool {
+    let mut words = sentence.split(|letter: char| !letter.is_alphanumeric() && letter != '-');
+    words.any(|word| EDITING_VERBS.iter().any(|verb| word.eq_ignore_ascii_case(verb)))
+}
+
+/// Whether the first file that these apply is one that none of them has written.
+fn applies_unwritten_file(pieces: &[Placed]) -> bool {
+    let mut earlier = Vec::new();
+    for placed in pieces.iter().take(EDIT_DISTANCE_MAX) {
+        let Piece::Command(command) = &placed.piece else { return false };
+        if let Some(file) = applied_file(command) {
+            let writes = |other: &&String| other.contains(file) && !other.contains(" delete ");
+            return !earlier.iter().any(writes);
+        }
+        earlier.extend(Some(command).filter(|command| !only_looks(command)));
+    }
+    false
 }
 
 fn deed(pieces: &[Placed], index: usize) -> Option<Deed> {
@@ -184,7 +240,8 @@ fn split(snippet: &Snippet, cluster: &Cluster) -> Vec<(usize, Piece)> {
 
 fn is_command(line: &str, cluster: &Cluster) -> bool {
     let line = line.strip_prefix("$ ").unwrap_or(line);
-    let Some(first) = line.split_whitespace().next() else { return false };
+    let first = line.split_whitespace().next().filter(|_| !line.starts_with(EXIT_REPORT));
+    let Some(first) = first else { return false };
     let first = first.split(['<', ';']).next().unwrap_or(first);
 
     let variable = first.split_once('=').map(|(name, _)| name).filter(|name| !name.is_empty());
@@ -229,17 +286,26 @@ fn command(text: &str) -> (Piece, usize) {
     (piece, length)
 }
 
-/// Whether it has something like `<pod-name>`, outside quotes, comments and here-documents.
+/// Whether it has something like `<pod-name>` or `web-xxx`, outside comments and here-documents.
 fn has_placeholder(command: &str) -> bool {
     let head = command.split("<<").next().unwrap_or(command);
     let head = head.split(" #").next().unwrap_or(head);
-    let unquoted = head.split(['"', '\'']).step_by(2);
+    let mut unquoted = head.split(['"', '\'']).step_by(2);
 
-    unquoted.flat_map(|piece| piece.split('<').skip(1)).any(|behind| {
-        behind.split_once('>').is_some_and(|(name, _)| {
-            let is_name = name.chars().all(|it| it.is_ascii_alphanumeric() || "-_ ".contains(it));
-            is_name && !name.is_empty() && name == name.trim()
-        })
+    unquoted.any(|piece| bracketed_names(piece).next().is_some() || piece.contains("-xxx"))
+        || has_placeholder_among_html(head)
+}
+
+/// In quotes and in manifests `<h1>` is more likely HTML, so only a name with a dash counts.
+fn has_placeholder_among_html(text: &str) -> bool {
+    bracketed_names(text).any(|name| name.contains('-') && !name.starts_with('-'))
+}
+
+fn bracketed_names(text: &str) -> impl Iterator<Item = &str> {
+    let names = text.split('<').skip(1).filter_map(|behind| Some(behind.split_once('>')?.0));
+    names.filter(|name| {
+        let is_name = name.chars().all(|it| it.is_ascii_alphanumeric() || "-_ ".contains(it));
+        is_name && !name.is_empty() && *name == name.trim()
     })
 }
 
@@ -248,22 +314,28 @@ fn is_yaml(line: &str) -> bool {
     first == "-" || first.len() > 1 && first.ends_with(':') && first.starts_with(char::is_lowercase)
 }
 
-/// Up to its last line that is no comment. A second `apiVersion` without `---` begins another.
+/// Up to its last line that is no comment. A second `apiVersion` without `---` begins another, and
+/// so does one that stands apart from a fragment before it.
 fn yaml_length(text: &str) -> usize {
     let mut length = 0;
     let mut seen = 0;
     let mut has_version = false;
+    let mut has_kind = false;
 
     for line in text.split_inclusive('\n') {
         let is_filler = line.trim().is_empty() || line.starts_with('#');
         let is_version = line.starts_with("apiVersion:");
         let goes_on =
             line.starts_with([' ', '\t']) || line.starts_with("---") || line.starts_with("...");
-        if !(is_filler || goes_on || is_yaml(line)) || is_version && has_version {
+        let follows_fragment = length > 0 && seen > length && !has_kind;
+        if !(is_filler || goes_on || is_yaml(line))
+            || is_version && (has_version || follows_fragment)
+        {
             break;
         }
 
         has_version = (has_version || is_version) && !line.starts_with("---");
+        has_kind |= line.starts_with("kind:");
         seen += line.len();
         if !is_filler {
             length = seen;
@@ -276,12 +348,14 @@ fn manifest(text: &str, file: Option<&str>) -> Piece {
     let text = text.trim_end();
     let is_object = |document: &yaml::Document| {
         let value = &document.value;
-        value["kind"].is_string() && value["apiVersion"].is_string()
+        // A kubeconfig looks like one, but is merged into a file.
+        value["kind"].is_string() && value["apiVersion"].is_string() && value["kind"] != "Config"
     };
 
     let is_cut =
         text.lines().any(|line| line.trim_start_matches([' ', '#', '-']).starts_with("..."));
-    let documents = yaml::read("", text).ok().filter(|_| !is_cut);
+    let is_whole = !is_cut && !has_placeholder_among_html(text);
+    let documents = yaml::read("", text).ok().filter(|_| is_whole);
     if documents.is_some_and(|documents| documents.iter().any(is_object)) {
         Piece::Manifest { text: text.to_owned(), file: file.map(str::to_owned) }
     } else {

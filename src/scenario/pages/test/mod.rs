@@ -13,7 +13,7 @@ use podlab_model::{Meta, Pod};
 
 pub use super::problem::Problem;
 use super::scripts::{Hidden, Role, read_log};
-use super::solution::{self, Deed, Entry, changes_nothing};
+use super::solution::{self, Deed, Entry, Examples, changes_nothing};
 use super::{CHECK_TIME_MAX, CheckState, PageAction, PageKind, Pages, Source, Verdict, programs};
 use crate::scenario::Scenario;
 use crate::script::calls_in;
@@ -41,7 +41,7 @@ pub fn test(scenario: &Arc<Scenario>, seed: u64) -> Option<PagesReport> {
         }
     };
 
-    let mut test = Test { pages, player, report: PagesReport::default() };
+    let mut test = Test { pages, player, report: PagesReport::default(), has_left_work: false };
     for page in 0..pages.iter().count() {
         test.set_up(page);
         test.play(page);
@@ -53,6 +53,8 @@ struct Test<'p> {
     pages: &'p Pages,
     player: Player,
     report: PagesReport,
+    /// Whether an earlier page without a check has asked for something that only a person can do.
+    has_left_work: bool,
 }
 
 /// What came of the commands of a page.
@@ -62,6 +64,8 @@ struct Played {
     has_changed_something: bool,
     needs_person: bool,
     problems: Vec<Problem>,
+    /// It is a problem only if the check fails.
+    hint: Option<Problem>,
     /// The state before each second solution and each cleaning up, with the line of that.
     stops: Vec<(usize, Player)>,
 }
@@ -126,21 +130,40 @@ impl Test<'_> {
     }
 
     fn play(&mut self, page: usize) {
-        let entries = solution::entries(self.pages.get(page).document(), &self.player.cluster);
-        let is_step = matches!(self.pages.kind(page), PageKind::Step(_));
+        let document = self.pages.get(page).document();
+        let entries = solution::entries(document, &self.player.cluster, Examples::Skipped);
+        let with_examples = solution::entries(document, &self.player.cluster, Examples::Typed);
+        let start = (with_examples != entries).then(|| self.player.clone());
         let mut played = self.enter_all(page, &entries);
 
-        let count = match played.commands {
-            1 => "1 command".to_owned(),
-            count => format!("{count} commands"),
-        };
-        let (outcome, detail) = if self.player.lesson.awaits_check() {
+        let (mut outcome, mut detail) = if self.player.lesson.awaits_check() {
             self.judge(page, &mut played)
         } else {
+            self.has_left_work |= played.needs_person;
             (outcome_of(&played.problems), "no check".to_owned())
         };
 
-        if is_step || played.commands > 0 {
+        // What looked like examples may be steps of the task.
+        let has_failed =
+            matches!(outcome, Outcome::NoSolution | Outcome::Blocked | Outcome::Failed);
+        if let Some(start) = start.filter(|_| has_failed) {
+            let first_try = std::mem::replace(&mut self.player, start);
+            let mut again = self.enter_all(page, &with_examples);
+            match self.judge(page, &mut again) {
+                (Outcome::Passed, passed) => {
+                    outcome = Outcome::Passed;
+                    detail = passed;
+                    played = again;
+                }
+                _ => self.player = first_try,
+            }
+        }
+
+        if matches!(self.pages.kind(page), PageKind::Step(_)) || played.commands > 0 {
+            let count = match played.commands {
+                1 => "1 command".to_owned(),
+                count => format!("{count} commands"),
+            };
             let detail = format!("{count}; {detail}");
             self.report.stages.push(stage(self.page_name(page), outcome, detail, played.problems));
         }
@@ -165,6 +188,10 @@ impl Test<'_> {
                     played.problems.push(Problem::new(&place, text, "this takes a person"));
                     continue;
                 }
+                Deed::Hint(text) => {
+                    played.hint = Some(Problem::new(&place, text, "this takes a person"));
+                    continue;
+                }
             };
 
             let is_new_fold = std::mem::replace(&mut fold, entry.fold) != entry.fold;
@@ -177,7 +204,7 @@ impl Test<'_> {
                 played.stops.push((entry.line, self.player.clone()));
             }
 
-            let entered = self.player.enter(command);
+            let entered = self.player.enter_patiently(command);
             played.commands += 1;
             played.needs_person |= entered.ending == Ending::Editor;
             played.problems.extend(match entered.ending {
@@ -225,12 +252,16 @@ impl Test<'_> {
         played.problems.extend(of_check.into_iter().filter(|problem| problem.is_lack));
         played.problems.extend(missing_tools(hidden.source(), &self.player));
 
+        played.needs_person |= played.hint.is_some();
+        played.problems.extend(played.hint.take());
+
         let earlier = self.report.stages.iter().map(|stage| stage.outcome).max();
         let outcome = match outcome_of(&played.problems) {
             Outcome::Lacks => Outcome::Lacks,
             _ if played.needs_person => Outcome::ByHand,
             _ if !played.has_changed_something => Outcome::NoSolution,
             _ if earlier > Some(Outcome::Errors) => Outcome::Blocked,
+            _ if self.has_left_work => Outcome::ByHand,
             _ => Outcome::Failed,
         };
 

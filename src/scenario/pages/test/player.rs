@@ -22,6 +22,10 @@ const KEY_TIME: SimDuration = SimDuration::from_millis(500);
 /// One waits for a new Pod until it is this old.
 const START_TIME: SimDuration = SimDuration::from_secs(20);
 
+/// What kubectl says of a container that is still to come.
+const TOO_EARLY: [&str; 4] =
+    ["(NotFound): pods", "container not found", "is waiting to start", "previous terminated"];
+
 const COLUMNS: u16 = 250;
 const ROWS: u16 = 50;
 
@@ -154,7 +158,26 @@ impl Player {
         }
     }
 
-    pub(super) fn enter(&mut self, command: &str) -> Entered {
+    /// A person who finds that a Pod is not there yet waits a little, and tries again.
+    pub(super) fn enter_patiently(&mut self, command: &str) -> Entered {
+        let entered = self.enter(command);
+        let is_for_container = [" exec ", " logs "].iter().any(|verb| command.contains(verb));
+        let is_early = TOO_EARLY.iter().any(|message| entered.output.contains(message));
+        if !(is_for_container && is_early) || entered.ending == Ending::Exited(0) {
+            return entered;
+        }
+
+        let mut later = self.clone();
+        later.run_for(START_TIME);
+        let again = later.enter(command);
+        if again.ending != Ending::Exited(0) {
+            return entered;
+        }
+        *self = later;
+        again
+    }
+
+    fn enter(&mut self, command: &str) -> Entered {
         // Texts rarely say that a container's shell is to be left.
         let is_for_cluster = ["kubectl ", "k ", "helm "].iter().any(|it| command.starts_with(it));
         if is_for_cluster && self.login().is_some_and(|login| login.starts_with('k')) {
