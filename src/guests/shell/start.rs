@@ -90,9 +90,10 @@ fn parse_args(arguments: &[String], dialect: Dialect) -> Invocation {
 fn inherited_variables(env: &Variables, dialect: Dialect) -> BTreeMap<String, Variable> {
     let mut variables = BTreeMap::new();
     for (name, value) in env.iter() {
-        // Only bash passes on what cannot be the name of a variable, such as `a-b`. `PWD` is set
-        // in the first step, from the working directory.
-        if name != "PWD" && (dialect == Dialect::Bash || is_name(name)) {
+        // dash drops what cannot be the name of a variable, such as `a-b`. So does Debian's
+        // busybox, but not that of images, on which Kubernetes' tests rely. `PWD` is set in the
+        // first step, from the working directory.
+        if name != "PWD" && (dialect != Dialect::Dash || is_name(name)) {
             variables.insert(name.to_owned(), exported(value));
         }
     }

@@ -53,7 +53,7 @@ fn shells_pass_on_the_variables_that_the_real_ones_do() {
     let cases = [
         ("nginx", "sh", "PWD=/\n"),
         ("nginx", "bash", "PWD=/\nSHLVL=1\na-b=1\n"),
-        ("nginx:alpine", "sh", "PWD=/\nSHLVL=1\n"),
+        ("nginx:alpine", "sh", "PWD=/\nSHLVL=1\na-b=1\n"),
     ];
     for (image, shell, expected) in cases {
         let mut cluster = running(&format!("--image={image} --env=a-b=1"));
