@@ -182,3 +182,16 @@ fn a_test_gets_the_prompt_of_a_shell_that_kubectl_attaches_to() {
         "{printed}"
     );
 }
+
+#[test]
+fn curl_connects_only_from_an_address_of_its_own() {
+    let script = "for from in 172.30.1.2 enp1s0 10.9.9.9 nope0; do
+        curl -sSk --interface $from https://localhost:6443/livez; echo; done";
+    assert_snapshot!(sh(&mut two_nodes(), script), @r"
+    ok
+    ok
+    curl: (45) bind failed with errno 99: Cannot assign requested address
+
+    curl: (45) Couldn't bind to 'nope0'
+    ");
+}

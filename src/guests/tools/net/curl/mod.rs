@@ -13,12 +13,13 @@ mod trace;
 mod write_out;
 
 use std::collections::VecDeque;
-use std::net::SocketAddr;
+use std::net::{Ipv4Addr, SocketAddr};
 
 use self::settings::{Job, Settings};
 use super::CONNECT_TIMEOUT;
 use super::exchange::{Deadlines, Event, Exchange, Transcript};
 use super::url::{Url, UrlError};
+use crate::interface::{Interface, interfaces};
 use crate::usage::CommandLine;
 use crate::whole_input::InputReader;
 use podlab_engine::{SimDuration, SimTime};
@@ -168,6 +169,23 @@ impl Attempt {
     }
 }
 
+/// The source of a request is decided by its destination, so it only has to be one's own.
+fn check_source(source: &str, kernel: &Kernel<'_>) -> Result<(), Error> {
+    let address = source.parse::<Ipv4Addr>().ok();
+    let is_named =
+        |card: &Interface| card.name == source || address.is_some() && card.address == address;
+    let is_loopback = source == "lo" || address.is_some_and(|address| address.is_loopback());
+    if is_loopback || interfaces(kernel).iter().any(is_named) {
+        return Ok(());
+    }
+
+    let text = match address {
+        Some(_) => "bind failed with errno 99: Cannot assign requested address".to_owned(),
+        None => format!("Couldn't bind to '{source}'"),
+    };
+    Err(Error::new(45, format!("curl: (45) {text}")))
+}
+
 impl Curl {
     pub(crate) fn new(line: CommandLine) -> Self {
         let stage = Stage::Reading(InputReader::new(settings::files_to_read(&line)));
@@ -181,7 +199,10 @@ impl Curl {
 
         let version = Version::of(ctx.kernel);
         let is_terminal = terminal(1, ctx.host, ctx.kernel).is_some();
-        self.stage = match Settings::new(&self.line, &files, version, is_terminal) {
+        let settings = Settings::new(&self.line, &files, version, is_terminal);
+        let source = self.line.value("--interface");
+        let is_bound = source.map_or(Ok(()), |source| check_source(source, ctx.kernel));
+        self.stage = match settings.and_then(|settings| is_bound.map(|()| settings)) {
             Ok((settings, jobs)) => Stage::Running(Box::new(Session {
                 settings,
                 jobs,
