@@ -248,10 +248,9 @@ struct Memory(SortedMap<String, Vec<u8>>);
 impl Memory {
     /// The files at any depth in a folder, by their paths within it.
     fn below<'a>(&'a self, folder: &'a str) -> impl Iterator<Item = &'a str> {
-        self.0.keys().filter_map(move |path| match folder {
-            "" => Some(path.as_str()),
-            _ => path.strip_prefix(folder)?.strip_prefix('/'),
-        })
+        let prefix = if folder.is_empty() { String::new() } else { format!("{folder}/") };
+        let from_there = self.0.range(prefix.clone()..);
+        from_there.map_while(move |(path, _)| path.strip_prefix(&prefix))
     }
 }
 
