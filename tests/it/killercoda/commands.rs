@@ -75,3 +75,47 @@ fn a_script_begins_at_the_first_step_with_the_assets_in_place() {
     check: passed
     ");
 }
+
+#[test]
+fn test_follows_pages_that_are_written_for_people() {
+    let steps = [
+        // The edit is in a sentence.
+        "Edit `a.yaml`, and then:\n\n```bash\nkubectl apply -f a.yaml\n```",
+        // The manifest has a placeholder.
+        "<details>\n\n```yaml\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: <your-name>}\n```\n</details>",
+        // A command of the task stands outside the solution.
+        "```bash\ntouch first\n```\n<details>\n\n```bash\nmv first done\n```\n</details>",
+        // Output among the commands, and a help text.
+        "```\nkubectl create --help\nStatus: Running\n```{{exec}}",
+    ];
+    let steps = steps.map(|text| {
+        serde_json::json!({"text": {"content": text}, "verify": {"content": "test -f done"}})
+    });
+    let scenario = serde_json::json!({
+        "apiVersion": "podlab.dev/v1", "kind": "Scenario", "metadata": {"name": "people"},
+        "spec": {
+            "title": "People",
+            "cluster": {"profile": "killercoda", "nodes": []},
+            "pages": {"steps": steps},
+        },
+    });
+    let folder = tempfile::tempdir().unwrap();
+    std::fs::write(folder.path().join("people.yaml"), scenario.to_string()).unwrap();
+
+    let (code, output) = podlab(folder.path(), "test people.yaml -o json");
+    let lines: Vec<Value> =
+        output.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+    let results: Vec<&Value> = lines.iter().map(|line| &line["result"]).collect();
+    assert_eq!(results, ["by-hand", "by-hand", "ok", "ok", "by-hand"], "{output}");
+    assert!(!output.contains(r#""lacks":true"#), "{output}");
+    assert_eq!(code, 0);
+}
+
+#[test]
+fn a_folder_without_a_scenario_is_told_what_else_opens_it() {
+    let folder = tempfile::tempdir().unwrap();
+    std::fs::create_dir(folder.path().join("k8s")).unwrap();
+
+    let (code, output) = podlab(folder.path(), "play k8s");
+    assert!(code == 2 && output.contains("k8s: this folder has no index.json"), "{output}");
+}

@@ -195,3 +195,124 @@ fn curl_connects_only_from_an_address_of_its_own() {
     curl: (45) Couldn't bind to 'nope0'
     ");
 }
+
+#[test]
+fn the_guide_to_installing_kubeadm_can_be_typed() {
+    let script = "set -e; key=/etc/apt/keyrings/kubernetes-apt-keyring.gpg
+        apt-get -o Dpkg::Use-Pty=0 install -y curl gpg colordiff
+        curl -fsSL https://pkgs.k8s.io/core:/stable:/v1.36/deb/Release.key | gpg --dearmor -o $key
+        cat $key; echo; cat /etc/apt/sources.list.d/kubernetes.list
+        apt-get install -y --allow-downgrades kubectl=1.36.0-1.1 >/dev/null
+        apt list --upgradable; apt-cache policy kubectl | head -3; apt upgrade -y | tail -1
+        hostnamectl --static; killall kubeadm || apt install kubeadn";
+    assert_snapshot!(sh(&mut two_nodes(), script), @r"
+    podlab: installing colordiff has no effect here
+    Reading package lists... Done
+    curl is already the newest version.
+    gpg is already the newest version.
+    podlab stands in for this key.
+    deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/v1.36/deb/ /
+    Listing... Done
+    kubectl/unknown 1.36.2-1.1 amd64 [upgradable from: 1.36.0-1.1]
+    kubectl:
+      Installed: 1.36.0-1.1
+      Candidate: 1.36.2-1.1
+    Setting up kubectl (1.36.2-1.1) ...
+    controlplane
+    kubeadm: no process found
+    E: Unable to locate package kubeadn
+    podlab has only the packages kubeadm, kubectl, kubelet
+    [exit 100]
+    ");
+}
+
+#[test]
+fn kubeadm_makes_a_new_cluster_after_a_reset() {
+    let script = "kubeadm reset -f >/dev/null 2>&1; kubeadm init | grep '^.addons'";
+    assert_snapshot!(sh(&mut two_nodes(), script), @r"
+    [addons] Applied essential addon: CoreDNS
+    [addons] Applied essential addon: kube-proxy
+    ");
+}
+
+#[test]
+fn the_kubelet_replaces_a_container_that_crictl_has_removed() {
+    let script = "id=$(crictl ps -q --name kube-scheduler)
+        crictl rm $id 2>&1 | grep -o 'is running.*first'
+        crictl stop $id >/dev/null; crictl rm $id >/dev/null; sleep 20
+        crictl ps -a --name kube-scheduler | grep -o 'Running\\|Exited'";
+    assert_snapshot!(sh(&mut two_nodes(), script), @r"
+    is running, please stop it first
+    Running
+    ");
+}
+
+#[test]
+fn the_api_server_counts_requests_objects_and_seats() {
+    let script = r#"k create configmap a; k create configmap a; k get endpoints >/dev/null 2>&1
+        k get --raw /metrics > all; k get --raw /metrics --as ann
+        grep 'request_total.*"409".*"configmaps"' all; grep '^apiserver_requested_dep' all
+        grep 'resource_objects.*"nodes"' all; grep 'limit_seats.*catch-all' all"#;
+    assert_snapshot!(sh(&mut two_nodes(), script), @r#"
+    configmap/a created
+    error: failed to create configmap: configmaps "a" already exists
+    Error from server (Forbidden): forbidden: User "ann" cannot get path "/metrics"
+    apiserver_request_total{code="409",component="apiserver",dry_run="",group="",resource="configmaps",scope="resource",subresource="",verb="POST",version="v1"} 1
+    apiserver_requested_deprecated_apis{group="",removed_release="",resource="endpoints",subresource="",version="v1"} 1
+    apiserver_resource_objects{group="",resource="nodes"} 2
+    apiserver_flowcontrol_nominal_limit_seats{priority_level="catch-all"} 13
+    "#);
+}
+
+#[test]
+fn a_dump_has_the_flags_of_the_control_plane_and_the_logs_of_pods() {
+    let script = "k run once --image busybox --restart Never -- echo hello; k run bad --image ngnix
+        sleep 10; k cluster-info dump | grep -m 1 -o 'service-cluster-ip-range=[0-9./]*'
+        k cluster-info dump --namespaces default --output-directory d
+        find d -type f; jq -c '[.kind, .items[].metadata.name]' d/nodes.json; cat d/*/*/logs.txt";
+    assert_snapshot!(sh(&mut two_nodes(), script), @r#"
+    pod/once created
+    pod/bad created
+    service-cluster-ip-range=10.96.0.0/12
+    Cluster info dumped to d
+    d/default/bad/logs.txt
+    d/default/daemonsets.json
+    d/default/deployments.json
+    d/default/events.json
+    d/default/once/logs.txt
+    d/default/pods.json
+    d/default/replicasets.json
+    d/default/replication-controllers.json
+    d/default/services.json
+    d/nodes.json
+    ["NodeList","controlplane","node01"]
+    ==== START logs for container bad of pod default/bad ====
+    Request log error: the server rejected our request for an unknown reason (get pods bad)
+    ==== END logs for container bad of pod default/bad ====
+    ==== START logs for container once of pod default/once ====
+    hello
+    ==== END logs for container once of pod default/once ====
+    "#);
+}
+
+#[test]
+fn python_serves_on_the_port_that_its_script_names() {
+    let script = r#"run() { k run $1 --image python:3.12-slim -- sh -c "$2" >/dev/null; }
+        run files 'mkdir /www; echo OK > /www/a.txt; python -m http.server 2222 --directory /www'
+        run line "python -c 'HTTPServer((\"0.0.0.0\", 8080), Handler).serve_forever()'"
+        run file 'echo "print(1 + 2)" > a.py; python a.py
+            printf "PORT = 9000\nwith TCPServer((HOST, PORT), H) as s: pass" > b.py; python -u b.py'
+        k wait --for condition=Ready pod --all >/dev/null
+        ask() { curl -s $(k get pod $1 -o jsonpath={.status.podIP}):$2; }
+        ask files 2222/a.txt; ask files 2222/ | grep li'>'; ask files 2222/%2e%2e/etc/passwd | grep code
+        ask line 8080; ask file 9000; k logs file"#;
+    assert_snapshot!(sh(&mut two_nodes(), script), @r#"
+    OK
+    <li><a href="a.txt">a.txt</a></li>
+    <p>Error code: 404</p>
+    hello from line
+    hello from file
+    3
+    podlab: this script is not modelled. A stand-in answers every request on port 9000 with 200.
+    "#);
+}

@@ -183,3 +183,27 @@ fn a_stateful_set_that_is_replaced_gets_its_pod_once_the_old_one_is_gone() {
         kubectl get statefulset db -o jsonpath='{.status.readyReplicas}'";
     assert_eq!(sh(&mut cluster, script), "1");
 }
+
+#[test]
+fn raw_sends_a_file_to_a_path() {
+    let script = r#"finalize() {
+            k get ns a -o json | jq ".spec.finalizers = $1" | k replace --raw /api/v1/namespaces/a/finalize -f -
+        }
+        k create ns a; finalize '["example.com/stuck"]' | jq -c .spec; k delete ns a --wait=false
+        sleep 10; k get ns a -o name; finalize '[]' >/dev/null; k get ns a -o name
+        maps=/api/v1/namespaces/default/configmaps; echo '{"metadata": {"name": "c"}}' > c.json
+        k create --raw $maps -f c.json | jq .kind; k delete --raw $maps/c | jq .status
+        k create --raw $maps -f c.json -o yaml; k create --raw $maps -f none"#;
+    insta::assert_snapshot!(sh(&mut cluster(), script), @r#"
+    namespace/a created
+    {"finalizers":["example.com/stuck"]}
+    namespace "a" deleted
+    namespace/a
+    Error from server (NotFound): namespaces "a" not found
+    "ConfigMap"
+    "Success"
+    error: --raw and --output are mutually exclusive
+    error: open none: no such file or directory
+    [exit 1]
+    "#);
+}
