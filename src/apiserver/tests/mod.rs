@@ -5,6 +5,7 @@ mod changes;
 mod custom_resources;
 mod defaults;
 mod encryption;
+mod field_sweep;
 mod flags;
 mod go_forms;
 mod lifecycle;
