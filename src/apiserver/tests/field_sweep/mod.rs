@@ -2,13 +2,14 @@
 //!
 //! Each `NAME.yaml` has valid objects. `NAME.txt` has, for each of them, lines of JSON with the
 //! values that spoil it, by JSON pointer, and below each the errors of the real server. `record.py`
-//! writes it. A case whose answer is known to differ has a line in `differences.txt`.
+//! writes it, and says how an object can list cases of its own, also for updates.
+//! A case whose answer is known to differ has a line in `differences.txt`.
 
 use serde_json::{Map, Value, json};
 
-use super::cluster;
+use super::{cluster, create, object};
 use crate::standalone::Standalone;
-use crate::{Body, Verb};
+use crate::{Body, Subresource, Verb};
 use podlab_engine::Sort;
 use podlab_model::{Kind, yaml};
 
@@ -43,15 +44,24 @@ fn sweep(objects: &str, recorded: &str) {
 
     let mut cluster = cluster();
     let mut mismatches = Vec::new();
-    for (valid, recording) in objects.iter().zip(recordings) {
-        let kind = valid.value["kind"].as_str().unwrap();
+    for (document, recording) in objects.into_iter().zip(recordings) {
+        let mut valid = document.value;
+        valid.as_object_mut().unwrap().remove("sweep");
+        let kind = valid["kind"].as_str().unwrap();
+        let mut stored = None;
         let mut lines = recording.lines().peekable();
 
         while let Some(case) = lines.next() {
             let errors = std::iter::from_fn(|| lines.next_if(|line| line.starts_with(' ')));
             let expected: Vec<&str> = errors.map(str::trim_start).collect();
-            let values: Map<String, Value> = serde_json::from_str(case).unwrap();
-            let actual = answer(&mut cluster, spoilt(&valid.value, &values));
+            let (verb, values) = case.split_at(case.find('{').unwrap());
+            let values: Map<String, Value> = serde_json::from_str(values).unwrap();
+            let base = match verb {
+                "" => &valid,
+                _ => stored
+                    .get_or_insert_with(|| object(create(&mut cluster, valid.clone())).to_value()),
+            };
+            let actual = answer(&mut cluster, verb.trim_end(), spoilt(base, &values));
 
             if actual != expected && !is_known_difference(kind, &values) {
                 let missing = expected.iter().filter(|line| !actual.iter().any(|it| it == *line));
@@ -92,11 +102,19 @@ fn spoilt(valid: &Value, values: &Map<String, Value>) -> Value {
 }
 
 /// The errors of a dry run, in the order of the alphabet.
-fn answer(cluster: &mut Standalone, object: Value) -> Vec<String> {
+fn answer(cluster: &mut Standalone, verb: &str, object: Value) -> Vec<String> {
     let version = object["apiVersion"].as_str().unwrap();
     let kind = Kind::from_gvk(version, object["kind"].as_str().unwrap()).unwrap();
     let namespace = if kind.is_namespaced() { "default" } else { "" };
-    let mut request = Standalone::request(Verb::Create, kind, namespace, "");
+    let name = object["metadata"]["name"].as_str().unwrap_or_default();
+    let update = Standalone::request(Verb::Update, kind, namespace, name);
+    let mut request = match verb {
+        "" => Standalone::request(Verb::Create, kind, namespace, ""),
+        "update" => update,
+        "resize" => update.part(Subresource::Resize),
+        "ephemeralcontainers" => update.part(Subresource::EphemeralContainers),
+        other => panic!("{other}"),
+    };
     request.options.dry_run = true;
 
     let Err(status) = cluster.call(request.body(Body::Manifest(object))) else { return Vec::new() };

@@ -3,8 +3,14 @@
 
     record.py URL TOKEN [NAME]...
 
+An object may have a map `sweep`, which is not sent:
+
+    under: the starts of the pointers to sweep, instead of all
+    create: further cases, each a map of values by pointer
+    update, resize, ephemeralcontainers: cases that change the object once it is stored; it needs a name of its own
+
 Of a template only what its owner checks is swept, and the rest in a Pod.
-The fields come from the server's OpenAPI. All requests are dry runs. The server needs --allow-privileged, and the
+The fields come from the server's OpenAPI. All cases are dry runs. The server needs --allow-privileged, and the
 ServiceAccount default/default. Needs PyYAML.
 """
 import copy
@@ -116,7 +122,7 @@ def answer(response):
     texts = [f"{it.get('field', '')}: {it['message']}" for it in causes] if causes else [response["message"]]
     return sorted({"".join(text.partition("Syntax error")[:2]).split("\n")[0][:LETTERS_MAX].rstrip() for text in texts})
 
-def sweep(server, valid):
+def sweep(server, valid, plan):
     """Yields the assignments of each case, with its object and the path to send it to."""
     root = f"{'apis' if '/' in valid['apiVersion'] else 'api'}/{valid['apiVersion']}"
     resource = next(it for it in server.call("GET", f"/{root}")["resources"] if it["kind"] == valid["kind"] and "/" not in it["name"])
@@ -125,19 +131,36 @@ def sweep(server, valid):
     name = next(name for name in schemas if name.endswith(f".v{valid['apiVersion'].split('v')[-1]}.{valid['kind']}"))
 
     for assignments in [[], *cases(schemas, name, "", valid, [])]:
-        if assignments and not is_swept(valid["kind"], assignments[-1][0]):
-            continue
-        spoilt = {"metadata": {"name": "a"}, **copy.deepcopy(valid)}
-        for pointer, value in assignments:
-            put(spoilt, pointer, copy.deepcopy(value))
-        yield assignments, spoilt, path
+        last = assignments and assignments[-1][0]
+        if not last or is_swept(valid["kind"], last) and last.startswith(tuple(plan.get("under", "/"))):
+            yield assignments, with_values(valid, assignments), path
 
+def with_values(valid, assignments):
+    spoilt = {"metadata": {"name": "a"}, **copy.deepcopy(valid)}
+    for pointer, value in assignments:
+        put(spoilt, pointer, copy.deepcopy(value))
+    return spoilt
 
+def record_listed(server, valid, plan, path):
+    """The lines of the cases that `plan` lists. That of a change starts with its key in the plan."""
+    stored = None
+    for verb in ("create", "update", "resize", "ephemeralcontainers"):
+        for values in plan.get(verb, []):
+            if verb == "create":
+                response = server.call("POST", path, with_values(valid, values.items()))
+            else:
+                stored = stored or server.call("POST", path.partition("?")[0], valid)
+                target = f"/{valid['metadata']['name']}/{verb}".removesuffix("/update")
+                response = server.call("PUT", path.replace("?", f"{target}?"), with_values(stored, values.items()))
+
+            yield f"{verb} {json.dumps(values, separators=(',', ':'))}".removeprefix("create ")
+            yield from (f"  {cause}" for cause in answer(response))
 
 def record(server, valid):
     """The lines of one object. A field that changes nothing in the refusal of its empty parent is left out."""
     refusals = {}
-    for assignments, spoilt, path in sweep(server, valid):
+    plan = valid.pop("sweep", {})
+    for assignments, spoilt, path in sweep(server, valid, plan):
         causes = answer(server.call("POST", path, spoilt))
         pointer, value = assignments[-1] if assignments else ("", None)
         if value == {} or value == [{}]:
@@ -147,6 +170,8 @@ def record(server, valid):
 
         yield json.dumps(dict(assignments), separators=(",", ":"))
         yield from (f"  {cause}" for cause in causes)
+
+    yield from record_listed(server, valid, plan, path)
 
 if __name__ == "__main__":
     server = Server(*sys.argv[1:3])
