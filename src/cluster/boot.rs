@@ -73,7 +73,9 @@ impl Cluster {
         }
 
         let catalogue: &Catalogue = (*catalogue).borrow();
-        let catalogue = Arc::new(if spec.stand_in_images {
+        let catalogue = Arc::new(if spec.profile.is_some() {
+            catalogue.with_public_stand_ins()
+        } else if spec.stand_in_images {
             catalogue.with_stand_ins()
         } else {
             catalogue.clone()

@@ -62,6 +62,8 @@ pub struct Catalogue {
     stand_in: Option<Arc<Source>>,
     /// The unknown repositories that get no stand-in.
     withheld: Arc<SortedSet<String>>,
+    /// Whether registries such as `registry.example.com` have no stand-ins.
+    is_like_internet: bool,
     /// The first that applies to a container counts.
     behaviours: Arc<[Arc<Behaviour>]>,
     guests: Arc<Registry>,
@@ -293,7 +295,9 @@ impl Catalogue {
         let source = self.stand_in.as_ref()?;
         let is_own =
             reference.registry == OWN_REGISTRY || self.withheld.contains(&reference.name());
-        if is_own || !stand_in::is_plausible(reference, self.repositories.keys()) {
+        let is_unreachable = self.is_like_internet && stand_in::is_made_up(&reference.registry);
+        if is_own || is_unreachable || !stand_in::is_plausible(reference, self.repositories.keys())
+        {
             return None;
         }
         let mut image = source.image(reference.clone());
@@ -306,6 +310,13 @@ impl Catalogue {
     pub fn with_stand_ins(&self) -> Self {
         let source = Source::new(stand_in::image(), &self.guests);
         Self { stand_in: Some(Arc::new(source)), ..self.clone() }
+    }
+
+    /// Like [`Self::with_stand_ins`], for scripts that were written for a real machine. There a
+    /// registry with a made-up name cannot be reached, and courses use one to show that.
+    #[must_use]
+    pub fn with_public_stand_ins(&self) -> Self {
+        Self { is_like_internet: true, ..self.with_stand_ins() }
     }
 
     /// Whether a registry holds a repository of this name.

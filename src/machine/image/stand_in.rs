@@ -20,6 +20,8 @@ const NAMED_TAGS: [&str; 15] = [
 const RULES: &str = "/etc/stand-in/rules.yaml";
 /// Parts of names that say that an image is meant not to exist.
 const FAILING_WORDS: [&str; 5] = ["invalid", "nonexist", "notexist", "doesntexist", "nosuch"];
+const RESERVED_DOMAINS: [&str; 7] =
+    [".example.com", ".example.net", ".example.org", ".example", ".invalid", ".local", ".test"];
 /// How far a version may be ahead of the catalogue where there are stand-ins: about a year of a
 /// busy project.
 pub(super) const FUTURE_RELEASES: u32 = 9;
@@ -40,6 +42,12 @@ pub(super) fn is_plausible<'a>(
     reference.tag.as_deref().is_none_or(is_plausible_tag)
         && !FAILING_WORDS.iter().any(|word| plain.contains(word))
         && !known.any(|known| is_typo(name.as_bytes(), known.as_bytes()))
+}
+
+/// Whether the public DNS cannot have this registry. Source: RFC 2606 and RFC 6762.
+pub(super) fn is_made_up(registry: &str) -> bool {
+    let host = format!(".{}", registry.split(':').next().unwrap_or(registry));
+    RESERVED_DOMAINS.iter().any(|domain| host.ends_with(domain))
 }
 
 fn is_plausible_tag(tag: &str) -> bool {

@@ -22,7 +22,7 @@ const DOWNLOADERS: [&str; 6] = ["curl", "wget", "kubectl", "k", "helm", "git"];
 pub(crate) fn lint(scenario: &Scenario, pages: &Pages) -> Vec<Finding> {
     let cluster = scenario.boot(1).map_err(|error| error.to_string()).and_then(|mut cluster| {
         upload(pages, &mut cluster)?;
-        Ok((cluster, scenario.image_catalogue()?.with_stand_ins()))
+        Ok((cluster, scenario.image_catalogue()?.with_public_stand_ins()))
     });
     let (cluster, catalogue) = match cluster {
         Ok(built) => built,

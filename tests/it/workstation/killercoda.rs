@@ -316,3 +316,15 @@ fn python_serves_on_the_port_that_its_script_names() {
     podlab: this script is not modelled. A stand-in answers every request on port 9000 with 200.
     "#);
 }
+
+#[test]
+fn a_made_up_registry_cannot_be_reached() {
+    let script = "k run a --image registry.example.com/shop:1; k run b --image ghcr.io/acme/shop:1
+        sleep 10; k get events | grep -m 1 -o 'lookup.*no such host'; k get pod b -o jsonpath={.status.phase}";
+    assert_snapshot!(sh(&mut two_nodes(), script), @r"
+    pod/a created
+    pod/b created
+    lookup registry.example.com: no such host
+    Running
+    ");
+}
