@@ -5,6 +5,7 @@ use std::fmt::Display;
 
 use serde_json::Value;
 
+use podlab_engine::Sort;
 use podlab_model::{Kind, names};
 
 use super::status::{Details, FieldCause, Reason, Status, aggregate, group_kind};
@@ -96,6 +97,11 @@ impl Errors {
         }
     }
 
+    /// Orders the errors by their text.
+    pub(super) fn sort(&mut self) {
+        self.causes.stable_sort_by_key(|cause| format!("{}: {}", cause.field, cause.message));
+    }
+
     /// One `Invalid value` for each of `messages`.
     pub(super) fn all_invalid(&mut self, field: impl Display, value: &str, messages: Vec<String>) {
         for message in messages {
@@ -114,6 +120,35 @@ impl Errors {
         if !messages.is_empty() {
             self.invalid(field, value, format_args!("{prefix}{}", messages.join(",")));
         }
+    }
+
+    /// Requires a name that is not empty, and that `rule` has no message for.
+    pub(super) fn required_name(
+        &mut self,
+        field: impl Display,
+        name: &str,
+        rule: fn(&str) -> Vec<String>,
+    ) {
+        match name {
+            "" => self.required(field, ""),
+            _ => self.all_invalid(field, name, rule(name)),
+        }
+    }
+
+    /// Requires a value that is not empty, and is one of `allowed`.
+    pub(super) fn required_choice(&mut self, field: impl Display, value: &str, allowed: &[&str]) {
+        match value {
+            "" => self.required(field, ""),
+            _ => self.one_of(field, Some(value), allowed),
+        }
+    }
+
+    /// Reports too many items, and returns whether there are.
+    pub(super) fn exceeds(&mut self, field: impl Display, count: usize, max: usize) -> bool {
+        if count > max {
+            self.too_many(field, count as i64, max as i64);
+        }
+        count > max
     }
 
     /// Requires a `*` to be the only item of its list of `what`.

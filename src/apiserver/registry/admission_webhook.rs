@@ -1,6 +1,8 @@
 //! Configurations of admission webhooks. Source:
 //! `pkg/apis/admissionregistration/{v1/defaults.go,validation}`.
 
+use std::fmt::Display;
+
 use serde_json::json;
 
 use crate::field_errors::Errors;
@@ -128,7 +130,7 @@ fn validate_timeout(seconds: Option<i32>, webhook: Path<'_>, errors: &mut Errors
     }
 }
 
-fn validate_client(client: &WebhookClientConfig, field: Path<'_>, errors: &mut Errors) {
+pub(super) fn validate_client(client: &WebhookClientConfig, field: Path<'_>, errors: &mut Errors) {
     match (&client.url, &client.service) {
         (Some(url), None) => validate_url(url, field.child("url"), errors),
         (None, Some(service)) => validate_service(service, field.child("service"), errors),
@@ -172,10 +174,7 @@ fn validate_service(service: &ServiceReference, field: Path<'_>, errors: &mut Er
         errors.required(field.child("namespace"), "");
     }
 
-    let port = service.port.unwrap_or(DEFAULT_SERVICE_PORT);
-    for message in names::port_number(port.into()) {
-        errors.invalid(field.child("port"), port, format!("port is not valid: {message}"));
-    }
+    validate_port(service.port, field.child("port"), errors);
 
     let field = field.child("path");
     let path = service.path.as_deref().unwrap_or_default();
@@ -198,13 +197,24 @@ fn validate_service(service: &ServiceReference, field: Path<'_>, errors: &mut Er
     }
 }
 
+pub(super) fn validate_port(port: Option<i32>, field: impl Display, errors: &mut Errors) {
+    let port = port.unwrap_or(DEFAULT_SERVICE_PORT);
+    for message in names::port_number(port.into()) {
+        errors.invalid(&field, port, format!("port is not valid: {message}"));
+    }
+}
+
 /// Source: `validateAdmissionReviewVersions`.
 fn validate_versions(versions: &[String], webhook: Path<'_>, errors: &mut Errors) {
     let field = webhook.child("admissionReviewVersions");
     if versions.is_empty() {
         return errors.required(field, "must specify one of v1, v1beta1");
     }
+    validate_review_versions(versions, field, errors);
+}
 
+/// The versions of AdmissionReview or ConversionReview that a webhook understands.
+pub(super) fn validate_review_versions(versions: &[String], field: Path<'_>, errors: &mut Errors) {
     for (index, version) in versions.iter().enumerate() {
         if versions[..index].contains(version) {
             errors.invalid(field.index(index), version.as_str(), "duplicate version");

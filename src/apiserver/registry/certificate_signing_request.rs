@@ -14,12 +14,14 @@ use podlab_engine::SimTime;
 use podlab_model::certificates::{
     CertificateSigningRequest, CertificateSigningRequestCondition, CertificateSigningRequestStatus,
 };
-use podlab_model::{Kind, Meta, time};
+use podlab_model::{Kind, Meta, names, time};
 
 use super::{Strategy, metadata};
 
 /// Source: `validateCertificateSigningRequest`.
 const EXPIRATION_SECONDS_MIN: i32 = 600;
+/// Room for a domain, a namespace and the name of an object.
+const SIGNER_LENGTH_MAX: usize = 571;
 /// Source: `allValidUsages`.
 const USAGES: [&str; 23] = [
     "any",
@@ -50,6 +52,10 @@ const USAGES: [&str; 23] = [
 const PERMANENT_CONDITIONS: [&str; 3] = ["Approved", "Denied", "Failed"];
 
 impl Strategy for CertificateSigningRequest {
+    fn validate_name(name: &str) -> Vec<String> {
+        names::path_segment_name(name)
+    }
+
     fn prepare_for_create(&mut self, _now: SimTime) {
         self.status = Some(CertificateSigningRequestStatus::default());
     }
@@ -74,20 +80,18 @@ impl Strategy for CertificateSigningRequest {
             );
         }
 
-        if spec.usages.as_ref().is_none_or(Vec::is_empty) {
-            errors.required("spec.usages", "usages must be provided");
+        let usages = spec.usages.as_deref().unwrap_or_default();
+        if usages.is_empty() {
+            errors.required("spec.usages", "");
         }
-        for (index, usage) in spec.usages.iter().flatten().enumerate() {
+        for (index, usage) in usages.iter().enumerate() {
             errors.one_of(format_args!("spec.usages[{index}]"), Some(usage), &USAGES);
+            if usages[..index].contains(usage) {
+                errors.duplicate(format_args!("spec.usages[{index}]"), usage.as_str());
+            }
         }
 
-        if spec.signer_name.is_empty() {
-            errors.required("spec.signerName", "");
-        } else if !spec.signer_name.contains('/') {
-            let detail =
-                "must be a fully qualified domain and path of the form 'example.com/signer-name'";
-            errors.invalid("spec.signerName", spec.signer_name.as_str(), detail);
-        }
+        validate_signer(&spec.signer_name, errors);
 
         if let Some(seconds) =
             spec.expiration_seconds.filter(|seconds| *seconds < EXPIRATION_SECONDS_MIN)
@@ -99,6 +103,46 @@ impl Strategy for CertificateSigningRequest {
             );
         }
     }
+}
+
+/// Source: `ValidateSignerName`.
+fn validate_signer(signer: &str, errors: &mut Errors) {
+    const FIELD: &str = "spec.signerName";
+    if signer.is_empty() {
+        return errors.required(FIELD, "");
+    }
+    if signer == "kubernetes.io/legacy-unknown" {
+        let detail = "the legacy signerName is not allowed via this API version";
+        return errors.invalid(FIELD, signer, detail);
+    }
+    let Some((domain, path)) = signer.split_once('/').filter(|(_, path)| !path.contains('/'))
+    else {
+        let detail =
+            "must be a fully qualified domain and path of the form 'example.com/signer-name'";
+        return errors.invalid(FIELD, signer, detail);
+    };
+
+    if domain.len() > names::SUBDOMAIN_LENGTH_MAX {
+        errors.too_long(FIELD, names::SUBDOMAIN_LENGTH_MAX);
+    }
+    errors.all_invalid(FIELD, domain, first_bad_label(domain, names::dns1123_label));
+    if !domain.contains('.') {
+        let detail = "should be a domain with at least two segments separated by dots";
+        errors.invalid(FIELD, domain, detail);
+    }
+
+    errors.all_invalid(FIELD, path, first_bad_label(path, names::dns1123_subdomain));
+    if signer.len() > SIGNER_LENGTH_MAX {
+        errors.too_long(FIELD, SIGNER_LENGTH_MAX);
+    }
+}
+
+/// The messages for the first of the parts between dots that breaks `rule`.
+fn first_bad_label(text: &str, rule: metadata::NameRule) -> Vec<String> {
+    let Some(label) = text.split('.').find(|label| !rule(label).is_empty()) else {
+        return Vec::new();
+    };
+    rule(label).iter().map(|message| format!("validating label {label:?}: {message}")).collect()
 }
 
 fn has_pem_block(bytes: &[u8], type_: &str) -> bool {

@@ -105,7 +105,11 @@ impl Strategy for Secret {
 fn validate_type(secret: &Secret, errors: &mut Errors) {
     match secret.type_.as_deref().unwrap_or_default() {
         "kubernetes.io/tls" => require_keys(secret, &["tls.crt", "tls.key"], errors),
-        "kubernetes.io/ssh-auth" => require_keys(secret, &["ssh-privatekey"], errors),
+        "kubernetes.io/ssh-auth"
+            if value_of(secret, "ssh-privatekey").is_none_or(|key| key.0.is_empty()) =>
+        {
+            errors.required("data[ssh-privatekey]", "");
+        }
         // One of them is enough.
         "kubernetes.io/basic-auth"
             if value_of(secret, "username").or(value_of(secret, "password")).is_none() =>

@@ -1,7 +1,8 @@
 //! The rules of a schema in CEL: `x-kubernetes-validations`.
 //!
-//! Source: `apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go`. Not modelled: costs.
-//! A rule with `optionalOldSelf` is evaluated only on updates.
+//! Source: `apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go`. Not modelled: the
+//! budget that all rules of an object share. A rule with `optionalOldSelf` is evaluated only on
+//! updates.
 
 use podlab_engine::SortedMap;
 use serde_json::Value;
@@ -10,6 +11,11 @@ use crate::field_errors::Errors;
 use podlab_model::apiextensions::{JSONSchemaProps, JSONSchemaPropsOrBool, ValidationRule};
 use podlab_model::cel::{self, EvalError, Scope};
 use podlab_model::custom_schema::{child_path, field, items};
+
+use super::rule_cost::{self, EVALUATION_COST_MAX};
+
+/// The cost of a rule is worked out only for a value with a list of so many items.
+const LONG_LIST: usize = 32;
 
 /// Whether a schema has rules, at any depth.
 pub(super) fn has_rules(schema: &JSONSchemaProps) -> bool {
@@ -103,6 +109,16 @@ fn evaluate_rule(
     path: &str,
     errors: &mut Errors,
 ) {
+    let type_ = schema.type_.as_deref().unwrap_or("object");
+    if has_long_list(value) && rule_cost::at_least(&rule.rule, value) > EVALUATION_COST_MAX {
+        let detail = format!(
+            "'operation cancelled: actual cost limit exceeded': no further validation rules will \
+             be run due to call cost exceeds limit for rule: {}",
+            rule_name(rule)
+        );
+        return errors.invalid(if path.is_empty() { "<nil>" } else { path }, type_, detail);
+    }
+
     let mut scope = Scope::default().with_schema("self", value, schema);
     if let Some(old) = old {
         let is_optional = rule.optional_old_self == Some(true);
@@ -113,7 +129,6 @@ fn evaluate_rule(
         };
     }
 
-    let type_ = schema.type_.as_deref().unwrap_or("object");
     match cel::evaluate_bool(&rule.rule, &scope) {
         Ok(true) => return,
         Ok(false) => {}
@@ -153,9 +168,20 @@ fn failure_message(rule: &ValidationRule, scope: &Scope) -> String {
     }
 }
 
+fn has_long_list(value: &Value) -> bool {
+    match value {
+        Value::Array(items) => items.len() >= LONG_LIST || items.iter().any(has_long_list),
+        Value::Object(fields) => fields.values().any(has_long_list),
+        _ => false,
+    }
+}
+
+fn rule_name(rule: &ValidationRule) -> &str {
+    rule.message.as_deref().filter(|message| !message.is_empty()).unwrap_or(&rule.rule).trim()
+}
+
 fn evaluation_error_message(error: &EvalError, rule: &ValidationRule) -> String {
-    let rule_name =
-        rule.message.as_deref().filter(|message| !message.is_empty()).unwrap_or(&rule.rule).trim();
+    let rule_name = rule_name(rule);
     match error {
         EvalError::Compile(reason) => format!("rule compile error: {reason}"),
         EvalError::Runtime(reason) if reason.starts_with("no such overload") => {

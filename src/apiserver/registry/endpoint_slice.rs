@@ -1,21 +1,22 @@
 //! EndpointSlices. Source: `pkg/registry/discovery/endpointslice/strategy.go`.
 
-use std::net::IpAddr;
-
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_engine::SortedSet;
-use podlab_model::discovery::{Endpoint, EndpointPort, EndpointSlice};
+use podlab_model::discovery::{Endpoint, EndpointHints, EndpointPort, EndpointSlice};
 use podlab_model::names;
 
-use super::Strategy;
+use super::metadata::NameRule;
+use super::{Strategy, addresses};
 
 /// Endpoints in one slice. Source: `validation.maxEndpoints`.
-const ENDPOINTS_MAX: i64 = 1000;
+const ENDPOINTS_MAX: usize = 1000;
 /// Source: `maxPorts`.
-const PORTS_MAX: i64 = 20_000;
+const PORTS_MAX: usize = 20_000;
 /// Addresses of one endpoint. Source: `maxAddresses`.
-const ADDRESSES_MAX: i64 = 100;
+const ADDRESSES_MAX: usize = 100;
+/// Zones or nodes in the hints of one endpoint.
+const HINTS_MAX: usize = 8;
 
 impl Strategy for EndpointSlice {
     const HAS_GENERATION: bool = true;
@@ -55,7 +56,7 @@ impl Strategy for EndpointSlice {
 }
 
 fn validate_ports(ports: &[EndpointPort], list: Path<'_>, errors: &mut Errors) {
-    if exceeds(ports.len(), PORTS_MAX, list, errors) {
+    if errors.exceeds(list, ports.len(), PORTS_MAX) {
         return;
     }
 
@@ -78,7 +79,7 @@ fn validate_ports(ports: &[EndpointPort], list: Path<'_>, errors: &mut Errors) {
 }
 
 fn validate_endpoints(endpoints: &[Endpoint], family: &str, list: Path<'_>, errors: &mut Errors) {
-    if exceeds(endpoints.len(), ENDPOINTS_MAX, list, errors) {
+    if errors.exceeds(list, endpoints.len(), ENDPOINTS_MAX) {
         return;
     }
 
@@ -88,19 +89,46 @@ fn validate_endpoints(endpoints: &[Endpoint], family: &str, list: Path<'_>, erro
         if endpoint.addresses.is_empty() {
             errors.required(addresses, "must contain at least 1 address");
         }
-        exceeds(endpoint.addresses.len(), ADDRESSES_MAX, addresses, errors);
+        errors.exceeds(addresses, endpoint.addresses.len(), ADDRESSES_MAX);
         for (index, address) in endpoint.addresses.iter().enumerate() {
             validate_address(address, family, addresses, index, errors);
         }
 
+        if let Some(name) = &endpoint.node_name {
+            errors.all_invalid(field.child("nodeName"), name, names::dns1123_subdomain(name));
+        }
         if let Some(hostname) = endpoint.hostname.as_deref() {
             errors.all_invalid(field.child("hostname"), hostname, names::dns1123_label(hostname));
+        }
+        if let Some(hints) = &endpoint.hints {
+            validate_hints(hints, field.child("hints"), errors);
         }
     }
 }
 
-/// Only IPv4 and IPv6 addresses are validated. A family mismatch is reported at the path of the
-/// list.
+fn validate_hints(hints: &EndpointHints, field: Path<'_>, errors: &mut Errors) {
+    let zones: Vec<_> = hints.for_zones.iter().flatten().map(|zone| &zone.name).collect();
+    let nodes: Vec<_> = hints.for_nodes.iter().flatten().map(|node| &node.name).collect();
+    let lists: [(_, _, NameRule); 2] =
+        [("forZones", zones, names::label_value), ("forNodes", nodes, names::dns1123_subdomain)];
+
+    for (list, all, rule) in lists {
+        let list = field.child(list);
+        if errors.exceeds(list, all.len(), HINTS_MAX) {
+            return;
+        }
+
+        for (index, name) in all.iter().enumerate() {
+            let item = list.index(index);
+            if all[..index].contains(name) {
+                errors.duplicate(item.child("name"), name.as_str());
+            }
+            errors.all_invalid(item.child("name"), name, rule(name));
+        }
+    }
+}
+
+/// A family mismatch is reported at the path of the list.
 fn validate_address(
     address: &str,
     family: &str,
@@ -108,21 +136,35 @@ fn validate_address(
     index: usize,
     errors: &mut Errors,
 ) {
-    if !matches!(family, "IPv4" | "IPv6") {
-        return;
+    let messages = match family {
+        "IPv4" => addresses::ip(address),
+        "IPv6" => addresses::canonical_ip(address),
+        "FQDN" => return validate_domain(address, list.index(index), errors),
+        _ => return,
+    };
+    if !messages.is_empty() {
+        return errors.all_invalid(list.index(index), address, messages);
     }
 
-    if address.parse::<IpAddr>().is_ok_and(|address| address.is_ipv4() != (family == "IPv4")) {
+    if addresses::is_v6(address) != (family == "IPv6") {
         errors.invalid(list, address, format_args!("must be an {family} address"));
     }
     errors.all_invalid(list.index(index), address, names::endpoint_ip(address));
 }
 
-/// Reports too many items, and returns whether there are.
-fn exceeds(count: usize, max: i64, field: Path<'_>, errors: &mut Errors) -> bool {
-    let count = i64::try_from(count).unwrap_or(i64::MAX);
-    if count > max {
-        errors.too_many(field, count, max);
+/// Source: `IsFullyQualifiedDomainName`.
+fn validate_domain(domain: &str, field: Path<'_>, errors: &mut Errors) {
+    let name = domain.strip_suffix('.').unwrap_or(domain);
+    let messages = names::dns1123_subdomain(name);
+
+    if domain.is_empty() {
+        errors.required(field, "");
+    } else if !messages.is_empty() {
+        errors.joined_invalid(field, name, "", &messages);
+    } else if !name.contains('.') {
+        let detail = "should be a domain with at least two segments separated by dots";
+        errors.invalid(field, name, detail);
+    } else if let Some(label) = name.split('.').find(|one| one.len() > names::LABEL_LENGTH_MAX) {
+        errors.joined_invalid(field, label, "", &names::dns1123_label(label));
     }
-    count > max
 }

@@ -1,12 +1,11 @@
 //! Endpoints, the older form of EndpointSlices. Source: `validation.ValidateEndpoints`.
 
-use std::net::IpAddr;
-
 use crate::field_errors::Errors;
+use crate::field_path::Path;
 use podlab_model::core::{EndpointAddress, Endpoints};
 use podlab_model::names;
 
-use super::Strategy;
+use super::{Strategy, addresses};
 
 impl Strategy for Endpoints {
     fn set_defaults(&mut self) {
@@ -47,18 +46,32 @@ impl Strategy for Endpoints {
                     port.protocol.as_deref(),
                     &protocols,
                 );
+                if let Some(protocol) = &port.app_protocol {
+                    let field = format!("{field}.appProtocol");
+                    errors.all_invalid(field, protocol, names::label_key(protocol));
+                }
             }
         }
     }
 }
 
-fn validate_addresses(addresses: &[EndpointAddress], field: &str, errors: &mut Errors) {
-    for (index, address) in addresses.iter().enumerate() {
-        let field = format!("{field}[{index}].ip");
-        errors.all_invalid(&field, &address.ip, names::endpoint_ip(&address.ip));
+fn validate_addresses(all: &[EndpointAddress], list: &str, errors: &mut Errors) {
+    let list = Path::new(list);
+    for (index, address) in all.iter().enumerate() {
+        let field = list.index(index);
+        let ip = address.ip.as_str();
+        errors.all_invalid(field.child("ip"), ip, addresses::endpoint_ip(ip));
+
+        if let Some(name) = address.hostname.as_deref().filter(|name| !name.is_empty()) {
+            errors.all_invalid(field.child("hostname"), name, names::dns1123_label(name));
+        }
+        if let Some(name) = &address.node_name {
+            errors.all_invalid(field.child("nodeName"), name, names::dns1123_subdomain(name));
+        }
+
         // Upstream has two address rules, and both report an unparsable IP.
-        if address.ip.parse::<IpAddr>().is_err() {
-            errors.invalid(field, address.ip.as_str(), "must be a valid IP address");
+        if !addresses::is_ip(ip) {
+            errors.invalid(field.child("ip"), ip, "must be a valid IP address");
         }
     }
 }

@@ -9,6 +9,8 @@ use super::Strategy;
 
 /// In bytes. Source: `NoteLengthLimit`.
 const MESSAGE_MAX: usize = 1024;
+/// In bytes, for the reporting instance, the action and the reason.
+const WORD_MAX: usize = 128;
 
 /// Whether an Event about a stored Pod is certain to pass validation. Its name is the Pod's, plus a
 /// dot and digits, so only the length can be wrong.
@@ -18,6 +20,10 @@ pub(crate) fn is_valid(name: &str, event: &PodEvent) -> bool {
 
 impl Strategy for Event {
     const IS_STORED_AS_SENT: bool = true;
+
+    fn validate_name(name: &str) -> Vec<String> {
+        names::path_segment_name(name)
+    }
 
     fn validate(&self, errors: &mut Errors) {
         let involved = self.involved_object.namespace.as_deref().unwrap_or_default();
@@ -29,11 +35,32 @@ impl Strategy for Event {
             errors.invalid("involvedObject.namespace", involved, "does not match event.namespace");
         }
 
-        // Only Events of the newer API, which have an `eventTime`, are limited in length.
-        if self.event_time.is_some()
-            && self.message.as_ref().is_some_and(|message| message.len() > MESSAGE_MAX)
-        {
-            errors.too_long("message", MESSAGE_MAX);
+        if self.event_time.is_some() {
+            validate_newer_fields(self, errors);
+        }
+    }
+}
+
+/// Events of the newer API, which have an `eventTime`, must say who did what and why.
+fn validate_newer_fields(event: &Event, errors: &mut Errors) {
+    let component = event.reporting_component.as_deref().unwrap_or_default();
+    if component.is_empty() {
+        errors.required("reportingComponent", "");
+    }
+    errors.all_invalid("reportingComponent", component, names::label_key(component));
+
+    let texts = [
+        ("reportingInstance", &event.reporting_instance, WORD_MAX),
+        ("action", &event.action, WORD_MAX),
+        ("reason", &event.reason, WORD_MAX),
+        ("message", &event.message, MESSAGE_MAX),
+    ];
+    for (field, text, max) in texts {
+        let length = text.as_ref().map_or(0, String::len);
+        if length > max {
+            errors.invalid(field, "", format!("can have at most {max} characters"));
+        } else if length == 0 && field != "message" {
+            errors.required(field, "");
         }
     }
 }

@@ -27,6 +27,7 @@ impl Strategy for FlowSchema {
 
     fn set_defaults(&mut self) {
         if let Some(spec) = &mut self.spec {
+            spec.matching_precedence.take_if(|precedence| *precedence == 0);
             spec.matching_precedence.get_or_insert(DEFAULT_PRECEDENCE);
         }
     }

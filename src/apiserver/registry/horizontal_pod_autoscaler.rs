@@ -5,13 +5,13 @@ use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::autoscaling::{
-    CrossVersionObjectReference, HPAScalingPolicy, HPAScalingRules, HorizontalPodAutoscaler,
-    HorizontalPodAutoscalerStatus, MetricIdentifier, MetricSpec, MetricTarget,
-    ResourceMetricSource,
+    ContainerResourceMetricSource, CrossVersionObjectReference, HPAScalingPolicy, HPAScalingRules,
+    HorizontalPodAutoscaler, HorizontalPodAutoscalerStatus, MetricIdentifier, MetricSpec,
+    MetricTarget, ResourceMetricSource,
 };
 use podlab_model::{Quantity, names};
 
-use super::Strategy;
+use super::{Strategy, resources};
 
 /// Source: `autoscaling.DefaultCPUUtilization`.
 const DEFAULT_CPU_PERCENT: i32 = 80;
@@ -59,8 +59,11 @@ impl Strategy for HorizontalPodAutoscaler {
         if min < 1 {
             errors.invalid("spec.minReplicas", min, "must be greater than or equal to 1");
         }
-        if spec.max_replicas < 1 {
-            errors.invalid("spec.maxReplicas", spec.max_replicas, "must be greater than 0");
+        if spec.max_replicas == 0 {
+            errors.required("spec.maxReplicas", "must be set and greater than 0");
+        } else if spec.max_replicas < 0 {
+            let detail = "must be greater than or equal to 1";
+            errors.invalid("spec.maxReplicas", spec.max_replicas, detail);
         }
         if spec.max_replicas < min {
             let detail = "must be greater than or equal to `minReplicas`";
@@ -71,7 +74,8 @@ impl Strategy for HorizontalPodAutoscaler {
         validate_reference(target, Path::new("spec.scaleTargetRef"), errors);
         // ReplicationController is the only scalable kind of the core group.
         let version = target.api_version.as_deref().unwrap_or_default();
-        if !version.contains('/') && target.kind != "ReplicationController" {
+        let has_group = version.contains('/') && !version.starts_with('/');
+        if !has_group && target.kind != "ReplicationController" {
             errors.invalid(
                 "spec.scaleTargetRef.apiVersion",
                 version,
@@ -156,6 +160,13 @@ fn validate_rules(rules: &HPAScalingRules, field: Path<'_>, errors: &mut Errors)
             errors.invalid(field.child("periodSeconds"), policy.period_seconds, detail);
         }
     }
+
+    if let Some(tolerance) = &rules.tolerance
+        && Quantity::parse(&tolerance.0).is_ok_and(|quantity| quantity.sign() < 0)
+    {
+        let detail = "must be greater than or equal to 0";
+        errors.invalid(field.child("tolerance"), tolerance.0.as_str(), detail);
+    }
 }
 
 /// Source: `ValidateCrossVersionObjectReference`.
@@ -165,11 +176,14 @@ fn validate_reference(
     errors: &mut Errors,
 ) {
     for (name, text) in [("kind", &reference.kind), ("name", &reference.name)] {
-        if text.is_empty() {
-            errors.required(field.child(name), "");
-        } else {
-            errors.all_invalid(field.child(name), text, names::path_segment_name(text));
-        }
+        errors.required_name(field.child(name), text, names::path_segment_name);
+    }
+
+    if let Some(version) = reference.api_version.as_deref()
+        && version.matches('/').count() > 1
+    {
+        let detail = format!("unexpected GroupVersion string: {version}");
+        errors.invalid(field.child("apiVersion"), version, detail);
     }
 }
 
@@ -271,9 +285,28 @@ fn validate_source(metric: &MetricSpec, name: &str, field: Path<'_>, errors: &mu
             if name.is_empty() {
                 errors.required(field.child("name"), "must specify a resource name");
             }
+            if let (None, Some(source)) = (of_pod, &metric.container_resource) {
+                validate_container(source, field, errors);
+            }
             validate_target(given, target, errors);
             validate_resource_target(given, target, errors);
         }
+    }
+}
+
+fn validate_container(
+    source: &ContainerResourceMetricSource,
+    field: Path<'_>,
+    errors: &mut Errors,
+) {
+    if !source.name.is_empty() {
+        resources::validate_container_name(&source.name, field.child("name"), errors);
+    }
+
+    let field = field.child("container");
+    match source.container.as_str() {
+        "" => errors.required(field, "must specify a container"),
+        name => errors.all_invalid(field, name, names::dns1123_label(name)),
     }
 }
 

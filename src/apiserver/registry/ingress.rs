@@ -1,20 +1,20 @@
 //! Ingresses and their classes. Source: `pkg/apis/networking/validation/validation.go`,
 //! `pkg/registry/networking`.
 
-use std::net::IpAddr;
-
 use serde_json::json;
 
 use crate::field_errors::Errors;
 use podlab_engine::SimTime;
-use podlab_model::names;
 use podlab_model::networking::{
     HTTPIngressPath, Ingress, IngressBackend, IngressClass, IngressRule, IngressStatus,
     ServiceBackendPort,
 };
+use podlab_model::{Meta, names};
 
-use super::Strategy;
+use super::{Strategy, addresses};
 
+const CLASS_ANNOTATION: &str = "kubernetes.io/ingress.class";
+const CONTROLLER_LENGTH_MAX: usize = 250;
 const PATH_TYPES: [&str; 3] = ["Exact", "ImplementationSpecific", "Prefix"];
 /// Source: `invalidPathSequences`, `invalidPathSuffixes`.
 const BAD_SEQUENCES: [&str; 5] = ["//", "/./", "/../", "%2f", "%2F"];
@@ -59,6 +59,15 @@ impl Strategy for Ingress {
         if let Some(class) = &spec.ingress_class_name {
             errors.all_invalid("spec.ingressClassName", class, names::dns1123_subdomain(class));
         }
+
+        // Only a new Ingress is held to this.
+        if let Some(annotated) = self.metadata.annotation(CLASS_ANNOTATION)
+            && spec.ingress_class_name.is_some_and(|class| class != annotated)
+            && self.metadata.resource_version.is_none()
+        {
+            let detail = "must match `ingressClassName` when both are specified";
+            errors.invalid(format_args!("annotations.{CLASS_ANNOTATION}"), annotated, detail);
+        }
     }
 }
 
@@ -75,7 +84,7 @@ fn validate_rule(rule: &IngressRule, field: &str, errors: &mut Errors) {
     // A rule without a host is for all hosts.
     if let Some(host) = rule.host.as_deref().filter(|host| !host.is_empty()) {
         // An IPv4 address would pass as a DNS name, so it needs a check of its own.
-        if host.parse::<IpAddr>().is_ok() {
+        if addresses::is_ip(host) {
             errors.invalid(
                 format_args!("{field}.host"),
                 host,
@@ -129,21 +138,33 @@ fn validate_backend(backend: &IngressBackend, field: &str, errors: &mut Errors) 
         (Some(_), Some(_)) => {
             errors.invalid(field, "", "cannot set both resource and service backends");
         }
-        (None, Some(_)) => {}
-        (None, None) => errors.required(field, "resource or service backend is required"),
+        (None, Some(resource)) => {
+            let group = resource.api_group.as_deref();
+            let field = format!("{field}.resource");
+            validate_reference(group, &resource.kind, &resource.name, &field, errors);
+        }
+        (None, None) => errors.invalid(field, "", "resource or service backend is required"),
         (Some(service), None) => {
-            if service.name.is_empty() {
-                errors.required(format_args!("{field}.service.name"), "");
-            } else {
-                errors.all_invalid(
-                    format_args!("{field}.service.name"),
-                    &service.name,
-                    names::dns1035_label(&service.name),
-                );
-            }
+            let at = format!("{field}.service.name");
+            errors.required_name(at, &service.name, names::dns1123_label);
             validate_port(service.port.as_ref(), field, errors);
         }
     }
+}
+
+fn validate_reference(
+    group: Option<&str>,
+    kind: &str,
+    name: &str,
+    field: &str,
+    errors: &mut Errors,
+) {
+    if let Some(group) = group {
+        let messages = names::dns1123_subdomain(group);
+        errors.all_invalid(format_args!("{field}.apiGroup"), group, messages);
+    }
+    errors.required_name(format_args!("{field}.kind"), kind, names::path_segment_name);
+    errors.required_name(format_args!("{field}.name"), name, names::path_segment_name);
 }
 
 fn validate_port(port: Option<&ServiceBackendPort>, field: &str, errors: &mut Errors) {
@@ -178,28 +199,27 @@ impl Strategy for IngressClass {
     fn validate(&self, errors: &mut Errors) {
         let spec = self.spec.clone().unwrap_or_default();
         let controller = spec.controller.unwrap_or_default();
-        if controller.is_empty() {
-            errors.required("spec.controller", "");
-        } else if !controller.contains('/') {
-            let detail = "must be a domain-prefixed path (such as \"acme.io/foo\")";
-            errors.invalid("spec.controller", controller.as_str(), detail);
+        if controller.len() > CONTROLLER_LENGTH_MAX {
+            errors.too_long("spec.controller", CONTROLLER_LENGTH_MAX);
         }
+        validate_domain_prefixed_path(&controller, "spec.controller", errors);
 
         let Some(parameters) = spec.parameters else { return };
-        for (name, text) in [("kind", &parameters.kind), ("name", &parameters.name)] {
-            if text.is_empty() {
-                errors.required(format_args!("spec.parameters.{name}"), "");
-            }
-        }
+        let group = parameters.api_group.as_deref();
+        validate_reference(group, &parameters.kind, &parameters.name, "spec.parameters", errors);
 
-        errors.one_of(
-            "spec.parameters.scope",
-            parameters.scope.as_deref(),
-            &["Cluster", "Namespace"],
-        );
-        if parameters.scope.as_deref() == Some("Namespace") && parameters.namespace.is_none() {
-            errors
-                .required("spec.parameters.namespace", "`parameters.scope` is set to 'Namespace'");
+        let field = "spec.parameters.namespace";
+        match (parameters.scope.as_deref(), parameters.namespace.as_deref()) {
+            (Some("Namespace"), None) => {
+                errors.required(field, "`parameters.scope` is set to 'Namespace'");
+            }
+            (Some("Namespace"), Some(name)) => {
+                errors.all_invalid(field, name, names::dns1123_label(name));
+            }
+            (Some("Cluster"), Some(_)) => {
+                errors.forbidden(field, "`parameters.scope` is set to 'Cluster'");
+            }
+            (scope, _) => errors.one_of("spec.parameters.scope", scope, &["Cluster", "Namespace"]),
         }
     }
 
@@ -209,5 +229,24 @@ impl Strategy for IngressClass {
         if controller != before {
             errors.invalid("spec.controller", json!(controller), "field is immutable");
         }
+    }
+}
+
+/// Source: `IsDomainPrefixedPath`.
+fn validate_domain_prefixed_path(text: &str, field: &str, errors: &mut Errors) {
+    if text.is_empty() {
+        return errors.required(field, "");
+    }
+    let (domain, path) = text.split_once('/').unwrap_or_default();
+    if domain.is_empty() || path.is_empty() {
+        let detail = "must be a domain-prefixed path (such as \"acme.io/foo\")";
+        return errors.invalid(field, text, detail);
+    }
+
+    errors.all_invalid(field, domain, names::dns1123_subdomain(domain));
+    if !path.chars().all(|one| one.is_ascii_alphanumeric() || "/-._~%!$&'()*+,;=:".contains(one)) {
+        let detail =
+            r"Invalid path (regex used for validation is '[A-Za-z0-9/\-._~%!$&'()*+,;=:]+')";
+        errors.invalid(field, path, detail);
     }
 }

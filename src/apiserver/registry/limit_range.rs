@@ -4,12 +4,13 @@
 use std::collections::BTreeMap;
 
 use crate::field_errors::Errors;
-use podlab_engine::SortedSet;
+use crate::field_path::Path;
+use podlab_engine::{SimTime, SortedSet};
 use podlab_model::core::{LimitRange, LimitRangeItem};
 use podlab_model::metav1::WireQuantity;
-use podlab_model::{Quantity, names};
+use podlab_model::{Meta, Quantity, names};
 
-use super::Strategy;
+use super::{Strategy, is_native, resources};
 
 type ResourceList = BTreeMap<String, WireQuantity>;
 
@@ -31,25 +32,23 @@ impl Strategy for LimitRange {
         }
     }
 
+    fn prepare_for_create(&mut self, _now: SimTime) {
+        // No other kind does this: without a name it gets a UUID.
+        if self.metadata.name().is_empty() {
+            self.metadata.name = self.metadata.uid.clone();
+        }
+    }
+
     fn validate(&self, errors: &mut Errors) {
         let mut seen = SortedSet::new();
         for (index, item) in self.spec.iter().flat_map(|spec| &spec.limits).enumerate() {
             let field = format!("spec.limits[{index}]");
-            if !["Pod", "Container", "PersistentVolumeClaim"].contains(&item.type_.as_str()) {
-                errors.all_invalid(
-                    format_args!("{field}.type"),
-                    &item.type_,
-                    names::label_key(&item.type_),
-                );
-                if !item.type_.contains('/') {
-                    let detail = "must be a standard limit type or fully qualified";
-                    errors.invalid(format_args!("{field}.type"), item.type_.as_str(), detail);
-                }
-            }
+            validate_type(&item.type_, Path::new(&field).child("type"), errors);
 
             if !seen.insert(&item.type_) {
                 errors.duplicate(format_args!("{field}.type"), item.type_.as_str());
             }
+            validate_names(item, Path::new(&field), errors);
             validate_item(item, &field, errors);
         }
     }
@@ -58,6 +57,37 @@ impl Strategy for LimitRange {
 fn fill_missing(amounts: &mut ResourceList, from: Option<&ResourceList>) {
     for (resource, amount) in from.into_iter().flatten() {
         amounts.entry(resource.clone()).or_insert_with(|| amount.clone());
+    }
+}
+
+fn validate_type(type_: &str, field: Path<'_>, errors: &mut Errors) {
+    let messages = names::label_key(type_);
+    let is_standard = ["Pod", "Container", "PersistentVolumeClaim"].contains(&type_);
+    if messages.is_empty() && !is_standard && !type_.contains('/') {
+        errors.invalid(field, type_, "must be a standard limit type or fully qualified");
+    }
+    errors.all_invalid(field, type_, messages);
+}
+
+fn validate_names(item: &LimitRangeItem, field: Path<'_>, errors: &mut Errors) {
+    let is_pod = item.type_ == "Pod";
+    let maps = [
+        ("max", item.max.as_ref()),
+        ("min", item.min.as_ref()),
+        ("default", item.default.as_ref().filter(|_| !is_pod)),
+        ("defaultRequest", item.default_request.as_ref().filter(|_| !is_pod)),
+        ("maxLimitRequestRatio", item.max_limit_request_ratio.as_ref()),
+    ];
+
+    for (name, amounts) in maps {
+        let map = field.child(name);
+        for resource in amounts.into_iter().flat_map(BTreeMap::keys) {
+            if is_pod || item.type_ == "Container" {
+                resources::validate_container_name(resource, map.key(resource), errors);
+            } else {
+                resources::validate_name(resource, map.key(resource), errors);
+            }
+        }
     }
 }
 
@@ -144,6 +174,18 @@ fn validate_resource(item: &LimitRangeItem, resource: &str, field: &str, errors:
             format_args!("{field}.maxLimitRequestRatio[{resource}]"),
             errors,
         );
+    }
+
+    // Huge pages and extended resources cannot be overcommitted.
+    if let (Some(default), Some(request)) = (default, request)
+        && (!is_native(resource) || resource.starts_with("hugepages-"))
+        && parse_quantity(default) != parse_quantity(request)
+    {
+        let detail = format!(
+            "default value {} must equal to defaultRequest value {} in {resource}",
+            default.0, request.0
+        );
+        errors.invalid(format_args!("{field}.defaultRequest[{resource}]"), &*request.0, detail);
     }
 }
 

@@ -3,9 +3,10 @@
 //! Source: `apimachinery/pkg/api/validation/objectmeta.go`, `apiserver/pkg/registry/rest/meta.go`.
 
 use crate::field_errors::Errors;
+use crate::field_path::Path;
 use podlab_engine::{SimTime, Stream};
 use podlab_model::metav1::{ObjectMeta, OwnerReference};
-use podlab_model::{Meta, Object, names, time};
+use podlab_model::{Kind, Meta, Object, names, time};
 
 /// Returns one message per violated naming rule.
 pub(super) type NameRule = fn(&str) -> Vec<String>;
@@ -96,9 +97,22 @@ pub(super) fn validate(object: &Object, validate_name: NameRule, errors: &mut Er
         }
     }
 
-    validate_labels_and_annotations(meta, errors);
+    errors.non_negative("metadata.generation", meta.generation);
+    validate_labels_and_annotations(meta, Path::new("metadata"), errors);
     validate_owners(meta, errors);
     validate_finalizers(meta, errors);
+    validate_finalizer_domains(object, errors);
+}
+
+/// The template of a claim may have nothing but labels and annotations. Source:
+/// `ValidateTemplateObjectMeta`.
+pub(super) fn validate_of_claim_template(meta: &ObjectMeta, field: Path<'_>, errors: &mut Errors) {
+    validate_labels_and_annotations(meta, field, errors);
+
+    let rest = ObjectMeta { labels: None, annotations: None, ..meta.clone() };
+    for name in serde_json::json!(rest).as_object().into_iter().flat_map(|fields| fields.keys()) {
+        errors.forbidden(field.child(name), "cannot be set");
+    }
 }
 
 pub(super) fn validate_update(new: &ObjectMeta, old: &ObjectMeta, errors: &mut Errors) {
@@ -123,22 +137,23 @@ pub(super) fn validate_update(new: &ObjectMeta, old: &ObjectMeta, errors: &mut E
 
     // The stored labels and annotations are known to be valid.
     if new.labels != old.labels || new.annotations != old.annotations {
-        validate_labels_and_annotations(new, errors);
+        validate_labels_and_annotations(new, Path::new("metadata"), errors);
     }
     validate_owners(new, errors);
     validate_finalizers(new, errors);
 }
 
-fn validate_labels_and_annotations(meta: &ObjectMeta, errors: &mut Errors) {
-    validate_labels("metadata.labels", meta.label_map(), errors);
+fn validate_labels_and_annotations(meta: &ObjectMeta, field: Path<'_>, errors: &mut Errors) {
+    validate_labels(field.child("labels"), meta.label_map(), errors);
 
+    let field = field.child("annotations");
     let mut size = 0;
     for (key, value) in meta.annotations.iter().flatten() {
         size += key.len() + value.len();
-        errors.all_invalid("metadata.annotations", key, names::label_key(&key.to_lowercase()));
+        errors.all_invalid(field, key, names::label_key(&key.to_lowercase()));
     }
     if size > ANNOTATIONS_SIZE_MAX {
-        errors.too_long("metadata.annotations", ANNOTATIONS_SIZE_MAX);
+        errors.too_long(field, ANNOTATIONS_SIZE_MAX);
     }
 }
 
@@ -215,22 +230,40 @@ fn owner_json(owner: &OwnerReference) -> String {
 
 fn validate_finalizers(meta: &ObjectMeta, errors: &mut Errors) {
     let finalizers = meta.finalizers.as_deref().unwrap_or_default();
-    for (index, finalizer) in finalizers.iter().enumerate() {
-        let field = format!("metadata.finalizers[{index}]");
-        let messages = names::label_key(finalizer);
-        if messages.is_empty()
-            && !finalizer.contains('/')
-            && !STANDARD_FINALIZERS.contains(&finalizer.as_str())
-        {
-            let detail = "name is neither a standard finalizer name nor is it fully qualified";
-            errors.invalid(&field, finalizer.as_str(), detail);
-        }
-        errors.all_invalid(&field, finalizer, messages);
+    for finalizer in finalizers {
+        errors.all_invalid("metadata.finalizers", finalizer, names::label_key(finalizer));
     }
 
     if meta.has_finalizer("orphan") && meta.has_finalizer("foregroundDeletion") {
         let all = serde_json::json!(finalizers);
         let detail = "finalizer orphan and foregroundDeletion cannot be both set";
         errors.invalid("metadata.finalizers", all, detail);
+    }
+}
+
+/// This rule is in the package of the core kinds, which some others do not use.
+pub(super) fn validate_finalizer_domains(object: &Object, errors: &mut Errors) {
+    let is_exempt = matches!(
+        object.kind(),
+        Kind::Custom(_)
+            | Kind::APIService
+            | Kind::CustomResourceDefinition
+            | Kind::Lease
+            | Kind::RuntimeClass
+    );
+    if is_exempt {
+        return;
+    }
+
+    for (index, name) in object.common().finalizers.iter().flatten().enumerate() {
+        validate_finalizer_domain(name, Path::new("metadata.finalizers").index(index), errors);
+    }
+}
+
+/// Source: `validateKubeFinalizerName`.
+pub(super) fn validate_finalizer_domain(name: &str, field: Path<'_>, errors: &mut Errors) {
+    if !name.contains('/') && !STANDARD_FINALIZERS.contains(&name) {
+        let detail = "name is neither a standard finalizer name nor is it fully qualified";
+        errors.invalid(field, name, detail);
     }
 }

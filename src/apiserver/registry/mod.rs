@@ -53,10 +53,12 @@ macro_rules! has_generation {
     };
 }
 
+mod addresses;
 mod admission_binding;
 mod admission_match;
 mod admission_policy;
 mod admission_webhook;
+mod api_service;
 pub(super) mod certificate_signing_request;
 mod config;
 mod cron_job;
@@ -100,6 +102,7 @@ mod replica_set;
 mod replication_controller;
 mod resource_quota;
 mod resources;
+mod rule_cost;
 mod runtime_class;
 mod schema_validation;
 mod service;
@@ -115,12 +118,14 @@ pub(super) mod warnings;
 use std::sync::Arc;
 
 use podlab_engine::SimTime;
+use podlab_etcd::Store;
 use podlab_model::apps::StatefulSet;
 use podlab_model::feature_gates::FeatureGates;
 use podlab_model::{Kind, Object, Resource, names, with_kinds};
 
 use super::field_errors::Errors;
 use super::status::Status;
+use super::stored::Stored;
 
 pub(super) use metadata::{display_name, fill_for_create, generate_name};
 pub(super) use pod_template::Template;
@@ -214,7 +219,9 @@ pub(super) fn prepare_for_create(object: &mut Object, now: SimTime) {
     fn prepare<S: Strategy>(typed: &mut Arc<S>, now: SimTime) {
         let typed = Arc::make_mut(typed);
         typed.prepare_for_create(now);
-        typed.meta_mut().generation = S::HAS_GENERATION.then_some(1);
+        if S::HAS_GENERATION {
+            typed.meta_mut().generation = Some(1);
+        }
     }
 
     each!(object, typed => prepare(typed, now));
@@ -267,12 +274,13 @@ pub(super) fn with_status_of(old: &Object, sent: &Object) -> Object {
 }
 
 /// Validates a new object; fails with 422.
-pub(super) fn validate(object: &Object) -> Result<(), Box<Status>> {
+pub(super) fn validate(object: &Object, store: &Store<Stored>) -> Result<(), Box<Status>> {
     fn name_rule<S: Strategy>(_typed: &Arc<S>) -> metadata::NameRule {
         S::validate_name
     }
 
     let mut errors = Errors::default();
+    devices::validate_admin_access(object, store, &mut errors);
     metadata::validate(object, each!(object, typed => name_rule(typed)), &mut errors);
     each!(object, typed => typed.validate(&mut errors));
     into_result(errors, object)
@@ -295,6 +303,7 @@ pub(super) fn validate_update(object: &Object, old: &Object) -> Result<(), Box<S
 
     let mut errors = Errors::default();
     metadata::validate_update(object.meta(), old.meta(), &mut errors);
+    metadata::validate_finalizer_domains(object, &mut errors);
     each!(object, typed => check(typed, old, &mut errors));
     into_result(errors, object)
 }

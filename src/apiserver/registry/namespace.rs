@@ -1,10 +1,12 @@
 //! Namespaces. Source: `pkg/registry/core/namespace/strategy.go`, `pkg/apis/core/v1/defaults.go`.
 
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::core::{Namespace, NamespaceStatus};
 use podlab_model::{Meta, names};
 
-use super::Strategy;
+use super::{Strategy, metadata};
 
 /// The label by which selectors find a namespace by its name.
 const NAME_LABEL: &str = "kubernetes.io/metadata.name";
@@ -45,5 +47,13 @@ impl Strategy for Namespace {
 
     fn take_status(&mut self, from: &Self) {
         self.status.clone_from(&from.status);
+    }
+
+    fn validate(&self, errors: &mut Errors) {
+        let field = Path::new("spec.finalizers");
+        for name in self.spec.iter().flat_map(|spec| spec.finalizers.iter().flatten()) {
+            errors.all_invalid(field, name, names::label_key(name));
+            metadata::validate_finalizer_domain(name, field, errors);
+        }
     }
 }

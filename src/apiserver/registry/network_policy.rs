@@ -7,12 +7,13 @@ use crate::field_path::Path;
 use podlab_model::metav1::IntOrString;
 use podlab_model::names;
 use podlab_model::networking::{
-    IPAddress, IPBlock, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort, ServiceCIDR,
+    IPAddress, IPBlock, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort, ParentReference,
+    ServiceCIDR,
 };
 
 use podlab_engine::SimTime;
 
-use super::{Strategy, label_selector};
+use super::{Strategy, addresses, label_selector};
 
 impl Strategy for NetworkPolicy {
     has_generation!();
@@ -52,7 +53,12 @@ impl Strategy for NetworkPolicy {
             validate_peers(rule.to.as_deref(), &format!("{field}.to"), errors);
         }
 
-        for (index, type_) in spec.policy_types.iter().flatten().enumerate() {
+        let types = spec.policy_types.as_deref().unwrap_or_default();
+        if types.len() > 2 {
+            let detail = "may not specify more than two policyTypes";
+            return errors.invalid("spec.policyTypes", types, detail);
+        }
+        for (index, type_) in types.iter().enumerate() {
             errors.one_of(
                 format_args!("spec.policyTypes[{index}]"),
                 Some(type_),
@@ -68,7 +74,7 @@ fn validate_ports(ports: Option<&[NetworkPolicyPort]>, field: &str, errors: &mut
         errors.one_of(
             format_args!("{field}.protocol"),
             port.protocol.as_deref(),
-            &["SCTP", "TCP", "UDP"],
+            &["TCP", "UDP", "SCTP"],
         );
 
         match &port.port {
@@ -78,6 +84,9 @@ fn validate_ports(ports: Option<&[NetworkPolicyPort]>, field: &str, errors: &mut
                     // Upstream reports the value of `port`, not of `endPort`.
                     let detail = "must be greater than or equal to `port`";
                     errors.invalid(format_args!("{field}.endPort"), *number, detail);
+                }
+                if let Some(end) = port.end_port {
+                    errors.port_number(format_args!("{field}.endPort"), end);
                 }
             }
             Some(IntOrString::String(name)) => {
@@ -123,28 +132,16 @@ fn validate_peers(peers: Option<&[NetworkPolicyPeer]>, field: &str, errors: &mut
 }
 
 fn validate_ip_block(block: &IPBlock, field: &str, errors: &mut Errors) {
-    if block.cidr.is_empty() {
-        return errors.required(format_args!("{field}.cidr"), "");
-    }
-    let Ok(network) = block.cidr.parse::<IpNet>() else {
-        return errors.all_invalid(
-            format_args!("{field}.cidr"),
-            &block.cidr,
-            names::cidr(&block.cidr),
-        );
-    };
+    errors.required_name(format_args!("{field}.cidr"), &block.cidr, addresses::cidr);
+    let Ok(network) = block.cidr.parse::<IpNet>() else { return };
 
     for (index, except) in block.except.iter().flatten().enumerate() {
         let field = format!("{field}.except[{index}]");
-        match except.parse::<IpNet>() {
-            Err(_) => errors.all_invalid(field, except, names::cidr(except)),
-            Ok(excluded)
-                if !network.contains(&excluded.addr())
-                    || network.prefix_len() >= excluded.prefix_len() =>
-            {
-                errors.invalid(field, except.as_str(), "must be a strict subset of `cidr`");
-            }
-            Ok(_) => {}
+        errors.all_invalid(&field, except, addresses::cidr(except));
+
+        let Ok(excluded) = except.parse::<IpNet>() else { continue };
+        if !network.contains(&excluded) || network.prefix_len() == excluded.prefix_len() {
+            errors.invalid(field, except.as_str(), "must be a strict subset of `cidr`");
         }
     }
 }
@@ -153,12 +150,7 @@ impl Strategy for IPAddress {
     has_generation!();
 
     fn validate_name(name: &str) -> Vec<String> {
-        match name.parse::<std::net::IpAddr>() {
-            Ok(address) if address.to_string() != name => {
-                vec![format!("must be in canonical form (\"{address}\")")]
-            }
-            _ => names::ip(name),
-        }
+        addresses::canonical_ip(name)
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
@@ -173,10 +165,18 @@ impl Strategy for IPAddress {
 
     fn validate(&self, errors: &mut Errors) {
         let parent = &self.spec.parent_ref;
-        for (name, text) in [("resource", &parent.resource), ("name", &parent.name)] {
-            if text.is_empty() {
-                errors.required(format_args!("spec.parentRef.{name}"), "");
-            }
+        let field = Path::new("spec.parentRef");
+        if *parent == ParentReference::default() {
+            return errors.required(field, "");
+        }
+
+        if let Some(group) = parent.group.as_deref().filter(|group| !group.is_empty()) {
+            errors.all_invalid(field.child("group"), group, names::dns1123_subdomain(group));
+        }
+        errors.required_name(field.child("resource"), &parent.resource, names::path_segment_name);
+        errors.required_name(field.child("name"), &parent.name, names::path_segment_name);
+        if let Some(name) = &parent.namespace {
+            errors.all_invalid(field.child("namespace"), name, names::path_segment_name(name));
         }
     }
 }
@@ -186,12 +186,45 @@ impl Strategy for ServiceCIDR {
     has_status!();
 
     fn validate(&self, errors: &mut Errors) {
-        let cidrs = self.spec.as_ref().and_then(|spec| spec.cidrs.clone()).unwrap_or_default();
+        let list = Path::new("spec.cidrs");
+        let cidrs = ranges_of(self);
         if cidrs.is_empty() {
-            errors.required("spec.cidrs", "at least one CIDR required");
+            errors.required(list, "at least one CIDR required");
+        } else if cidrs.len() > 2 {
+            let spec = serde_json::json!({"CIDRs": cidrs});
+            return errors.invalid(list, spec, "may only hold up to 2 values");
         }
+
         for (index, cidr) in cidrs.iter().enumerate() {
-            errors.all_invalid(format_args!("spec.cidrs[{index}]"), cidr, names::cidr(cidr));
+            errors.all_invalid(list.index(index), cidr, addresses::canonical_cidr(cidr));
+        }
+
+        if let [one, other] = cidrs
+            && let (Ok(one), Ok(other)) = (one.parse::<IpNet>(), other.parse::<IpNet>())
+            && one.addr().is_ipv4() == other.addr().is_ipv4()
+        {
+            let detail = "may specify no more than one IP for each IP family, i.e 192.168.0.0/24 \
+                and 2001:db8::/64";
+            errors.invalid(list, cidrs, detail);
         }
     }
+
+    fn validate_update(&self, old: &Self, errors: &mut Errors) {
+        // A range of the other family may be added, and nothing else.
+        let list = Path::new("spec.cidrs");
+        let [now, before] = [self, old].map(ranges_of);
+        if now.len() < before.len() {
+            return errors.invalid(list, now, "field is immutable");
+        }
+
+        for (index, (range, old)) in now.iter().zip(before).enumerate() {
+            if range != old {
+                errors.invalid(list.index(index), range.as_str(), "field is immutable");
+            }
+        }
+    }
+}
+
+fn ranges_of(object: &ServiceCIDR) -> &[String] {
+    object.spec.as_ref().and_then(|spec| spec.cidrs.as_deref()).unwrap_or_default()
 }

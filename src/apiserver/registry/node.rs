@@ -6,7 +6,7 @@ use podlab_engine::SortedSet;
 use podlab_model::core::{Node, NodeSpec, Taint};
 use podlab_model::names;
 
-use super::{Strategy, internal_form};
+use super::{Strategy, addresses, internal_form};
 
 impl Strategy for Node {
     fn set_defaults(&mut self) {
@@ -40,13 +40,7 @@ impl Strategy for Node {
             errors,
         );
 
-        let ranges = match spec.pod_cidrs.as_deref() {
-            Some(ranges) if !ranges.is_empty() => ranges,
-            _ => spec.pod_cidr.as_slice(),
-        };
-        for (index, range) in ranges.iter().enumerate().filter(|(_, range)| !range.is_empty()) {
-            errors.all_invalid(format_args!("spec.podCIDRs[{index}]"), range, names::cidr(range));
-        }
+        validate_ranges(spec.pod_cidrs.as_deref().unwrap_or_default(), errors);
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
@@ -54,7 +48,7 @@ impl Strategy for Node {
         let none = NodeSpec::default();
         let new = self.spec.as_ref().unwrap_or(&none);
         let old = old.spec.as_ref().unwrap_or(&none);
-        if is_overwritten(new.pod_cidr.as_deref(), old.pod_cidr.as_deref()) {
+        if old.pod_cidrs.is_some() && new.pod_cidrs != old.pod_cidrs {
             let detail = "node updates may not change podCIDR except from \"\" to valid";
             errors.forbidden("spec.podCIDRs", detail);
         }
@@ -62,6 +56,22 @@ impl Strategy for Node {
             let detail = "node updates may not change providerID except from \"\" to valid";
             errors.forbidden("spec.providerID", detail);
         }
+
+        if new.external_id != old.external_id {
+            errors.forbidden("spec.externalID", "may not be updated");
+        }
+    }
+}
+
+fn validate_ranges(ranges: &[String], errors: &mut Errors) {
+    let list = Path::new("spec.podCIDRs");
+    for (index, range) in ranges.iter().enumerate() {
+        errors.all_invalid(list.index(index), range, addresses::cidr(range));
+    }
+
+    let v6_count = ranges.iter().filter(|range| addresses::is_v6(range)).count();
+    if v6_count > 1 || ranges.len() - v6_count > 1 {
+        errors.invalid(list, ranges, "may specify no more than one CIDR for each IP family");
     }
 }
 

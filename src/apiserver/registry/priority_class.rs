@@ -57,7 +57,9 @@ impl Strategy for PriorityClass {
         }
 
         let policies = ["PreemptLowerPriority", "Never"];
-        errors.one_of("preemptionPolicy", self.preemption_policy.as_deref(), &policies);
+        if let Some(policy) = &self.preemption_policy {
+            errors.required_choice("preemptionPolicy", policy, &policies);
+        }
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {

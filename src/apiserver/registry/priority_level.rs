@@ -37,9 +37,15 @@ impl Strategy for PriorityLevelConfiguration {
         if let Some(queuing) =
             limited.limit_response.as_mut().and_then(|response| response.queuing.as_mut())
         {
-            queuing.queues.get_or_insert(DEFAULT_QUEUES);
-            queuing.hand_size.get_or_insert(DEFAULT_HAND_SIZE);
-            queuing.queue_length_limit.get_or_insert(DEFAULT_QUEUE_LENGTH);
+            let defaults = [
+                (&mut queuing.queues, DEFAULT_QUEUES),
+                (&mut queuing.hand_size, DEFAULT_HAND_SIZE),
+                (&mut queuing.queue_length_limit, DEFAULT_QUEUE_LENGTH),
+            ];
+            for (number, default) in defaults {
+                number.take_if(|number| *number == 0);
+                number.get_or_insert(default);
+            }
         }
     }
 

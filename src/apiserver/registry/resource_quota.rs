@@ -2,11 +2,11 @@
 //! `validation.ValidateResourceQuota`.
 
 use crate::field_errors::Errors;
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, SortedSet};
 use podlab_model::core::{ResourceQuota, ResourceQuotaSpec, ResourceQuotaStatus};
 use podlab_model::{Quantity, names};
 
-use super::{Strategy, internal_form};
+use super::{Strategy, internal_form, is_native};
 
 /// The amounts without a prefix that a quota may limit. Source: `standardQuotaResources`,
 /// `standardResources`.
@@ -47,16 +47,7 @@ impl Strategy for ResourceQuota {
         let Some(spec) = &self.spec else { return };
         for (resource, amount) in spec.hard.iter().flatten() {
             let field = format!("spec.hard[{resource}]");
-            let is_known = is_standard(resource) || resource.contains('/');
-            errors.all_invalid(&field, resource, names::label_key(resource));
-            if !is_known {
-                errors.invalid(
-                    &field,
-                    resource.as_str(),
-                    "must be a standard resource type or fully qualified",
-                );
-                errors.invalid(&field, resource.as_str(), "must be a standard resource for quota");
-            }
+            validate_name(resource, &field, errors);
 
             let Ok(quantity) = Quantity::parse(&amount.0) else { continue };
             if quantity.sign() < 0 {
@@ -72,9 +63,24 @@ impl Strategy for ResourceQuota {
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
-        if scopes(self) != scopes(old) {
+        let [now, before] = [self, old].map(|one| scopes(one).iter().collect::<SortedSet<_>>());
+        if now != before {
             errors.invalid("spec.scopes", scopes(self), "field is immutable");
         }
+    }
+}
+
+fn validate_name(resource: &str, field: &str, errors: &mut Errors) {
+    let messages = names::label_key(resource);
+    let is_known = is_standard(resource) || resource.contains('/');
+    if messages.is_empty() && !is_known {
+        errors.invalid(field, resource, "must be a standard resource type or fully qualified");
+    }
+    errors.all_invalid(field, resource, messages);
+
+    // The size of claims is limited as `requests.storage`.
+    if !is_known || resource == "storage" {
+        errors.invalid(field, resource, "must be a standard resource for quota");
     }
 }
 
@@ -111,12 +117,15 @@ fn validate_scopes(spec: &ResourceQuotaSpec, errors: &mut Errors) {
         }
     }
 
-    // An object must be in every scope, and none can be in two opposite ones.
-    for opposites in [["BestEffort", "NotBestEffort"], ["Terminating", "NotTerminating"]] {
-        if opposites.iter().all(|opposite| scopes.iter().any(|scope| scope == opposite)) {
-            errors.invalid("spec.scopes", scopes, "conflicting scopes");
-        }
+    if has_opposites(&scopes.iter().collect::<Vec<_>>()) {
+        errors.invalid("spec.scopes", scopes, "conflicting scopes");
     }
+}
+
+/// An object must be in every scope, and none can be in two opposite ones.
+fn has_opposites(scopes: &[&String]) -> bool {
+    let pairs = [["BestEffort", "NotBestEffort"], ["Terminating", "NotTerminating"]];
+    pairs.iter().any(|pair| pair.iter().all(|one| scopes.iter().any(|scope| scope == one)))
 }
 
 /// Source: `validateScopedResourceSelectorRequirement`.
@@ -163,12 +172,18 @@ fn validate_scope_selector(spec: &ResourceQuotaSpec, errors: &mut Errors) {
             }
         }
     }
+
+    let selected: Vec<_> =
+        selector.match_expressions.iter().flatten().map(|one| &one.scope_name).collect();
+    if has_opposites(&selected) {
+        errors.invalid(FIELD, spec.scopes.as_deref(), "conflicting scopes");
+    }
 }
 
 /// Whether the quota limits a standard resource that objects in `scope` do not use.
 fn has_unsupported_resource(spec: &ResourceQuotaSpec, scope: &str) -> bool {
     let mut resources = spec.hard.iter().flatten().map(|(name, _)| name.as_str());
-    resources.any(|name| is_standard(name) && !is_scope_valid_for(scope, name))
+    resources.any(|name| is_standard(name) && name != "storage" && !is_scope_valid_for(scope, name))
 }
 
 /// Source: `IsResourceQuotaScopeValidForResource`.
@@ -176,12 +191,14 @@ fn is_scope_valid_for(scope: &str, resource: &str) -> bool {
     match scope {
         "BestEffort" => resource == "pods",
         "VolumeAttributesClass" => CLAIM_RESOURCES.contains(&resource),
-        _ => POD_RESOURCES.contains(&resource),
+        _ => POD_RESOURCES.contains(&resource) || !SCOPES.contains(&scope),
     }
 }
 
 fn counts_objects(resource: &str) -> bool {
-    resource.starts_with("count/") || COUNTED_RESOURCES.contains(&resource)
+    // `count/pods` has the form of an extended resource, which counts whole devices.
+    let is_extended = !is_native(resource) && !resource.starts_with("requests.");
+    is_extended || COUNTED_RESOURCES.contains(&resource)
 }
 
 fn is_standard(resource: &str) -> bool {

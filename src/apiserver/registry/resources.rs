@@ -197,7 +197,7 @@ pub(crate) fn is_native(name: &str) -> bool {
 }
 
 /// Source: `validateContainerResourceName`.
-fn validate_container_name(resource: &str, field: Path<'_>, errors: &mut Errors) {
+pub(super) fn validate_container_name(resource: &str, field: Path<'_>, errors: &mut Errors) {
     if is_container_resource(resource) {
         return;
     }
@@ -216,7 +216,7 @@ fn validate_pod_level_name(resource: &str, field: Path<'_>, errors: &mut Errors)
 }
 
 /// Returns whether this can be the name of a resource at all. Source: `validateResourceName`.
-fn validate_name(resource: &str, field: Path<'_>, errors: &mut Errors) -> bool {
+pub(super) fn validate_name(resource: &str, field: Path<'_>, errors: &mut Errors) -> bool {
     let messages = names::label_key(resource);
     if !messages.is_empty() {
         errors.all_invalid(field, resource, messages);

@@ -2,15 +2,16 @@
 
 use crate::field_errors::Errors;
 use crate::field_path::Path;
+use podlab_engine::SortedSet;
 use podlab_model::core::ResourceRequirements;
 use podlab_model::names;
 use podlab_model::node_api::RuntimeClass;
 
-use super::{Strategy, metadata, pod_spec, resources};
+use super::{Strategy, internal_form, metadata, pod_spec, resources};
 
 impl Strategy for RuntimeClass {
     fn validate(&self, errors: &mut Errors) {
-        errors.all_invalid("handler", &self.handler, names::dns1123_label(&self.handler));
+        errors.required_name("handler", &self.handler, names::dns1123_label);
         if let Some(overhead) = &self.overhead {
             let limits = ResourceRequirements {
                 limits: overhead.pod_fixed.clone(),
@@ -24,7 +25,16 @@ impl Strategy for RuntimeClass {
             metadata::validate_labels(Path::new("scheduling.nodeSelector"), labels, errors);
         }
         let tolerations = scheduling.tolerations.as_deref().unwrap_or_default();
-        pod_spec::validate_tolerations(tolerations, Path::new("scheduling.tolerations"), errors);
+        let list = Path::new("scheduling.tolerations");
+        pod_spec::validate_tolerations(tolerations, list, errors);
+
+        let mut seen = SortedSet::new();
+        for (index, one) in tolerations.iter().enumerate() {
+            if !seen.insert([&one.key, &one.operator, &one.value, &one.effect]) {
+                let shown = internal_form::to_json("Toleration", one);
+                errors.duplicate_preformatted(list.index(index), &shown);
+            }
+        }
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {

@@ -1,9 +1,7 @@
-//! Kinds with little validation of their own: ControllerRevision, APIService, and the review kinds,
-//! which are never stored.
+//! Kinds with little validation of their own: ControllerRevision, and the review kinds, which are
+//! never stored.
 
 use crate::field_errors::Errors;
-use podlab_engine::SimTime;
-use podlab_model::apiregistration::APIService;
 use podlab_model::apps::ControllerRevision;
 use podlab_model::authentication::{SelfSubjectReview, TokenReview};
 use podlab_model::authorization::{
@@ -25,10 +23,6 @@ impl Strategy for ControllerRevision {
             errors.invalid("data", serde_json::json!(self.data), "field is immutable");
         }
     }
-}
-
-impl Strategy for APIService {
-    has_status!();
 }
 
 impl Strategy for SelfSubjectReview {}

@@ -14,7 +14,7 @@ use podlab_model::core::{Namespace, Node, Service};
 use podlab_model::metav1::Condition;
 use podlab_model::{Meta, Object, Pod, names, zero_value};
 
-use super::custom_resource;
+use super::{custom_resource, devices};
 
 const INVALID_REASON: &str = "a condition reason must start with alphabetic character, optionally \
     followed by a string of alphanumeric characters or '_,:', and must end with an alphanumeric \
@@ -31,6 +31,9 @@ pub(super) fn validate(object: &Object, old: &Object, errors: &mut Errors) {
         }
         (Object::Pod(new), Object::Pod(old)) => validate_pod(new, old, errors),
         (Object::Job(new), Object::Job(old)) => validate_job(new, old, errors),
+        (Object::ResourceClaim(new), Object::ResourceClaim(old)) => {
+            devices::validate_status(new, old, errors)
+        }
         (Object::Namespace(new), _) => validate_namespace(new, errors),
         (Object::Service(new), _) => validate_service(new, errors),
         (Object::Node(new), _) => validate_node(new, errors),

@@ -1125,7 +1125,7 @@ spec: {maxReplicas: 5, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, n
 #> merge {spec: {minReplicas: 2, maxReplicas: 10}}
 #= {"managers": {"changer Update": {"f:spec": {"f:maxReplicas": {}, "f:minReplicas": {}}}, "maker Update": {"f:spec": {"f:maxReplicas": null, "f:minReplicas": null}}}, "spec": {"maxReplicas": 10, "minReplicas": 2}}
 #> merge {spec: {maxReplicas: 0}}
-#! spec.maxReplicas: Invalid value: 0: must be greater than 0
+#! spec.maxReplicas: Required value: must be set and greater than 0
 #! spec.maxReplicas: Invalid value: 0: must be greater than or equal to `minReplicas`
 #> merge {spec: {scaleTargetRef: {name: other}}}
 #= {"managers": {"changer Update": {"f:spec": {"f:scaleTargetRef": {"f:name": {}}}}, "maker Update": {"f:spec": {"f:scaleTargetRef": {"f:name": null}}}}, "spec": {"scaleTargetRef": {"name": "other"}}}
@@ -1651,12 +1651,11 @@ spec:
   group: example
   scope: Foo
   names: {plural: Bars, kind: Bar, listKind: Bar}
-  versions: []
 #> create
 #! metadata.name: Invalid value: "wrong": must be spec.names.plural+"."+spec.group
 #! spec.group: Invalid value: "example": should be a domain with at least one dot
 #! spec.scope: Unsupported value: "Foo": supported values: "Cluster", "Namespaced"
-#! spec.versions: Invalid value: []: must have exactly one version marked as storage version
+#! spec.versions: Invalid value: null: must have exactly one version marked as storage version
 #! spec.names.plural: Invalid value: "Bars": a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')
 #! spec.names.listKind: Invalid value: "Bar": kind and listKind may not be the same
 #! status.storedVersions: Invalid value: null: must have at least one stored version

@@ -223,3 +223,20 @@ fn the_paths_of_a_scale_must_lead_into_spec_and_status() {
         ]
     );
 }
+
+#[test]
+fn a_rule_that_takes_too_many_steps_refuses_the_object() {
+    let mut definition = definition();
+    definition["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"] = json!({
+        "type": "object",
+        "properties": {"all": {"type": "array", "maxItems": 725, "items": {"type": "integer"}}},
+        "x-kubernetes-validations": [{"rule": "self.all.all(x, self.all.all(y, y == x))"}]});
+    let mut cluster = cluster();
+    let stored = object(create(&mut cluster, definition));
+    let kind = kinds_of(apiextensions::CustomResourceDefinition::of(&stored).unwrap())[0];
+
+    put(&mut cluster, kind, "short", json!({"all": vec![20; 40]})).unwrap();
+
+    let refusal = rejection(put(&mut cluster, kind, "long", json!({"all": vec![20; 725]})));
+    assert!(refusal.contains("call cost exceeds limit for rule: self.all.all("), "{refusal}");
+}

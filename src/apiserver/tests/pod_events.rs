@@ -52,7 +52,7 @@ fn both_forms_are_stored_and_refused_alike() {
     let cases = [
         (&pods[0], &core, "機房", "\"message\":\"機房\""),
         (&pods[0], &series, "bound", "\"action\":\"Binding\""),
-        (&pods[0], &series, &long, "Too long"),
+        (&pods[0], &series, &long, "can have at most 1024 characters"),
         (&pods[1], &core, "started", "must be no more than 253"),
     ];
     for (about, api, message, expected) in cases {

@@ -611,7 +611,7 @@ spec: {schedule: "* * * *", concurrencyPolicy: Q, startingDeadlineSeconds: -1, s
 #! spec.rules[0].http.paths[0].backend: Required value: port name or number is required
 #! spec.rules[0].http.paths[1].pathType: Required value: pathType must be specified
 #! spec.rules[0].http.paths[2].path: Invalid value: "/a/../b": must not contain '/../'
-#! spec.rules[0].http.paths[2].backend.service.name: Invalid value: "A_B": a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')
+#! spec.rules[0].http.paths[2].backend.service.name: Invalid value: "A_B": a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')
 #! spec.rules[0].http.paths[2].backend.service.port.name: Invalid value: "-": must contain at least one letter (a-z)
 #! spec.rules[0].http.paths[2].backend.service.port.name: Invalid value: "-": must not begin or end with a hyphen
 #! spec.rules[1].host: Invalid value: "*.a_b": a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which must consist of lower case alphanumeric characters, '-' or '.' and end with an alphanumeric character (e.g. '*.example.com', regex used for validation is '\*\.[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')

@@ -147,7 +147,7 @@ fn admit(object: &mut Object, ctx: &mut WriteCtx<'_>) -> Result<Reservations, Bo
         );
     }
 
-    registry::validate(object)?;
+    registry::validate(object, ctx.store)?;
     ctx.warnings.extend(registry::warnings::for_object(object, None));
     admission::validate(object, None, &mut ctx.admission_ctx())?;
 
@@ -225,7 +225,9 @@ fn check_names(object: &mut Object, ctx: &WriteCtx<'_>) -> Result<(), Box<Status
         object.meta_mut().namespace = None;
     }
 
-    if object.resource_version().is_some_and(|revision| !revision.is_empty()) {
+    // What is no revision at all is ignored.
+    let revision = object.resource_version().and_then(|text| text.parse::<u64>().ok());
+    if revision.is_some_and(|revision| revision != 0) {
         return Err(Box::new(Status::bad_request(
             "resourceVersion should not be set on objects to be created",
         )));

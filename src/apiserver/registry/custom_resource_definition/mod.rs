@@ -5,7 +5,10 @@
 //! Simplified: a CRD is accepted and established in the write that creates it; upstream, two
 //! controllers do so asynchronously. Name conflicts are rejected in that write too.
 
+mod json_path;
 mod rules;
+mod schema;
+mod structure;
 mod validation;
 
 use crate::field_errors::Errors;
@@ -24,7 +27,7 @@ impl Strategy for CustomResourceDefinition {
 
     fn set_defaults(&mut self) {
         let names = &mut self.spec.names;
-        if names.singular.as_ref().is_none_or(String::is_empty) {
+        if names.singular.as_ref().is_none_or(String::is_empty) && !names.kind.is_empty() {
             names.singular = Some(names.kind.to_lowercase());
         }
         if names.list_kind.as_ref().is_none_or(String::is_empty) && !names.kind.is_empty() {

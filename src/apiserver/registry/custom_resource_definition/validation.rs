@@ -1,51 +1,57 @@
 //! Validation of CustomResourceDefinitions, in upstream's order.
 //!
-//! Source:
-//! `apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go`,
-//! `pkg/apiserver/schema/validation.go`.
+//! Source: `apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go`.
 //! The internal type moves fields that all versions share to the top level, so their errors have
 //! paths such as `spec.validation.openAPIV3Schema`.
 
 use crate::field_errors::Errors;
-use crate::registry::internal_form;
+use crate::field_path::Path;
+use crate::registry::{admission_webhook, internal_form};
 use podlab_engine::SortedSet;
+use podlab_model::admissionregistration::{ServiceReference, WebhookClientConfig};
 use podlab_model::apiextensions::{
     CustomResourceColumnDefinition, CustomResourceConversion, CustomResourceDefinition,
-    CustomResourceDefinitionSpec, CustomResourceDefinitionVersion, CustomResourceValidation,
-    JSONSchemaProps,
+    CustomResourceDefinitionSpec, CustomResourceDefinitionVersion, JSONSchemaProps,
 };
-use podlab_model::custom_schema::{self, child_path, items};
 use podlab_model::{Meta, names};
+
+use super::json_path::{self, Notation};
+use super::schema;
 
 /// Source: `customResourceColumnDefinitionTypes`.
 const COLUMN_TYPES: [&str; 5] = ["boolean", "date", "integer", "number", "string"];
+const COLUMN_FORMATS: [&str; 8] =
+    ["byte", "date", "date-time", "double", "float", "int32", "int64", "password"];
 
 /// Source: `MaxSelectableFields`.
-const SELECTABLE_FIELDS_MAX: i64 = 8;
+const SELECTABLE_FIELDS_MAX: usize = 8;
+/// In bytes.
+const DEPRECATION_WARNING_MAX: usize = 256;
+const APPROVAL_ANNOTATION: &str = "api-approved.kubernetes.io";
 
 pub(super) fn validate(definition: &CustomResourceDefinition, errors: &mut Errors) {
     let spec = &definition.spec;
     let names = &definition.spec.names;
     // The name is immutable, so it is checked only on creation.
     let is_new = definition.metadata.resource_version.is_none();
-    if is_new && definition.metadata.name() != format!("{}.{}", names.plural, spec.group) {
+    let name = definition.metadata.name();
+    if is_new && !name.is_empty() && name != format!("{}.{}", names.plural, spec.group) {
         let detail = "must be spec.names.plural+\".\"+spec.group";
-        errors.invalid("metadata.name", definition.metadata.name(), detail);
+        errors.invalid("metadata.name", name, detail);
     }
 
     validate_group(&spec.group, errors);
-    if spec.scope.is_empty() {
-        errors.required("spec.scope", "");
-    } else {
-        errors.one_of("spec.scope", Some(&spec.scope), &["Cluster", "Namespaced"]);
-    }
+    errors.required_choice("spec.scope", &spec.scope, &["Cluster", "Namespaced"]);
     validate_versions(spec, errors);
     validate_names(definition, errors);
 
     // What all versions share is checked once, under its top-level path.
     if let Some(first) = spec.versions.first() {
-        if all_versions_share(spec, |version| &version.schema) && first.schema.is_some() {
-            validate_schema(first.schema.as_ref(), "spec.validation.openAPIV3Schema", errors);
+        if let Some(root) = schema_of(first)
+            && all_versions_share(spec, |version| &version.schema)
+        {
+            let has_status = spec.versions.iter().any(has_status);
+            schema::validate(root, has_status, "spec.validation.openAPIV3Schema", errors);
         }
         if all_versions_share(spec, |version| &version.subresources) {
             validate_scale(first, "spec", errors);
@@ -59,12 +65,49 @@ pub(super) fn validate(definition: &CustomResourceDefinition, errors: &mut Error
         validate_conversion(conversion, errors);
     }
     validate_stored_versions(definition, errors);
+    validate_approval(definition, errors);
+
+    if spec.preserve_unknown_fields == Some(true) {
+        let detail = "cannot set to true, set x-kubernetes-preserve-unknown-fields to true in \
+            spec.versions[*].schema instead";
+        errors.invalid("spec.preserveUnknownFields", true, detail);
+    }
+}
+
+fn schema_of(version: &CustomResourceDefinitionVersion) -> Option<&JSONSchemaProps> {
+    version.schema.as_ref()?.open_api_v3_schema.as_ref()
+}
+
+fn has_status(version: &CustomResourceDefinitionVersion) -> bool {
+    version.subresources.as_ref().is_some_and(|all| all.status.is_some())
+}
+
+/// The groups of the Kubernetes project must name their review, or admit that there was none.
+fn validate_approval(definition: &CustomResourceDefinition, errors: &mut Errors) {
+    const SEE: &str = "see https://github.com/kubernetes/enhancements/pull/1111";
+    let group = format!(".{}", definition.spec.group);
+    if !group.ends_with(".k8s.io") && !group.ends_with(".kubernetes.io") {
+        return;
+    }
+
+    let field = format!("metadata.annotations[{APPROVAL_ANNOTATION}]");
+    let rule = format!("protected groups must have approval annotation \"{APPROVAL_ANNOTATION}\"");
+    let text = definition.metadata.annotation(APPROVAL_ANNOTATION).unwrap_or_default();
+    let (scheme, address) = text.split_once("://").unwrap_or_default();
+    let is_url = !scheme.is_empty() && address.starts_with(|first| first != '/');
+
+    if text.is_empty() {
+        errors.required(field, &format!("{rule}, {SEE}"));
+    } else if !is_url && !text.starts_with("unapproved") {
+        let form = "with either a URL or a reason starting with \"unapproved\"";
+        errors.invalid(field, text, format!("{rule} {form}, {SEE}"));
+    }
 }
 
 fn validate_conversion(conversion: &CustomResourceConversion, errors: &mut Errors) {
     const CLIENT: &str = "spec.conversion.webhookClientConfig";
     const VERSIONS: &str = "spec.conversion.conversionReviewVersions";
-    errors.one_of("spec.conversion.strategy", Some(&conversion.strategy), &["None", "Webhook"]);
+    errors.required_choice("spec.conversion.strategy", &conversion.strategy, &["None", "Webhook"]);
 
     let webhook = conversion.webhook.clone().unwrap_or_default();
     let versions = webhook.conversion_review_versions;
@@ -78,17 +121,23 @@ fn validate_conversion(conversion: &CustomResourceConversion, errors: &mut Error
 
     match webhook.client_config {
         None => errors.required(CLIENT, "required when strategy is set to Webhook"),
-        Some(client) if client.url.is_some() == client.service.is_some() => {
-            errors.required(CLIENT, "exactly one of url or service is required")
+        // The rules are those of an admission webhook.
+        Some(client) => {
+            let service = client.service.map(|one| ServiceReference {
+                name: one.name,
+                namespace: one.namespace,
+                path: one.path,
+                port: one.port,
+            });
+            let client = WebhookClientConfig { url: client.url, service, ca_bundle: None };
+            admission_webhook::validate_client(&client, Path::new(CLIENT), errors);
         }
-        Some(_) => {}
     }
 
     if versions.is_empty() {
-        errors.required(VERSIONS, "");
-    } else if !versions.iter().any(|version| matches!(version.as_str(), "v1" | "v1beta1")) {
-        errors.invalid(VERSIONS, versions, "must include at least one of v1, v1beta1");
+        return errors.required(VERSIONS, "");
     }
+    admission_webhook::validate_review_versions(&versions, Path::new(VERSIONS), errors);
 }
 
 /// Source: `ValidateCustomResourceDefinitionStoredVersions`.
@@ -140,12 +189,13 @@ fn all_versions_share<T: PartialEq>(
 }
 
 fn validate_group(group: &str, errors: &mut Errors) {
+    let messages = names::dns1123_subdomain(group);
     if group.is_empty() {
-        return errors.required("spec.group", "");
-    }
-    errors.all_invalid("spec.group", group, names::dns1123_subdomain(group));
-    // Groups without a dot, such as `apps`, are left to Kubernetes itself.
-    if !group.contains('.') {
+        errors.required("spec.group", "");
+    } else if !messages.is_empty() {
+        errors.joined_invalid("spec.group", group, "", &messages);
+    } else if !group.contains('.') {
+        // Groups without a dot, such as `apps`, are left to Kubernetes itself.
         errors.invalid("spec.group", group, "should be a domain with at least one dot");
     }
 }
@@ -156,19 +206,14 @@ fn validate_versions(spec: &CustomResourceDefinitionSpec, errors: &mut Errors) {
     let has_columns = !all_versions_share(spec, |version| &version.additional_printer_columns);
     for (index, version) in spec.versions.iter().enumerate() {
         let field = format!("spec.versions[{index}]");
-        errors.all_invalid(
-            format_args!("{field}.name"),
-            &version.name,
-            names::dns1035_label(&version.name),
-        );
-        if version.schema.as_ref().is_none_or(|schema| schema.open_api_v3_schema.is_none()) {
-            errors.required(format_args!("{field}.schema.openAPIV3Schema"), "");
-        } else if has_schema {
-            validate_schema(
-                version.schema.as_ref(),
-                &format!("{field}.schema.openAPIV3Schema"),
-                errors,
-            );
+        validate_label(&version.name, &format!("{field}.name"), errors);
+        validate_deprecation(version, &field, errors);
+
+        let at = format!("{field}.schema.openAPIV3Schema");
+        match schema_of(version) {
+            None => errors.required(at, ""),
+            Some(root) if has_schema => schema::validate(root, has_status(version), &at, errors),
+            Some(_) => {}
         }
 
         if !all_versions_share(spec, |version| &version.subresources) {
@@ -192,10 +237,49 @@ fn validate_versions(spec: &CustomResourceDefinitionSpec, errors: &mut Errors) {
         let detail = "must have exactly one version marked as storage version";
         errors.invalid_preformatted("spec.versions", &versions_json(spec), detail);
     }
+
+    // The internal type repeats the name of the first version.
+    if let Some(first) = spec.versions.first().filter(|first| !first.name.is_empty()) {
+        validate_label(&first.name, "spec.version", errors);
+    }
+}
+
+fn validate_label(name: &str, field: &str, errors: &mut Errors) {
+    errors.joined_invalid(field, name, "", &names::dns1035_label(name));
+}
+
+fn validate_deprecation(
+    version: &CustomResourceDefinitionVersion,
+    field: &str,
+    errors: &mut Errors,
+) {
+    let Some(warning) = version.deprecation_warning.as_deref() else { return };
+    let field = format!("{field}.deprecationWarning");
+    if version.deprecated != Some(true) {
+        return errors.invalid(field, warning, "can only be set for deprecated versions");
+    }
+
+    if warning.len() > DEPRECATION_WARNING_MAX {
+        let detail = format!("must be <= {DEPRECATION_WARNING_MAX} characters long");
+        errors.invalid(&field, warning, detail);
+    } else if warning.is_empty() {
+        errors.invalid(&field, warning, "must not be an empty string");
+    }
+    if let Some(index) = warning.find(char::is_control) {
+        let detail = format!(
+            "must only contain printable UTF-8 characters; non-printable character found at index \
+             {index}"
+        );
+        errors.invalid(field, warning, detail);
+    }
 }
 
 /// The versions in internal form, without the fields that they all share.
 fn versions_json(spec: &CustomResourceDefinitionSpec) -> String {
+    if spec.versions.is_empty() {
+        return "null".into();
+    }
+
     let mut versions = spec.versions.clone();
     let share_schema = all_versions_share(spec, |version| &version.schema);
     let share_subresources = all_versions_share(spec, |version| &version.subresources);
@@ -215,35 +299,29 @@ fn versions_json(spec: &CustomResourceDefinitionSpec) -> String {
 
 fn validate_names(definition: &CustomResourceDefinition, errors: &mut Errors) {
     let names = &definition.spec.names;
-    if names.plural.is_empty() {
-        errors.required("spec.names.plural", "");
-    } else {
-        errors.all_invalid("spec.names.plural", &names.plural, names::dns1035_label(&names.plural));
+    let singular = names.singular.as_deref().unwrap_or_default();
+    let list_kind = names.list_kind.as_deref().unwrap_or_default();
+    let plain = [("spec.names.plural", names.plural.as_str()), ("spec.names.singular", singular)];
+    let kinds = [("spec.names.kind", names.kind.as_str()), ("spec.names.listKind", list_kind)];
+    for (field, _) in plain.iter().chain(&kinds).filter(|(_, name)| name.is_empty()) {
+        errors.required(field, "");
     }
 
-    if let Some(singular) = names.singular.as_deref().filter(|singular| !singular.is_empty()) {
-        errors.all_invalid("spec.names.singular", singular, names::dns1035_label(singular));
+    for (field, name) in plain.into_iter().filter(|(_, name)| !name.is_empty()) {
+        validate_label(name, field, errors);
+    }
+    for (field, kind) in kinds.into_iter().filter(|(_, kind)| !kind.is_empty()) {
+        let prefix = "may have mixed case, but should otherwise match: ";
+        errors.joined_invalid(field, kind, prefix, &names::dns1035_label(&kind.to_lowercase()));
+    }
+    for (list, all) in [("shortNames", &names.short_names), ("categories", &names.categories)] {
+        for (index, name) in all.iter().flatten().enumerate() {
+            validate_label(name, &format!("spec.names.{list}[{index}]"), errors);
+        }
     }
 
-    if names.kind.is_empty() {
-        errors.required("spec.names.kind", "");
-    } else {
-        // A kind has capitals, but must be a DNS label without them.
-        let messages = names::dns1035_label(&names.kind.to_lowercase());
-        errors.all_invalid("spec.names.kind", &names.kind, messages);
-    }
-
-    for (index, short) in names.short_names.iter().flatten().enumerate() {
-        errors.all_invalid(
-            format_args!("spec.names.shortNames[{index}]"),
-            short,
-            names::dns1035_label(short),
-        );
-    }
-
-    if names.list_kind.as_deref() == Some(names.kind.as_str()) {
-        let detail = "kind and listKind may not be the same";
-        errors.invalid("spec.names.listKind", names.kind.as_str(), detail);
+    if !list_kind.is_empty() && list_kind == names.kind {
+        errors.invalid("spec.names.listKind", list_kind, "kind and listKind may not be the same");
     }
 }
 
@@ -294,6 +372,11 @@ fn validate_columns(
             other => errors.invalid(format_args!("{field}.type"), other, detail),
         }
 
+        if let Some(format) = column.format.as_deref().filter(|one| !COLUMN_FORMATS.contains(one)) {
+            let detail = format!("must be one of {}", COLUMN_FORMATS.join(","));
+            errors.invalid(format_args!("{field}.format"), format, detail);
+        }
+
         match column.json_path.as_str() {
             "" => errors.required(format_args!("{field}.JSONPath"), ""),
             path if path.starts_with('.') => {}
@@ -314,102 +397,23 @@ fn validate_selectable_fields(
 ) {
     const NOT_SCALAR: &str = "must point to a field of type string, boolean or integer. Enum \
         string fields and strings with formats are allowed.";
-    let Some(root) = version.schema.as_ref().and_then(|schema| schema.open_api_v3_schema.as_ref())
-    else {
-        return;
-    };
+    let Some(root) = schema_of(version) else { return };
 
     let mut seen = SortedSet::new();
     for (index, one) in version.selectable_fields.iter().flatten().enumerate() {
         let at = format!("{field}.selectableFields[{index}].jsonPath");
         let path = one.json_path.as_str();
-        let schema = path
-            .strip_prefix('.')
-            .and_then(|steps| steps.split('.').try_fold(root, custom_schema::field));
-        match schema.map(|schema| schema.type_.as_deref()) {
-            None if path.is_empty() => errors.required(at, ""),
-            None => errors.invalid(at, path, "is an invalid path: does not refer to a valid field"),
+        match json_path::resolve(path, Notation::Dots, root).map(schema::type_of) {
+            _ if path.is_empty() => errors.required(at, ""),
+            Err(reason) => errors.invalid(at, path, format!("is an invalid path: {reason}")),
             _ if path.starts_with(".metadata.") => {
                 errors.invalid(at, path, "must not point to fields in metadata")
             }
             _ if !seen.insert(path) => errors.duplicate(at, path),
-            Some(Some("string" | "boolean" | "integer")) => {}
-            Some(_) => errors.invalid(at, path, NOT_SCALAR),
+            Ok("string" | "boolean" | "integer") => {}
+            Ok(_) => errors.invalid(at, path, NOT_SCALAR),
         }
     }
 
-    if seen.len() as i64 > SELECTABLE_FIELDS_MAX {
-        errors.too_many(
-            format_args!("{field}.selectableFields"),
-            seen.len() as i64,
-            SELECTABLE_FIELDS_MAX,
-        );
-    }
-}
-
-fn validate_schema(schema: Option<&CustomResourceValidation>, field: &str, errors: &mut Errors) {
-    let Some(schema) = schema.and_then(|schema| schema.open_api_v3_schema.as_ref()) else {
-        return;
-    };
-    let before = errors.count();
-    validate_patterns(schema, field, errors);
-
-    if schema.type_.as_deref() != Some("object") {
-        let detail = "must be object at the root";
-        errors.invalid(
-            format_args!("{field}.type"),
-            schema.type_.clone().unwrap_or_default(),
-            detail,
-        );
-    }
-
-    validate_structure(schema, field, errors);
-    super::rules::validate(schema, errors.count() == before, field, errors);
-}
-
-fn validate_patterns(schema: &JSONSchemaProps, field: &str, errors: &mut Errors) {
-    if let Some(pattern) = &schema.pattern
-        && let Err(error) = regex::Regex::new(pattern)
-    {
-        let error = error.to_string();
-        // The last line has the reason; those before it draw the pattern.
-        let reason = error.lines().next_back().unwrap_or_default().trim_start_matches("error: ");
-        let detail = format!(
-            "must be a valid regular expression, but isn't: error parsing regexp: {reason}"
-        );
-        errors.invalid(format_args!("{field}.pattern"), pattern.as_str(), detail);
-    }
-
-    for_each_subschema(schema, field, &mut |inner, field| validate_patterns(inner, field, errors));
-}
-
-/// Every field must have a type. Source: `validateStructuralInvariants`.
-fn validate_structure(schema: &JSONSchemaProps, field: &str, errors: &mut Errors) {
-    let allows_untyped = schema.x_kubernetes_preserve_unknown_fields == Some(true)
-        || schema.x_kubernetes_int_or_string == Some(true);
-    if schema.type_.as_ref().is_none_or(String::is_empty) && !allows_untyped {
-        errors.required(
-            format_args!("{field}.type"),
-            "must not be empty for specified object fields",
-        );
-    }
-    if schema.type_.as_deref() == Some("array") && schema.items.is_none() {
-        errors.required(format_args!("{field}.items"), "must be specified");
-    }
-
-    for_each_subschema(schema, field, &mut |inner, field| validate_structure(inner, field, errors));
-}
-
-/// Visits the schemas of the fields and of the items.
-pub(super) fn for_each_subschema(
-    schema: &JSONSchemaProps,
-    field: &str,
-    visit: &mut dyn FnMut(&JSONSchemaProps, &str),
-) {
-    for (name, inner) in schema.properties.iter().flatten() {
-        visit(inner, &format!("{field}.properties[{name}]"));
-    }
-    if let Some(inner) = items(schema) {
-        visit(inner, &child_path(field, "items"));
-    }
+    errors.exceeds(format_args!("{field}.selectableFields"), seen.len(), SELECTABLE_FIELDS_MAX);
 }

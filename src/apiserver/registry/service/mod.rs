@@ -131,7 +131,7 @@ impl Strategy for Service {
 
     fn validate(&self, errors: &mut Errors) {
         if let Some(spec) = &self.spec {
-            validation::validate(spec, errors);
+            validation::validate(spec, &self.metadata, errors);
         }
     }
 

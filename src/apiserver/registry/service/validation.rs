@@ -7,17 +7,19 @@ use serde_json::json;
 
 use crate::field_errors::Errors;
 use crate::field_path::Path;
-use crate::registry::internal_form;
-use crate::registry::metadata;
+use crate::registry::{addresses, internal_form, metadata};
 use podlab_model::core::{ServicePort, ServiceSpec};
-use podlab_model::metav1::IntOrString;
-use podlab_model::names;
+use podlab_model::metav1::{IntOrString, ObjectMeta};
+use podlab_model::{Meta, names};
 
 use super::{ServiceSpecExt, is_externally_accessible};
 
 const ONLY_BALANCER: &str = "may only be used when `type` is 'LoadBalancer'";
+const SOURCE_RANGES_ANNOTATION: &str = "service.beta.kubernetes.io/load-balancer-source-ranges";
+const TOPOLOGY_MODE_ANNOTATION: &str = "service.kubernetes.io/topology-mode";
+const TOPOLOGY_HINTS_ANNOTATION: &str = "service.kubernetes.io/topology-aware-hints";
 
-pub(super) fn validate(spec: &ServiceSpec, errors: &mut Errors) {
+pub(super) fn validate(spec: &ServiceSpec, meta: &ObjectMeta, errors: &mut Errors) {
     // Upstream allocates IPs before it validates, so these errors hide all others. Source:
     // `initIPFamilyFields`.
     let mut family_errors = Errors::default();
@@ -25,6 +27,15 @@ pub(super) fn validate(spec: &ServiceSpec, errors: &mut Errors) {
     if !family_errors.is_empty() {
         *errors = family_errors;
         return;
+    }
+
+    if let Some(mode) = meta.annotation(TOPOLOGY_MODE_ANNOTATION)
+        && meta.annotation(TOPOLOGY_HINTS_ANNOTATION).is_some_and(|hints| hints != mode)
+    {
+        let detail =
+            format!("must match annotations[{TOPOLOGY_HINTS_ANNOTATION}] when both are specified");
+        let annotations = Path::new("metadata.annotations");
+        errors.invalid(annotations.key(TOPOLOGY_MODE_ANNOTATION), mode, detail);
     }
 
     let ports = spec.ports.as_deref().unwrap_or_default();
@@ -46,7 +57,11 @@ pub(super) fn validate(spec: &ServiceSpec, errors: &mut Errors) {
     validate_affinity(spec, errors);
 
     for (index, ip) in spec.external_ips.iter().flatten().enumerate() {
-        errors.all_invalid(format_args!("spec.externalIPs[{index}]"), ip, names::endpoint_ip(ip));
+        errors.all_invalid(
+            format_args!("spec.externalIPs[{index}]"),
+            ip,
+            addresses::endpoint_ip(ip),
+        );
     }
 
     errors.one_of(
@@ -56,6 +71,7 @@ pub(super) fn validate(spec: &ServiceSpec, errors: &mut Errors) {
     );
     validate_node_ports(spec, errors);
     validate_unique_ports(ports, errors);
+    validate_source_ranges(spec, meta, errors);
     validate_load_balancer(spec, errors);
     validate_traffic_policies(spec, errors);
 }
@@ -74,7 +90,7 @@ fn validate_type(spec: &ServiceSpec, errors: &mut Errors) {
 
 fn validate_external_name(spec: &ServiceSpec, errors: &mut Errors) {
     let given = [
-        ("spec.clusterIPs", spec.cluster_ip.as_ref().is_some_and(|address| !address.is_empty())),
+        ("spec.clusterIPs", spec.cluster_ips.as_ref().is_some_and(|all| !all.is_empty())),
         ("spec.ipFamilies", spec.ip_families.as_ref().is_some_and(|families| !families.is_empty())),
         ("spec.ipFamilyPolicy", spec.ip_family_policy.is_some()),
     ];
@@ -83,7 +99,8 @@ fn validate_external_name(spec: &ServiceSpec, errors: &mut Errors) {
     }
 
     // The name may be fully qualified, with a dot at the end.
-    match spec.external_name.as_deref().unwrap_or_default().trim_end_matches('.') {
+    let name = spec.external_name.as_deref().unwrap_or_default();
+    match name.strip_suffix('.').unwrap_or(name) {
         "" => errors.required("spec.externalName", ""),
         name => errors.all_invalid("spec.externalName", name, names::dns1123_subdomain(name)),
     }
@@ -152,6 +169,19 @@ fn validate_ip_families(spec: &ServiceSpec, errors: &mut Errors) {
     if spec.kind() == "ExternalName" {
         return;
     }
+
+    let ips = spec.cluster_ips.as_deref().unwrap_or_default();
+    match (spec.cluster_ip.as_deref().unwrap_or_default(), ips.first()) {
+        ("", Some(_)) => {
+            let detail = "must be empty when `clusterIP` is not specified";
+            errors.invalid("spec.clusterIPs", ips, detail);
+        }
+        (primary, Some(first)) if primary != first => {
+            errors.invalid("spec.clusterIPs", ips, "first value must match `clusterIP`");
+        }
+        _ => {}
+    }
+
     let families = spec.ip_families.as_deref().unwrap_or_default();
     for (index, family) in families.iter().enumerate() {
         let field = format!("spec.ipFamilies[{index}]");
@@ -163,6 +193,47 @@ fn validate_ip_families(spec: &ServiceSpec, errors: &mut Errors) {
 
     let policies = ["PreferDualStack", "RequireDualStack", "SingleStack"];
     errors.one_of("spec.ipFamilyPolicy", spec.ip_family_policy.as_deref(), &policies);
+    validate_cluster_ips(ips, errors);
+
+    if !errors.is_empty() {
+        return;
+    }
+
+    if spec.ip_family_policy.as_deref() == Some("SingleStack") {
+        for (count, what) in [(ips.len(), "cluster IPs"), (families.len(), "IP families")] {
+            if count > 1 {
+                let detail = format!(
+                    "must be 'RequireDualStack' or 'PreferDualStack' when multiple {what} are \
+                     specified"
+                );
+                errors.invalid("spec.ipFamilyPolicy", "SingleStack", detail);
+            }
+        }
+    }
+    if ips.get(1).is_some_and(|ip| addresses::is_v6(ip)) {
+        errors.invalid("spec.clusterIPs[1]", ips, "IPv6 is not configured on this cluster");
+    }
+}
+
+fn validate_cluster_ips(ips: &[String], errors: &mut Errors) {
+    let list = Path::new("spec.clusterIPs");
+    let before = errors.count();
+    for (index, ip) in ips.iter().enumerate() {
+        if index > 0 || ip != "None" {
+            errors.all_invalid(list.index(index), ip, addresses::ip(ip));
+        } else if ips.len() > 1 {
+            errors.invalid(list, ips, "'None' must be the first and only value");
+        }
+    }
+    let are_valid = errors.count() == before;
+
+    if ips.len() > 2 {
+        errors.invalid(list, ips, "may only hold up to 2 values");
+    }
+    let v6_count = ips.iter().filter(|ip| addresses::is_v6(ip)).count();
+    if are_valid && ips.len() > 1 && (v6_count == 0 || v6_count == ips.len()) {
+        errors.invalid(list, ips, "may specify no more than one IP for each IP family");
+    }
 }
 
 /// Node ports must be unique, and are forbidden for `ClusterIP`.
@@ -206,20 +277,31 @@ fn validate_unique_ports(ports: &[ServicePort], errors: &mut Errors) {
     }
 }
 
+/// The annotation is the older form of the field, and counts only without it.
+fn validate_source_ranges(spec: &ServiceSpec, meta: &ObjectMeta, errors: &mut Errors) {
+    let is_balancer = spec.kind() == "LoadBalancer";
+
+    if let Some(ranges) = spec.load_balancer_source_ranges.as_ref().filter(|all| !all.is_empty()) {
+        let list = Path::new("spec.LoadBalancerSourceRanges");
+        if !is_balancer {
+            errors.forbidden(list, ONLY_BALANCER);
+        }
+        for (index, range) in ranges.iter().map(|range| range.trim()).enumerate() {
+            errors.all_invalid(list.index(index), range, addresses::cidr(range));
+        }
+    } else if let Some(text) = meta.annotation(SOURCE_RANGES_ANNOTATION).map(str::trim) {
+        let field = format!("metadata.annotations[{SOURCE_RANGES_ANNOTATION}]");
+        if !is_balancer {
+            errors.forbidden(&field, ONLY_BALANCER);
+        }
+        for range in text.split(',').map(str::trim).filter(|_| !text.is_empty()) {
+            errors.all_invalid(&field, range, addresses::cidr(range));
+        }
+    }
+}
+
 fn validate_load_balancer(spec: &ServiceSpec, errors: &mut Errors) {
     let is_balancer = spec.kind() == "LoadBalancer";
-    let ranges = spec.load_balancer_source_ranges.as_deref().unwrap_or_default();
-    if !ranges.is_empty() && !is_balancer {
-        errors.forbidden("spec.LoadBalancerSourceRanges", ONLY_BALANCER);
-    }
-    for (index, range) in ranges.iter().enumerate() {
-        errors.all_invalid(
-            format_args!("spec.LoadBalancerSourceRanges[{index}]"),
-            range,
-            names::cidr(range),
-        );
-    }
-
     if spec.allocate_load_balancer_node_ports.is_some() && !is_balancer {
         errors.forbidden("spec.allocateLoadBalancerNodePorts", ONLY_BALANCER);
     }

@@ -15,7 +15,8 @@ use podlab_model::{Kind, yaml};
 
 /// Longer messages only go on to explain a regular expression.
 const LETTERS_MAX: usize = 170;
-/// Lines of a kind and the start of a pointer, below a comment with the reason.
+/// Lines of a kind and either the start of a pointer or a whole case, below a comment with the
+/// reason.
 const DIFFERENCES: &str = include_str!("differences.txt");
 
 macro_rules! sweeps {
@@ -63,7 +64,7 @@ fn sweep(objects: &str, recorded: &str) {
             };
             let actual = answer(&mut cluster, verb.trim_end(), spoilt(base, &values));
 
-            if actual != expected && !is_known_difference(kind, &values) {
+            if actual != expected && !is_known_difference(kind, case, &values) {
                 let missing = expected.iter().filter(|line| !actual.iter().any(|it| it == *line));
                 let extra = actual.iter().filter(|line| !expected.contains(&line.as_str()));
                 let missing: String = missing.map(|line| format!("\n  - {line}")).collect();
@@ -77,10 +78,11 @@ fn sweep(objects: &str, recorded: &str) {
     assert!(count == 0, "{count} differ; recorded -, podlab +\n{}", mismatches.join("\n"));
 }
 
-fn is_known_difference(kind: &str, values: &Map<String, Value>) -> bool {
+fn is_known_difference(kind: &str, case: &str, values: &Map<String, Value>) -> bool {
     let known = DIFFERENCES.lines().filter_map(|line| line.split_once(' '));
     let mut starts = known.filter(|(known, _)| *known == kind);
-    starts.any(|(_, start)| values.keys().any(|pointer| pointer.starts_with(start)))
+    starts
+        .any(|(_, start)| start == case || values.keys().any(|pointer| pointer.starts_with(start)))
 }
 
 fn spoilt(valid: &Value, values: &Map<String, Value>) -> Value {
