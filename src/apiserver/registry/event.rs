@@ -22,6 +22,10 @@ impl Strategy for Event {
     const IS_STORED_AS_SENT: bool = true;
 
     fn validate_name(name: &str) -> Vec<String> {
+        // Only the newer API asks for a subdomain. podlab holds both to its length.
+        if name.len() > names::SUBDOMAIN_LENGTH_MAX {
+            return names::dns1123_subdomain(name);
+        }
         names::path_segment_name(name)
     }
 
