@@ -174,9 +174,10 @@ pub(super) const ROWS: &[Row] = &[
         "CustomResourceDefinition",
         "x-kubernetes-validations",
         Simplified,
-        "CEL rules are evaluated, without cost limits. A definition is refused if a rule does not \
-         parse or names a field that does not exist; other type errors show only when the rule \
-         runs. A rule with optionalOldSelf is evaluated only on updates.",
+        "CEL rules are evaluated. A definition is refused if a rule does not parse, names a field \
+         that does not exist or costs too much; other type errors show only when the rule runs. \
+         Costs may be estimated lower than in Kubernetes, and the rules of an object share no \
+         budget. A rule with optionalOldSelf is evaluated only on updates.",
     ),
     row(
         "CustomResourceDefinition",
