@@ -165,7 +165,8 @@ impl History {
         tag: u64,
         ctx: &Ctx<'_>,
     ) -> Vec<Call> {
-        let limit = usize::try_from(limit.unwrap_or(DEFAULT_LIMIT)).unwrap_or(0);
+        // Only a StatefulSet can have a negative limit, which keeps every revision.
+        let limit = usize::try_from(limit.unwrap_or(DEFAULT_LIMIT)).unwrap_or(usize::MAX);
         self.surplus(limit, is_live)
             .iter()
             .map(|revision| ctx.deletion(Kind::ControllerRevision, &revision.metadata))
