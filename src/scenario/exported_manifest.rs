@@ -14,7 +14,8 @@ const ASSIGNED: &[(&str, &str, &[&str])] = &[
     // The garbage collector would delete an object whose owner has another UID here.
     ("", "/metadata", &["ownerReferences"]),
     ("Deployment", "/metadata/annotations", &[well_known::REVISION_ANNOTATION]),
-    ("Pod", "/spec", &["nodeName"]),
+    ("Pod", "/spec", &["nodeName", "ephemeralContainers"]),
+    ("Pod", "/metadata/annotations", &[well_known::MIRROR_POD_ANNOTATION]),
     ("Service", "/spec", &["clusterIP", "clusterIPs"]),
     ("PersistentVolume", "/spec/claimRef", &["uid", "resourceVersion"]),
     ("PersistentVolumeClaim", "/spec", &["volumeName"]),
