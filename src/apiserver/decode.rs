@@ -74,6 +74,7 @@ pub(super) fn manifest(
         .map_err(|_| cannot_be_handled(kind, INVALID_QUANTITY))?;
     zero_value::fill(kind, &mut value);
     omit_empty::strip(kind, &mut value);
+    keep_empty_selector(kind, &mut value);
 
     let mut unknown = Vec::new();
     let object = Object::from_value(kind, value, &mut unknown)
@@ -94,6 +95,17 @@ pub(super) fn manifest(
     }
 
     Ok(object)
+}
+
+/// The wire types of workloads cannot tell `selector: {}` from no selector, which validation
+/// refuses in other words. With empty `matchLabels` they can.
+fn keep_empty_selector(kind: Kind, object: &mut Value) {
+    if matches!(kind, Kind::Deployment | Kind::ReplicaSet | Kind::StatefulSet | Kind::DaemonSet)
+        && let Some(Value::Object(selector)) = object.pointer_mut("/spec/selector")
+        && selector.is_empty()
+    {
+        selector.insert("matchLabels".into(), serde_json::json!({}));
+    }
 }
 
 /// Strict decoding errors: `unknown field "spec.contaners"`, `duplicate field "spec.replicas"`.
@@ -128,6 +140,7 @@ pub(super) fn patched(kind: Kind, mut value: Value) -> Result<(Object, Vec<Strin
         .map_err(|_| DecodeError { path: String::new(), message: INVALID_QUANTITY.into() })?;
     zero_value::fill(kind, &mut value);
     omit_empty::strip(kind, &mut value);
+    keep_empty_selector(kind, &mut value);
     let mut unknown = Vec::new();
     let object = Object::from_value(kind, value, &mut unknown)?;
     unknown.stable_sort();

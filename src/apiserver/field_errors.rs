@@ -220,6 +220,12 @@ impl Errors {
         self.add("FieldValueNotFound", &field, format!("Not found: {}", Value::from(value)));
     }
 
+    /// Like `not_found`, with an explanation.
+    pub(super) fn not_found_because(&mut self, field: impl Display, value: &str, detail: &str) {
+        let message = format!("Not found: {}: {detail}", Value::from(value));
+        self.add("FieldValueNotFound", &field, message);
+    }
+
     /// `spec: Forbidden: …`.
     pub(super) fn forbidden(&mut self, field: impl Display, detail: &str) {
         self.add("FieldValueForbidden", &field, with_detail("Forbidden", detail));

@@ -253,6 +253,9 @@ pub(super) fn validate(
     if ctx.has(Plugin::PodSecurity) {
         pod_security::validate(object, old, ctx)?;
     }
+    if let Some(pod) = pod.filter(|_| old.is_none() && ctx.has(Plugin::RuntimeClass)) {
+        runtime_class::validate(pod)?;
+    }
 
     match (object, old) {
         (Object::PersistentVolumeClaim(claim), Some(Object::PersistentVolumeClaim(old)))

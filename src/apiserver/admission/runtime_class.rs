@@ -14,15 +14,12 @@ const UNEXPECTED_OVERHEAD: &str =
     "pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead";
 
 pub(super) fn admit(pod: &mut Pod, ctx: &AdmissionCtx<'_>) -> Result<(), Box<Status>> {
+    let Some(class) = pod.spec.runtime_class_name.clone().filter(|class| !class.is_empty()) else {
+        return Ok(());
+    };
+
     let name = display_name(pod.metadata.expanded()).to_owned();
     let forbidden = |reason: &str| Box::new(Status::forbidden(Kind::Pod, &name, reason));
-    let Some(class) = pod.spec.runtime_class_name.clone().filter(|class| !class.is_empty()) else {
-        return if pod.spec.overhead.is_some() {
-            Err(forbidden(UNEXPECTED_OVERHEAD))
-        } else {
-            Ok(())
-        };
-    };
     let Some(class) = lookup::<RuntimeClass>(ctx.store, "", &class) else {
         ctx.note_missing(Kind::RuntimeClass, "", &class);
         return Err(forbidden(&format!("pod rejected: RuntimeClass \"{class}\" not found")));
@@ -56,4 +53,14 @@ pub(super) fn admit(pod: &mut Pod, ctx: &AdmissionCtx<'_>) -> Result<(), Box<Sta
         }
     }
     Ok(())
+}
+
+/// A new Pod without a class may have no overhead.
+pub(super) fn validate(pod: &Pod) -> Result<(), Box<Status>> {
+    if pod.spec.overhead.is_none() || pod.spec.runtime_class_name.is_some() {
+        return Ok(());
+    }
+
+    let name = display_name(pod.metadata.expanded());
+    Err(Box::new(Status::forbidden(Kind::Pod, name, UNEXPECTED_OVERHEAD)))
 }

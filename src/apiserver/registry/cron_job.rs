@@ -9,7 +9,7 @@ use podlab_model::batch::{CronJob, CronJobStatus};
 use podlab_model::cron::Schedule;
 use podlab_model::{Meta, time};
 
-use super::{Strategy, job, pod_template};
+use super::{Strategy, job_spec, label_selector, pod_template};
 
 /// The names of Jobs add eleven characters. Source: `validateCronJobSpec`,
 /// `apimachineryvalidation.DNS1035LabelMaxLength - 11`.
@@ -50,11 +50,11 @@ impl Strategy for CronJob {
 
         // Each Job gets a selector of its own, so the template may not have one.
         let job = spec.job_template.spec.clone().unwrap_or_default();
-        job::validate_spec(&job, "spec.jobTemplate.spec", errors);
+        job_spec::validate(&job, "spec.jobTemplate.spec", errors);
         if let Some(selector) = &job.selector {
-            errors.invalid(
+            errors.invalid_preformatted(
                 "spec.jobTemplate.spec.selector",
-                json!(selector),
+                &label_selector::to_json(selector),
                 "`selector` will be auto-generated",
             );
         }

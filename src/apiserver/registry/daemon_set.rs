@@ -5,13 +5,11 @@ use serde_json::json;
 
 use crate::field_errors::Errors;
 use podlab_engine::SimTime;
-use podlab_model::Meta;
 use podlab_model::apps::{DaemonSet, DaemonSetStatus, RollingUpdateDaemonSet};
 use podlab_model::metav1::IntOrString;
+use podlab_model::{Kind, Meta};
 
-use super::int_or_percent::{
-    int_or_percent_value, validate_at_most_100_percent, validate_int_or_percent,
-};
+use super::int_or_percent::{is_zero, validate_at_most_100_percent, validate_int_or_percent};
 use super::{Strategy, internal_form, pod_template};
 
 /// The annotation in which `apps/v1` stores the `spec.templateGeneration` of older versions.
@@ -62,7 +60,7 @@ impl Strategy for DaemonSet {
 
     fn validate(&self, errors: &mut Errors) {
         let Some(spec) = &self.spec else { return };
-        pod_template::validate("daemonset", &spec.selector, Some(&spec.template), errors);
+        pod_template::validate(Kind::DaemonSet, &spec.selector, &spec.template, errors);
         errors.non_negative("spec.minReadySeconds", spec.min_ready_seconds);
 
         if let Some(strategy) = &spec.update_strategy {
@@ -90,9 +88,7 @@ impl Strategy for DaemonSet {
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
         let (Some(new), Some(old)) = (&self.spec, &old.spec) else { return };
-        if new.selector != old.selector {
-            errors.invalid("spec.selector", json!(new.selector), "field is immutable");
-        }
+        pod_template::validate_selector_update(&new.selector, &old.selector, errors);
     }
 }
 
@@ -106,19 +102,16 @@ fn validate_rolling(rolling: &RollingUpdateDaemonSet, errors: &mut Errors) {
 
     validate_int_or_percent(unavailable, unavailable_field, errors);
     validate_int_or_percent(surge, surge_field, errors);
-
-    // Exactly one of the two must be zero: a node either surges or goes without its Pod.
-    match (int_or_percent_value(unavailable).unwrap_or(0), int_or_percent_value(surge).unwrap_or(0))
-    {
-        (0, 0) => errors.required(unavailable_field, "cannot be 0 when maxSurge is 0"),
-        (0, _) | (_, 0) => {}
-        _ => errors.invalid(
-            surge_field,
-            json!(surge),
-            "may not be set when maxUnavailable is non-zero",
-        ),
-    }
-
     validate_at_most_100_percent(unavailable, unavailable_field, errors);
     validate_at_most_100_percent(surge, surge_field, errors);
+
+    // Exactly one of the two must be zero: a node either surges or goes without its Pod.
+    match (is_zero(unavailable), is_zero(surge)) {
+        (true, true) => errors.required(unavailable_field, "cannot be 0 when maxSurge is 0"),
+        (false, false) => {
+            let detail = "may not be set when maxUnavailable is non-zero";
+            errors.invalid(surge_field, json!(surge), detail);
+        }
+        _ => {}
+    }
 }

@@ -2,15 +2,14 @@
 
 use crate::field_errors::Errors;
 use podlab_engine::SimTime;
+use podlab_model::Kind;
 use podlab_model::apps::{
     Deployment, DeploymentStatus, DeploymentStrategy, RollingUpdateDeployment,
 };
 use podlab_model::metav1::IntOrString;
 
-use super::int_or_percent::{
-    int_or_percent_value, validate_at_most_100_percent, validate_int_or_percent,
-};
-use super::{Strategy, pod_template};
+use super::int_or_percent::{is_zero, validate_at_most_100_percent, validate_int_or_percent};
+use super::{Strategy, internal_form, pod_template};
 
 impl Strategy for Deployment {
     const HAS_GENERATION: bool = true;
@@ -35,7 +34,7 @@ impl Strategy for Deployment {
     fn validate(&self, errors: &mut Errors) {
         let Some(spec) = &self.spec else { return };
         errors.non_negative("spec.replicas", spec.replicas);
-        pod_template::validate("deployment", &spec.selector, Some(&spec.template), errors);
+        pod_template::validate(Kind::Deployment, &spec.selector, &spec.template, errors);
         if let Some(strategy) = &spec.strategy {
             validate_strategy(strategy, errors);
         }
@@ -82,7 +81,11 @@ fn validate_strategy(strategy: &DeploymentStrategy, errors: &mut Errors) {
                 "this should be defaulted and never be nil",
             ),
         },
-        other => errors.unsupported("spec.strategy.type", other, &["Recreate", "RollingUpdate"]),
+        _ => {
+            let rendered = internal_form::to_json("DeploymentStrategy", strategy);
+            let types = ["Recreate", "RollingUpdate"];
+            errors.unsupported_preformatted("spec.strategy", &rendered, &types);
+        }
     }
 }
 
@@ -95,7 +98,7 @@ fn validate_rolling(rolling: &RollingUpdateDeployment, errors: &mut Errors) {
     validate_int_or_percent(unavailable, field, errors);
     validate_int_or_percent(surge, "spec.strategy.rollingUpdate.maxSurge", errors);
     // With both at zero, a rollout could never take a step.
-    if int_or_percent_value(unavailable) == Some(0) && int_or_percent_value(surge) == Some(0) {
+    if is_zero(unavailable) && is_zero(surge) {
         errors.invalid(field, serde_json::json!(unavailable), "may not be 0 when `maxSurge` is 0");
     }
 

@@ -4,6 +4,7 @@
 use serde_json::json;
 
 use crate::field_errors::Errors;
+use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::networking::{
     HTTPIngressPath, Ingress, IngressBackend, IngressClass, IngressRule, IngressStatus,
@@ -11,6 +12,7 @@ use podlab_model::networking::{
 };
 use podlab_model::{Meta, names};
 
+use super::text_rules::validate_domain_prefixed_path;
 use super::{Strategy, addresses};
 
 const CLASS_ANNOTATION: &str = "kubernetes.io/ingress.class";
@@ -202,7 +204,7 @@ impl Strategy for IngressClass {
         if controller.len() > CONTROLLER_LENGTH_MAX {
             errors.too_long("spec.controller", CONTROLLER_LENGTH_MAX);
         }
-        validate_domain_prefixed_path(&controller, "spec.controller", errors);
+        validate_domain_prefixed_path(&controller, Path::new("spec.controller"), errors);
 
         let Some(parameters) = spec.parameters else { return };
         let group = parameters.api_group.as_deref();
@@ -229,24 +231,5 @@ impl Strategy for IngressClass {
         if controller != before {
             errors.invalid("spec.controller", json!(controller), "field is immutable");
         }
-    }
-}
-
-/// Source: `IsDomainPrefixedPath`.
-fn validate_domain_prefixed_path(text: &str, field: &str, errors: &mut Errors) {
-    if text.is_empty() {
-        return errors.required(field, "");
-    }
-    let (domain, path) = text.split_once('/').unwrap_or_default();
-    if domain.is_empty() || path.is_empty() {
-        let detail = "must be a domain-prefixed path (such as \"acme.io/foo\")";
-        return errors.invalid(field, text, detail);
-    }
-
-    errors.all_invalid(field, domain, names::dns1123_subdomain(domain));
-    if !path.chars().all(|one| one.is_ascii_alphanumeric() || "/-._~%!$&'()*+,;=:".contains(one)) {
-        let detail =
-            r"Invalid path (regex used for validation is '[A-Za-z0-9/\-._~%!$&'()*+,;=:]+')";
-        errors.invalid(field, path, detail);
     }
 }

@@ -29,9 +29,20 @@ pub(super) fn validate_int_or_percent(value: &IntOrString, field: &str, errors: 
     }
 }
 
-pub(super) fn int_or_percent_value(value: &IntOrString) -> Option<i32> {
+fn int_or_percent_value(value: &IntOrString) -> Option<i32> {
     match value {
         IntOrString::Int(number) => Some(*number),
         IntOrString::String(text) => text.strip_suffix('%')?.parse().ok(),
+    }
+}
+
+/// A malformed text counts as zero too. Source: `getIntOrPercentValue`.
+pub(super) fn is_zero(value: &IntOrString) -> bool {
+    match value {
+        IntOrString::Int(number) => *number == 0,
+        IntOrString::String(text) if names::percent(text).is_empty() => {
+            text.trim_start_matches('0') == "%"
+        }
+        IntOrString::String(text) => text.parse::<i64>().unwrap_or(0) == 0,
     }
 }

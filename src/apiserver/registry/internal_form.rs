@@ -107,17 +107,19 @@ const STRUCTS: &[(&str, &str)] = &[
         "SecurityContext",
         "Capabilities:*Capabilities Privileged:* SELinuxOptions:* WindowsOptions:* RunAsUser:* \
          RunAsGroup:* RunAsNonRoot:* ReadOnlyRootFilesystem:* AllowPrivilegeEscalation:* \
-         ProcMount:* SeccompProfile:* AppArmorProfile:*",
+         ProcMount:* SeccompProfile:*Profile AppArmorProfile:*Profile",
     ),
     ("Capabilities", "Add:* Drop:*"),
     (
         "PodSecurityContext",
         "HostNetwork:b HostPID:b HostIPC:b ShareProcessNamespace:* HostUsers:* SELinuxOptions:* \
          WindowsOptions:* RunAsUser:* RunAsGroup:* RunAsNonRoot:* SupplementalGroups:* \
-         SupplementalGroupsPolicy:* FSGroup:* FSGroupChangePolicy:* Sysctls:* SeccompProfile:* \
-         AppArmorProfile:* SELinuxChangePolicy:*",
+         SupplementalGroupsPolicy:* FSGroup:* FSGroupChangePolicy:* Sysctls:* \
+         SeccompProfile:*Profile AppArmorProfile:*Profile SELinuxChangePolicy:*",
     ),
     ("Reference", "Name:s"),
+    ("Profile", "Type:s LocalhostProfile:*"),
+    ("PodResourceClaim", "Name:s ResourceClaimName:* ResourceClaimTemplateName:*"),
     (
         "PersistentVolumeClaimSpec",
         "AccessModes:* Selector:* Resources:VolumeResourceRequirements VolumeName:s \
@@ -138,6 +140,9 @@ const STRUCTS: &[(&str, &str)] = &[
          ControllerPublishSecretRef:* NodeStageSecretRef:* NodePublishSecretRef:* \
          ControllerExpandSecretRef:* NodeExpandSecretRef:*",
     ),
+    ("CSINodeDriver", "Name:s NodeID:s TopologyKeys:* Allocatable:*"),
+    ("VolumeAttachmentSpec", "Attacher:s Source:VolumeAttachmentSource NodeName:s"),
+    ("VolumeAttachmentSource", "PersistentVolumeName:* InlineVolumeSpec:*"),
     ("VolumeNodeAffinity", "Required:*NodeSelector"),
     ("NodeSelector", "NodeSelectorTerms:[]NodeSelectorTerm"),
     (
@@ -156,6 +161,8 @@ const STRUCTS: &[(&str, &str)] = &[
     ("StatefulSetUpdateStrategy", "Type:s RollingUpdate:*RollingUpdateStatefulSetStrategy"),
     ("DaemonSetUpdateStrategy", "Type:s RollingUpdate:*RollingUpdateDaemonSet"),
     ("RollingUpdateDaemonSet", "MaxUnavailable:i MaxSurge:i"),
+    ("DeploymentStrategy", "Type:s RollingUpdate:*RollingUpdateDeployment"),
+    ("RollingUpdateDeployment", "MaxUnavailable:i MaxSurge:i"),
     ("PodFailurePolicy", "Rules:[]PodFailurePolicyRule"),
     (
         "PodFailurePolicyRule",
@@ -229,6 +236,13 @@ fn to_lines(name: &str, value: Value) -> Vec<String> {
 pub(super) fn to_json(name: &str, value: &impl Serialize) -> String {
     let mut writer = JsonWriter { is_compact: true, ..JsonWriter::default() };
     writer.write_struct(name, &to_value(value));
+    writer.current_line
+}
+
+/// Compact JSON of a value that may be `null`, by its shape in `STRUCTS`: `*T` or `[]T`.
+pub(super) fn field_json(shape: &str, value: &impl Serialize) -> String {
+    let mut writer = JsonWriter { is_compact: true, ..JsonWriter::default() };
+    writer.write_field(shape, Some(&to_value(value)).filter(|value| !value.is_null()));
     writer.current_line
 }
 
@@ -338,6 +352,10 @@ impl JsonWriter {
             ("i", None) => self.current_line.push('0'),
             ("b", None) => self.current_line.push_str("false"),
             ("s" | "i" | "b" | "*", Some(value)) => self.write_value(value),
+            // The wire types have an empty list where a required one is absent.
+            (_, Some(Value::Array(items))) if items.is_empty() => {
+                self.current_line.push_str("null");
+            }
             (_, Some(Value::Array(items))) if shape.starts_with("[]") => {
                 self.write_delimited('[', ']', items.iter(), |writer, item| {
                     writer.write_struct(&shape[2..], item)

@@ -11,16 +11,14 @@ use podlab_engine::SimTime;
 use podlab_model::batch::{Job, JobSpec, JobStatus};
 use podlab_model::core::{Affinity, Container, PodTemplateSpec};
 use podlab_model::metav1::LabelSelector;
-use podlab_model::selector::Selector;
-use podlab_model::{Meta, well_known};
+use podlab_model::selector::{Labels, Selector};
+use podlab_model::{Meta, names, well_known};
 
-use super::{Strategy, internal_form, pod_failure_policy, pod_template};
+use super::{Strategy, internal_form, job_spec, label_selector, pod_template};
 
 /// Set on the Pods beside the UID of the Job. Source: `batch.JobNameLabel` and its legacy form.
 const JOB_NAME: &str = "batch.kubernetes.io/job-name";
 const LEGACY_JOB_NAME: &str = "job-name";
-/// Source: `maxParallelismForIndexedJob`.
-const INDEXED_PARALLELISM_MAX: i32 = 100_000;
 
 impl Strategy for Job {
     has_generation!();
@@ -40,7 +38,7 @@ impl Strategy for Job {
         spec.completion_mode.get_or_insert_with(|| "NonIndexed".into());
         spec.suspend.get_or_insert(false);
         spec.manual_selector.get_or_insert(false);
-        // A failure policy allows no other value; see `validate_spec`.
+        // A failure policy allows no other value; see `job_spec::validate`.
         let replacement =
             if spec.pod_failure_policy.is_some() { "Failed" } else { "TerminatingOrFailed" };
         spec.pod_replacement_policy.get_or_insert_with(|| replacement.into());
@@ -65,8 +63,11 @@ impl Strategy for Job {
             generate_selector(spec, &uid, &name);
         }
 
-        // Again, because the template may only now have got labels.
-        default_labels(self);
+        // Again, because the template may only now have got labels. Upstream does that after
+        // validation, so a name that is no label value is not reported for these too.
+        if names::label_value(&name).is_empty() {
+            default_labels(self);
+        }
     }
 
     fn prepare_for_update(&mut self, old: &Self) {
@@ -79,20 +80,39 @@ impl Strategy for Job {
 
     fn validate(&self, errors: &mut Errors) {
         let Some(spec) = &self.spec else { return };
-        validate_spec(spec, "spec", errors);
+        job_spec::validate(spec, "spec", errors);
         if spec.selector.is_none() {
             errors.required("spec.selector", "");
         }
+        label_selector::validate(spec.selector.as_ref(), Path::new("spec.selector"), errors);
 
-        let none = Default::default();
-        let labels =
-            spec.template.metadata.as_ref().and_then(|meta| meta.labels.as_ref()).unwrap_or(&none);
         // A missing selector matches nothing.
-        if Selector::from_typed(spec.selector.as_ref())
-            .is_ok_and(|selector| !selector.matches(labels))
+        if let Ok(selector) = Selector::from_typed(spec.selector.as_ref()) {
+            pod_template::require_selected(
+                &spec.template,
+                |labels| selector.matches(labels),
+                errors,
+            );
+        }
+    }
+
+    fn validate_create(&self, errors: &mut Errors) {
+        let Some(spec) = &self.spec else { return };
+        let name = self.metadata.name();
+        if spec.manual_selector != Some(true) {
+            validate_generated_selector(spec, self.metadata.uid(), name, errors);
+        }
+
+        // The host name of an Indexed Job's Pod is NAME-INDEX.
+        if spec.completion_mode.as_deref() == Some("Indexed")
+            && let Some(completions @ 1..) = spec.completions
         {
-            let detail = "`selector` does not match template `labels`";
-            errors.invalid("spec.template.metadata.labels", json!(labels), detail);
+            let longest = format!("{name}-{}", completions - 1);
+            if !names::dns1123_label(&longest).is_empty() {
+                let detail =
+                    format!("will not able to create pod with invalid DNS label: {longest}");
+                errors.invalid("metadata.name", name, detail);
+            }
         }
     }
 
@@ -103,7 +123,8 @@ impl Strategy for Job {
 
         // An Indexed Job can be resized, if `completions` and `parallelism` change together.
         let is_indexed = new.completion_mode.as_deref() == Some("Indexed");
-        let is_elastic = is_indexed && new.completions == new.parallelism;
+        let is_elastic =
+            is_indexed && new.completions.is_none_or(|all| Some(all) == new.parallelism);
         if new.completions != old.completions && !is_elastic {
             let detail = if is_indexed {
                 "can only be modified in tandem with spec.parallelism"
@@ -113,9 +134,12 @@ impl Strategy for Job {
             errors.invalid("spec.completions", json!(new.completions), detail);
         }
 
-        if new.selector != old.selector {
-            errors.invalid("spec.selector", json!(new.selector), IMMUTABLE);
-        }
+        label_selector::validate_unchanged(
+            new.selector.as_ref(),
+            old.selector.as_ref(),
+            "spec.selector",
+            errors,
+        );
 
         if allows_template_update {
             // With the allowed changes copied into the old template, any difference left is
@@ -136,15 +160,8 @@ impl Strategy for Job {
             errors.invalid("spec.completionMode", json!(new.completion_mode), IMMUTABLE);
         }
         if new.pod_failure_policy != old.pod_failure_policy {
-            let rendered = new
-                .pod_failure_policy
-                .as_ref()
-                .map(|policy| internal_form::to_json("PodFailurePolicy", policy));
-            errors.invalid_preformatted(
-                "spec.podFailurePolicy",
-                rendered.as_deref().unwrap_or("null"),
-                IMMUTABLE,
-            );
+            let rendered = internal_form::field_json("*PodFailurePolicy", &new.pod_failure_policy);
+            errors.invalid_preformatted("spec.podFailurePolicy", &rendered, IMMUTABLE);
         }
         if new.backoff_limit_per_index != old.backoff_limit_per_index {
             errors.invalid(
@@ -155,6 +172,10 @@ impl Strategy for Job {
         }
         if new.managed_by != old.managed_by {
             errors.invalid("spec.managedBy", json!(new.managed_by), IMMUTABLE);
+        }
+        if new.success_policy != old.success_policy {
+            let rendered = internal_form::field_json("*SuccessPolicy", &new.success_policy);
+            errors.invalid_preformatted("spec.successPolicy", &rendered, IMMUTABLE);
         }
     }
 }
@@ -219,145 +240,46 @@ fn default_labels(job: &mut Job) {
     }
 }
 
-/// Makes sure that the Job finds its own Pods and no others. Source: `generateSelector`.
+/// The labels that the server gives the template, unless the Job has a manual selector.
+fn generated_labels<'a>(uid: &'a str, name: &'a str) -> [(&'static str, &'a str); 4] {
+    [
+        (well_known::LEGACY_JOB_CONTROLLER_UID_LABEL, uid),
+        (LEGACY_JOB_NAME, name),
+        (well_known::JOB_CONTROLLER_UID_LABEL, uid),
+        (JOB_NAME, name),
+    ]
+}
+
+/// Makes sure that the Job finds its own Pods and no others. Values that were given stay, for
+/// validation to refuse. Source: `generateSelector`.
 fn generate_selector(spec: &mut JobSpec, uid: &str, name: &str) {
     let labels = spec.template.metadata.get_or_insert_default().labels.get_or_insert_default();
-    for (key, value) in [
-        (LEGACY_JOB_NAME, name),
-        (JOB_NAME, name),
-        (well_known::LEGACY_JOB_CONTROLLER_UID_LABEL, uid),
-        (well_known::JOB_CONTROLLER_UID_LABEL, uid),
-    ] {
-        labels.insert(key.to_owned(), value.to_owned());
+    for (key, value) in generated_labels(uid, name) {
+        labels.entry(key.to_owned()).or_insert_with(|| value.to_owned());
     }
 
     // Only the UID is selected: a later Job of the same name must not adopt these Pods.
     let selector = spec.selector.get_or_insert_with(LabelSelector::default);
-    selector
-        .match_labels
-        .get_or_insert_default()
-        .insert(well_known::JOB_CONTROLLER_UID_LABEL.into(), uid.to_owned());
+    let labels = selector.match_labels.get_or_insert_default();
+    labels.entry(well_known::JOB_CONTROLLER_UID_LABEL.into()).or_insert_with(|| uid.to_owned());
 }
 
-/// Also used for the `jobTemplate` of CronJobs.
-pub(super) fn validate_spec(spec: &JobSpec, field: &str, errors: &mut Errors) {
-    let field = Path::new(field);
-    errors.non_negative(field.child("parallelism"), spec.parallelism);
-    errors.non_negative(field.child("completions"), spec.completions);
-    errors.non_negative(field.child("activeDeadlineSeconds"), spec.active_deadline_seconds);
-    errors.non_negative(field.child("backoffLimit"), spec.backoff_limit);
-    errors.non_negative(field.child("ttlSecondsAfterFinished"), spec.ttl_seconds_after_finished);
-    errors.non_negative(field.child("backoffLimitPerIndex"), spec.backoff_limit_per_index);
-    errors.non_negative(field.child("maxFailedIndexes"), spec.max_failed_indexes);
-
-    if spec.max_failed_indexes.is_some() && spec.backoff_limit_per_index.is_none() {
-        errors.required(field.child("backoffLimitPerIndex"), "when maxFailedIndexes is specified");
-    }
-    if let Some(name) = spec.managed_by.as_deref().filter(|name| !name.contains('/')) {
-        errors.invalid(
-            field.child("managedBy"),
-            name,
-            "must be a domain-prefixed path (such as \"acme.io/foo\")",
-        );
-    }
-
-    errors.one_of(
-        field.child("completionMode"),
-        spec.completion_mode.as_deref(),
-        &["Indexed", "NonIndexed"],
-    );
-    let is_indexed = spec.completion_mode.as_deref() == Some("Indexed");
-    if is_indexed {
-        validate_indexed(spec, field, errors);
-    } else {
-        let only = "requires indexed completion mode";
-        for (name, number) in [
-            ("backoffLimitPerIndex", spec.backoff_limit_per_index),
-            ("maxFailedIndexes", spec.max_failed_indexes),
-        ] {
-            if let Some(number) = number {
-                errors.invalid(field.child(name), number, only);
-            }
+/// Refuses what is left of another Job in a copy of it. Source: `validateGeneratedSelector`.
+fn validate_generated_selector(spec: &JobSpec, uid: &str, name: &str, errors: &mut Errors) {
+    let labels = spec.template.metadata.as_ref().and_then(|meta| meta.labels.as_ref());
+    let generated = generated_labels(uid, name);
+    for (key, value) in generated {
+        if labels.and_then(|labels| labels.get(key)).is_some_and(|given| given != value) {
+            let field = format_args!("spec.template.metadata.labels[{key}]");
+            errors.invalid(field, json!(labels), format_args!("must be '{value}'"));
         }
     }
 
-    pod_failure_policy::validate(spec, field.child("podFailurePolicy"), errors);
-    if !is_indexed && let Some(policy) = &spec.success_policy {
-        errors.invalid_preformatted(
-            field.child("successPolicy"),
-            &internal_form::to_json("SuccessPolicy", policy),
-            "requires indexed completion mode",
-        );
-    }
-
-    // A failure policy needs the final state of a Pod, so it is not replaced earlier.
-    let policies: &[&str] = if spec.pod_failure_policy.is_some() {
-        &["Failed"]
-    } else {
-        &["Failed", "TerminatingOrFailed"]
-    };
-    errors.one_of(
-        field.child("podReplacementPolicy"),
-        spec.pod_replacement_policy.as_deref(),
-        policies,
-    );
-
-    let template = field.child("template").to_string();
-    pod_template::validate_template(&spec.template, &template, errors);
-    validate_restart_policy(&spec.template, spec.pod_failure_policy.is_some(), &template, errors);
-}
-
-fn validate_indexed(spec: &JobSpec, field: Path<'_>, errors: &mut Errors) {
-    if spec.completions.is_none() {
-        errors.required(field.child("completions"), "when completion mode is Indexed");
-    }
-
-    if let Some(parallelism) =
-        spec.parallelism.filter(|parallelism| *parallelism > INDEXED_PARALLELISM_MAX)
+    let generated: Labels = generated.map(|(key, value)| (key.into(), value.into())).into();
+    if let Some(selector) = &spec.selector
+        && Selector::from_typed(Some(selector)).is_ok_and(|parsed| !parsed.matches(&generated))
     {
-        let detail = format!(
-            "must be less than or equal to {INDEXED_PARALLELISM_MAX} when completion mode is \
-             Indexed"
-        );
-        errors.invalid(field.child("parallelism"), parallelism, detail);
-    }
-    if let (Some(failed), Some(all)) = (spec.max_failed_indexes, spec.completions)
-        && failed > all
-    {
-        errors.invalid(
-            field.child("maxFailedIndexes"),
-            failed,
-            "must be less than or equal to completions",
-        );
-    }
-}
-
-/// The Pods of a Job must be able to terminate.
-fn validate_restart_policy(
-    template: &PodTemplateSpec,
-    has_policy: bool,
-    field: &str,
-    errors: &mut Errors,
-) {
-    let policy =
-        template.spec.as_ref().and_then(|spec| spec.restart_policy.as_deref()).unwrap_or_default();
-    match policy {
-        // `Always` is the default of every template, so it is reported as a missing value.
-        "" | "Always" => {
-            let detail = "valid values: \"OnFailure\", \"Never\"";
-            errors.required(format_args!("{field}.spec.restartPolicy"), detail);
-        }
-        // A container that restarts in place never fails its Pod, so the policy would not see it.
-        "OnFailure" if has_policy => {
-            let detail = "only \"Never\" is supported when podFailurePolicy is specified";
-            errors.invalid(format_args!("{field}.spec.restartPolicy"), policy, detail);
-        }
-        policy => {
-            errors.one_of(
-                format_args!("{field}.spec.restartPolicy"),
-                Some(policy),
-                &["OnFailure", "Never"],
-            );
-        }
+        let rendered = label_selector::to_json(selector);
+        errors.invalid_preformatted("spec.selector", &rendered, "`selector` not auto-generated");
     }
 }

@@ -2,6 +2,8 @@
 //!
 //! Source: `apimachinery/pkg/apis/meta/v1/validation/validation.go`, `ValidateLabelSelector`.
 
+use serde_json::json;
+
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_model::metav1::LabelSelector;
@@ -42,5 +44,31 @@ pub(super) fn validate(selector: Option<&LabelSelector>, field: Path<'_>, errors
                 names::label_value(value),
             );
         }
+    }
+}
+
+/// The selector as an error shows it: with the fields in Go's order, and without empty ones.
+pub(super) fn to_json(selector: &LabelSelector) -> String {
+    let labels = selector.match_labels.as_ref().filter(|labels| !labels.is_empty());
+    let fields = [
+        labels.map(|labels| format!("\"matchLabels\":{}", json!(labels))),
+        selector
+            .match_expressions
+            .as_ref()
+            .map(|all| format!("\"matchExpressions\":{}", json!(all))),
+    ];
+    format!("{{{}}}", fields.into_iter().flatten().collect::<Vec<_>>().join(","))
+}
+
+/// A selector that may not change.
+pub(super) fn validate_unchanged(
+    new: Option<&LabelSelector>,
+    old: Option<&LabelSelector>,
+    field: &str,
+    errors: &mut Errors,
+) {
+    if new != old {
+        let rendered = new.map_or_else(|| "null".to_owned(), to_json);
+        errors.invalid_preformatted(field, &rendered, "field is immutable");
     }
 }

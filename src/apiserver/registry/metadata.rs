@@ -143,7 +143,11 @@ pub(super) fn validate_update(new: &ObjectMeta, old: &ObjectMeta, errors: &mut E
     validate_finalizers(new, errors);
 }
 
-fn validate_labels_and_annotations(meta: &ObjectMeta, field: Path<'_>, errors: &mut Errors) {
+pub(super) fn validate_labels_and_annotations(
+    meta: &ObjectMeta,
+    field: Path<'_>,
+    errors: &mut Errors,
+) {
     validate_labels(field.child("labels"), meta.label_map(), errors);
 
     let field = field.child("annotations");

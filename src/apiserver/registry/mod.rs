@@ -79,10 +79,12 @@ mod ingress;
 mod int_or_percent;
 mod internal_form;
 mod job;
+mod job_spec;
 mod label_selector;
 mod lease;
 mod limit_range;
 mod metadata;
+mod name_set;
 mod namespace;
 mod network_policy;
 mod node;
@@ -112,6 +114,8 @@ mod stateful_set;
 mod status;
 mod status_validation;
 mod storage_class;
+mod success_policy;
+mod text_rules;
 mod volume;
 pub(super) mod warnings;
 
@@ -164,6 +168,9 @@ pub(super) trait Strategy: Resource {
     fn take_status(&mut self, _from: &Self) {}
 
     fn validate(&self, _errors: &mut Errors) {}
+
+    /// The rules that hold only for a new object.
+    fn validate_create(&self, _errors: &mut Errors) {}
 
     /// Validates the transition from `old`, such as changes to immutable fields.
     fn validate_update(&self, _old: &Self, _errors: &mut Errors) {}
@@ -283,6 +290,7 @@ pub(super) fn validate(object: &Object, store: &Store<Stored>) -> Result<(), Box
     devices::validate_admin_access(object, store, &mut errors);
     metadata::validate(object, each!(object, typed => name_rule(typed)), &mut errors);
     each!(object, typed => typed.validate(&mut errors));
+    each!(object, typed => typed.validate_create(&mut errors));
     into_result(errors, object)
 }
 

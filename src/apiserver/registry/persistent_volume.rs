@@ -1,20 +1,35 @@
 //! PersistentVolumes. Source:
 //! `pkg/registry/core/persistentvolume/strategy.go`, `validation.ValidatePersistentVolume`.
 
+use serde_json::json;
+
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_engine::SimTime;
-use podlab_model::core::{PersistentVolume, PersistentVolumeSpec, PersistentVolumeStatus};
-use podlab_model::{Quantity, names, time};
+use podlab_model::core::{
+    CSIPersistentVolumeSource, PersistentVolume, PersistentVolumeSpec, PersistentVolumeStatus,
+    VolumeNodeAffinity,
+};
+use podlab_model::{Meta, Quantity, names, time};
 
 use super::pod_spec::validate_node_selector;
-use super::volume::validate_no_backsteps;
-use super::{Strategy, internal_form};
+use super::text_rules::{forbid_given, optional_name, require};
+use super::volume::{self, Holder};
+use super::{Strategy, csi, internal_form};
 
 /// Source: `supportedVolumeModes`.
 pub(super) const VOLUME_MODES: [&str; 2] = ["Block", "Filesystem"];
 const ACCESS_MODES: [&str; 4] =
     ["ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"];
+
+/// Beta labels of nodes, with their successors. Source: `betaToGALabel`.
+const RENAMED_LABELS: [(&str, &str); 5] = [
+    ("failure-domain.beta.kubernetes.io/zone", "topology.kubernetes.io/zone"),
+    ("failure-domain.beta.kubernetes.io/region", "topology.kubernetes.io/region"),
+    ("beta.kubernetes.io/os", "kubernetes.io/os"),
+    ("beta.kubernetes.io/arch", "kubernetes.io/arch"),
+    ("beta.kubernetes.io/instance-type", "node.kubernetes.io/instance-type"),
+];
 
 /// Volume sources, in upstream's validation order. Source: `ValidatePersistentVolumeSpec`.
 const SOURCES: [&str; 22] = [
@@ -71,12 +86,11 @@ impl Strategy for PersistentVolume {
     fn validate(&self, errors: &mut Errors) {
         let Some(spec) = &self.spec else { return };
         let field = Path::new("spec");
-        validate_access_modes(
-            spec.access_modes.as_deref().unwrap_or_default(),
-            "",
-            field.child("accessModes"),
-            errors,
-        );
+        let modes = spec.access_modes.as_deref().unwrap_or_default();
+        if modes.is_empty() {
+            errors.required("spec.accessModes", "");
+        }
+        validate_access_modes(modes, field.child("accessModes"), errors);
         validate_capacity(spec, field.child("capacity"), errors);
 
         let policy = spec.persistent_volume_reclaim_policy.as_deref();
@@ -95,10 +109,7 @@ impl Strategy for PersistentVolume {
             }
         }
 
-        if let Some(path) = &spec.host_path {
-            validate_no_backsteps(&path.path, field.child("hostPath").child("path"), errors);
-        }
-        validate_source(spec, errors);
+        validate_source(spec, self.metadata.name(), field, errors);
         // Recycling deletes every file of the volume.
         if policy == Some("Recycle")
             && spec.host_path.as_ref().is_some_and(|path| is_root(&path.path))
@@ -107,20 +118,24 @@ impl Strategy for PersistentVolume {
             errors.forbidden("spec.persistentVolumeReclaimPolicy", detail);
         }
 
-        if let Some(class) = spec.storage_class_name.as_deref().filter(|class| !class.is_empty()) {
-            errors.all_invalid("spec.storageClassName", class, names::dns1123_subdomain(class));
-        }
+        let class = spec.storage_class_name.as_deref();
+        optional_name(class, names::dns1123_subdomain, field.child("storageClassName"), errors);
         errors.one_of("spec.volumeMode", spec.volume_mode.as_deref(), &VOLUME_MODES);
+        validate_attributes_class(spec, errors);
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
         let (Some(new), Some(old)) = (&self.spec, &old.spec) else { return };
-        if volume_source(new) != volume_source(old) {
-            let difference = internal_form::diff(
-                "PersistentVolumeSource",
-                &volume_source(old),
-                &volume_source(new),
-            );
+        let before = volume_source(old);
+        let mut after = volume_source(new);
+        // A secret for expansion may be added to a volume that is older than that feature.
+        if let (Some(before), Some(after)) = (&before.csi, &mut after.csi)
+            && before.controller_expand_secret_ref.is_none()
+        {
+            after.controller_expand_secret_ref = None;
+        }
+        if after != before {
+            let difference = internal_form::diff("PersistentVolumeSource", &before, &after);
             let detail =
                 format!("spec.persistentvolumesource is immutable after creation\n{difference}");
             errors.forbidden("spec.persistentvolumesource", &detail);
@@ -135,36 +150,65 @@ impl Strategy for PersistentVolume {
         }
 
         // Node affinity may be added, but not changed once it is set.
-        if old.node_affinity.is_some() && new.node_affinity != old.node_affinity {
-            let rendered = new
-                .node_affinity
-                .as_ref()
-                .map(|one| internal_form::to_json("VolumeNodeAffinity", one));
+        if let Some(before) = &old.node_affinity
+            && !new.node_affinity.as_ref().is_some_and(|after| only_renames_labels(after, before))
+        {
+            let rendered = internal_form::field_json("*VolumeNodeAffinity", &new.node_affinity);
             let detail = "field is immutable, except for updating from beta label to GA";
-            errors.invalid_preformatted(
-                "nodeAffinity",
-                rendered.as_deref().unwrap_or("null"),
-                detail,
-            );
+            errors.invalid_preformatted("nodeAffinity", &rendered, detail);
+        }
+
+        if old.volume_attributes_class_name.is_some() && new.volume_attributes_class_name.is_none()
+        {
+            let detail = "update from non-nil value to nil is forbidden";
+            errors.forbidden("spec.volumeAttributesClassName", detail);
         }
     }
 }
 
-pub(super) fn validate_access_modes(
-    modes: &[String],
-    required_detail: &str,
-    field: Path<'_>,
-    errors: &mut Errors,
-) {
-    if modes.is_empty() {
-        errors.required(field, required_detail);
+/// Validates the volume of a Pod as a VolumeAttachment describes it to a CSI driver.
+pub(super) fn validate_inline(spec: &PersistentVolumeSpec, field: Path<'_>, errors: &mut Errors) {
+    const CONTEXT: &str = "in the context of inline volumes";
+    let not_here = format!("may not be specified {CONTEXT}");
+
+    let given = [("claimRef", spec.claim_ref.is_some()), ("capacity", spec.capacity.is_some())];
+    forbid_given(&given, &not_here, field, errors);
+    if spec.csi.is_none() {
+        errors.required(field.child("csi"), &format!("has to be specified {CONTEXT}"));
     }
+
+    let modes = spec.access_modes.as_deref().unwrap_or_default();
+    if modes.is_empty() {
+        errors.required(field.child("accessModes"), "");
+    }
+    validate_access_modes(modes, field.child("accessModes"), errors);
+
+    if spec.persistent_volume_reclaim_policy.as_ref().is_some_and(|policy| policy != "Retain") {
+        let detail = format!("may only be Retain {CONTEXT}");
+        errors.forbidden(field.child("persistentVolumeReclaimPolicy"), &detail);
+    }
+    if spec.node_affinity.is_some() {
+        errors.forbidden(field.child("nodeAffinity"), &not_here);
+    }
+
+    validate_source(spec, "", field, errors);
+    if spec.storage_class_name.is_some() {
+        errors.forbidden(field.child("storageClassName"), &not_here);
+    }
+    if spec.volume_mode.as_ref().is_some_and(|mode| mode != "Filesystem") {
+        let detail = format!("may not specify volumeMode other than Filesystem {CONTEXT}");
+        errors.forbidden(field.child("volumeMode"), &detail);
+    }
+}
+
+pub(super) fn validate_access_modes(modes: &[String], field: Path<'_>, errors: &mut Errors) {
     for mode in modes {
         errors.one_of(field, Some(mode), &ACCESS_MODES);
     }
 
     const ONCE_POD: &str = "ReadWriteOncePod";
-    if modes.iter().any(|mode| mode == ONCE_POD) && modes.iter().any(|mode| mode != ONCE_POD) {
+    let is_other = |mode: &String| mode != ONCE_POD && ACCESS_MODES.contains(&mode.as_str());
+    if modes.iter().any(|mode| mode == ONCE_POD) && modes.iter().any(is_other) {
         errors.forbidden(field, "may not use ReadWriteOncePod with other access modes");
     }
 }
@@ -175,35 +219,106 @@ fn validate_capacity(spec: &PersistentVolumeSpec, field: Path<'_>, errors: &mut 
         errors.required(field, "");
     }
     if !capacity.contains_key("storage") || capacity.len() > 1 {
-        let given =
-            if capacity.is_empty() { serde_json::Value::Null } else { serde_json::json!(capacity) };
-        errors.unsupported_value(field, &given, &["storage"]);
+        errors.unsupported_value(field, &json!(spec.capacity), &["storage"]);
     }
 
     for (resource, amount) in &capacity {
-        if Quantity::parse(&amount.0).is_ok_and(|quantity| quantity.sign() <= 0) {
+        let Ok(quantity) = Quantity::try_from(amount) else { continue };
+        if quantity.value() < 0 {
+            let detail = "must be a valid resource quantity";
+            errors.invalid(field.key(resource), quantity.value(), detail);
+        }
+        if quantity.sign() <= 0 {
             errors.invalid(field.key(resource), amount.0.as_str(), "must be greater than zero");
         }
     }
 }
 
-/// Requires exactly one source, and node affinity for a `local` one.
-fn validate_source(spec: &PersistentVolumeSpec, errors: &mut Errors) {
-    let Ok(serde_json::Value::Object(sources)) = serde_json::to_value(volume_source(spec)) else {
-        return;
-    };
-    if sources.is_empty() {
-        errors.required("spec", "must specify a volume type");
+fn validate_attributes_class(spec: &PersistentVolumeSpec, errors: &mut Errors) {
+    const FIELD: &str = "spec.volumeAttributesClassName";
+    match spec.volume_attributes_class_name.as_deref() {
+        None => return,
+        Some("") => errors.required(FIELD, "an empty string is disallowed"),
+        Some(class) => errors.all_invalid(FIELD, class, names::dns1123_subdomain(class)),
     }
 
-    // The first source is validated, and every further one is an error.
-    let mut given = SOURCES.iter().filter(|name| sources.contains_key(**name));
-    if given.next() == Some(&"local") && spec.node_affinity.is_none() {
-        errors.required("spec.nodeAffinity", "Local volume requires node affinity");
+    if spec.csi.is_none() {
+        errors.required("spec.csi", "has to be specified when using volumeAttributesClassName");
     }
-    for another in given {
-        errors.forbidden(format_args!("spec.{another}"), "may not specify more than 1 volume type");
+}
+
+/// Requires exactly one source. `name` is the volume's, and `field` the path of its spec.
+fn validate_source(spec: &PersistentVolumeSpec, name: &str, field: Path<'_>, errors: &mut Errors) {
+    let fields = json!(spec);
+    let mut given = SOURCES.into_iter().filter(|source| fields.get(source).is_some());
+    let Some(first) = given.next() else {
+        return errors.required(field, "must specify a volume type");
+    };
+
+    let holder = Holder::PersistentVolume(name);
+    match (first, spec) {
+        ("hostPath", PersistentVolumeSpec { host_path: Some(source), .. }) => {
+            volume::validate_host_path(source, field.child(first), errors);
+        }
+        ("local", PersistentVolumeSpec { local: Some(source), .. }) => {
+            require(&source.path, field.child("local.path"), errors);
+            volume::validate_no_backsteps(&source.path, field.child("local.path"), errors);
+            if spec.node_affinity.is_none() {
+                errors.required(field.child("nodeAffinity"), "Local volume requires node affinity");
+            }
+        }
+        ("csi", PersistentVolumeSpec { csi: Some(source), .. }) => {
+            validate_csi(source, field.child(first), errors);
+        }
+        _ => volume::validate_remote(first, &fields[first], holder, field, errors),
     }
+
+    for further in given {
+        match further {
+            // Upstream does not count this one as a second source.
+            "flexVolume" => {
+                volume::validate_remote(further, &fields[further], holder, field, errors)
+            }
+            _ => volume::forbid_further_source(further, field, errors),
+        }
+    }
+}
+
+fn validate_csi(source: &CSIPersistentVolumeSource, field: Path<'_>, errors: &mut Errors) {
+    csi::validate_driver_name(&source.driver, field.child("driver"), errors);
+    require(&source.volume_handle, field.child("volumeHandle"), errors);
+
+    // Upstream leaves out `nodeStageSecretRef`.
+    for (name, secret) in [
+        ("controllerPublishSecretRef", &source.controller_publish_secret_ref),
+        ("controllerExpandSecretRef", &source.controller_expand_secret_ref),
+        ("nodePublishSecretRef", &source.node_publish_secret_ref),
+        ("nodeExpandSecretRef", &source.node_expand_secret_ref),
+    ] {
+        let Some(secret) = secret else { continue };
+        let field = field.child(name);
+        let name = secret.name.as_deref().unwrap_or_default();
+        errors.required_name(field.child("name"), name, names::dns1123_subdomain);
+        let namespace = secret.namespace.as_deref().unwrap_or_default();
+        errors.required_name(field.child("namespace"), namespace, names::dns1123_label);
+    }
+}
+
+/// Whether `new` differs from `old` at most by naming the successors of beta labels.
+fn only_renames_labels(new: &VolumeNodeAffinity, old: &VolumeNodeAffinity) -> bool {
+    let mut renamed = old.clone();
+    let terms = renamed.required.iter_mut().flat_map(|all| &mut all.node_selector_terms);
+    let new_terms = new.required.iter().flat_map(|all| &all.node_selector_terms);
+
+    for (term, new_term) in terms.zip(new_terms) {
+        let expressions = term.match_expressions.iter_mut().flatten();
+        for (before, after) in expressions.zip(new_term.match_expressions.iter().flatten()) {
+            if RENAMED_LABELS.contains(&(&before.key, &after.key)) {
+                before.key.clone_from(&after.key);
+            }
+        }
+    }
+    renamed == *new
 }
 
 /// Whether a path is `/`, however it is written.

@@ -9,12 +9,15 @@ use podlab_model::core::{
     PersistentVolumeClaim, PersistentVolumeClaimSpec, PersistentVolumeClaimStatus,
     TypedLocalObjectReference, TypedObjectReference,
 };
-use podlab_model::{Quantity, names};
+use podlab_model::{Meta, Quantity, names};
 
 use super::persistent_volume::{VOLUME_MODES, validate_access_modes};
+use super::text_rules::{optional_name, require};
 use super::{Strategy, internal_form, label_selector};
 
 const SNAPSHOT_GROUP: &str = "snapshot.storage.k8s.io";
+/// The predecessor of `storageClassName`.
+const CLASS_ANNOTATION: &str = "volume.beta.kubernetes.io/storage-class";
 const SPEC_IMMUTABLE: &str = "spec is immutable after creation except resources.requests and \
     volumeAttributesClassName for bound claims";
 
@@ -26,13 +29,13 @@ impl Strategy for PersistentVolumeClaim {
 
     fn set_defaults(&mut self) {
         let spec = self.spec.get_or_insert_default();
-        spec.volume_mode.get_or_insert_with(|| "Filesystem".into());
+        default_volume_mode(spec);
         normalize_data_sources(spec);
     }
 
     fn validate(&self, errors: &mut Errors) {
         if let Some(spec) = &self.spec {
-            validate_spec(spec, "spec", errors);
+            validate_spec(spec, Path::new("spec"), errors);
         }
     }
 
@@ -47,10 +50,8 @@ impl Strategy for PersistentVolumeClaim {
         if old_spec.volume_name.as_ref().is_none_or(String::is_empty) {
             masked.volume_name.clone_from(&old_spec.volume_name);
         }
-        // A class may be given later to a claim that had none, as the default class is
-        // (`RetroactiveDefaultStorageClass`).
-        if old_spec.storage_class_name.is_none() && !is_bound {
-            masked.storage_class_name.clone_from(&old_spec.storage_class_name);
+        if validate_class_update(self, old, errors) {
+            masked.storage_class_name = None;
         }
 
         // Only a bound claim can be resized or given other attributes.
@@ -64,11 +65,7 @@ impl Strategy for PersistentVolumeClaim {
             {
                 requests.insert("storage".into(), before.clone());
             }
-            if masked.volume_attributes_class_name.is_some() {
-                masked
-                    .volume_attributes_class_name
-                    .clone_from(&old_spec.volume_attributes_class_name);
-            }
+            masked.volume_attributes_class_name.clone_from(&old_spec.volume_attributes_class_name);
         }
 
         if masked != *old_spec {
@@ -89,20 +86,65 @@ impl Strategy for PersistentVolumeClaim {
                 "field is immutable",
             );
         }
+
+        // Attributes that have been applied can be replaced, but not taken away.
+        let status = old.status.as_ref();
+        if status.is_some_and(|status| status.current_volume_attributes_class_name.is_some())
+            && new.volume_attributes_class_name != old_spec.volume_attributes_class_name
+        {
+            let nothing = match new.volume_attributes_class_name.as_deref() {
+                None => "nil",
+                Some("") => "empty string",
+                Some(_) => return,
+            };
+            let detail = format!(
+                "update to {nothing} is forbidden when status.currentVolumeAttributesClassName is \
+                 not nil"
+            );
+            errors.forbidden("spec.volumeAttributesClassName", &detail);
+        }
     }
 }
 
+/// Returns whether a claim without `storageClassName` is rightly given one: the default class, or
+/// that of its annotation, which may then go. Source: `validateStorageClassUpgradeFromAnnotation`,
+/// `validateStorageClassUpgradeFromNil`.
+fn validate_class_update(
+    new: &PersistentVolumeClaim,
+    old: &PersistentVolumeClaim,
+    errors: &mut Errors,
+) -> bool {
+    let class = new.spec.as_ref().and_then(|spec| spec.storage_class_name.as_deref());
+    let had_class = old.spec.as_ref().is_some_and(|spec| spec.storage_class_name.is_some());
+    let before = old.metadata.annotation(CLASS_ANNOTATION);
+    let after = new.metadata.annotation(CLASS_ANNOTATION);
+
+    let is_given = !had_class && class.is_some() && (before.is_none() || before == class);
+    let is_moved = is_given && after.is_none();
+    if !is_moved && after.unwrap_or_default() != before.unwrap_or_default() {
+        let field = format_args!("metadata.annotations.{CLASS_ANNOTATION}");
+        errors.invalid(field, after.unwrap_or_default(), "field is immutable");
+    }
+    is_given
+}
+
+/// The only default of a claim template.
+pub(super) fn default_volume_mode(spec: &mut PersistentVolumeClaimSpec) {
+    spec.volume_mode.get_or_insert_with(|| "Filesystem".into());
+}
+
 /// Also used for claim templates. Source: `ValidatePersistentVolumeClaimSpec`.
-pub(super) fn validate_spec(spec: &PersistentVolumeClaimSpec, field: &str, errors: &mut Errors) {
-    let path = Path::new(field);
-    label_selector::validate(spec.selector.as_ref(), path.child("selector"), errors);
+pub(super) fn validate_spec(
+    spec: &PersistentVolumeClaimSpec,
+    field: Path<'_>,
+    errors: &mut Errors,
+) {
     let modes = spec.access_modes.as_deref().unwrap_or_default();
-    validate_access_modes(
-        modes,
-        "at least 1 access mode is required",
-        path.child("accessModes"),
-        errors,
-    );
+    if modes.is_empty() {
+        errors.required(field.child("accessModes"), "at least 1 access mode is required");
+    }
+    label_selector::validate(spec.selector.as_ref(), field.child("selector"), errors);
+    validate_access_modes(modes, field.child("accessModes"), errors);
 
     match requested_storage(spec) {
         None => errors.required(format_args!("{field}.resources[storage]"), ""),
@@ -117,17 +159,18 @@ pub(super) fn validate_spec(spec: &PersistentVolumeClaimSpec, field: &str, error
         }
     }
 
-    if let Some(class) = spec.storage_class_name.as_deref().filter(|class| !class.is_empty()) {
-        errors.all_invalid(path.child("storageClassName"), class, names::dns1123_subdomain(class));
-    }
-    errors.one_of(path.child("volumeMode"), spec.volume_mode.as_deref(), &VOLUME_MODES);
+    let class = spec.storage_class_name.as_deref();
+    optional_name(class, names::dns1123_subdomain, field.child("storageClassName"), errors);
+    errors.one_of(field.child("volumeMode"), spec.volume_mode.as_deref(), &VOLUME_MODES);
 
-    validate_data_sources(spec, path, errors);
-    let attributes = spec.volume_attributes_class_name.as_deref();
-    if let Some(class) = attributes.filter(|class| !class.is_empty()) {
-        let field = path.child("volumeAttributesClassName");
-        errors.all_invalid(field, class, names::dns1123_subdomain(class));
-    }
+    validate_data_sources(spec, field, errors);
+    let class = spec.volume_attributes_class_name.as_deref();
+    optional_name(
+        class,
+        names::dns1123_subdomain,
+        field.child("volumeAttributesClassName"),
+        errors,
+    );
 }
 
 /// Drops the sources that the server ignores, and copies the other to the field that lacks it.
@@ -166,18 +209,24 @@ fn validate_data_sources(spec: &PersistentVolumeClaimSpec, path: Path<'_>, error
         }
     }
 
-    if spec.data_source.is_some() && reference.is_some() && spec.data_source != reference {
+    // Only a template still has a namespace here.
+    let namespace = spec.data_source_ref.as_ref().and_then(|source| source.namespace.as_deref());
+    optional_name(namespace, names::dns1123_label, path.child("dataSourceRef.namespace"), errors);
+
+    if spec.data_source.is_none() || reference.is_none() {
+        return;
+    }
+    if namespace.is_some_and(|name| !name.is_empty()) {
+        let detail = "may not be specified when dataSourceRef.namespace is specified";
+        errors.invalid_preformatted(path, "{}", detail);
+    } else if spec.data_source != reference {
         errors.invalid_preformatted(path, "{}", "must match dataSourceRef");
     }
 }
 
 fn validate_data_source(source: &TypedLocalObjectReference, field: Path<'_>, errors: &mut Errors) {
-    if source.name.is_empty() {
-        errors.required(field.child("name"), "");
-    }
-    if source.kind.is_empty() {
-        errors.required(field.child("kind"), "");
-    }
+    require(&source.name, field.child("name"), errors);
+    require(&source.kind, field.child("kind"), errors);
 
     let group = source.api_group.as_deref().unwrap_or_default();
     if !group.is_empty() {

@@ -15,7 +15,8 @@ use podlab_model::core::{
 use podlab_model::resources::qos_class;
 use podlab_model::{LazyPodStatus, Meta, Pod, time, well_known};
 
-use super::{Strategy, internal_form, pod_spec, pod_subresources, resources};
+use super::pod_spec::{self, Owner, annotations};
+use super::{Strategy, internal_form, pod_subresources, resources};
 
 const UPDATE_FORBIDDEN: &str = "pod updates may not change fields other than \
     `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` \
@@ -49,6 +50,7 @@ impl Strategy for Pod {
 
     fn prepare_for_create(&mut self, now: SimTime) {
         pod_spec::fill_in_label_keys(self);
+        annotations::copy_apparmor_to_fields(self);
 
         let qos_class = Some(qos_class(&self.spec).as_str().to_owned());
         let mut status =
@@ -68,23 +70,39 @@ impl Strategy for Pod {
     }
 
     fn validate(&self, errors: &mut Errors) {
-        // Per-Pod fields are merged into the shared spec only if there is a node name to validate;
-        // the token volume's name is server-generated.
-        let whole = self.node().map(|_| self.full_spec());
+        // Per-Pod fields are merged into the shared spec only if there is a node name to validate,
+        // or an ephemeral container that may mount the token volume by its generated name.
+        let needs_whole = self.node().is_some() || self.spec.ephemeral_containers.is_some();
+        let whole = needs_whole.then(|| self.full_spec());
         let spec = whole.as_deref().unwrap_or(&self.spec);
-        pod_spec::validate(spec, Path::new("spec"), true, errors);
-        pod_spec::validate_pod_only(spec, errors);
 
-        let is_gated = spec.scheduling_gates.as_ref().is_some_and(|gates| !gates.is_empty());
+        if let Some(all) = &self.metadata.common().annotations {
+            annotations::validate(all, spec, Path::new("metadata.annotations"), errors);
+        }
+        pod_spec::validate(spec, Path::new("spec"), Owner::Pod(self), errors);
+        pod_spec::validate_pod_only(spec, errors);
+    }
+
+    fn validate_create(&self, errors: &mut Errors) {
+        if self.spec.ephemeral_containers.is_some() {
+            errors.forbidden("spec.ephemeralContainers", "cannot be set on create");
+        }
+
+        let is_gated = self.spec.scheduling_gates.as_ref().is_some_and(|gates| !gates.is_empty());
         if is_gated && !self.node_name().is_empty() {
-            errors.forbidden(
-                "spec.nodeName",
-                "cannot be set until all schedulingGates have been cleared",
-            );
+            let detail = "cannot be set until all schedulingGates have been cleared";
+            errors.forbidden("spec.nodeName", detail);
+        }
+
+        if let Some(all) = &self.metadata.common().annotations {
+            annotations::validate_profiles_match(all, &self.spec, Path::new("spec"), errors);
         }
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
+        let before = old.metadata.common().annotations.as_ref();
+        annotations::validate_update(self.metadata.common().annotations.as_ref(), before, errors);
+
         if !shares_spec(self, old) {
             validate_spec_update(&self.full_spec(), &old.full_spec(), errors);
         }
@@ -152,6 +170,10 @@ fn validate_spec_update(new: &PodSpec, old: &PodSpec, errors: &mut Errors) {
     // A deadline can be set or shortened, but never extended or removed.
     let deadline = "spec.activeDeadlineSeconds";
     match (old.active_deadline_seconds, new.active_deadline_seconds) {
+        (_, Some(now)) if !(0..=i32::MAX.into()).contains(&now) => {
+            let detail = format!("must be between 0 and {}, inclusive", i32::MAX);
+            return errors.invalid(deadline, now, detail);
+        }
         (Some(before), Some(now)) if now > before => {
             return errors.invalid(deadline, now, "must be less than or equal to previous value");
         }
@@ -238,7 +260,7 @@ fn mask_scheduling_directives(masked: &mut PodSpec, old: &PodSpec, errors: &mut 
     let now = masked.node_selector.clone().unwrap_or_default();
     if !old.node_selector.iter().flatten().all(|(key, value)| now.get(key) == Some(value)) {
         let detail = "only additions to spec.nodeSelector are allowed (no mutations or deletions)";
-        errors.invalid("spec.nodeSelector", serde_json::json!(now), detail);
+        errors.invalid("spec.nodeSelector", serde_json::json!(masked.node_selector), detail);
     }
     masked.node_selector.clone_from(&old.node_selector);
 
@@ -267,9 +289,8 @@ fn validate_node_affinity_update(
     let field = "spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms";
     if !old.is_empty() && old.len() != new.len() {
         let detail = "no additions/deletions to non-empty NodeSelectorTerms list are allowed";
-        let reported =
-            if new.is_empty() { serde_json::Value::Null } else { serde_json::json!(new) };
-        return errors.invalid(field, reported, detail);
+        let rendered = internal_form::field_json("[]NodeSelectorTerm", &new);
+        return errors.invalid_preformatted(field, &rendered, detail);
     }
 
     for (index, (new, old)) in new.iter().zip(old).enumerate() {
@@ -280,7 +301,8 @@ fn validate_node_affinity_update(
 
         if (is_empty && new != old) || !only_adds {
             let detail = "only additions are allowed (no mutations or deletions)";
-            errors.invalid(format_args!("{field}[{index}]"), serde_json::json!(new), detail);
+            let rendered = internal_form::to_json("NodeSelectorTerm", new);
+            errors.invalid_preformatted(format_args!("{field}[{index}]"), &rendered, detail);
         }
     }
 }

@@ -4,6 +4,7 @@
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_engine::SimTime;
+use podlab_model::names;
 use podlab_model::policy::{PodDisruptionBudget, PodDisruptionBudgetStatus};
 
 use super::int_or_percent::{validate_at_most_100_percent, validate_int_or_percent};
@@ -12,6 +13,11 @@ use super::{Strategy, internal_form, label_selector};
 impl Strategy for PodDisruptionBudget {
     has_generation!();
     has_status!(starts_as PodDisruptionBudgetStatus::default());
+
+    // Upstream has no rule for it beyond that of every object.
+    fn validate_name(name: &str) -> Vec<String> {
+        names::path_segment_name(name)
+    }
 
     fn validate(&self, errors: &mut Errors) {
         let Some(spec) = &self.spec else { return };

@@ -14,11 +14,12 @@ const ACTIONS: [&str; 4] = ["Count", "FailIndex", "FailJob", "Ignore"];
 /// `maxPodFailurePolicyOnPodConditionsPatterns`.
 const RULES_MAX: usize = 20;
 const VALUES_MAX: usize = 255;
+const CONDITIONS_MAX: usize = 20;
 
 pub(super) fn validate(spec: &JobSpec, field: Path<'_>, errors: &mut Errors) {
     let Some(policy) = &spec.pod_failure_policy else { return };
     let rules = field.child("rules");
-    validate_max_items(policy.rules.len(), RULES_MAX, rules, errors);
+    errors.exceeds(rules, policy.rules.len(), RULES_MAX);
     for (index, rule) in policy.rules.iter().enumerate() {
         validate_rule(rule, spec, rules.index(index), errors);
     }
@@ -46,6 +47,7 @@ fn validate_rule(
 
     let conditions = rule.on_pod_conditions.as_deref().unwrap_or_default();
     let list = field.child("onPodConditions");
+    errors.exceeds(list, conditions.len(), CONDITIONS_MAX);
     for (index, condition) in conditions.iter().enumerate() {
         let field = list.index(index);
         errors.all_invalid(
@@ -81,7 +83,10 @@ fn validate_exit_codes(
     field: Path<'_>,
     errors: &mut Errors,
 ) {
-    errors.one_of(field.child("operator"), Some(&codes.operator), &["In", "NotIn"]);
+    match codes.operator.as_str() {
+        "" => errors.required(field.child("operator"), r#"valid values: ["In" "NotIn"]"#),
+        operator => errors.one_of(field.child("operator"), Some(operator), &["In", "NotIn"]),
+    }
 
     let pod = spec.template.spec.as_ref();
     let mut containers = pod
@@ -96,9 +101,9 @@ fn validate_exit_codes(
 
     let list = field.child("values");
     if codes.values.is_empty() {
-        errors.invalid(list, json!(codes.values), "at least one value is required");
+        errors.invalid(list, json!(null), "at least one value is required");
     }
-    validate_max_items(codes.values.len(), VALUES_MAX, list, errors);
+    errors.exceeds(list, codes.values.len(), VALUES_MAX);
 
     let mut seen = SortedSet::new();
     for (index, value) in codes.values.iter().enumerate() {
@@ -111,11 +116,5 @@ fn validate_exit_codes(
     }
     if !codes.values.is_sorted() {
         errors.invalid(list, json!(codes.values), "must be ordered");
-    }
-}
-
-fn validate_max_items(count: usize, max: usize, field: Path<'_>, errors: &mut Errors) {
-    if count > max {
-        errors.too_many(field, count as i64, max as i64);
     }
 }

@@ -6,18 +6,20 @@
 use std::sync::Arc;
 
 use crate::field_errors::Errors;
-use crate::field_path::Path;
 use crate::status::Status;
 use podlab_model::core::{Container, EphemeralContainer};
 use podlab_model::resources::{is_sidecar, qos_class};
 use podlab_model::{Meta, Object, Pod};
 
-use super::{internal_form, pod_spec, resources};
+use super::{Strategy, internal_form, pod_spec};
+
+/// How upstream prints an empty path.
+pub(super) const NO_FIELD: &str = "[]";
 
 /// The stored Pod with the ephemeral containers that were sent.
 ///
 /// # Errors
-/// 422 if an existing ephemeral container is changed or removed.
+/// 422 if a new ephemeral container is invalid, or an existing one is changed or removed.
 pub(crate) fn with_ephemeral_containers(
     sent: &Object,
     old: &Object,
@@ -27,6 +29,12 @@ pub(crate) fn with_ephemeral_containers(
     pod.spec_mut().ephemeral_containers.clone_from(&sent.spec.ephemeral_containers);
 
     let mut errors = Errors::default();
+    if super::pod::is_mirror(old) {
+        errors.forbidden(NO_FIELD, "static pods do not support ephemeral containers");
+        return finish(pod, old, errors);
+    }
+
+    pod.validate(&mut errors);
     let present = pod.spec.ephemeral_containers.as_deref().unwrap_or_default();
     for before in old.spec.ephemeral_containers.iter().flatten() {
         let (verb, difference) = match present.iter().find(|one| one.name == before.name) {
@@ -43,7 +51,6 @@ pub(crate) fn with_ephemeral_containers(
         errors.forbidden("spec.ephemeralContainers", &detail);
     }
 
-    validate_ephemeral_containers(&pod, &mut errors);
     finish(pod, old, errors)
 }
 
@@ -57,35 +64,37 @@ pub(crate) fn resized(sent: &Object, old: &Object) -> Result<Object, Box<Status>
     let spec = pod.spec_mut();
     copy_resources(&mut spec.containers, &sent.spec.containers);
     let inits = sent.spec.init_containers.as_deref().unwrap_or_default();
-    copy_resources(spec.init_containers.as_deref_mut().unwrap_or_default(), inits);
+    let mut own_inits = spec.init_containers.take().unwrap_or_default();
+    copy_resources(&mut own_inits, inits);
+    spec.init_containers = Some(own_inits).filter(|all| !all.is_empty());
 
     let mut errors = Errors::default();
     validate_resize(&pod, old, &mut errors);
     finish(pod, old, errors)
 }
 
-/// Source: `dropNonResizeUpdates`.
-fn copy_resources(into: &mut [Container], sent: &[Container]) {
-    for container in into {
-        if let Some(wanted) = sent.iter().find(|one| one.name == container.name) {
-            container.resources.clone_from(&wanted.resources);
-            container.resize_policy.clone_from(&wanted.resize_policy);
-        }
+/// A list with other containers is taken as it is, so that validation refuses it. Source:
+/// `dropNonResizeUpdates`.
+fn copy_resources(into: &mut Vec<Container>, sent: &[Container]) {
+    if !into.iter().map(|own| &own.name).eq(sent.iter().map(|wanted| &wanted.name)) {
+        return sent.clone_into(into);
+    }
+
+    for (container, wanted) in into.iter_mut().zip(sent) {
+        container.resources.clone_from(&wanted.resources);
+        container.resize_policy.clone_from(&wanted.resize_policy);
     }
 }
 
 /// Source: `ValidatePodResize`.
 fn validate_resize(pod: &Pod, old: &Pod, errors: &mut Errors) {
     if super::pod::is_mirror(old) {
-        return errors.forbidden("", "static pods cannot be resized");
+        return errors.forbidden(NO_FIELD, "static pods cannot be resized");
     }
-
-    // Each rule is checked for all containers before the next, which is upstream's order of errors.
-    let resizes = Resize::all(pod, old);
-    for resize in &resizes {
-        let field = Path::new(&resize.field);
-        resources::validate(resize.new.resources.as_ref(), field.child("resources"), errors);
+    if pod_spec::is_windows(&old.spec) {
+        return errors.forbidden(NO_FIELD, "windows pods cannot be resized");
     }
+    pod.validate(errors);
 
     // The QoS class is fixed when the Pod is created.
     let before = old.status.qos_class().unwrap_or_else(|| qos_class(&old.spec).as_str());
@@ -93,11 +102,36 @@ fn validate_resize(pod: &Pod, old: &Pod, errors: &mut Errors) {
         errors.invalid("spec", before, "Pod QOS Class may not change as a result of resizing");
     }
 
+    let count = errors.count();
+    require_same_containers("containers", &pod.spec.containers, &old.spec.containers, errors);
+    let inits = pod.spec.init_containers.as_deref().unwrap_or_default();
+    let old_inits = old.spec.init_containers.as_deref().unwrap_or_default();
+    require_same_containers("initContainers", inits, old_inits, errors);
+    if errors.count() > count {
+        return;
+    }
+
+    // Each rule is checked for all containers before the next, which is upstream's order of errors.
+    let resizes = Resize::all(pod, old);
     for resize in &resizes {
         resize.forbid_removals(errors);
     }
     for resize in &resizes {
         resize.forbid_other_changes(errors);
+    }
+}
+
+/// `list` is the name of the field. Source: `validatePodResizeContainerOrdering`.
+fn require_same_containers(list: &str, new: &[Container], old: &[Container], errors: &mut Errors) {
+    if new.len() != old.len() {
+        let detail = format!("{list} may not be added or removed on resize");
+        return errors.forbidden(format_args!("spec.{list}"), &detail);
+    }
+
+    for (index, _) in new.iter().zip(old).enumerate().filter(|(_, (new, old))| new.name != old.name)
+    {
+        let detail = format!("{list} may not be renamed or reordered on resize");
+        errors.forbidden(format_args!("spec.{list}[{index}].name"), &detail);
     }
 }
 
@@ -198,31 +232,4 @@ pub(super) fn default_ephemeral_container(container: &mut EphemeralContainer) {
     container.termination_message_policy.get_or_insert_with(|| "File".into());
     let image = container.image.as_deref();
     container.image_pull_policy.get_or_insert_with(|| pod_spec::default_pull_policy(image));
-}
-
-fn validate_ephemeral_containers(pod: &Pod, errors: &mut Errors) {
-    let regular = pod.spec.containers.iter().chain(pod.spec.init_containers.iter().flatten());
-    // An ephemeral container cannot be a target, but its name is taken.
-    let targets: Vec<&str> = regular.map(|container| container.name.as_str()).collect();
-    let mut names = targets.clone();
-
-    let list = Path::new("spec.ephemeralContainers");
-    for (index, container) in pod.spec.ephemeral_containers.iter().flatten().enumerate() {
-        let field = list.index(index);
-        if container.name.is_empty() {
-            errors.required(field.child("name"), "");
-        } else if names.contains(&container.name.as_str()) {
-            errors.duplicate(field.child("name"), container.name.as_str());
-        }
-        if container.image.as_ref().is_none_or(String::is_empty) {
-            errors.required(field.child("image"), "");
-        }
-
-        let target = container.target_container_name.as_deref().unwrap_or_default();
-        if !target.is_empty() && !targets.contains(&target) {
-            errors.not_found(field.child("targetContainerName"), target);
-        }
-
-        names.push(&container.name);
-    }
 }

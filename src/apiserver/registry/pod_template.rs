@@ -4,13 +4,14 @@ use std::sync::LazyLock;
 
 use crate::field_errors::Errors;
 use crate::field_path::Path;
-use podlab_model::Object;
 use podlab_model::core::{PodSpec, PodTemplate, PodTemplateSpec};
 use podlab_model::metav1::{LabelSelector, ObjectMeta};
 use podlab_model::selector::{Labels, Selector};
+use podlab_model::{Kind, Object};
 use serde_json::json;
 
-use super::{Strategy, label_selector, pod_spec};
+use super::pod_spec::{self, Owner, annotations};
+use super::{Strategy, label_selector, metadata};
 
 /// The Pod template of a workload.
 pub(crate) struct Template<'a> {
@@ -51,76 +52,105 @@ pub(super) fn set_defaults(template: &mut PodTemplateSpec) {
     }
 }
 
-/// Validates a workload's selector and template, in upstream's order.
+/// Validates the selector and template of a Deployment, ReplicaSet, StatefulSet or DaemonSet, in
+/// upstream's order.
 pub(super) fn validate(
-    workload: &str,
+    kind: Kind,
     selector: &LabelSelector,
-    template: Option<&PodTemplateSpec>,
+    template: &PodTemplateSpec,
     errors: &mut Errors,
 ) {
-    let empty = selector.match_labels.as_ref().is_none_or(Labels::is_empty)
-        && selector.match_expressions.as_ref().is_none_or(Vec::is_empty);
-    let before = errors.count();
-    label_selector::validate(Some(selector), Path::new("spec.selector"), errors);
-    let is_valid = errors.count() == before;
-    if empty {
-        errors.invalid(
-            "spec.selector",
-            json!(selector),
-            format!("empty selector is invalid for {workload}"),
-        );
+    const FIELD: &str = "spec.selector";
+    let selector = given_selector(selector);
+    if selector.is_none() && kind != Kind::DaemonSet {
+        errors.required(FIELD, "");
     }
-    // Only the validation of a Deployment or ReplicaSet stops at an invalid selector.
-    if !is_valid && workload == "deployment" {
-        return errors.invalid("spec.selector", json!(selector), "invalid label selector");
+    label_selector::validate(selector, Path::new(FIELD), errors);
+
+    // Upstream's messages name a ReplicaSet here as a Deployment, and below the other way round.
+    let is_replica_set = matches!(kind, Kind::Deployment | Kind::ReplicaSet);
+    if let Some(selector) = selector.filter(|selector| is_empty(selector)) {
+        let name = if is_replica_set { "deployment".into() } else { kind.name().to_lowercase() };
+        let detail = format!("empty selector is invalid for {name}");
+        errors.invalid_preformatted(FIELD, &label_selector::to_json(selector), detail);
     }
 
-    let Some(template) = template else { return errors.required("spec.template", "") };
-    let none = Labels::new();
-    let labels = template.metadata.as_ref().and_then(|meta| meta.labels.as_ref()).unwrap_or(&none);
-    if !empty
-        && Selector::from_typed(Some(selector)).is_ok_and(|selector| !selector.matches(labels))
-    {
+    match (Selector::from_typed(selector), selector) {
+        (Err(_), Some(selector)) if is_replica_set => {
+            let rendered = label_selector::to_json(selector);
+            return errors.invalid_preformatted(FIELD, &rendered, "invalid label selector");
+        }
+        (Err(_), Some(selector)) if kind == Kind::StatefulSet => {
+            errors.invalid_without_value(FIELD, &label_selector::to_json(selector));
+        }
+        (parsed, _) => {
+            if let Ok(parsed) = parsed {
+                require_selected(template, |labels| parsed.matches(labels), errors);
+            }
+            validate_template(template, "spec.template", errors);
+        }
+    }
+    validate_long_running(template, if is_replica_set { Kind::ReplicaSet } else { kind }, errors);
+}
+
+/// The wire types have a selector without fields for an absent one. Decoding gives `selector: {}`
+/// empty `matchLabels`, so that the two can be told apart.
+fn given_selector(selector: &LabelSelector) -> Option<&LabelSelector> {
+    Some(selector).filter(|selector| **selector != LabelSelector::default())
+}
+
+fn is_empty(selector: &LabelSelector) -> bool {
+    selector.match_labels.as_ref().is_none_or(Labels::is_empty)
+        && selector.match_expressions.as_ref().is_none_or(Vec::is_empty)
+}
+
+/// A workload must select the Pods that it makes.
+pub(super) fn require_selected(
+    template: &PodTemplateSpec,
+    selects: impl FnOnce(&Labels) -> bool,
+    errors: &mut Errors,
+) {
+    let labels = template.metadata.as_ref().and_then(|meta| meta.labels.as_ref());
+    if !selects(labels.unwrap_or(&Labels::new())) {
         let detail = "`selector` does not match template `labels`";
         errors.invalid("spec.template.metadata.labels", json!(labels), detail);
     }
-
-    validate_template(template, "spec.template", errors);
-    validate_long_running(template, "spec.template", workload, errors);
 }
 
+/// Source: `ValidatePodTemplateSpec`.
 pub(super) fn validate_template(template: &PodTemplateSpec, field: &str, errors: &mut Errors) {
-    let none = Labels::new();
-    let labels = template.metadata.as_ref().and_then(|meta| meta.labels.as_ref()).unwrap_or(&none);
-    super::metadata::validate_labels(Path::new(field).child("labels"), labels, errors);
-    match &template.spec {
-        Some(spec) => pod_spec::validate(spec, Path::new(field).child("spec"), false, errors),
-        None => errors.required(format_args!("{field}.spec.containers"), ""),
+    static NO_SPEC: LazyLock<PodSpec> = LazyLock::new(PodSpec::default);
+    let spec = template.spec.as_ref().unwrap_or(&NO_SPEC);
+    let field = Path::new(field);
+
+    // Upstream leaves `metadata` out of these paths.
+    let meta = template.metadata.as_ref();
+    if let Some(meta) = meta {
+        metadata::validate_labels_and_annotations(meta, field, errors);
+    }
+    let given = meta.and_then(|meta| meta.annotations.as_ref());
+    if let Some(all) = given {
+        annotations::validate(all, spec, field.child("annotations"), errors);
+    }
+
+    let field = field.child("spec");
+    pod_spec::validate(spec, field, Owner::Template, errors);
+    if let Some(all) = given {
+        annotations::validate_profiles_match(all, spec, field, errors);
+    }
+    if spec.ephemeral_containers.is_some() {
+        let detail = "ephemeral containers not allowed in pod template";
+        errors.forbidden(field.child("ephemeralContainers"), detail);
     }
 }
 
-/// Requires `restartPolicy: Always` and forbids `activeDeadlineSeconds`.
-pub(super) fn validate_long_running(
-    template: &PodTemplateSpec,
-    field: &str,
-    workload: &str,
-    errors: &mut Errors,
-) {
+/// Requires `restartPolicy: Always` and forbids `activeDeadlineSeconds` in `spec.template`.
+pub(super) fn validate_long_running(template: &PodTemplateSpec, kind: Kind, errors: &mut Errors) {
     let Some(spec) = &template.spec else { return };
-    if let Some(policy) =
-        spec.restart_policy.as_deref().filter(|policy| matches!(*policy, "OnFailure" | "Never"))
-    {
-        errors.unsupported(format_args!("{field}.spec.restartPolicy"), policy, &["Always"]);
-    }
+    errors.one_of("spec.template.spec.restartPolicy", spec.restart_policy.as_deref(), &["Always"]);
     if spec.active_deadline_seconds.is_some() {
-        let workload = match workload {
-            "deployment" => "ReplicaSet",
-            "statefulset" => "StatefulSet",
-            "daemonset" => "DaemonSet",
-            other => other,
-        };
-        let detail = format!("activeDeadlineSeconds in {workload} is not Supported");
-        errors.forbidden(format_args!("{field}.spec.activeDeadlineSeconds"), &detail);
+        let detail = format!("activeDeadlineSeconds in {} is not Supported", kind.name());
+        errors.forbidden("spec.template.spec.activeDeadlineSeconds", &detail);
     }
 }
 
@@ -130,9 +160,7 @@ pub(super) fn validate_selector_update(
     old: &LabelSelector,
     errors: &mut Errors,
 ) {
-    if new != old {
-        errors.invalid("spec.selector", json!(new), "field is immutable");
-    }
+    label_selector::validate_unchanged(given_selector(new), Some(old), "spec.selector", errors);
 }
 
 impl Strategy for PodTemplate {

@@ -3,10 +3,20 @@
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_model::core::{
-    Container, ExecAction, GRPCAction, HTTPGetAction, Probe, SleepAction, TCPSocketAction,
+    Container, ExecAction, GRPCAction, HTTPGetAction, PodSpec, Probe, SleepAction, TCPSocketAction,
 };
 use podlab_model::metav1::IntOrString;
 use podlab_model::names;
+
+/// Source: `supportedStopSignalsLinux`.
+const LINUX_SIGNALS: &str = "\
+    SIGABRT SIGALRM SIGBUS SIGCHLD SIGCLD SIGCONT SIGFPE SIGHUP SIGILL SIGINT SIGIO SIGIOT \
+    SIGKILL SIGPIPE SIGPOLL SIGPROF SIGPWR SIGQUIT SIGRTMAX SIGRTMAX-1 SIGRTMAX-10 SIGRTMAX-11 \
+    SIGRTMAX-12 SIGRTMAX-13 SIGRTMAX-14 SIGRTMAX-2 SIGRTMAX-3 SIGRTMAX-4 SIGRTMAX-5 SIGRTMAX-6 \
+    SIGRTMAX-7 SIGRTMAX-8 SIGRTMAX-9 SIGRTMIN SIGRTMIN+1 SIGRTMIN+10 SIGRTMIN+11 SIGRTMIN+12 \
+    SIGRTMIN+13 SIGRTMIN+14 SIGRTMIN+15 SIGRTMIN+2 SIGRTMIN+3 SIGRTMIN+4 SIGRTMIN+5 SIGRTMIN+6 \
+    SIGRTMIN+7 SIGRTMIN+8 SIGRTMIN+9 SIGSEGV SIGSTKFLT SIGSTOP SIGSYS SIGTERM SIGTRAP SIGTSTP \
+    SIGTTIN SIGTTOU SIGURG SIGUSR1 SIGUSR2 SIGVTALRM SIGWINCH SIGXCPU SIGXFSZ";
 
 pub(super) fn set_defaults(container: &mut Container) {
     let probes = [
@@ -48,11 +58,10 @@ fn default_http(get: &mut HTTPGetAction) {
     get.scheme.get_or_insert_with(|| "HTTP".into());
 }
 
-/// `grace` is the Pod's termination grace period in seconds.
 pub(super) fn validate_all(
     container: &Container,
+    spec: &PodSpec,
     field: Path<'_>,
-    grace: Option<i64>,
     errors: &mut Errors,
 ) {
     if let Some(lifecycle) = &container.lifecycle {
@@ -66,7 +75,12 @@ pub(super) fn validate_all(
                 hook.tcp_socket.as_ref().map(Action::TcpSocket),
                 hook.sleep.as_ref().map(Action::Sleep),
             ];
+            let grace = spec.termination_grace_period_seconds;
             validate_handler(&actions, grace, field.child(name), errors);
+        }
+
+        if let Some(signal) = &lifecycle.stop_signal {
+            validate_stop_signal(signal, spec, field.child("stopSignal"), errors);
         }
     }
 
@@ -78,6 +92,19 @@ pub(super) fn validate_all(
     for (name, probe) in probes {
         let Some(probe) = probe else { continue };
         validate(probe, field.child(name), name == "readinessProbe", errors);
+    }
+}
+
+/// podlab behaves as if the feature gate `ContainerStopSignals` were on. Source:
+/// `validateStopSignal`.
+fn validate_stop_signal(signal: &str, spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
+    match spec.os.as_ref().map(|os| os.name.as_str()) {
+        None => errors.forbidden(field, "may not be set for containers with empty `spec.os.name`"),
+        Some("windows") => errors.one_of(field, Some(signal), &["SIGKILL", "SIGTERM"]),
+        Some("linux") if !LINUX_SIGNALS.split(' ').any(|known| known == signal) => {
+            errors.unsupported(field, signal, &LINUX_SIGNALS.split(' ').collect::<Vec<_>>());
+        }
+        Some(_) => {}
     }
 }
 

@@ -2,7 +2,9 @@
 
 use crate::field_errors::Errors;
 use podlab_engine::SimTime;
+use podlab_model::Kind;
 use podlab_model::apps::{ReplicaSet, ReplicaSetStatus};
+use podlab_model::core::PodTemplateSpec;
 
 use super::{Strategy, pod_template};
 
@@ -22,8 +24,10 @@ impl Strategy for ReplicaSet {
         let Some(spec) = &self.spec else { return };
         errors.non_negative("spec.replicas", spec.replicas);
         errors.non_negative("spec.minReadySeconds", spec.min_ready_seconds);
-        // Upstream's messages say "deployment" for a ReplicaSet too.
-        pod_template::validate("deployment", &spec.selector, spec.template.as_ref(), errors);
+
+        let no_template = PodTemplateSpec::default();
+        let template = spec.template.as_ref().unwrap_or(&no_template);
+        pod_template::validate(Kind::ReplicaSet, &spec.selector, template, errors);
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {

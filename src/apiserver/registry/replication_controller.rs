@@ -1,10 +1,9 @@
 //! ReplicationControllers. Source:
 //! `pkg/registry/core/replicationcontroller/strategy.go`, `pkg/apis/core/v1/defaults.go`.
 
-use serde_json::json;
-
 use crate::field_errors::Errors;
 use podlab_engine::SimTime;
+use podlab_model::Kind;
 use podlab_model::core::{ReplicationController, ReplicationControllerStatus};
 use podlab_model::selector::Labels;
 
@@ -42,19 +41,10 @@ impl Strategy for ReplicationController {
         errors.non_negative("spec.replicas", spec.replicas);
 
         let Some(template) = &spec.template else { return errors.required("spec.template", "") };
-        let labels =
-            template.metadata.as_ref().and_then(|meta| meta.labels.clone()).unwrap_or_default();
-        if selector.iter().any(|(key, value)| labels.get(key) != Some(value)) {
-            let detail = "`selector` does not match template `labels`";
-            errors.invalid("spec.template.metadata.labels", json!(labels), detail);
-        }
-
+        let selects =
+            |labels: &Labels| selector.iter().all(|(key, value)| labels.get(key) == Some(value));
+        pod_template::require_selected(template, selects, errors);
         pod_template::validate_template(template, "spec.template", errors);
-        pod_template::validate_long_running(
-            template,
-            "spec.template",
-            "ReplicationController",
-            errors,
-        );
+        pod_template::validate_long_running(template, Kind::ReplicationController, errors);
     }
 }

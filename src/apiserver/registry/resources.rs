@@ -10,18 +10,27 @@ use podlab_model::core::{Container, PodSpec, ResourceRequirements};
 use podlab_model::metav1::WireQuantity;
 use podlab_model::names;
 
+use super::pod_spec;
+
 const HUGE_PAGES: &str = "hugepages-";
 /// Standard resource names that containers may not use. Source: `standardResources`.
-const NON_CONTAINER_RESOURCES: [&str; 10] = [
+const NON_CONTAINER_RESOURCES: [&str; 17] = [
     "configmaps",
+    "limits.cpu",
+    "limits.ephemeral-storage",
+    "limits.memory",
     "persistentvolumeclaims",
     "pods",
     "replicationcontrollers",
+    "requests.cpu",
+    "requests.ephemeral-storage",
+    "requests.memory",
     "requests.storage",
     "resourcequotas",
     "secrets",
     "services",
     "services.loadbalancers",
+    "services.nodeports",
     "storage",
 ];
 
@@ -73,7 +82,7 @@ pub(super) fn validate(
 /// Validates `spec.resources`, whose path is `field`. Source: `validatePodResources`.
 pub(super) fn validate_pod_level(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
     let Some(resources) = &spec.resources else { return };
-    if spec.os.as_ref().is_some_and(|os| os.name == "windows") {
+    if pod_spec::is_windows(spec) {
         return errors.forbidden(field, "may not be set for a windows pod");
     }
 
@@ -81,6 +90,7 @@ pub(super) fn validate_pod_level(spec: &PodSpec, field: Path<'_>, errors: &mut E
         errors.forbidden(field.child("claims"), "claims may not be set for Resources at pod-level");
     }
     validate_requirements(resources, validate_pod_level_name, field, errors);
+    pod_spec::validate_claim_uses(Some(resources), spec, field, errors);
     validate_containers_fit(spec, resources, field, errors);
 }
 
@@ -198,14 +208,25 @@ pub(crate) fn is_native(name: &str) -> bool {
 
 /// Source: `validateContainerResourceName`.
 pub(super) fn validate_container_name(resource: &str, field: Path<'_>, errors: &mut Errors) {
-    if is_container_resource(resource) {
+    if matches!(resource, "cpu" | "memory" | "ephemeral-storage") {
         return;
     }
 
     validate_name(resource, field, errors);
-    if names::label_key(resource).is_empty() && !resource.contains('/') {
-        errors.invalid(field, resource, "must be a standard resource for containers");
+    if !resource.contains('/') {
+        if !is_container_resource(resource) {
+            errors.invalid(field, resource, "must be a standard resource for containers");
+        }
+    } else if !is_native(resource) && !is_extended(resource) {
+        errors.invalid(field, resource, "doesn't follow extended resource name standard");
     }
+}
+
+/// A quota must be able to name it as `requests.NAME`. Source: `IsExtendedResourceName`.
+fn is_extended(name: &str) -> bool {
+    !is_native(name)
+        && !name.starts_with("requests.")
+        && names::label_key(&format!("requests.{name}")).is_empty()
 }
 
 /// Source: `validatePodResourceName`.
@@ -225,6 +246,7 @@ pub(super) fn validate_name(resource: &str, field: Path<'_>, errors: &mut Errors
 
     let is_known = resource.contains('/')
         || is_container_resource(resource)
+        || resource.starts_with("requests.hugepages-")
         || NON_CONTAINER_RESOURCES.contains(&resource);
     if !is_known {
         errors.invalid(field, resource, "must be a standard resource type or fully qualified");
@@ -243,7 +265,21 @@ fn validate_amount(resource: &str, amount: &WireQuantity, field: Path<'_>, error
         errors.invalid(field, amount.0.as_str(), "must be greater than or equal to 0");
     }
     // An extended resource counts whole devices.
-    if !is_native(resource) && quantity.milli_value() % 1000 != 0 {
+    if quantity.milli_value() % 1000 != 0 && is_extended(resource) {
         errors.invalid(field, amount.0.as_str(), "must be an integer");
     }
+
+    if let Some(page) = resource.strip_prefix(HUGE_PAGES)
+        && !is_whole_pages(quantity, page)
+    {
+        let detail = format!("{} is not positive integer multiple of {resource}", amount.0);
+        errors.invalid(field, amount.0.as_str(), detail);
+    }
+}
+
+/// Source: `IsHugePageResourceValueDivisible`.
+fn is_whole_pages(amount: Quantity, page_size: &str) -> bool {
+    Quantity::parse(page_size).is_ok_and(|page| {
+        page.sign() > 0 && page.milli_value() % 1000 == 0 && amount.value() % page.value() == 0
+    })
 }

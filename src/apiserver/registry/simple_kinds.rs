@@ -12,10 +12,14 @@ use super::Strategy;
 
 impl Strategy for ControllerRevision {
     fn validate(&self, errors: &mut Errors) {
-        if self.data.is_none() {
-            errors.required("data", "data is mandatory");
-        }
         errors.non_negative("revision", Some(self.revision));
+        match &self.data {
+            None => errors.required("data", "data is mandatory"),
+            Some(data) if !data.0.is_object() => {
+                errors.required("data", "data must be a valid JSON object");
+            }
+            Some(_) => {}
+        }
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {

@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use std::sync::Arc;
 
 use crate::field_errors::Errors;
+use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::apps::{StatefulSet, StatefulSetSpec, StatefulSetStatus};
 use podlab_model::core::{
@@ -12,11 +13,10 @@ use podlab_model::core::{
     PodTemplateSpec, Volume,
 };
 use podlab_model::metav1::IntOrString;
-use podlab_model::{Meta, names};
+use podlab_model::{Kind, Meta, names};
 
-use super::int_or_percent::{
-    int_or_percent_value, validate_at_most_100_percent, validate_int_or_percent,
-};
+use super::int_or_percent::{is_zero, validate_at_most_100_percent, validate_int_or_percent};
+use super::name_set::NameSet;
 use super::{Strategy, internal_form, persistent_volume_claim, pod_template};
 
 const UPDATE_FORBIDDEN: &str = "updates to statefulset spec for fields other than 'replicas', \
@@ -49,7 +49,7 @@ impl Strategy for StatefulSet {
         spec.revision_history_limit.get_or_insert(10);
         pod_template::set_defaults(&mut spec.template);
         for claim in spec.volume_claim_templates.iter_mut().flatten() {
-            claim.set_defaults();
+            persistent_volume_claim::default_volume_mode(claim.spec.get_or_insert_default());
             claim.status.get_or_insert_default().phase.get_or_insert_with(|| "Pending".into());
         }
     }
@@ -87,14 +87,13 @@ impl Strategy for StatefulSet {
             let field = format!("spec.volumeClaimTemplates[{index}].spec");
             persistent_volume_claim::validate_spec(
                 claim.spec.as_ref().unwrap_or(&no_claim),
-                &field,
+                Path::new(&field),
                 errors,
             );
         }
 
         errors.non_negative("spec.replicas", spec.replicas);
         errors.non_negative("spec.minReadySeconds", spec.min_ready_seconds);
-        errors.non_negative("spec.revisionHistoryLimit", spec.revision_history_limit);
         errors.non_negative(
             "spec.ordinals.start",
             spec.ordinals.as_ref().and_then(|ordinals| ordinals.start),
@@ -104,9 +103,9 @@ impl Strategy for StatefulSet {
         }
 
         pod_template::validate(
-            "statefulset",
+            Kind::StatefulSet,
             &spec.selector,
-            Some(&effective_template(spec)),
+            &effective_template(spec),
             errors,
         );
     }
@@ -137,6 +136,10 @@ fn validate_update_strategy(spec: &StatefulSetSpec, errors: &mut Errors) {
         errors.invalid_preformatted("spec.updateStrategy.rollingUpdate", &rendered, detail);
     }
 
+    if kind != "RollingUpdate" {
+        return;
+    }
+
     let partition = strategy.rolling_update.as_ref().and_then(|rolling| rolling.partition);
     errors.non_negative("spec.updateStrategy.rollingUpdate.partition", partition);
     if let Some(unavailable) =
@@ -144,7 +147,7 @@ fn validate_update_strategy(spec: &StatefulSetSpec, errors: &mut Errors) {
     {
         let field = "spec.updateStrategy.rollingUpdate.maxUnavailable";
         validate_int_or_percent(unavailable, field, errors);
-        if int_or_percent_value(unavailable) == Some(0) {
+        if is_zero(unavailable) {
             errors.invalid(field, serde_json::json!(unavailable), "cannot be 0");
         }
         validate_at_most_100_percent(unavailable, field, errors);
@@ -178,13 +181,11 @@ fn effective_template(spec: &StatefulSetSpec) -> Cow<'_, PodTemplateSpec> {
         return template;
     }
 
-    // A claim template hides a volume of the same name.
-    let mut volumes: Vec<Volume> = claims.iter().map(volume_of).collect();
-    let own = pod
-        .volumes
-        .iter()
-        .flatten()
-        .filter(|own| claims.iter().all(|claim| claim.metadata.name() != own.name));
+    // A claim template hides a volume or another claim template of the same name.
+    let mut seen = NameSet::default();
+    let distinct = claims.iter().filter(|claim| seen.insert(claim.metadata.name()));
+    let mut volumes: Vec<Volume> = distinct.map(volume_of).collect();
+    let own = pod.volumes.iter().flatten().filter(|own| !seen.contains(&own.name));
     volumes.extend(own.cloned());
     let pod = PodSpec { subdomain: None, hostname: None, volumes: Some(volumes), ..pod.clone() };
     template.to_mut().spec = Some(pod);

@@ -91,3 +91,46 @@ fn the_host_network_gives_host_ports_to_a_pod_but_not_to_a_template() {
         json!([{"containerPort": 80, "protocol": "TCP"}])
     );
 }
+
+#[test]
+fn an_apparmor_annotation_becomes_the_field_of_its_container() {
+    let mut manifest = pod("web");
+    manifest["metadata"]["annotations"] =
+        json!({"container.apparmor.security.beta.kubernetes.io/app": "localhost/strict"});
+
+    let stored = object(create(&mut cluster(), manifest)).to_value();
+    assert_eq!(
+        stored["spec"]["containers"][0]["securityContext"]["appArmorProfile"],
+        json!({"type": "Localhost", "localhostProfile": "strict"})
+    );
+}
+
+#[test]
+fn a_copy_of_a_job_is_refused_for_the_selector_of_the_original() {
+    let mut spec = pod("")["spec"].take();
+    spec["restartPolicy"] = "Never".into();
+    let job = json!({"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "one"},
+        "spec": {"template": {"spec": spec}}});
+    let mut cluster = cluster();
+    let mut copy = object(create(&mut cluster, job)).to_value();
+    copy["metadata"] = json!({"name": "two"});
+
+    let message = rejection(create(&mut cluster, copy));
+    assert!(message.contains("spec.template.metadata.labels[job-name]: Invalid"), "{message}");
+    assert!(message.contains("must be 'two'"), "{message}");
+    assert!(message.contains("`selector` not auto-generated"), "{message}");
+}
+
+#[test]
+fn a_stop_signal_must_be_one_of_the_operating_system_that_the_pod_names() {
+    let outcome = |os: Option<&str>| {
+        let mut manifest = pod("web");
+        manifest["spec"]["os"] = json!(os.map(|name| json!({"name": name})));
+        manifest["spec"]["containers"][0]["lifecycle"] = json!({"stopSignal": "SIGQUIT"});
+        create(&mut cluster(), manifest)
+    };
+
+    assert!(outcome(Some("linux")).is_ok());
+    assert!(rejection(outcome(Some("windows"))).ends_with(r#"values: "SIGKILL", "SIGTERM""#));
+    assert!(rejection(outcome(None)).ends_with("containers with empty `spec.os.name`"));
+}

@@ -139,6 +139,7 @@ fn the_resources_of_the_whole_pod_are_validated() {
     let mut cluster = cluster();
     for (resources, error) in cases {
         let mut pod = pod_with_own_resources("web", resources);
+        pod["spec"]["resourceClaims"] = json!([{"name": "gpu", "resourceClaimName": "gpu"}]);
         pod["spec"]["containers"][0]["resources"] =
             json!({"requests": {"cpu": "200m"}, "limits": {"cpu": "500m"}});
 

@@ -57,7 +57,7 @@ spec:
 #! spec.managedBy: Invalid value: "x": must be a domain-prefixed path (such as "acme.io/foo")
 #! spec.maxFailedIndexes: Invalid value: 1: requires indexed completion mode
 #! spec.podFailurePolicy.rules[0].action: Invalid value: "FailIndex": requires the backoffLimitPerIndex to be set
-#! spec.podFailurePolicy.rules[0].onExitCodes.values: Invalid value: []: at least one value is required
+#! spec.podFailurePolicy.rules[0].onExitCodes.values: Invalid value: null: at least one value is required
 #! spec.successPolicy: Invalid value: {"Rules":[{"SucceededIndexes":null,"SucceededCount":null}]}: requires indexed completion mode
 #! spec.podReplacementPolicy: Unsupported value: "TerminatingOrFailed": supported values: "Failed"
 apiVersion: batch/v1
@@ -68,7 +68,7 @@ spec:
   successPolicy: {rules: [{}]}
   managedBy: x
   podReplacementPolicy: TerminatingOrFailed
-  podFailurePolicy: {rules: [{action: FailIndex, onExitCodes: {operator: In, values: []}}]}
+  podFailurePolicy: {rules: [{action: FailIndex, onExitCodes: {operator: In}}]}
   template: {spec: {restartPolicy: Never, containers: [{name: c, image: busybox}]}}
 ---
 #! spec.volumes[1].name: Duplicate value: "a"
@@ -148,7 +148,7 @@ spec:
 #! spec.tolerations[0].operator: Invalid value: "x": value must be empty when `operator` is 'Exists'
 #! spec.tolerations[1].operator: Invalid value: "Equal": operator must be Exists when `key` is empty, which means "match all values and all keys"
 #! spec.tolerations[2].effect: Invalid value: "": effect must be 'NoExecute' when `tolerationSeconds` is set
-#! spec.tolerations[3].operator: Unsupported value: "Lt": supported values: "Equal", "Exists"
+#! spec.tolerations[3].operator: Unsupported value: "Lt": supported values: "Equal", "Exists", "Lt", "Gt"
 #! spec.tolerations[3].effect: Unsupported value: "Nope": supported values: "NoSchedule", "PreferNoSchedule", "NoExecute"
 apiVersion: v1
 kind: Pod

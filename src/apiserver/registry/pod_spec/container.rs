@@ -5,14 +5,16 @@
 
 use crate::field_errors::Errors;
 use crate::field_path::Path;
+use crate::registry::name_set::NameSet;
+use crate::registry::text_rules::{forbid_given, require};
 use crate::registry::{probe, resources, volume};
 use podlab_engine::SortedSet;
 use podlab_model::core::{Container, PodSpec};
 use podlab_model::names;
+use podlab_model::resources::is_sidecar;
 
-use super::{RESTART_POLICIES, environment, security_context};
+use super::{PULL_POLICIES, claims, environment, restart, security_context};
 
-const PULL_POLICIES: [&str; 3] = ["Always", "IfNotPresent", "Never"];
 const MESSAGE_POLICIES: [&str; 2] = ["File", "FallbackToLogsOnError"];
 const PROTOCOLS: [&str; 3] = ["SCTP", "TCP", "UDP"];
 const SIDECAR_ONLY: &str = "may not be set for init containers without restartPolicy=Always";
@@ -20,7 +22,7 @@ const SIDECAR_ONLY: &str = "may not be set for init containers without restartPo
 pub(super) fn validate_all(
     spec: &PodSpec,
     field: Path<'_>,
-    volumes: &SortedSet<&str>,
+    volumes: &NameSet<'_>,
     errors: &mut Errors,
 ) {
     let containers = field.child("containers");
@@ -29,75 +31,72 @@ pub(super) fn validate_all(
     }
 
     // A name must be unique among containers and init containers together.
-    let mut seen = SortedSet::new();
+    let mut seen = NameSet::default();
     for (index, container) in spec.containers.iter().enumerate() {
         let field = containers.index(index);
-        validate(container, field, volumes, errors);
+        validate(container, spec, field, volumes, errors);
         if !seen.insert(container.name.as_str()) {
             errors.duplicate(field.child("name"), container.name.as_str());
         }
-        probe::validate_all(container, field, spec.termination_grace_period_seconds, errors);
+        probe::validate_all(container, spec, field, errors);
+        restart::validate_policy(container, field, errors);
+        restart::validate_rules(container, field, errors);
     }
     validate_unique_host_ports(&spec.containers, containers, errors);
 
     let inits = field.child("initContainers");
     for (index, container) in spec.init_containers.iter().flatten().enumerate() {
         let field = inits.index(index);
-        validate(container, field, volumes, errors);
+        validate(container, spec, field, volumes, errors);
+        restart::validate_policy(container, field, errors);
+        if container.restart_policy.is_some() {
+            restart::validate_rules(container, field, errors);
+        }
         if !seen.insert(container.name.as_str()) && !container.name.is_empty() {
             errors.duplicate(field.child("name"), container.name.as_str());
         }
+
         // Init containers run one after the other, so they may use the same host port.
         validate_unique_host_ports(std::slice::from_ref(container), inits, errors);
-        if container.restart_policy.as_deref() == Some("Always") {
-            probe::validate_all(container, field, spec.termination_grace_period_seconds, errors);
+        if is_sidecar(container) {
+            probe::validate_all(container, spec, field, errors);
         } else {
             forbid_probes_and_hooks(container, field, errors);
+            restart::forbid_restart_on_resize(container, field, errors);
         }
     }
 }
 
-/// The rules common to all container types.
-fn validate(
+/// The rules common to all container types. `volumes` has the names of the valid volumes.
+pub(super) fn validate(
     container: &Container,
+    spec: &PodSpec,
     field: Path<'_>,
-    volumes: &SortedSet<&str>,
+    volumes: &NameSet<'_>,
     errors: &mut Errors,
 ) {
-    if container.name.is_empty() {
-        errors.required(field.child("name"), "");
-    } else {
-        errors.all_invalid(
-            field.child("name"),
-            &container.name,
-            names::dns1123_label(&container.name),
-        );
-    }
-
-    if container.image.as_ref().is_none_or(String::is_empty) {
-        errors.required(field.child("image"), "");
-    }
+    errors.required_name(field.child("name"), &container.name, names::dns1123_label);
+    require(container.image.as_deref().unwrap_or_default(), field.child("image"), errors);
     let policy = container.termination_message_policy.as_deref();
     errors.one_of(field.child("terminationMessagePolicy"), policy, &MESSAGE_POLICIES);
 
     validate_ports(container, field.child("ports"), errors);
     environment::validate(container, field, errors);
-    volume::validate_mounts(container, field.child("volumeMounts"), volumes, errors);
-    errors.one_of(
-        field.child("imagePullPolicy"),
-        container.image_pull_policy.as_deref(),
-        &PULL_POLICIES,
-    );
+
+    let all_volumes = spec.volumes.as_deref().unwrap_or_default();
+    volume::validate_mounts(container, volumes, field.child("volumeMounts"), errors);
+    volume::validate_devices(container, all_volumes, volumes, field.child("volumeDevices"), errors);
+
+    let policy = container.image_pull_policy.as_deref();
+    errors.one_of(field.child("imagePullPolicy"), policy, &PULL_POLICIES);
 
     resources::validate(container.resources.as_ref(), field.child("resources"), errors);
+    claims::validate_uses(container.resources.as_ref(), spec, field.child("resources"), errors);
+    restart::validate_resize_policy(container, spec, field.child("resizePolicy"), errors);
+
     if let Some(context) = &container.security_context {
-        security_context::validate_container(context, field.child("securityContext"), errors);
+        security_context::validate_container(context, spec, field.child("securityContext"), errors);
     }
-    errors.one_of(
-        field.child("restartPolicy"),
-        container.restart_policy.as_deref(),
-        &RESTART_POLICIES,
-    );
 }
 
 /// For init containers that are not sidecars.
@@ -108,13 +107,11 @@ fn forbid_probes_and_hooks(container: &Container, field: Path<'_>, errors: &mut 
         ("readinessProbe", container.readiness_probe.is_some()),
         ("startupProbe", container.startup_probe.is_some()),
     ];
-    for (name, _) in given.iter().filter(|(_, given)| *given) {
-        errors.forbidden(field.child(name), SIDECAR_ONLY);
-    }
+    forbid_given(&given, SIDECAR_ONLY, field, errors);
 }
 
 fn validate_ports(container: &Container, field: Path<'_>, errors: &mut Errors) {
-    let mut seen = SortedSet::new();
+    let mut seen = NameSet::default();
     for (index, port) in container.ports.iter().flatten().enumerate() {
         let field = field.index(index);
         if let Some(name) = port.name.as_deref().filter(|name| !name.is_empty()) {
@@ -134,9 +131,8 @@ fn validate_ports(container: &Container, field: Path<'_>, errors: &mut Errors) {
             errors.port_number(field.child("hostPort"), host_port);
         }
 
-        match port.protocol.as_deref().unwrap_or_default() {
-            "" => errors.required(field.child("protocol"), ""),
-            protocol => errors.one_of(field.child("protocol"), Some(protocol), &PROTOCOLS),
+        if let Some(protocol) = &port.protocol {
+            errors.required_choice(field.child("protocol"), protocol, &PROTOCOLS);
         }
     }
 }
@@ -186,23 +182,10 @@ pub(super) fn validate_host_ports(
     }
 }
 
-/// Container rules that apply to Pods but not to templates.
-pub(in crate::registry) fn validate_pod_only(spec: &PodSpec, errors: &mut Errors) {
-    let field = Path::new("spec");
-    let inits = spec.init_containers.as_deref().unwrap_or_default();
-    for (name, containers) in
-        [("containers", spec.containers.as_slice()), ("initContainers", inits)]
-    {
-        let field = field.child(name);
-        for (index, container) in containers.iter().enumerate() {
-            let image = container.image.as_deref().unwrap_or_default();
-            if image.trim() != image {
-                errors.invalid(
-                    field.index(index).child("image"),
-                    image,
-                    "must not have leading or trailing whitespace",
-                );
-            }
-        }
+/// Applies to Pods, not to templates.
+pub(super) fn forbid_padded_image(container: &Container, field: Path<'_>, errors: &mut Errors) {
+    let image = container.image.as_deref().unwrap_or_default();
+    if image.trim() != image {
+        errors.invalid(field.child("image"), image, "must not have leading or trailing whitespace");
     }
 }

@@ -3,6 +3,7 @@
 
 use crate::field_errors::Errors;
 use crate::field_path::Path;
+use crate::registry::text_rules::is_lowercase_word;
 use podlab_model::core::PodSpec;
 use podlab_model::names;
 
@@ -57,12 +58,7 @@ pub(super) fn validate_config(spec: &PodSpec, field: Path<'_>, errors: &mut Erro
 
     for (index, search) in searches.iter().enumerate().filter(|(_, search)| *search != ".") {
         let search = search.strip_suffix('.').unwrap_or(search);
-        // Since v1.34 a name may have underscores here.
-        errors.all_invalid(
-            list.index(index),
-            search,
-            names::dns1123_subdomain(&search.replace('_', "a")),
-        );
+        errors.all_invalid(list.index(index), search, search_domain(search));
     }
 
     let list = field.child("options");
@@ -71,6 +67,27 @@ pub(super) fn validate_config(spec: &PodSpec, field: Path<'_>, errors: &mut Erro
             errors.required(list.index(index), "must not be empty");
         }
     }
+}
+
+/// Like a subdomain, but a label may have underscores except at its end, and one before its start.
+/// Source: `IsDNS1123SubdomainWithUnderscore`.
+fn search_domain(name: &str) -> Vec<String> {
+    const LABEL: &str = "_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?";
+
+    let mut messages = Vec::new();
+    if name.len() > names::SUBDOMAIN_LENGTH_MAX {
+        messages.push(format!("must be no more than {} characters", names::SUBDOMAIN_LENGTH_MAX));
+    }
+
+    let mut labels = name.split('.').map(|label| label.strip_prefix('_').unwrap_or(label));
+    if !labels.all(is_lowercase_word) {
+        messages.push(format!(
+            "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, \
+             '_', '-' or '.', and must start and end with an alphanumeric character (e.g. \
+             'example.com', regex used for validation is '{LABEL}(\\.{LABEL})*')"
+        ));
+    }
+    messages
 }
 
 pub(super) fn validate_host_aliases(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {

@@ -2,8 +2,12 @@
 
 use crate::field_errors::Errors;
 use crate::field_path::Path;
-use podlab_model::core::{Container, EnvVarSource, ObjectFieldSelector, ResourceFieldSelector};
-use podlab_model::names;
+use crate::registry::text_rules::{optional_name, require};
+use crate::registry::volume::validate_no_backsteps;
+use podlab_model::core::{
+    Container, EnvVarSource, ObjectFieldSelector, PodSpec, ResourceFieldSelector,
+};
+use podlab_model::{Quantity, names};
 
 /// Allowed in `fieldRef`. Source: `validEnvDownwardAPIFieldPathExpressions`.
 const FIELDS: [&str; 9] = [
@@ -26,21 +30,16 @@ const RESOURCES: [&str; 6] = [
     "requests.ephemeral-storage",
     "requests.memory",
 ];
+/// Source: `validContainerResourceDivisorForMemory`.
+const BYTE_DIVISORS: [&str; 13] =
+    ["1", "1k", "1M", "1G", "1T", "1P", "1E", "1Ki", "1Mi", "1Gi", "1Ti", "1Pi", "1Ei"];
 const TOO_MANY: &str = "may not have more than one field specified at a time";
 
 pub(super) fn validate(container: &Container, field: Path<'_>, errors: &mut Errors) {
     let list = field.child("env");
     for (index, variable) in container.env.iter().flatten().enumerate() {
         let field = list.index(index);
-        if variable.name.is_empty() {
-            errors.required(field.child("name"), "");
-        } else {
-            errors.all_invalid(
-                field.child("name"),
-                &variable.name,
-                names::env_var_name(&variable.name),
-            );
-        }
+        errors.required_name(field.child("name"), &variable.name, names::env_var_name);
         if let Some(source) = &variable.value_from {
             let has_value = variable.value.as_ref().is_some_and(|value| !value.is_empty());
             validate_source(source, has_value, field.child("valueFrom"), errors);
@@ -50,23 +49,16 @@ pub(super) fn validate(container: &Container, field: Path<'_>, errors: &mut Erro
     let list = field.child("envFrom");
     for (index, source) in container.env_from.iter().flatten().enumerate() {
         let field = list.index(index);
-        if let Some(prefix) = source.prefix.as_deref().filter(|prefix| !prefix.is_empty()) {
-            errors.all_invalid(field.child("prefix"), prefix, names::env_var_name(prefix));
-        }
+        optional_name(source.prefix.as_deref(), names::env_var_name, field.child("prefix"), errors);
 
         let given = [
             ("configMapRef", source.config_map_ref.as_ref().map(|one| &one.name)),
             ("secretRef", source.secret_ref.as_ref().map(|one| &one.name)),
         ];
         for (part, name) in given.iter().filter_map(|(part, name)| Some((part, (*name)?))) {
-            match name.as_str() {
-                "" => errors.required(field.child(part).child("name"), ""),
-                name => errors.all_invalid(
-                    field.child(part).child("name"),
-                    name,
-                    names::dns1123_subdomain(name),
-                ),
-            }
+            // Upstream validates it as a prefix, which may end in a dash.
+            let rule = |name: &str| names::dns1123_subdomain(&names::mask_trailing_dash(name));
+            errors.required_name(field.child(part).child("name"), name, rule);
         }
 
         // Upstream reports these at the list, without the index of the entry.
@@ -93,10 +85,15 @@ fn validate_source(source: &EnvVarSource, has_value: bool, field: Path<'_>, erro
     for (part, (name, key)) in keys.iter().filter_map(|(part, pair)| Some((part, (*pair)?))) {
         let field = field.child(part);
         errors.all_invalid(field.child("name"), name, names::dns1123_subdomain(name));
-        match key.as_str() {
-            "" => errors.required(field.child("key"), ""),
-            key => errors.all_invalid(field.child("key"), key, names::config_map_key(key)),
-        }
+        errors.required_name(field.child("key"), key, names::config_map_key);
+    }
+
+    if let Some(file) = &source.file_key_ref {
+        let field = field.child("fileKeyRef");
+        errors.required_name(field.child("key"), &file.key, names::env_var_name);
+        errors.required_name(field.child("volumeName"), &file.volume_name, names::dns1123_label);
+        require(&file.path, field.child("path"), errors);
+        validate_no_backsteps(&file.path, field.child("path"), errors);
     }
 
     // Exactly one source must be given, and then no `value`.
@@ -118,6 +115,31 @@ fn validate_source(source: &EnvVarSource, has_value: bool, field: Path<'_>, erro
     }
 }
 
+/// A `fileKeyRef` reads from an `emptyDir`. `field` is the spec's path. Source:
+/// `validateFileKeyRefVolumes`.
+pub(super) fn validate_file_volumes(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
+    super::visit_containers(spec, field, &mut |container, field| {
+        let list = field.child("env");
+        for (index, variable) in container.env.iter().flatten().enumerate() {
+            let source = variable.value_from.as_ref();
+            let Some(file) = source.and_then(|source| source.file_key_ref.as_ref()) else {
+                continue;
+            };
+
+            let field = list.index(index);
+            let field = field.child("valueFrom.fileKeyRef.volumeName");
+            let name = file.volume_name.as_str();
+            match spec.volumes.iter().flatten().rfind(|volume| volume.name == name) {
+                None => errors.not_found(field, name),
+                Some(volume) if volume.empty_dir.is_none() => {
+                    errors.invalid(field, name, "referenced volume must be of type emptyDir");
+                }
+                Some(_) => {}
+            }
+        }
+    });
+}
+
 /// Source: `validateObjectFieldSelector`.
 pub(in crate::registry) fn validate_field_ref(
     selector: &ObjectFieldSelector,
@@ -130,34 +152,46 @@ pub(in crate::registry) fn validate_field_ref(
         return errors.required(field.child("fieldPath"), "");
     }
 
+    let refuse = |problem: &str, subject: &str, errors: &mut Errors| {
+        let detail = format_args!("error converting fieldPath: {problem}: {subject}");
+        errors.invalid(field.child("fieldPath"), path, detail);
+    };
+    if let Some(version) = selector.api_version.as_deref().filter(|version| *version != "v1") {
+        return refuse("unsupported pod version", version, errors);
+    }
+
     // `metadata.labels['app']` selects one entry of a map.
     let subscript = path.strip_suffix("']").and_then(|path| path.split_once("['"));
     match subscript {
         Some(("metadata.annotations", key)) => {
             // The key of an annotation is validated without regard to case.
-            errors.all_invalid(field, key, names::label_key(&key.to_lowercase()))
+            let key = key.to_lowercase();
+            errors.all_invalid(field, &key, names::label_key(&key));
         }
         Some(("metadata.labels", key)) => errors.all_invalid(field, key, names::label_key(key)),
-        Some((path, _)) => errors.invalid(field, path, "does not support subscript"),
+        Some(_) => refuse("field label does not support subscript", path, errors),
         // A field that the downward API knows, but not in this place, gets another error than an
         // unknown one.
         None if is_downward_api_field(path) => {
-            errors.one_of(field.child("fieldPath"), Some(path), allowed)
+            let path = if path == "spec.host" { "spec.nodeName" } else { path };
+            errors.one_of(field.child("fieldPath"), Some(path), allowed);
         }
-        None => {
-            let detail = format!("error converting fieldPath: field label not supported: {path}");
-            errors.invalid(field.child("fieldPath"), path, detail);
-        }
+        None => refuse("field label not supported", path, errors),
     }
 }
 
 /// Source: `ConvertDownwardAPIFieldLabel`.
 fn is_downward_api_field(path: &str) -> bool {
-    const OTHERS: [&str; 4] =
-        ["metadata.annotations", "metadata.labels", "spec.restartPolicy", "status.phase"];
-    FIELDS.contains(&path)
-        || OTHERS.contains(&path)
-        || matches!(path, "spec.schedulerName" | "spec.hostNetwork")
+    const OTHERS: [&str; 6] = [
+        "metadata.annotations",
+        "metadata.labels",
+        // The former name of `spec.nodeName`.
+        "spec.host",
+        "spec.restartPolicy",
+        "spec.schedulerName",
+        "status.phase",
+    ];
+    FIELDS.contains(&path) || OTHERS.contains(&path)
 }
 
 /// Source: `validateContainerResourceFieldSelector`.
@@ -178,5 +212,31 @@ pub(in crate::registry) fn validate_resource_field_ref(
         errors.required(field.child("resource"), "");
     } else if !is_huge {
         errors.one_of(field.child("resource"), Some(resource), &RESOURCES);
+    }
+
+    // A divisor of zero counts as none.
+    if let Some(divisor) = &selector.divisor
+        && Quantity::try_from(divisor).is_ok_and(|divisor| !divisor.is_zero())
+    {
+        validate_divisor(&divisor.0, resource, field.child("divisor"), errors);
+    }
+}
+
+/// Upstream reports the resource as the invalid value. Source: `validateContainerResourceDivisor`.
+fn validate_divisor(divisor: &str, resource: &str, field: Path<'_>, errors: &mut Errors) {
+    let Some(("limits" | "requests", name)) = resource.split_once('.') else { return };
+    let (what, allowed, separator) = match name {
+        "cpu" => (name, &["1m", "1"][..], " and "),
+        "memory" => (name, &BYTE_DIVISORS[..], ", "),
+        "ephemeral-storage" => ("local ephemeral storage", &BYTE_DIVISORS[..], ", "),
+        _ if name.starts_with("hugepages-") => ("hugepages", &BYTE_DIVISORS[..], ", "),
+        _ => return,
+    };
+
+    if !allowed.contains(&divisor) {
+        let values = allowed.join(separator);
+        let detail =
+            format!("only divisor's values {values} are supported with the {what} resource");
+        errors.invalid(field, resource, detail);
     }
 }

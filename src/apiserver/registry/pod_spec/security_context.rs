@@ -3,11 +3,31 @@
 
 use crate::field_errors::Errors;
 use crate::field_path::Path;
-use podlab_engine::SortedSet;
-use podlab_model::core::{PodSpec, SeccompProfile, SecurityContext, Sysctl};
+use crate::registry::internal_form;
+use crate::registry::name_set::NameSet;
+use crate::registry::text_rules::is_lowercase_word;
+use podlab_model::core::{AppArmorProfile, PodSpec, SeccompProfile, SecurityContext, Sysctl};
 use podlab_model::names;
 
-const PROFILES: [&str; 3] = ["Localhost", "RuntimeDefault", "Unconfined"];
+use super::operating_system::validate_windows_options;
+
+/// Of both seccomp and AppArmor.
+pub(super) const PROFILE_TYPES: [&str; 3] = ["Localhost", "RuntimeDefault", "Unconfined"];
+/// `PATH_MAX` without the terminating zero.
+const APPARMOR_NAME_LENGTH_MAX: usize = 4095;
+/// Beside `fs.mqueue.*`. Source: `component-helpers/node/util/sysctl/namespace.go`.
+const IPC_SYSCTLS: [&str; 10] = [
+    "kernel.msg",
+    "kernel.msgmax",
+    "kernel.msgmnb",
+    "kernel.msgmni",
+    "kernel.sem",
+    "kernel.shm",
+    "kernel.shm_rmid_forced",
+    "kernel.shmall",
+    "kernel.shmmax",
+    "kernel.shmmni",
+];
 /// Source: `SysctlMaxLength`, `SysctlContainSlashFmt`.
 const SYSCTL_LENGTH_MAX: usize = 253;
 const SYSCTL_PATTERN: &str =
@@ -34,6 +54,7 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
 
     validate_sysctls(
         context.sysctls.as_deref().unwrap_or_default(),
+        spec,
         field.child("sysctls"),
         errors,
     );
@@ -45,50 +66,76 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
     );
 
     validate_seccomp(context.seccomp_profile.as_ref(), field.child("seccompProfile"), errors);
+    validate_windows_options(
+        context.windows_options.as_ref(),
+        field.child("windowsOptions"),
+        errors,
+    );
+    validate_apparmor(context.app_armor_profile.as_ref(), field.child("appArmorProfile"), errors);
+
     let policies = ["Merge", "Strict"];
     errors.one_of(
         field.child("supplementalGroupsPolicy"),
         context.supplemental_groups_policy.as_deref(),
         &policies,
     );
+    // `MountOption` needs the feature gate `SELinuxMount`.
+    let policy = context.se_linux_change_policy.as_deref();
+    errors.one_of(field.child("seLinuxChangePolicy"), policy, &["Recursive"]);
 }
 
-pub(super) fn validate_container(context: &SecurityContext, field: Path<'_>, errors: &mut Errors) {
+pub(super) fn validate_container(
+    context: &SecurityContext,
+    spec: &PodSpec,
+    field: Path<'_>,
+    errors: &mut Errors,
+) {
     validate_id(context.run_as_user, field.child("runAsUser"), errors);
     validate_id(context.run_as_group, field.child("runAsGroup"), errors);
-    errors.one_of(
-        field.child("procMount"),
-        context.proc_mount.as_deref(),
-        &["Default", "Unmasked"],
-    );
-    validate_seccomp(context.seccomp_profile.as_ref(), field.child("seccompProfile"), errors);
 
-    // Forbidding escalation contradicts the settings that always allow it.
-    if context.allow_privilege_escalation != Some(false) {
-        return;
+    let proc_mount = context.proc_mount.as_deref();
+    errors.one_of(field.child("procMount"), proc_mount, &["Default", "Unmasked"]);
+    if proc_mount == Some("Unmasked") && spec.host_users != Some(false) {
+        let detail = "`hostUsers` must be false to use `Unmasked`";
+        errors.invalid(field.child("procMount"), "Unmasked", detail);
     }
-    let reported = serde_json::json!(context);
+
+    validate_seccomp(context.seccomp_profile.as_ref(), field.child("seccompProfile"), errors);
+    if context.allow_privilege_escalation == Some(false) {
+        forbid_escalation(context, field, errors);
+    }
+    validate_windows_options(
+        context.windows_options.as_ref(),
+        field.child("windowsOptions"),
+        errors,
+    );
+    validate_apparmor(context.app_armor_profile.as_ref(), field.child("appArmorProfile"), errors);
+}
+
+/// Forbidding escalation contradicts the settings that always allow it.
+fn forbid_escalation(context: &SecurityContext, field: Path<'_>, errors: &mut Errors) {
+    let rendered = || internal_form::to_json("SecurityContext", context);
     if context.privileged == Some(true) {
         let detail = "cannot set `allowPrivilegeEscalation` to false and `privileged` to true";
-        errors.invalid(field, reported.clone(), detail);
+        errors.invalid_preformatted(field, &rendered(), detail);
     }
     let added =
         context.capabilities.as_ref().and_then(|all| all.add.as_deref()).unwrap_or_default();
     if added.iter().any(|one| one == "CAP_SYS_ADMIN") {
         let detail =
             "cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN";
-        errors.invalid(field, reported, detail);
+        errors.invalid_preformatted(field, &rendered(), detail);
     }
 }
 
-fn validate_sysctls(sysctls: &[Sysctl], field: Path<'_>, errors: &mut Errors) {
-    let mut seen = SortedSet::new();
+fn validate_sysctls(sysctls: &[Sysctl], spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
+    let mut seen = NameSet::default();
     for (index, sysctl) in sysctls.iter().enumerate() {
         let name = sysctl.name.as_str();
         let item = field.index(index);
         if name.is_empty() {
             errors.required(item.child("name"), "");
-        } else if name.len() > SYSCTL_LENGTH_MAX || !name.split(['.', '/']).all(is_sysctl_segment) {
+        } else if name.len() > SYSCTL_LENGTH_MAX || !name.split(['.', '/']).all(is_lowercase_word) {
             let detail = format!(
                 "must have at most {SYSCTL_LENGTH_MAX} characters and match regex {SYSCTL_PATTERN}"
             );
@@ -96,14 +143,25 @@ fn validate_sysctls(sysctls: &[Sysctl], field: Path<'_>, errors: &mut Errors) {
         } else if !seen.insert(name) {
             errors.duplicate(item.child("name"), name);
         }
+
+        if let Some(shared) = shared_namespace(name, spec) {
+            let detail = format_args!("may not be specified when '{shared}' is true");
+            errors.invalid(item.child("name"), name, detail);
+        }
     }
 }
 
-fn is_sysctl_segment(text: &str) -> bool {
-    let is_plain = |letter: char| letter.is_ascii_lowercase() || letter.is_ascii_digit();
-    text.starts_with(is_plain)
-        && text.ends_with(is_plain)
-        && text.chars().all(|letter| is_plain(letter) || matches!(letter, '-' | '_'))
+/// The field by which the Pod shares the sysctl's namespace with its node, if it does.
+fn shared_namespace(sysctl: &str, spec: &PodSpec) -> Option<&'static str> {
+    // The first separator decides whether it is written with dots or with slashes.
+    let has_slashes = sysctl.chars().find(|letter| matches!(letter, '.' | '/')) == Some('/');
+    let name = if has_slashes { sysctl.replace('/', ".") } else { sysctl.to_owned() };
+
+    if spec.host_network == Some(true) && name.starts_with("net.") {
+        return Some("hostNetwork");
+    }
+    let is_ipc = name.starts_with("fs.mqueue.") || IPC_SYSCTLS.contains(&name.as_str());
+    (spec.host_ipc == Some(true) && is_ipc).then_some("hostIPC")
 }
 
 fn validate_id(id: Option<i64>, field: Path<'_>, errors: &mut Errors) {
@@ -118,7 +176,7 @@ fn validate_seccomp(profile: Option<&SeccompProfile>, field: Path<'_>, errors: &
     let Some(profile) = profile else { return };
     match profile.type_.as_str() {
         "" => errors.required(field.child("type"), "type is required when seccompProfile is set"),
-        type_ => errors.one_of(field.child("type"), Some(type_), &PROFILES),
+        type_ => errors.one_of(field.child("type"), Some(type_), &PROFILE_TYPES),
     }
 
     let is_local = profile.type_ == "Localhost";
@@ -126,10 +184,44 @@ fn validate_seccomp(profile: Option<&SeccompProfile>, field: Path<'_>, errors: &
     match profile.localhost_profile.as_deref() {
         None if is_local => errors.required(place, "must be set when seccomp type is Localhost"),
         Some(_) if !is_local => {
-            let reported = serde_json::json!(profile);
-            errors.invalid(place, reported, "can only be set when seccomp type is Localhost");
+            let rendered = internal_form::to_json("Profile", profile);
+            errors.invalid_preformatted(
+                place,
+                &rendered,
+                "can only be set when seccomp type is Localhost",
+            );
         }
         Some(path) => crate::registry::volume::validate_descending_path(path, place, errors),
         None => {}
+    }
+}
+
+/// Source: `ValidateAppArmorProfileField`.
+pub(super) fn validate_apparmor(
+    profile: Option<&AppArmorProfile>,
+    field: Path<'_>,
+    errors: &mut Errors,
+) {
+    let Some(profile) = profile else { return };
+    let place = field.child("localhostProfile");
+    match (profile.type_.as_str(), profile.localhost_profile.as_deref()) {
+        ("Localhost", None | Some("")) => {
+            errors.required(place, "must be set when AppArmor type is Localhost");
+        }
+        ("Localhost", Some(name)) => {
+            if name.trim() != name {
+                errors.invalid(place, name, "must not be padded with whitespace");
+            }
+            if name.len() > APPARMOR_NAME_LENGTH_MAX {
+                errors.too_long(place, APPARMOR_NAME_LENGTH_MAX);
+            }
+        }
+        ("RuntimeDefault" | "Unconfined", Some(name)) => {
+            errors.invalid(place, name, "can only be set when AppArmor type is Localhost");
+        }
+        ("", _) => {
+            errors.required(field.child("type"), "type is required when appArmorProfile is set");
+        }
+        (type_, _) => errors.one_of(field.child("type"), Some(type_), &PROFILE_TYPES),
     }
 }

@@ -44,6 +44,12 @@ pub(in crate::registry) fn validate(
                 value,
                 "value must be empty when `operator` is 'Exists'",
             ),
+            // They need the feature gate `TaintTolerationComparisonOperators`, yet upstream lists
+            // them as supported.
+            "Lt" | "Gt" => {
+                let listed = ["Equal", "Exists", "Lt", "Gt"];
+                errors.unsupported(field.child("operator"), operator, &listed);
+            }
             other => errors.unsupported(field.child("operator"), other, &["Equal", "Exists"]),
         }
 
