@@ -205,7 +205,7 @@ impl Sources<'_> {
 
     fn deprecated_apis(&self) -> Family {
         let mut kinds: Vec<Kind> = self.requests.0.keys().map(|(labels, _)| labels.kind).collect();
-        kinds.retain(|kind| deprecation::warning(*kind).is_some());
+        kinds.retain(|kind| deprecation::of_built_in(*kind).is_some());
         kinds.dedup();
 
         let mut family = Family::new(

@@ -246,7 +246,7 @@ impl ApiServer {
                     conversion::relabel(object, kind);
                 }
 
-                let deprecated = deprecation::warning(kind).map(Arc::from);
+                let deprecated = deprecation::warning(kind, ctx.store);
                 let mut warnings = std::mem::take(&mut pending.warnings);
                 // The warning about a deprecated API comes before all others.
                 warnings.splice(..0, deprecated);
@@ -265,7 +265,7 @@ impl ApiServer {
 
         self.audit_response(&pending.inbound, Err(&status), false, ctx.now);
         self.count_response(&pending.inbound.request, Err(&status), false);
-        let deprecated = deprecation::warning(pending.inbound.request.kind).map(Arc::from);
+        let deprecated = deprecation::warning(pending.inbound.request.kind, ctx.store);
         status.warnings = deprecated.into_iter().chain(pending.warnings.iter().cloned()).collect();
         let Inbound { caller, ticket: call_id, .. } = *pending.inbound;
         if caller != Caller::NOBODY {

@@ -190,8 +190,7 @@ impl ApiServer {
             managed_fields,
         });
 
-        let warnings =
-            deprecation::warning(inbound.request.kind).map(Arc::from).into_iter().collect();
+        let warnings = deprecation::warning(inbound.request.kind, ctx.store).into_iter().collect();
         self.audit_response(&inbound, Ok(&Payload::Watching), false, ctx.now);
         let outcome = Ok(Response { payload: Payload::Watching, warnings, is_new: false });
         ctx.effects.push(Effect::Respond { caller, call_id, outcome });

@@ -240,3 +240,26 @@ fn a_rule_that_takes_too_many_steps_refuses_the_object() {
     let refusal = rejection(put(&mut cluster, kind, "long", json!({"all": vec![20; 725]})));
     assert!(refusal.contains("call cost exceeds limit for rule: self.all.all("), "{refusal}");
 }
+
+#[test]
+fn a_deprecated_version_warns() {
+    let version = |name: &str| {
+        json!({"name": name, "served": true, "storage": name == "v1", "deprecated": name != "v1",
+            "schema": {"openAPIV3Schema": {"type": "object"}}})
+    };
+    let mut manifest = definition();
+    manifest["spec"]["versions"] = json!([version("v1"), version("v1beta1"), version("v1alpha1")]);
+    manifest["spec"]["versions"][2]["deprecationWarning"] = "stop using this".into();
+
+    let mut cluster = cluster();
+    let stored = object(create(&mut cluster, manifest));
+    let kinds = kinds_of(apiextensions::CustomResourceDefinition::of(&stored).unwrap());
+    let warnings = kinds.into_iter().map(|kind| {
+        let list = Standalone::request(Verb::List, kind, "default", "");
+        cluster.call(list).unwrap().warnings.join("\n")
+    });
+
+    let default =
+        "stable.example.com/v1beta1 CronTab is deprecated; use stable.example.com/v1 CronTab";
+    assert_eq!(warnings.collect::<Vec<_>>(), ["", default, "stop using this"]);
+}
