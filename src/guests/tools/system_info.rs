@@ -20,8 +20,9 @@ pub fn hostname(context: &mut Context<'_, '_>) -> i32 {
         Some("-i" | "-I") => config.ip.map(|ip| ip.to_string()).unwrap_or_default(),
         Some("-d") => config.domain.to_string(),
         Some("-f" | "--fqdn") if !config.domain.is_empty() => {
-            format!("{}.{}", config.hostname, config.domain)
+            format!("{}.{}", config.short_hostname(), config.domain)
         }
+        Some("-s" | "--short") => config.hostname.split('.').next().unwrap_or_default().to_owned(),
         _ => config.hostname.to_string(),
     };
     context.print_line(&text);

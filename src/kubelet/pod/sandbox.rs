@@ -18,6 +18,8 @@ use crate::trace_path::TracePath;
 /// The highest length of a host name. Source: `pkg/kubelet/util/util_linux.go` and
 /// `kubelet_pods.go`.
 const HOSTNAME_MAX: usize = 63;
+/// The length of a host name in the kernel.
+const FQDN_MAX: usize = 64;
 /// What containerd passes on from runc.
 const NO_MEMORY: &str = "rpc error: code = Unknown desc = failed to create containerd task: failed \
     to create shim task: OCI runtime create failed: runc create failed: unable to start container \
@@ -165,7 +167,7 @@ impl<'a> SandboxBuilder<'a> {
             return Err(NO_MEMORY.to_owned());
         }
 
-        let config = self.config(scope);
+        let config = self.config(scope)?;
         let id =
             scope.machine.run_sandbox(now, config, cause).map_err(|error| error.to_string())?;
 
@@ -196,15 +198,15 @@ impl<'a> SandboxBuilder<'a> {
         }
     }
 
-    fn config(&self, scope: &mut Scope<'_, '_>) -> SandboxConfig {
+    fn config(&self, scope: &mut Scope<'_, '_>) -> Result<SandboxConfig, String> {
         let meta = &self.pod.metadata;
         let spec = &self.pod.spec;
         let aliases = spec.host_aliases.as_deref().unwrap_or_default();
         let name = meta.shared_name();
-        let hostname = self.hostname(scope);
         let domain = self.domain(scope);
+        let hostname = self.kernel_hostname(&domain, scope)?;
 
-        SandboxConfig {
+        Ok(SandboxConfig {
             namespace: meta.namespace().into(),
             uid: meta.shared_uid(),
             // Usually the host name is the Pod's name, and the two share one allocation.
@@ -234,7 +236,25 @@ impl<'a> SandboxBuilder<'a> {
                 .iter()
                 .map(|alias| (alias.ip.clone(), alias.hostnames.clone().unwrap_or_default()))
                 .collect(),
+        })
+    }
+
+    /// Source: `GetNodenameForKernel` in `pkg/kubelet/util`.
+    fn kernel_hostname(&self, domain: &str, scope: &Scope<'_, '_>) -> Result<Arc<str>, String> {
+        let hostname = self.hostname(scope);
+        if domain.is_empty() || self.pod.spec.set_hostname_as_fqdn != Some(true) {
+            return Ok(hostname);
         }
+
+        let full = format!("{hostname}.{domain}");
+        if full.len() > FQDN_MAX {
+            return Err(format!(
+                "failed to construct FQDN from pod hostname and cluster domain, FQDN {full} is too \
+                 long ({FQDN_MAX} characters is the max, {} characters requested)",
+                full.len()
+            ));
+        }
+        Ok(full.into())
     }
 
     /// The domain of the Pod, if it has a `subdomain`. Source: `GeneratePodHostNameAndDomain` in
@@ -245,7 +265,7 @@ impl<'a> SandboxBuilder<'a> {
             .spec
             .subdomain
             .as_deref()
-            .filter(|_| !self.is_host_network)
+            .filter(|_| !self.is_host_network && self.pod.spec.hostname_override.is_none())
             .unwrap_or_default();
         let cluster = &scope.shared.config.cluster_domain;
         if subdomain.is_empty() || cluster.is_empty() {
@@ -258,7 +278,9 @@ impl<'a> SandboxBuilder<'a> {
         if self.is_host_network {
             return scope.node_name();
         }
-        let name = self.pod.spec.hostname.as_deref().unwrap_or_else(|| self.pod.metadata.name());
+        let spec = &self.pod.spec;
+        let given = spec.hostname_override.as_deref().or(spec.hostname.as_deref());
+        let name = given.unwrap_or_else(|| self.pod.metadata.name());
 
         // A host name is one DNS label, so it is cut, and must not end with `-` or `.`.
         let end = name.char_indices().nth(HOSTNAME_MAX).map_or(name.len(), |(at, _)| at);

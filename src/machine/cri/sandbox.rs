@@ -68,6 +68,15 @@ pub struct SandboxConfig {
     pub port_mappings: Vec<PortMapping>,
 }
 
+impl SandboxConfig {
+    /// The host name without the domain, which it has with `setHostnameAsFQDN`.
+    #[must_use]
+    pub fn short_hostname(&self) -> &str {
+        let short = self.hostname.strip_suffix(&*self.domain);
+        short.and_then(|name| name.strip_suffix('.')).unwrap_or(&self.hostname)
+    }
+}
+
 /// A `hostPort`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PortMapping {

@@ -154,7 +154,7 @@ fn hosts(config: &SandboxConfig) -> String {
         "# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\nfe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n",
     );
     if let Some(ip) = config.ip {
-        let host = &config.hostname;
+        let host = config.short_hostname();
         let domain = &config.domain;
         // With a subdomain, the fully qualified name comes before the short one.
         let full = if domain.is_empty() { String::new() } else { format!("{host}.{domain}\t") };

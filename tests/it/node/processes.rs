@@ -229,3 +229,29 @@ fn busybox_serves_a_folder() {
     [exit 1]
     ");
 }
+
+#[test]
+fn a_pod_chooses_the_form_of_its_host_name() {
+    let mut world = World::new();
+    let full = json!({"subdomain": "shop", "setHostnameAsFQDN": true});
+    world.apply(Kind::Pod, pod("full", "sleep 99", full));
+    let other = json!({"subdomain": "shop", "hostnameOverride": "mail.example.com"});
+    world.apply(Kind::Pod, pod("other", "sleep 99", other));
+    world.run_for(10);
+
+    let commands = ["hostname", "hostname -f", "hostname -s"];
+    insta::assert_snapshot!(world.transcript("full", &commands) + &world.transcript("other", &commands), @"
+    $ hostname
+    full.shop.default.svc.cluster.local
+    $ hostname -f
+    full.shop.default.svc.cluster.local
+    $ hostname -s
+    full
+    $ hostname
+    mail.example.com
+    $ hostname -f
+    mail.example.com
+    $ hostname -s
+    mail
+    ");
+}
