@@ -50,7 +50,7 @@ spec:
         priorityLevelConfiguration: {name: workload-low}
         rules:
         - subjects: [{kind: User, user: {name: reports}}]
-          nonResourceRules: [{verbs: [get], nonResourceURLs: [/metrics]}]
+          resourceRules: [{verbs: [list], apiGroups: [""], resources: [pods], namespaces: ["*"]}]
   settle: 8s
   steps:
   - say:
@@ -362,7 +362,7 @@ spec:
         priorityLevelConfiguration: {name: workload-low}
         rules:
         - subjects: [{kind: User, user: {name: reports}}]
-          nonResourceRules: [{verbs: [get], nonResourceURLs: [/metrics]}]
+          resourceRules: [{verbs: [list], apiGroups: [""], resources: [pods], namespaces: ["*"]}]
     - kubectl apply -f flow.yaml
     - kubectl drain node-1 --ignore-daemonsets
     - ssh node-1 apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1

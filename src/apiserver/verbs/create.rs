@@ -9,6 +9,7 @@ use crate::admission::resource_quota::{self, Charge};
 use crate::allocation::{self, AllocationChanges};
 use crate::managed_fields::Ownership;
 use crate::pack_queue::KEYS_MIN;
+use crate::registry::warnings::unread;
 use crate::request::{Body, Payload};
 use crate::status::Status;
 use crate::stored::{Record, Stored};
@@ -149,6 +150,7 @@ fn admit(object: &mut Object, ctx: &mut WriteCtx<'_>) -> Result<Reservations, Bo
 
     registry::validate(object, ctx.store)?;
     ctx.warnings.extend(registry::warnings::for_object(object, None));
+    ctx.warnings.extend(unread::for_request(&ctx.inbound.request, object, None));
     admission::validate(object, None, &mut ctx.admission_ctx())?;
 
     if let Object::Pod(pod) = object {

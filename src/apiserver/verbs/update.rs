@@ -6,6 +6,7 @@ use std::sync::Arc;
 use crate::admission::{self, resource_quota};
 use crate::allocation::{self, AllocationChanges};
 use crate::managed_fields::{Ownership, Submitted};
+use crate::registry::warnings::unread;
 use crate::request::{Body, Payload, Request, Subresource, Verb};
 use crate::status::Status;
 use crate::stored::{Record, Stored};
@@ -146,6 +147,7 @@ fn admit_and_store(
         }
         Subresource::EphemeralContainers => {
             let object = registry::pod_subresources::with_ephemeral_containers(&object, old)?;
+            ctx.warnings.extend(unread::for_request(request, &object, Some(old)));
             admission::validate(&object, Some(old), &mut ctx.admission_ctx())?;
             store(ctx, entry, old, object, Change::new("add ephemeral containers", ownership))
         }
@@ -164,6 +166,7 @@ fn admit_and_store(
             ctx.check_escalation(&object, Some(old))?;
             registry::validate_update(&object, old)?;
             ctx.warnings.extend(registry::warnings::for_object(&object, Some(old)));
+            ctx.warnings.extend(unread::for_request(request, &object, Some(old)));
             admission::validate(&object, Some(old), &mut ctx.admission_ctx())?;
 
             let charges = quota_charges(&object, old, ctx)?;

@@ -1,4 +1,5 @@
-//! Checks the manifests: they have to decode without unknown fields.
+//! Checks the manifests: they have to decode without unknown fields, and should set none that has
+//! no effect.
 
 use serde_json::Value;
 
@@ -6,6 +7,7 @@ use crate::diagnosis::{BadValue, Diagnosis, pointer_in};
 use crate::field_suggestion;
 use crate::origins::SourceText;
 use crate::spec::ScenarioSpec;
+use podlab_apiserver::UnreadField;
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::custom_kind::kinds_of;
 use podlab_model::yaml::span::pointer_of_field;
@@ -23,11 +25,12 @@ impl Lint<'_> {
         let defined = defined_kinds(spec);
 
         for (index, object) in spec.manifests.iter().enumerate() {
-            self.manifest(&format!("/spec/manifests/{index}"), object, &defined);
+            self.own_manifest(&format!("/spec/manifests/{index}"), object, &defined);
         }
         for (index, entry) in spec.timeline.iter().enumerate() {
             for (number, object) in entry.apply.iter().enumerate() {
-                self.manifest(&format!("/spec/timeline/{index}/apply/{number}"), object, &defined);
+                let at = format!("/spec/timeline/{index}/apply/{number}");
+                self.own_manifest(&at, object, &defined);
             }
         }
 
@@ -36,11 +39,22 @@ impl Lint<'_> {
         }
     }
 
-    /// `defined` are the kinds that add-ons and other manifests define.
-    fn manifest(&mut self, at: &str, value: &Value, defined: &[Kind]) {
+    /// One that the author wrote. A snapshot is a record of a real cluster, with all its fields.
+    fn own_manifest(&mut self, at: &str, value: &Value, defined: &[Kind]) {
+        let Some(object) = self.manifest(at, value, defined) else { return };
+        for field in UnreadField::all_in(&object) {
+            let inner = if field.path().is_empty() { "kind" } else { field.path() };
+            self.warning(&format!("{at}{}", pointer_of_field(inner)), field.to_string(), None);
+        }
+    }
+
+    /// Returns the object if it can be read. `defined` are the kinds that add-ons and other
+    /// manifests define.
+    fn manifest(&mut self, at: &str, value: &Value, defined: &[Kind]) -> Option<Object> {
         if !value.is_object() || value["kind"] == "List" {
             let hint = "give each object an entry of its own: `- apiVersion: …`".to_owned();
-            return self.error(at, "this is not one Kubernetes object", hint);
+            self.error(at, "this is not one Kubernetes object", hint);
+            return None;
         }
 
         let mut unknown = Vec::new();
@@ -63,7 +77,8 @@ impl Lint<'_> {
                 let Diagnosis { message, hint } = bad.diagnose(&error.message);
                 let is_unknown_kind = message.starts_with("no matches for kind");
                 let hint = hint.or_else(|| is_unknown_kind.then(|| UNKNOWN_KIND_HINT.to_owned()));
-                return self.error(&pointer, message, hint);
+                self.error(&pointer, message, hint);
+                return None;
             }
         };
 
@@ -78,6 +93,7 @@ impl Lint<'_> {
             };
             self.error(&pointer, format!("unknown field \"{path}\""), field_hint(&object, &path));
         }
+        Some(object)
     }
 }
 

@@ -5,6 +5,7 @@
 //! overlapping paths in volumes.
 
 mod pod;
+pub(crate) mod unread;
 
 use std::sync::Arc;
 
