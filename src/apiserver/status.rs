@@ -172,7 +172,12 @@ impl Status {
 
     /// 429 that tells the client to try again in a second.
     pub(crate) fn retry_soon(message: &str) -> Self {
-        let details = Details { retry_after_seconds: Some(1), ..Details::default() };
+        Self::retry_after(message, 1)
+    }
+
+    /// 429 that tells the client when to try again.
+    pub(crate) fn retry_after(message: &str, seconds: u32) -> Self {
+        let details = Details { retry_after_seconds: Some(seconds), ..Details::default() };
         Self {
             details: Some(Box::new(details)),
             ..Self::new(429, Reason::TooManyRequests, message)

@@ -5,6 +5,7 @@ use std::collections::VecDeque;
 
 use podlab_engine::{Seed, SimDuration, SimTime, SortedMap, SortedSet};
 
+use super::retry_after::RetryAfter;
 use super::work::Work;
 use crate::effect::Inbound;
 
@@ -44,6 +45,7 @@ pub struct Level {
     queues: SortedMap<u64, Queue>,
     virtual_time: SimDuration,
     rejected: u64,
+    pub(super) retry_after: RetryAfter,
 }
 
 impl Level {
@@ -65,6 +67,10 @@ impl Level {
     #[must_use]
     pub fn rejected(&self) -> u64 {
         self.rejected
+    }
+
+    pub(super) fn capacity(&self) -> Capacity {
+        self.capacity
     }
 
     pub(super) fn resize(&mut self, capacity: Capacity, now: SimTime) {

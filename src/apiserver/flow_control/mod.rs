@@ -8,10 +8,11 @@
 //! Source: `apiserver/pkg/util/flowcontrol`, `apiserver/pkg/server/filters/maxinflight.go`. **Not
 //! modelled:** borrowing between levels; seats that are held while etcd or a webhook is slow.
 //!
-//! Reading order: `configuration`, `work`, `level`.
+//! Reading order: `configuration`, `work`, `level`, `retry_after`.
 
 mod configuration;
 mod level;
+mod retry_after;
 mod work;
 
 use std::collections::BTreeMap;
@@ -135,7 +136,7 @@ impl FlowControl {
         let Some(flow) = flow else { return Ok(Some(inbound)) };
 
         let level = self.levels.get_mut(&flow.level).expect("every limited level has been loaded");
-        let work = Work::estimate(request, store, self.limits, level.seats());
+        let work = Work::estimate(request, store, self.limits, level.capacity());
         let usage = self.usage.entry(Arc::clone(&request.user.name)).or_default();
         usage.schema = flow.schema;
         usage.last_list = work.objects.unwrap_or(usage.last_list);
@@ -144,7 +145,7 @@ impl FlowControl {
             return Ok(None);
         }
         usage.rejected += 1;
-        Err(too_many_requests())
+        Err(too_many_requests(level, self.limits, now))
     }
 
     pub(crate) fn next_wake(&self) -> Option<SimTime> {
@@ -153,18 +154,21 @@ impl FlowControl {
 
     /// The requests whose work is done, and with an error those that have waited too long.
     pub(crate) fn take_due(&mut self, now: SimTime) -> Vec<(Box<Inbound>, Verdict)> {
-        let due = self.levels.values_mut().flat_map(|level| level.take_due(now));
-        let counted = due.map(|(inbound, work)| {
-            let usage = self.usage.entry(Arc::clone(&inbound.request.user.name)).or_default();
-            let Some(work) = work else {
-                usage.rejected += 1;
-                return (inbound, Err(too_many_requests()));
-            };
-            usage.served += 1;
-            usage.seat_time += work.seat_time();
-            (inbound, Ok(()))
-        });
-        counted.collect()
+        let mut due = Vec::new();
+        for level in self.levels.values_mut() {
+            for (inbound, work) in level.take_due(now) {
+                let usage = self.usage.entry(Arc::clone(&inbound.request.user.name)).or_default();
+                if let Some(work) = work {
+                    usage.served += 1;
+                    usage.seat_time += work.seat_time();
+                    due.push((inbound, Ok(())));
+                } else {
+                    usage.rejected += 1;
+                    due.push((inbound, Err(too_many_requests(level, self.limits, now))));
+                }
+            }
+        }
+        due
     }
 
     /// A deleted level still serves the requests that it has accepted.
@@ -182,7 +186,8 @@ impl FlowControl {
 }
 
 /// As client-go words the server's plain-text response.
-fn too_many_requests() -> Box<Status> {
+fn too_many_requests(level: &mut Level, limits: Limits, now: SimTime) -> Box<Status> {
     let message = "the server has received too many requests and has asked us to try again later";
-    Box::new(Status::retry_soon(message))
+    let seconds = if limits.has_fairness { level.retry_after.reject(now) } else { 1 };
+    Box::new(Status::retry_after(message, seconds))
 }
