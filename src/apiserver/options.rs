@@ -67,6 +67,7 @@ impl ServerOptions {
         "authorization-webhook-cache-authorized-ttl",
         "authorization-webhook-cache-unauthorized-ttl",
         "authorization-webhook-config-file",
+        "authorization-webhook-version",
         "disable-admission-plugins",
         "enable-admission-plugins",
         "enable-priority-and-fairness",
@@ -291,7 +292,9 @@ impl Flags<'_> {
             return Ok(None);
         };
 
+        let version = self.last("authorization-webhook-version");
         Ok(Some(webhook::Config {
+            version: version.map_or(Ok(config.version), webhook::ReviewVersion::parse)?,
             authorized_ttl: self
                 .duration("authorization-webhook-cache-authorized-ttl", config.authorized_ttl)?,
             unauthorized_ttl: self.duration(

@@ -22,8 +22,45 @@ const ANSWERS_MAX: usize = 8192;
 #[derive(Clone, Debug)]
 pub(crate) struct Config {
     pub(crate) client: WebhookClientConfig,
+    pub(crate) version: ReviewVersion,
     pub(crate) authorized_ttl: SimDuration,
     pub(crate) unauthorized_ttl: SimDuration,
+}
+
+/// `--authorization-webhook-version`.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) enum ReviewVersion {
+    V1,
+    #[default]
+    V1Beta1,
+}
+
+impl ReviewVersion {
+    pub(crate) fn parse(text: &str) -> Result<Self, String> {
+        match text {
+            "v1" => Ok(Self::V1),
+            "v1beta1" => Ok(Self::V1Beta1),
+            _ => Err(format!(
+                "unsupported webhook authorizer version {text:?}, supported versions are \"v1\", \
+                 \"v1beta1\""
+            )),
+        }
+    }
+
+    /// The SubjectAccessReview with a `spec` of v1.
+    pub(crate) fn review(self, mut spec: Value) -> Value {
+        let version = match self {
+            Self::V1 => "authorization.k8s.io/v1",
+            Self::V1Beta1 => {
+                // The only difference between the versions.
+                let fields = spec.as_object_mut().expect("a spec is an object");
+                let groups = fields.remove("groups").expect("a spec has groups");
+                fields.insert("group".into(), groups);
+                "authorization.k8s.io/v1beta1"
+            }
+        };
+        json!({"apiVersion": version, "kind": "SubjectAccessReview", "spec": spec})
+    }
 }
 
 impl Config {
@@ -43,7 +80,12 @@ impl Config {
 
         let client =
             WebhookClientConfig { ca_bundle, service: service_of(url), url: Some(url.to_owned()) };
-        Ok(Self { client, authorized_ttl: AUTHORIZED_TTL, unauthorized_ttl: UNAUTHORIZED_TTL })
+        Ok(Self {
+            client,
+            version: ReviewVersion::default(),
+            authorized_ttl: AUTHORIZED_TTL,
+            unauthorized_ttl: UNAUTHORIZED_TTL,
+        })
     }
 }
 

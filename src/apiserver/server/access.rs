@@ -4,7 +4,7 @@
 use std::cell::OnceCell;
 use std::sync::Arc;
 
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use podlab_engine::{SimDuration, SimTime};
 use podlab_etcd::Store;
@@ -163,11 +163,7 @@ impl ApiServer {
         };
 
         let key = CallKey::Authorization(spec.to_string());
-        let body = json!({
-            "apiVersion": "authorization.k8s.io/v1",
-            "kind": "SubjectAccessReview",
-            "spec": spec,
-        });
+        let body = config.version.review(spec);
         pending.calls.enqueue_review(
             key,
             &config.client,

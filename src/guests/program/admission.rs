@@ -128,13 +128,22 @@ fn read_rules(path: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Vec<
     }
 }
 
+/// Rules say `request.groups`, which v1beta1 calls `group`.
+fn spec_of_v1(review: &Value) -> Value {
+    let mut spec = review["spec"].clone();
+    if let Some(groups) = spec.get("group").cloned() {
+        spec["groups"] = groups;
+    }
+    spec
+}
+
 fn apply_rules(
     rules: &[Rule],
     path: &str,
     review: &Value,
 ) -> Result<(Outcome, SimDuration), String> {
     let is_authorization = review["kind"] == "SubjectAccessReview";
-    let request = &review[if is_authorization { "spec" } else { "request" }];
+    let request = &if is_authorization { spec_of_v1(review) } else { review["request"].clone() };
     let scope = Scope::default()
         .with("request", request)
         .with("object", &request["object"])

@@ -143,3 +143,36 @@ fn no_order_lets_in_whom_the_first_decisive_authorizer_refuses() {
         "only {overruled} requests were denied before an authoriser that would allow them"
     );
 }
+
+#[test]
+fn the_webhook_gets_v1beta1_unless_a_flag_asks_for_v1() {
+    // It refuses, and its reason is what it was sent.
+    fn echo(call: &WebhookCall) -> WebhookCallResult {
+        let review: Value = serde_json::from_slice(&call.body).unwrap();
+        let spec = &review["spec"];
+        let reason = format!("{} {} {}", review["apiVersion"], spec["group"], spec["groups"]);
+        let body = json!({"status": {"denied": true, "reason": reason.replace('"', "")}});
+        WebhookCallResult::Responded { status: 200, body: body.to_string().as_bytes().into() }
+    }
+
+    let refusal = |version: Option<&str>| {
+        let mut args = vec![
+            "--authorization-mode=Webhook".to_owned(),
+            "--authorization-webhook-config-file=hook".to_owned(),
+        ];
+        args.extend(version.map(|version| format!("--authorization-webhook-version={version}")));
+        let read = |_: &str| Some("clusters: [{cluster: {server: 'https://192.0.2.1'}}]".into());
+
+        let mut server = Standalone::new(SimTime::ZERO);
+        server.restart(ServerOptions::parse(&args, &[], &read)?);
+        server.set_webhook(echo);
+        let request = Standalone::request(Verb::Get, Kind::Node, "", "a");
+        let user = Arc::new(User::new("ann", &["staff"]));
+        let message = server.call(Request { user, ..request }).unwrap_err().message;
+        Ok::<_, String>(message.rsplit(": ").next().unwrap().to_owned())
+    };
+
+    assert_eq!(refusal(None).unwrap(), "authorization.k8s.io/v1beta1 [staff] null");
+    assert_eq!(refusal(Some("v1")).unwrap(), "authorization.k8s.io/v1 null [staff]");
+    assert!(refusal(Some("v2")).unwrap_err().contains("unsupported webhook authorizer version"));
+}
