@@ -22,6 +22,8 @@ use crate::spec::ClusterSpec;
 /// The tag of etcd that kubeadm v1.36 asks for. Source: `cmd/kubeadm/app/constants/constants.go`,
 /// `DefaultEtcdVersion`.
 pub(crate) const ETCD_TAG: &str = "3.6.8-0";
+/// Source: `CoreDNSVersion` of kubeadm.
+pub(crate) const COREDNS_TAG: &str = "v1.14.2";
 
 const PKI: &str = "/etc/kubernetes/pki";
 const SERVICE_RANGE: &str = "10.96.0.0/12";

@@ -11,7 +11,7 @@ use podlab_model::version::Version;
 
 use super::policy::Upgrade;
 use super::{Kubeadm, Options, certs, table};
-use crate::control_plane::manifests::Installation;
+use crate::control_plane::manifests::{COREDNS_TAG, ETCD_TAG, Installation};
 use crate::control_plane::node::ControlPlaneNode;
 use crate::control_plane::static_pods::COMPONENTS;
 use crate::fault::ComponentName;
@@ -83,7 +83,7 @@ impl Kubeadm<'_> {
         for node in self.nodes.iter().filter(|node| node.config.version != target) {
             kubelets += &format!("kubelet\t{}\t{}\t{target}\n", node.name, node.config.version);
         }
-        // The first component is etcd, which is not upgraded.
+        // The first component is etcd, which comes last here.
         for component in &COMPONENTS[1..] {
             for host in self.control_planes.iter().filter(|host| host.is_installed()) {
                 components += &format!(
@@ -93,6 +93,11 @@ impl Kubeadm<'_> {
                     host.static_pods.version(*component)
                 );
             }
+        }
+        components += &format!("kube-proxy\t\t{}\t{target}\n", self.oldest_server().number());
+        components += &format!("CoreDNS\t\t{COREDNS_TAG}\t{COREDNS_TAG}\n");
+        for host in self.control_planes.iter().filter(|host| host.is_installed()) {
+            components += &format!("etcd\t{}\t{ETCD_TAG}\t{ETCD_TAG}\n", host.name);
         }
 
         let note = (self.version < target)

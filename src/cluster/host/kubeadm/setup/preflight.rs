@@ -12,7 +12,7 @@ use super::fields::CRI_SOCKET;
 use super::kubelet::BOOTSTRAP_CONF;
 use super::workflow::{Attempt, Step, Workflow};
 use crate::control_plane::etcd_data::DATA_DIR;
-use crate::control_plane::manifests::{ETCD_TAG, manifest_file};
+use crate::control_plane::manifests::{COREDNS_TAG, ETCD_TAG, manifest_file};
 use crate::fault::ComponentName::{
     self, Etcd, KubeApiserver, KubeControllerManager, KubeScheduler,
 };
@@ -55,8 +55,11 @@ fn check_name(kind: &str, file: &str) -> String {
 /// Source: `GetControlPlaneImages` in `images/images.go`, and `constants/constants.go`.
 pub(super) fn images(version: Version) -> Vec<String> {
     let components = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy"];
-    let others =
-        ["coredns/coredns:v1.14.2".into(), "pause:3.10.2".into(), format!("etcd:{ETCD_TAG}")];
+    let others = [
+        format!("coredns/coredns:{COREDNS_TAG}"),
+        "pause:3.10.2".into(),
+        format!("etcd:{ETCD_TAG}"),
+    ];
     let names = components.map(|name| format!("{name}:{version}")).into_iter().chain(others);
     names.map(|name| format!("registry.k8s.io/{name}")).collect()
 }
