@@ -19,7 +19,7 @@ const DESCRIPTION_WIDTH: usize = 76;
 flags! {
     pub(crate) struct ExplainFlags {
         args: Args,
-        recursive: bool,
+        recursive: bool as 'R',
         _api_version: Ignored<Text>,
         output: Text as 'o',
     }

@@ -32,6 +32,14 @@ flags! {
         insecure_skip_tls_verify: Option<bool>,
         _v: Ignored<Text> as 'v',
         _warnings_as_errors: Ignored<bool>,
+        _cache_dir: Ignored<Text>,
+        _disable_compression: Ignored<bool>,
+        _kuberc: Ignored<Text>,
+        _log_flush_frequency: Ignored<Text>,
+        _match_server_version: Ignored<bool>,
+        _profile: Ignored<Text>,
+        _profile_output: Ignored<Text>,
+        _vmodule: Ignored<Text>,
     }
 }
 

@@ -9,7 +9,7 @@ use podlab_model::suggest::edit_distance;
 
 use super::cmd::process::{complete, plugin};
 use super::failure::Failure;
-use super::flags::{FlagSet, FlagSpec, Flags};
+use super::flags::{FlagSet, FlagSpec, Flags, Name};
 use super::session::Session;
 use super::words;
 
@@ -19,6 +19,7 @@ pub(crate) mod global;
 pub(crate) mod help;
 pub(crate) mod manual;
 mod process_table;
+pub(crate) mod real_flags;
 mod table;
 
 pub use crate::compat::commands::*;
@@ -44,7 +45,18 @@ impl CommandSpec {
     fn parse_flags(&self, words: &[String]) -> Result<Flags, Failure> {
         let mut declared = (self.flags)();
         GlobalFlags::declare_all(&mut declared);
-        Flags::from_words(self.path, &declared, words)
+        Flags::from_words(self.path, &declared, words).or_else(|_| {
+            let mut all = declared.clone();
+            all.extend(real_flags::of(self.path));
+            let flags = Flags::from_words(self.path, &all, words)?;
+
+            let is_lacking = |name: &Name| declared.iter().all(|spec| spec.name != *name);
+            let mut lacking = flags.given.iter().map(|flag| flag.name).filter(is_lacking);
+            if let Some(name) = lacking.find(|name| !real_flags::is_harmless(*name)) {
+                return Err(Failure::not_modelled(&format!("kubectl {} --{name}", self.path)));
+            }
+            Ok(flags)
+        })
     }
 
     /// Whether `words` begin with the path. Its last word may be an alias, and so may that of
@@ -137,6 +149,7 @@ pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
 
     let (path, rest) = split_command_path(&words);
     let Some(first) = path.first() else {
+        Flags::from_words("", &GlobalFlags::specs(), &rest)?;
         session.out(&help::overview());
         return Ok(());
     };
@@ -295,6 +308,11 @@ pub(crate) fn find(words: &[String]) -> Option<(&'static CommandSpec, usize)> {
 
 fn report_unknown_command(session: &mut Session<'_>, path: &[String]) -> Result<(), Failure> {
     let first = &path[0];
+    let subcommand = path[..path.len().min(2)].join(" ");
+    if real_flags::commands().any(|(real, _)| real == subcommand && real.contains(' ')) {
+        return Err(Failure::not_modelled(&format!("kubectl {subcommand}")));
+    }
+
     // A group without a subcommand shows its help; the deeper one is tried first.
     for depth in [2, 1] {
         let words = path[..depth.min(path.len())].join(" ");

@@ -49,7 +49,8 @@ impl Flags {
         words: &[String],
     ) -> Result<Self, Failure> {
         let usage_error = |text: String| {
-            Failure::client(format!("{text}\nSee 'kubectl {command} --help' for usage."))
+            let program = format!("kubectl {command}");
+            Failure::client(format!("{text}\nSee '{} --help' for usage.", program.trim_end()))
         };
 
         let mut flags = Self::default();

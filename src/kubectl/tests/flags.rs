@@ -4,8 +4,8 @@ use podlab_engine::SimDuration;
 
 use super::console::Console;
 use super::transcripts::WEB;
-use crate::commands::all_commands;
 use crate::commands::global::GlobalFlags;
+use crate::commands::{all_commands, real_flags};
 use crate::flags::FlagSet;
 
 const MANAGERS: &str = "--show-managed-fields -o jsonpath={.metadata.managedFields[*].manager}";
@@ -245,4 +245,51 @@ fn metadata_that_is_no_mapping_is_an_error() {
             "{line}"
         );
     }
+}
+
+#[test]
+fn no_flag_of_the_real_kubectl_is_unknown() {
+    for command in all_commands() {
+        let mut declared = (command.flags)();
+        GlobalFlags::declare_all(&mut declared);
+
+        // A letter that is missing would be read as a second flag of the same name, and be lost.
+        for real in real_flags::of(command.path) {
+            let own = declared.iter().find(|own| own.name == real.name);
+            let has_letter = |own: &crate::flags::FlagSpec| own.shorthand == real.shorthand;
+            let is_hidden = real.name.is("server") || real.name.is("namespace");
+            assert!(
+                real.shorthand.is_none() || is_hidden || own.is_none_or(has_letter),
+                "{} --{}",
+                command.path,
+                real.name
+            );
+        }
+    }
+
+    let mut console = Console::new();
+    for (command, _) in real_flags::commands().filter(|(command, _)| *command != "*") {
+        for flag in real_flags::of(command) {
+            let output = console.run(&format!("{command} --{}=1 --help", flag.name));
+            assert!(!output.contains("error: unknown"), "{command}: {output}");
+        }
+    }
+}
+
+#[test]
+fn a_real_flag_that_podlab_lacks_is_named() {
+    let mut console = Console::new();
+    assert_eq!(
+        console.run("create deployment web --image=nginx --show-managed-fields"),
+        "Warning: podlab: --show-managed-fields is not modelled and has no effect\n\
+         deployment.apps/web created\n"
+    );
+    assert_eq!(
+        console.run("set image deploy/web nginx=nginx:1.28 --local"),
+        "error: kubectl set image --local is not modelled by podlab\n[exit 1]\n"
+    );
+    assert_eq!(
+        console.run("auth reconcile -f roles.yaml"),
+        "error: kubectl auth reconcile is not modelled by podlab\n[exit 1]\n"
+    );
 }
