@@ -19,6 +19,13 @@ const PRESENT: &str = "apt-transport-https bash-completion bind9-dnsutils ca-cer
     procps psmisc tar tree vim watch wget yq";
 /// The options whose value is the next word.
 const WITH_VALUE: [&str; 4] = ["-o", "--option", "-t", "--target-release"];
+/// The options that are read, or that ask for what podlab does anyway.
+const OPTIONS: &str = "-a -s --all-versions --allow-change-held-packages --allow-downgrades \
+    --allow-releaseinfo-change --allow-unauthenticated --assume-yes --auto-remove --autoremove \
+    --dry-run --fix-broken --fix-missing --installed --no-install-recommends --no-install-suggests \
+    --only-upgrade --option --purge --quiet --reinstall --simulate --upgradable --yes";
+/// Letters of the second sort, which may be run together, as in `-yqq`.
+const LETTERS: &str = "fmqy";
 const USAGE: &str = "apt-get update|install|upgrade|remove|purge|autoremove|clean, apt list, \
     apt-cache madison|policy, apt-mark hold|unhold|showhold";
 /// Source: apt-get(8), "DIAGNOSTICS".
@@ -42,6 +49,8 @@ enum AptError {
     Downgrade,
     #[error("Held packages were changed and -y was used without --allow-change-held-packages.")]
     Held,
+    #[error("podlab does not model the command line option {0}")]
+    OtherOption(String),
 }
 
 struct Arguments<'a> {
@@ -64,6 +73,13 @@ impl<'a> Arguments<'a> {
         }
         arguments
     }
+}
+
+fn is_known(option: &str) -> bool {
+    let name = option.split_once('=').map_or(option, |(name, _)| name);
+    OPTIONS.split(' ').any(|known| known == name)
+        || name.starts_with("-o")
+        || name[1..].chars().all(|letter| LETTERS.contains(letter))
 }
 
 pub(crate) fn repository(release: Version) -> String {
@@ -131,8 +147,12 @@ impl Packages {
     pub(super) fn run(&mut self, tool: &str, args: &[&str]) -> HostReply {
         let Arguments { options, words } = Arguments::read(args);
         let mut notes = String::new();
+        let other = options.iter().find(|option| !is_known(option));
 
         let result = match (tool, &words[..]) {
+            (_, [_, ..]) if let Some(option) = other => {
+                Err(AptError::OtherOption((*option).into()))
+            }
             ("apt" | "apt-get", ["update" | "autoremove"]) => Ok(READING.to_owned()),
             ("apt" | "apt-get", ["clean" | "autoclean"]) => Ok(String::new()),
             ("apt" | "apt-get", ["install", requests @ ..]) => {

@@ -28,6 +28,14 @@ struct Invocation {
     startup: Startup,
 }
 
+/// The long options of `bash --help` that are not modelled.
+const OTHER_BASH_OPTIONS: &str = "debug debugger dump-po-strings dump-strings help noediting posix \
+    pretty-print restricted verbose";
+
+fn refuse(startup: &mut Startup, option: String) {
+    startup.invalid_option.get_or_insert(option);
+}
+
 fn parse_args(arguments: &[String], dialect: Dialect) -> Invocation {
     let mut invocation = Invocation::default();
     let mut wants_command = false;
@@ -51,7 +59,13 @@ fn parse_args(arguments: &[String], dialect: Dialect) -> Invocation {
                 "norc" => startup.skips_rc = true,
                 "init-file" | "rcfile" => startup.rc_file = rest.next().cloned(),
                 "version" => startup.prints_version = true,
-                _ => startup.other_options.push(argument.clone()),
+                // busybox skips long options.
+                _ if dialect == Dialect::Ash => {}
+                _ if dialect == Dialect::Dash => refuse(startup, "--".to_owned()),
+                _ if OTHER_BASH_OPTIONS.split(' ').any(|other| other == name) => {
+                    startup.other_options.push(argument.clone());
+                }
+                _ => refuse(startup, argument.clone()),
             }
             continue;
         }
@@ -63,18 +77,26 @@ fn parse_args(arguments: &[String], dialect: Dialect) -> Invocation {
                 's' => invocation.reads_stdin = true,
                 'o' => {
                     let name = rest.next().map_or("", String::as_str);
-                    invocation.options.set_option(name, on, dialect);
+                    let is_known = invocation.options.set_option(name, on, dialect);
+                    if !is_known && dialect == Dialect::Bash {
+                        invocation.startup.other_options.push(format!("-o {name}"));
+                    } else if !is_known && !name.is_empty() {
+                        refuse(&mut invocation.startup, format!("-o {name}"));
+                    }
                 }
                 'O' if dialect == Dialect::Bash => {
                     invocation.startup.shopts.extend(rest.next().map(|name| (name.clone(), on)));
                 }
                 'i' => invocation.startup.is_interactive = on,
                 'l' => invocation.startup.is_login = true,
-                letter => drop(invocation.options.set_option(
-                    letter.encode_utf8(&mut [0; 4]),
-                    on,
-                    dialect,
-                )),
+                'D' | 'r' if dialect == Dialect::Bash => {
+                    invocation.startup.other_options.push(format!("-{letter}"));
+                }
+                letter => {
+                    if !invocation.options.set_option(&letter.to_string(), on, dialect) {
+                        refuse(&mut invocation.startup, format!("-{letter}"));
+                    }
+                }
             }
         }
     }
@@ -179,7 +201,7 @@ impl Shell {
 
         startup.reads_stdin = matches!(first, Frame::Stdin(_));
         let mut frames = vec![first];
-        if dialect == Dialect::Bash {
+        if dialect == Dialect::Bash || startup.invalid_option.is_some() {
             frames.push(Work::Startup(startup).into_frame());
         }
 

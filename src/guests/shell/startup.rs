@@ -7,6 +7,7 @@ use crate::start::read_script;
 use crate::{Shell, parse};
 use podlab_machine::fs::{Errno, path};
 use podlab_machine::guest::write_line;
+use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
 
@@ -31,8 +32,10 @@ pub(crate) struct Startup {
     pub(crate) prints_version: bool,
     /// `-O` and `+O`: the names, and whether they are turned on.
     pub(crate) shopts: Vec<(String, bool)>,
-    /// The long options that are not modelled.
+    /// The options that are not modelled.
     pub(crate) other_options: Vec<String>,
+    /// The first option that the shell does not have. It ends dash and ash too.
+    pub(crate) invalid_option: Option<String>,
 }
 
 /// Of these names, the first that exists is read.
@@ -87,6 +90,17 @@ impl Shell {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Option<i32> {
+        if let Some(option) = &startup.invalid_option {
+            let called = kernel.sandbox.processes.get(&host).and_then(|own| own.argv.first());
+            let shell = called.map_or("sh", String::as_str);
+            let line = match self.state.dialect {
+                Dialect::Bash => format!("{shell}: {option}: invalid option"),
+                Dialect::Dash => format!("{shell}: 0: Illegal option {option}"),
+                Dialect::Ash => format!("{shell}: illegal option {option}"),
+            };
+            write_line(host, 2, &line, kernel);
+            return Some(2);
+        }
         if startup.prints_version {
             let line = format!("GNU bash, version {VERSION} (x86_64-pc-linux-gnu)");
             write_line(host, 1, &line, kernel);

@@ -5,7 +5,12 @@ use podlab_machine::fs::path;
 use podlab_machine::guest::Context;
 
 pub fn pwd(context: &mut Context<'_, '_>) -> i32 {
-    let cwd = context.cwd();
+    let mut cwd = context.cwd();
+    if CommandLine::of(context).has("-P")
+        && let Ok(physical) = context.view().and_then(|view| view.canonical(&cwd))
+    {
+        cwd = physical.into();
+    }
     context.print_line(&cwd);
     0
 }

@@ -79,6 +79,7 @@ pub fn netstat(context: &mut Context<'_, '_>) -> i32 {
     let is_busybox = context.flavour == Flavour::Busybox;
     let shows_listeners = letters.contains(['l', 'a']);
     let shows_programs = letters.contains('p');
+    let shows_tcp = letters.contains('t') || !letters.contains('u');
     let title = if letters.contains('a') {
         "servers and established"
     } else if shows_listeners {
@@ -95,7 +96,7 @@ pub fn netstat(context: &mut Context<'_, '_>) -> i32 {
         "Local Address", "Foreign Address", "State"
     );
 
-    for listener in if shows_listeners { listeners(context) } else { Vec::new() } {
+    for listener in if shows_listeners && shows_tcp { listeners(context) } else { Vec::new() } {
         let process = match (shows_programs, listener.pid) {
             (false, _) => String::new(),
             (true, 0) => format!("{:<20}", "-"),

@@ -10,6 +10,7 @@ mod internet;
 mod killercoda;
 mod kubeconfig;
 mod kubectl;
+mod options;
 mod sh_in_lesson;
 mod ssh;
 mod stand_ins;

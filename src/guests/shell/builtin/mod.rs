@@ -13,6 +13,7 @@ mod history;
 mod job_control;
 mod jobs;
 mod limits;
+mod options;
 pub mod read;
 mod settings;
 pub(crate) mod shopt;
@@ -149,6 +150,10 @@ impl Shell {
         if prefixes.nth(PREFIXES_MAX).is_some() {
             let err = self.state.format_builtin_error(&argv[0], "nested too deeply for podlab");
             return Outcome::error(2, err);
+        }
+
+        if let Some(refusal) = self.refusal_of_options(argv) {
+            return refusal;
         }
 
         let arguments = &argv[1..];

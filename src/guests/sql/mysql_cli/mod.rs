@@ -77,6 +77,10 @@ impl Mysql {
         }
 
         let mut output = OutputQueue::default();
+        for option in &options.others {
+            output
+                .print_error(&format!("podlab: {name} {option} is not modelled and has no effect"));
+        }
         if options.has('p') && !session.password.is_empty() && !env.contains_key("MARIADB_VERSION")
         {
             output.print_error(&format!(

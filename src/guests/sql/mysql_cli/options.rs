@@ -5,7 +5,11 @@ use podlab_machine::options::{Arg, Parser};
 
 const OPTIONS_WITH_VALUE: &str = "hPuDe";
 
-/// The options that have an effect here. Others are ignored.
+/// The options that ask for what podlab does anyway, or for nothing that it can show.
+const SAME: &str = "connect-timeout default-character-set no-auto-rehash no-defaults no-tablespaces \
+    quick single-transaction";
+
+/// The options that have an effect here.
 const NAMES: [(char, &str); 15] = [
     ('h', "host"),
     ('P', "port"),
@@ -28,6 +32,8 @@ const NAMES: [(char, &str); 15] = [
 pub(super) struct Options {
     values: SortedMap<char, String>,
     pub(super) operands: Vec<String>,
+    /// The options that are not modelled, as they were written.
+    pub(super) others: Vec<String>,
 }
 
 impl Options {
@@ -37,12 +43,17 @@ impl Options {
         while let Some(arg) = parser.next() {
             match arg {
                 Arg::Operand(operand) => options.operands.push(operand.to_owned()),
+                Arg::Short(letter) if NAMES.iter().all(|(known, _)| *known != letter) => {
+                    options.others.push(format!("-{letter}"));
+                }
                 Arg::Short(letter) => options.set(letter, &mut parser)?,
                 // Unlike `--password`, `--password=` does not ask for one.
                 Arg::Long("password") if parser.attached() == Some("") => {}
                 Arg::Long(name) => {
                     if let Some((letter, _)) = NAMES.iter().find(|(_, known)| *known == name) {
                         options.set(*letter, &mut parser)?;
+                    } else if SAME.split(' ').all(|same| same != name) {
+                        options.others.push(format!("--{name}"));
                     }
                 }
             }

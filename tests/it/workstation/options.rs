@@ -1,0 +1,72 @@
+//! No program takes an option that it does not know without saying so.
+
+use super::{cluster, sh};
+use crate::harness::{kubectl_ok, wait};
+
+/// To these, as to the real ones, such a word is an operand or nothing.
+const WITHOUT_OPTIONS: &str = "echo expr printf test true";
+
+/// Lines that succeed without the option, which takes the place of `@`. With nothing but an option
+/// most programs fail for another reason.
+const ON_A_NODE: &str = "apt-get @ update; apt list @; apt-cache @ policy kubeadm; \
+    apt-mark @ showhold; systemctl @ status kubelet; journalctl @ -u kubelet; iptables @ -L; \
+    ipvsadm -ln @; kubeadm version @; kubeadm token list @; crictl ps @; ip addr @; \
+    etcdctl version @; yes @; bash @ -c true; sh @ -c true; cd @ /; pwd @; export @ A=1; \
+    readonly @ A; unset @ A; umask @; printf @ a; times @; source @ /dev/null; set @; shopt @; \
+    declare @ a; type @ ls; alias @; ulimit @; jobs @; hash @; sh -c \"cd @ /\"; sh -c \"unset @ A\"";
+const ON_THE_WORKSTATION: &str = "kubectl @; kubectl get pods @; helm list @; docker ps @; \
+    ssh @ node-1 true; scp @ /etc/hosts node-1:/tmp; jq @ -n 1; yq @ -n 1; openssl rand @ 1; \
+    less @ /etc/hosts; watch @ true; awk @ 1 /etc/hosts; tar @ -cf x /etc/hosts";
+
+/// Prints the lines that succeed, or that run until their time is over.
+fn accepted(lines: &str) -> String {
+    let tries = lines.split("; ").flat_map(|line| {
+        ["--no-such-option", "-Y"].map(|option| format!("try '{}'\n", line.replace('@', option)))
+    });
+    let function = "try() { timeout 5 bash -c \"$1\" >/dev/null 2>&1 </dev/null; \
+        case $? in 0|124|127) echo \"$1\";; esac; }\n";
+    function.to_owned() + &tries.collect::<String>()
+}
+
+#[test]
+fn every_program_of_a_node_refuses_an_unknown_option() {
+    let registry = podlab_guests::registry();
+    let tools = registry.tools_of_nodes();
+    let tools = tools.filter(|tool| WITHOUT_OPTIONS.split(' ').all(|other| other != *tool));
+    let script = format!(
+        "ssh node-1 bash <<'END'
+for tool in {}; do $tool --no-such-option >/dev/null 2>&1 </dev/null && echo $tool; done
+{}END",
+        tools.collect::<Vec<_>>().join(" "),
+        accepted(ON_A_NODE)
+    );
+    assert_eq!(sh(&mut cluster(), &script), "");
+}
+
+#[test]
+fn the_programs_of_the_workstation_refuse_an_unknown_option() {
+    assert_eq!(sh(&mut cluster(), &accepted(ON_THE_WORKSTATION)), "");
+}
+
+#[test]
+fn the_clients_of_databases_name_an_unknown_option() {
+    let mut cluster = cluster();
+    let clients = [("mysql", "mysql:8.4"), ("psql", "postgres:17"), ("redis-cli", "redis:7")];
+    for (client, image) in clients {
+        kubectl_ok(&mut cluster, &format!("run {client} --image={image} --command -- sleep 999"));
+    }
+    wait(&mut cluster, 60);
+
+    for (client, _) in clients {
+        let output =
+            sh(&mut cluster, &format!("kubectl exec {client} -- {client} --no-such-option"));
+        assert!(output.contains("no-such-option"), "{output}");
+    }
+}
+
+#[test]
+fn options_that_change_the_answer_are_read() {
+    let script = "ln -s /usr link; cd link; pwd -P
+        nc -l 8080 & sleep 1; netstat -tl | grep -c 8080; netstat -ul | grep -c 8080; kill %1";
+    assert_eq!(sh(&mut cluster(), script), "/usr\n1\n0\n");
+}
