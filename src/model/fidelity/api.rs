@@ -71,8 +71,7 @@ pub(super) const ROWS: &[Row] = &[
         "webhook authorization",
         Simplified,
         "The webhook is called for resource requests, impersonation and access reviews, without \
-         retries, and always with a SubjectAccessReview of v1. Other checks reuse its last \
-         answer.",
+         retries. Other checks reuse its last answer.",
     ),
     row(
         "API",
@@ -111,8 +110,8 @@ pub(super) const ROWS: &[Row] = &[
         "priority and fairness",
         Simplified,
         "Concurrency seats, fair queuing and 429 apply once a FlowSchema exists or a limit is \
-         set. How long a request holds a seat is podlab's own figure. A list takes seats by the \
-         number of objects that it reads, not by their size, and Retry-After is always 1.",
+         set. How long a request holds a seat is podlab's own figure. The sizes of objects, by \
+         which a list takes seats, are estimates.",
     ),
     row(
         "APIService",

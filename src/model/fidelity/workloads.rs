@@ -1,6 +1,6 @@
 //! The rows about workloads and their configuration.
 
-use super::Level::{Modelled, NotModelled, Simplified, StoredOnly};
+use super::Level::{Modelled, NotModelled, Simplified};
 use super::{Row, row};
 
 pub(super) const ROWS: &[Row] = &[
@@ -21,8 +21,7 @@ pub(super) const ROWS: &[Row] = &[
     ),
     row("DaemonSet", "all fields", Modelled, ""),
     row("ControllerRevision", "all fields", Modelled, "Written by StatefulSets and DaemonSets."),
-    row("Job", "all fields but managedBy", Modelled, ""),
-    row("Job", "managedBy", StoredOnly, "No controller looks at it."),
+    row("Job", "all fields", Modelled, ""),
     row("CronJob", "all fields", Modelled, ""),
     row(
         "HorizontalPodAutoscaler",
