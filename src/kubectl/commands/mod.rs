@@ -161,7 +161,15 @@ pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
         return Err(Failure::not_modelled(&format!("kubectl {first}")));
     }
 
-    let Some((command, depth)) = find(&path) else {
+    let found = find(&path);
+    if let [group, name, ..] = &path[..]
+        && found.is_none_or(|(_, depth)| depth == 1)
+        && real_flags::is_subcommand(group, name)
+    {
+        return Err(Failure::not_modelled(&format!("kubectl {group} {name}")));
+    }
+
+    let Some((command, depth)) = found else {
         let may_be_plugin = session.is_process() && names().all(|name| name != first);
         return match may_be_plugin.then(|| plugin::run(session, &words)).transpose()?.flatten() {
             Some(code) => Err(Failure::Exit(code)),
@@ -308,11 +316,6 @@ pub(crate) fn find(words: &[String]) -> Option<(&'static CommandSpec, usize)> {
 
 fn report_unknown_command(session: &mut Session<'_>, path: &[String]) -> Result<(), Failure> {
     let first = &path[0];
-    let subcommand = path[..path.len().min(2)].join(" ");
-    if real_flags::commands().any(|(real, _)| real == subcommand && real.contains(' ')) {
-        return Err(Failure::not_modelled(&format!("kubectl {subcommand}")));
-    }
-
     // A group without a subcommand shows its help; the deeper one is tried first.
     for depth in [2, 1] {
         let words = path[..depth.min(path.len())].join(" ");

@@ -22,6 +22,10 @@ pub(crate) fn of(path: &str) -> Vec<FlagSpec> {
     lines.flat_map(|(_, flags)| flags.split(' ')).map(parse).collect()
 }
 
+pub(super) fn is_subcommand(group: &str, name: &str) -> bool {
+    commands().any(|(path, _)| path.split_once(' ') == Some((group, name)))
+}
+
 pub(super) fn is_harmless(name: Name) -> bool {
     HARMLESS.split(' ').any(|harmless| name.is(harmless))
 }

@@ -6,7 +6,7 @@ use super::console::Console;
 use super::transcripts::WEB;
 use crate::commands::global::GlobalFlags;
 use crate::commands::{all_commands, real_flags};
-use crate::flags::FlagSet;
+use crate::flags::{FlagSet, FlagSpec};
 
 const MANAGERS: &str = "--show-managed-fields -o jsonpath={.metadata.managedFields[*].manager}";
 
@@ -256,7 +256,7 @@ fn no_flag_of_the_real_kubectl_is_unknown() {
         // A letter that is missing would be read as a second flag of the same name, and be lost.
         for real in real_flags::of(command.path) {
             let own = declared.iter().find(|own| own.name == real.name);
-            let has_letter = |own: &crate::flags::FlagSpec| own.shorthand == real.shorthand;
+            let has_letter = |own: &FlagSpec| own.shorthand == real.shorthand;
             let is_hidden = real.name.is("server") || real.name.is("namespace");
             assert!(
                 real.shorthand.is_none() || is_hidden || own.is_none_or(has_letter),
@@ -268,8 +268,12 @@ fn no_flag_of_the_real_kubectl_is_unknown() {
     }
 
     let mut console = Console::new();
-    for (command, _) in real_flags::commands().filter(|(command, _)| *command != "*") {
-        for flag in real_flags::of(command) {
+    for (command, flags) in real_flags::commands() {
+        // A command's own flags come first. The global ones are tried with one command.
+        let count = flags.split(' ').count();
+        let own = real_flags::of(command).into_iter().take(count);
+        let command = if command == "*" { "get" } else { command };
+        for flag in own {
             let output = console.run(&format!("{command} --{}=1 --help", flag.name));
             assert!(!output.contains("error: unknown"), "{command}: {output}");
         }
