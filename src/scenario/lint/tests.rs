@@ -72,3 +72,14 @@ a.yaml:151:7: error: this hint contains a whole command of a solution: set resou
   the third hint may give the whole answer, the first two must not
 "#);
 }
+
+#[test]
+fn a_field_without_effect_is_a_warning() {
+    let finding = first_finding(
+        "image: nginx:1.27",
+        "image: nginx:1.27\n            securityContext: {procMount: Unmasked}",
+    );
+    let expected =
+        "warning: spec.template.spec.containers[0].securityContext.procMount is not modelled";
+    assert!(finding.contains(expected), "{finding}");
+}
