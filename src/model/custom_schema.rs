@@ -4,6 +4,7 @@
 
 use serde_json::Value;
 
+use super::api_types::{Fields, META};
 use super::apiextensions::{JSONSchemaProps, JSONSchemaPropsOrArray, JSONSchemaPropsOrBool};
 
 /// Fields that are always allowed at the root and in embedded resources.
@@ -48,9 +49,14 @@ pub fn prune(value: &mut Value, schema: &JSONSchemaProps, path: &str, unknown: &
         Value::Object(fields) => {
             let keeps_all = schema.x_kubernetes_preserve_unknown_fields == Some(true)
                 || matches!(schema.additional_properties, Some(JSONSchemaPropsOrBool::Bool(true)));
-            let is_object = path.is_empty() || schema.x_kubernetes_embedded_resource == Some(true);
+            let is_embedded = schema.x_kubernetes_embedded_resource == Some(true);
+            let is_object = path.is_empty() || is_embedded;
 
             fields.retain(|name, value| match field(schema, name) {
+                _ if is_embedded && name == "metadata" => {
+                    prune_metadata(value, &child_path(path, name), unknown);
+                    true
+                }
                 Some(schema) => {
                     prune(value, schema, &child_path(path, name), unknown);
                     true
@@ -64,6 +70,21 @@ pub fn prune(value: &mut Value, schema: &JSONSchemaProps, path: &str, unknown: &
         }
         _ => {}
     }
+}
+
+/// The metadata of an embedded resource has the fields of any object's, whatever the schema says.
+/// Source: `schema/objectmeta/algorithm.go`, `CoerceWithOptions`.
+fn prune_metadata(metadata: &mut Value, path: &str, unknown: &mut Vec<String>) {
+    let Value::Object(fields) = metadata else { return };
+    let known = Fields::get().message((META, "ObjectMeta")).expect("the table has ObjectMeta");
+
+    fields.retain(|name, _| {
+        let is_known = known.fields.iter().any(|field| field.json == Some(name));
+        if !is_known {
+            unknown.push(child_path(path, name));
+        }
+        is_known
+    });
 }
 
 /// Fills in the `default` of every property that is unset, at any depth.
@@ -127,6 +148,19 @@ mod tests {
         );
         unknown.stable_sort();
         assert_eq!(unknown, ["other", "spec.list[0].b", "spec.odd"]);
+    }
+
+    #[test]
+    fn an_embedded_resource_keeps_the_metadata_that_any_object_has() {
+        let schema = crate::from_value(json!({"type": "object", "properties": {"template": {
+            "type": "object", "x-kubernetes-embedded-resource": true,
+            "properties": {"metadata": {"type": "object"}}}}}));
+        let mut value = json!({"template": {"metadata": {"namespace": "shop", "odd": 1}}});
+        let mut unknown = Vec::new();
+        prune(&mut value, &schema.unwrap(), "", &mut unknown);
+
+        assert_eq!(value, json!({"template": {"metadata": {"namespace": "shop"}}}));
+        assert_eq!(unknown, ["template.metadata.odd"]);
     }
 
     #[test]
