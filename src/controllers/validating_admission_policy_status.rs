@@ -8,7 +8,9 @@ use podlab_model::admissionregistration::{
     ExpressionWarning, NamedRuleWithOperations, TypeChecking, ValidatingAdmissionPolicy,
     ValidatingAdmissionPolicySpec,
 };
+use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::cel::field_check::undefined_fields;
+use podlab_model::custom_kind::{is_established, kinds_of};
 use podlab_model::{Kind, ObjectKey};
 
 use crate::calls::status_update;
@@ -25,11 +27,14 @@ impl Controller for ValidatingAdmissionPolicyStatus {
     }
 
     fn watches(&self) -> &'static [Kind] {
-        &[Kind::ValidatingAdmissionPolicy]
+        &[Kind::ValidatingAdmissionPolicy, Kind::CustomResourceDefinition]
     }
 
     fn on_change(&mut self, delta: &Delta, _: &Caches, enqueue: &mut Enqueue) {
-        enqueue.add(delta.object().key());
+        // As upstream, a change of a definition does not have a policy checked again.
+        if delta.object().kind() == Kind::ValidatingAdmissionPolicy {
+            enqueue.add(delta.object().key());
+        }
     }
 
     fn reconcile(
@@ -48,7 +53,8 @@ impl Controller for ValidatingAdmissionPolicyStatus {
             return Plan::none();
         }
 
-        let warnings = policy.spec.as_ref().map(warnings).filter(|warnings| !warnings.is_empty());
+        let warnings = policy.spec.as_ref().map(|spec| warnings(spec, &served_kinds(caches)));
+        let warnings = warnings.filter(|warnings| !warnings.is_empty());
         let mut policy = (**policy).clone();
         let status = policy.status.get_or_insert_default();
         status.observed_generation = policy.metadata.generation;
@@ -61,12 +67,18 @@ impl Controller for ValidatingAdmissionPolicyStatus {
     }
 }
 
+fn served_kinds(caches: &Caches) -> Vec<Kind> {
+    let definitions = caches.all::<CustomResourceDefinition>();
+    let established = definitions.filter(|definition| is_established(definition));
+    Kind::all().chain(established.flat_map(|definition| kinds_of(definition))).collect()
+}
+
 /// The type errors of all expressions, for each kind. Source: `(*TypeChecker).Check`.
-fn warnings(spec: &ValidatingAdmissionPolicySpec) -> Vec<ExpressionWarning> {
+fn warnings(spec: &ValidatingAdmissionPolicySpec, served: &[Kind]) -> Vec<ExpressionWarning> {
     let constraints = spec.match_constraints.as_ref();
     let rules =
         constraints.into_iter().flat_map(|constraints| constraints.resource_rules.iter().flatten());
-    let mut kinds: Vec<Kind> = rules.flat_map(kinds).collect();
+    let mut kinds: Vec<Kind> = rules.flat_map(|rule| kinds(rule, served)).collect();
     kinds.stable_sort_by_key(|kind| (kind.info().group, kind.info().version, kind.name()));
     kinds.dedup();
     kinds.truncate(KINDS_MAX);
@@ -107,7 +119,7 @@ fn type_errors(source: &str, kinds: &[Kind]) -> Option<String> {
 }
 
 /// The kinds of a rule; none with a wildcard in groups or versions. Source: `typesToCheck`.
-fn kinds(rule: &NamedRuleWithOperations) -> Vec<Kind> {
+fn kinds(rule: &NamedRuleWithOperations, served: &[Kind]) -> Vec<Kind> {
     let groups = rule.api_groups.as_deref().unwrap_or_default();
     let versions = rule.api_versions.as_deref().unwrap_or_default();
     let resources = rule.resources.as_deref().unwrap_or_default();
@@ -115,7 +127,9 @@ fn kinds(rule: &NamedRuleWithOperations) -> Vec<Kind> {
         return Vec::new();
     }
 
-    Kind::all()
+    served
+        .iter()
+        .copied()
         .filter(|kind| {
             let info = kind.info();
             groups.iter().any(|group| group == info.group)

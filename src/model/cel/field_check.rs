@@ -1,4 +1,5 @@
-//! Checks a CEL expression for references to fields that a kind or a schema does not have.
+//! Checks a CEL expression for references to fields that a kind or a schema does not have, and for
+//! operators between scalars that do not go together.
 //!
 //! The other type checks of `cel-go` are not modelled. Source:
 //! `apiserver/pkg/admission/plugin/policy/validating/typechecking.go`.
@@ -7,18 +8,20 @@ use ::cel::Program;
 use ::cel::common::ast::{EntryExpr, Expr, IdedExpr};
 
 use crate::Kind;
-use crate::api_types::{Cardinality, Field, Fields, MessageId, Type};
+use crate::api_types::{Cardinality, Field, Fields, META, MessageId, Type};
 use crate::apiextensions::JSONSchemaProps;
 use crate::custom_schema;
 use crate::zero_value::SCALAR_MESSAGES;
 
 use super::ENVIRONMENT;
+use super::operators::{Operator, Scalar};
 use super::schema_value::escape_field_name;
 use super::type_check::format_error;
 
 #[derive(Clone, Copy, Debug)]
 enum StaticType<'a> {
     Unknown,
+    Scalar(Scalar),
     Message(MessageId),
     /// A whole object of a built-in kind.
     Object(MessageId),
@@ -27,12 +30,18 @@ enum StaticType<'a> {
     Schema(&'a JSONSchemaProps),
     /// A whole custom object.
     Resource(&'a JSONSchemaProps),
+    /// A whole custom object as a policy sees it, with all its metadata.
+    Custom(&'a JSONSchemaProps),
     /// What a rule sees of the metadata of a custom object: its names.
     Names,
 }
 
 impl<'a> StaticType<'a> {
     fn from_schema(schema: &'a JSONSchemaProps) -> Self {
+        if let Some(scalar) = Scalar::of_schema(schema) {
+            return Self::Scalar(scalar);
+        }
+
         // The metadata of an embedded object may have a schema of its own.
         let is_embedded = schema.x_kubernetes_embedded_resource == Some(true);
         if is_embedded { Self::Unknown } else { Self::Schema(schema) }
@@ -48,6 +57,8 @@ impl<'a> StaticType<'a> {
     /// `None` if there is no such field.
     fn field(self, name: &str) -> Option<Self> {
         match (self, name) {
+            (Self::Custom(_), "metadata") => Some(Self::Message((META, "ObjectMeta"))),
+            (Self::Custom(schema), _) => Self::Resource(schema).field(name),
             (Self::Object(_) | Self::Resource(_), "apiVersion" | "kind") => Some(Self::Unknown),
             (Self::Resource(_), "metadata") => Some(Self::Names),
             (Self::Names, _) => matches!(name, "name" | "generateName").then_some(Self::Unknown),
@@ -65,7 +76,7 @@ impl<'a> StaticType<'a> {
     fn single(type_: Type) -> Self {
         match type_ {
             Type::Message(id @ (_, name)) if !SCALAR_MESSAGES.contains(&name) => Self::Message(id),
-            _ => Self::Unknown,
+            _ => Scalar::of_field(type_).map_or(Self::Unknown, Self::Scalar),
         }
     }
 
@@ -97,11 +108,12 @@ fn is_struct(schema: &JSONSchemaProps) -> bool {
     schema.type_.as_deref() == Some("object") && schema.additional_properties.is_none()
 }
 
-/// Returns the errors in `cel-go`'s format. Custom kinds are not checked.
+/// Returns the errors in `cel-go`'s format.
 #[must_use]
 pub fn undefined_fields(source: &str, kind: Kind) -> Vec<String> {
-    if matches!(kind, Kind::Custom(_)) {
-        return Vec::new();
+    if let Kind::Custom(custom) = kind {
+        let Some(schema) = &custom.definition().schema else { return Vec::new() };
+        return check(source, ["object", "oldObject"], StaticType::Custom(schema));
     }
 
     let root = Fields::get().message_for_kind(&kind.api_version(), kind.name());
@@ -141,6 +153,9 @@ impl<'a> Checker<'a> {
                 let known = self.names.iter().rev().find(|(known, _)| known == name);
                 known.map_or(StaticType::Unknown, |(_, known)| *known)
             }
+            Expr::Literal(literal) => {
+                Scalar::of_literal(literal).map_or(StaticType::Unknown, StaticType::Scalar)
+            }
             Expr::Select(select) => {
                 let container = self.infer(&select.operand);
                 let field = self.select(container, &select.field, expression.id);
@@ -155,13 +170,20 @@ impl<'a> Checker<'a> {
                     call.args.iter().map(|one| self.infer(one)).collect();
                 match (call.func_name.as_str(), &arg_types[..]) {
                     ("_[_]", [container, _]) => container.element(),
+                    // The other branch may be `dyn`, and then the result is.
+                    ("_?_:_", [_, StaticType::Scalar(_), _]) => StaticType::Unknown,
                     ("_?_:_", [_, one, _]) => *one,
+                    (function, [StaticType::Scalar(left), StaticType::Scalar(right)]) => {
+                        self.apply(function, *left, *right, expression.id)
+                    }
                     _ => StaticType::Unknown,
                 }
             }
             Expr::Comprehension(loop_) => {
                 let range = self.infer(&loop_.iter_range);
-                let element = if range.is_list() { range.element() } else { StaticType::Unknown };
+                // Of two variables, the first is the index or the key.
+                let is_element = range.is_list() && loop_.iter_var2.is_none();
+                let element = if is_element { range.element() } else { StaticType::Unknown };
 
                 let before = self.names.len();
                 self.infer(&loop_.accu_init);
@@ -192,6 +214,21 @@ impl<'a> Checker<'a> {
             }
             _ => StaticType::Unknown,
         }
+    }
+
+    fn apply(&mut self, function: &str, left: Scalar, right: Scalar, id: u64) -> StaticType<'a> {
+        let Some(operator) = Operator::named(function) else { return StaticType::Unknown };
+        if let Some(result) = operator.apply(left, right) {
+            return StaticType::Scalar(result);
+        }
+
+        let message = format!(
+            "found no matching overload for '{function}' applied to '({}, {})'",
+            left.name(),
+            right.name()
+        );
+        self.errors.push(format_error(self.source, self.program, id, &message));
+        StaticType::Unknown
     }
 
     fn select(&mut self, container: StaticType<'a>, name: &str, id: u64) -> StaticType<'a> {
@@ -243,8 +280,24 @@ mod tests {
     }
 
     #[test]
+    fn an_operator_between_types_that_do_not_go_together_is_reported() {
+        for (source, overload) in [
+            ("object.spec.replicas > '1'", "'_>_' applied to '(int, string)'"),
+            ("'got ' + object.spec.replicas", "'_+_' applied to '(string, int)'"),
+            ("object.spec.replicas * 2 == 1.0", "'_==_' applied to '(int, double)'"),
+            ("object.metadata.labels['on'] != true", "'_!=_' applied to '(string, bool)'"),
+        ] {
+            let text = error_text(source, Kind::Deployment);
+            assert!(text.contains(&format!("found no matching overload for {overload}")), "{text}");
+        }
+    }
+
+    #[test]
     fn defined_fields_are_accepted() {
         for (source, kind) in [
+            ("object.spec.replicas % 2 < 0.5", Kind::Deployment),
+            ("object.spec.strategy.rollingUpdate.maxSurge == '25%'", Kind::Deployment),
+            ("(has(object.spec) ? 1 : params.data.limit) == 'a'", Kind::Deployment),
             ("object.spec.replicas <= 5 && object.kind == 'Deployment'", Kind::Deployment),
             (
                 "object.metadata.labels.team == 'a' && has(object.spec.template.spec.nodeName)",

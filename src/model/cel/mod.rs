@@ -8,6 +8,7 @@ pub mod authorizer;
 mod construct;
 pub mod field_check;
 mod library;
+mod operators;
 mod schema_value;
 pub mod type_check;
 pub mod value;
