@@ -68,10 +68,12 @@ pub(crate) fn charges(
 
         check_required(quota, hard, object, ctx)?;
 
-        // An update is charged only for what it adds. The controller gives back what it frees.
+        // An update is charged only for what it adds, unless it brings the object into the quota's
+        // scope. The controller gives back what it frees.
+        let was_counted = old.is_some_and(|old| applies(quota, old));
         let mut delta = limited_usage(Some(hard), &usage);
         for (resource, amount) in &mut delta {
-            if let Some(before) = before.get(resource) {
+            if was_counted && let Some(before) = before.get(resource) {
                 *amount -= *before;
             }
         }
