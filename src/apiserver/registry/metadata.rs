@@ -232,6 +232,11 @@ fn owner_json(owner: &OwnerReference) -> String {
     format!("{{{}}}", fields.join(","))
 }
 
+/// Whether a finalizer lacks the domain that all but Kubernetes' own should have.
+pub(super) fn is_unqualified(finalizer: &str) -> bool {
+    !finalizer.contains('/') && !STANDARD_FINALIZERS.contains(&finalizer)
+}
+
 fn validate_finalizers(meta: &ObjectMeta, errors: &mut Errors) {
     let finalizers = meta.finalizers.as_deref().unwrap_or_default();
     for finalizer in finalizers {

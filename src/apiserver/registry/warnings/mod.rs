@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 use podlab_model::core::{PersistentVolume, Service};
 use podlab_model::metav1::ObjectMeta;
-use podlab_model::{Meta, Object, names, well_known};
+use podlab_model::{Kind, Meta, Object, names, well_known};
 
 use super::Template;
 
@@ -21,6 +21,10 @@ pub(crate) fn for_object(object: &Object, old: Option<&Object>) -> Vec<Arc<str>>
     let mut warnings = Vec::new();
     if old.is_none() {
         warn_name(object, &mut warnings);
+    }
+
+    if matches!(object.kind(), Kind::Custom(_)) {
+        warn_finalizers(object, old, &mut warnings);
     }
 
     // Template warnings are repeated only when the generation changes.
@@ -39,6 +43,20 @@ pub(crate) fn for_object(object: &Object, old: Option<&Object>) -> Vec<Arc<str>>
     }
 
     warnings.into_iter().map(Into::into).collect()
+}
+
+/// Source: `validateKubeFinalizerName` in `apiextensions-apiserver/pkg/registry/customresource`.
+fn warn_finalizers(object: &Object, old: Option<&Object>, warnings: &mut Vec<String>) {
+    for finalizer in object.meta().finalizers.iter().flatten() {
+        let is_new = old.is_none_or(|old| !old.meta().has_finalizer(finalizer));
+        if is_new && super::metadata::is_unqualified(finalizer) {
+            let path = if finalizer.contains('.') { " including a path (/)" } else { "" };
+            warnings.push(format!(
+                "metadata.finalizers: {finalizer:?}: prefer a domain-qualified finalizer name{path} \
+                 to avoid accidental conflicts with other finalizer writers"
+            ));
+        }
+    }
 }
 
 /// Names that become host names should be DNS labels.
