@@ -135,6 +135,8 @@ fn prepare(
 
 /// Runs admission, validation, allocation and the quota check.
 fn admit(object: &mut Object, ctx: &mut WriteCtx<'_>) -> Result<Reservations, Box<Status>> {
+    // What is no revision at all is ignored.
+    let revision = object.resource_version().and_then(|text| text.parse::<u64>().ok());
     admission::mutate(object, None, &mut ctx.admission_ctx())?;
     ctx.check_escalation(object, None)?;
 
@@ -152,6 +154,12 @@ fn admit(object: &mut Object, ctx: &mut WriteCtx<'_>) -> Result<Reservations, Bo
     ctx.warnings.extend(registry::warnings::for_object(object, None));
     ctx.warnings.extend(unread::for_request(&ctx.inbound.request, object, None));
     admission::validate(object, None, &mut ctx.admission_ctx())?;
+
+    // Upstream it is the storage that refuses this, so every other objection comes first.
+    if revision.is_some_and(|revision| revision != 0) {
+        let message = "resourceVersion should not be set on objects to be created";
+        return Err(Box::new(Status::bad_request(message)));
+    }
 
     if let Object::Pod(pod) = object {
         Arc::make_mut(pod).spec = ctx.interner.intern_stored_spec(pod);
@@ -210,8 +218,8 @@ fn build_txn(
     Ok(Write { txn, key, has_generated_name, body, reply: Reply::Written, charges }.into())
 }
 
-/// Fills in the name and namespace from the request, and rejects a different namespace or a
-/// resourceVersion. Source: `EnsureObjectNamespaceMatchesRequestNamespace`.
+/// Fills in the name and namespace from the request, and rejects a different namespace.
+/// Source: `EnsureObjectNamespaceMatchesRequestNamespace`.
 fn check_names(object: &mut Object, ctx: &WriteCtx<'_>) -> Result<(), Box<Status>> {
     let request = &ctx.inbound.request;
     if request.kind.is_namespaced() {
@@ -225,14 +233,6 @@ fn check_names(object: &mut Object, ctx: &WriteCtx<'_>) -> Result<(), Box<Status
         }
     } else if object.meta().namespace.is_some() {
         object.meta_mut().namespace = None;
-    }
-
-    // What is no revision at all is ignored.
-    let revision = object.resource_version().and_then(|text| text.parse::<u64>().ok());
-    if revision.is_some_and(|revision| revision != 0) {
-        return Err(Box::new(Status::bad_request(
-            "resourceVersion should not be set on objects to be created",
-        )));
     }
 
     if object.name().is_empty()
