@@ -92,14 +92,12 @@ pub(super) fn allocate(
     let before = old.map(allocated_keys).unwrap_or_default();
     let mut errors = Errors::default();
     let name = service.metadata.name().to_owned();
-    // What the Service already holds is free for it.
-    let is_free = |key: &Key| store.get(key).is_none() || before.contains(key);
     if let Some(spec) = &mut service.spec {
         check_families(spec, &mut errors);
         if !errors.is_empty() {
             return Err(Box::new(errors.into_status(Kind::Service, &name)));
         }
-        allocate_cluster_ip(spec, &is_free, random, &mut errors);
+        allocate_cluster_ip(spec, &before, store, random, &mut errors);
         NodePorts { range, held: &before, store }.allocate(spec, random, &mut errors)?;
     }
     if !errors.is_empty() {
@@ -177,9 +175,11 @@ fn check_families(spec: &ServiceSpec, errors: &mut Errors) {
     }
 }
 
+/// `held` are the keys that the Service holds already.
 fn allocate_cluster_ip(
     spec: &mut ServiceSpec,
-    is_free: &impl Fn(&Key) -> bool,
+    held: &SortedSet<Key>,
+    store: &Store<Stored>,
     random: &mut Stream,
     errors: &mut Errors,
 ) {
@@ -187,7 +187,10 @@ fn allocate_cluster_ip(
         return;
     }
     if let Some(given) = spec.cluster_ip.as_deref().filter(|address| !address.is_empty()) {
-        check_requested_address(given, is_free, errors);
+        // A Service keeps its address even if the range has been deleted since.
+        if !held.contains(&storage_key::cluster_ip(given)) {
+            check_requested_address(given, store, errors);
+        }
         return;
     }
 
@@ -199,6 +202,7 @@ fn allocate_cluster_ip(
     // Fall back to a linear search, with the static band last.
     let mut offsets =
         choices.into_iter().chain(STATIC_BAND + 1..ADDRESS_COUNT - 1).chain(1..=STATIC_BAND);
+    let is_free = |key: &Key| store.get(key).is_none() || held.contains(key);
     let chosen = offsets.find(|offset| is_free(&storage_key::cluster_ip(&address_at(*offset))));
 
     match chosen.map(address_at) {
@@ -214,16 +218,16 @@ fn allocate_cluster_ip(
     }
 }
 
-fn check_requested_address(given: &str, is_free: &impl Fn(&Key) -> bool, errors: &mut Errors) {
+fn check_requested_address(given: &str, store: &Store<Stored>, errors: &mut Errors) {
     let Ok(address) = given.parse::<Ipv4Addr>() else {
         let detail = "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)";
         errors.invalid("spec.clusterIPs[0]", given, detail);
         return;
     };
 
-    let reason = if !in_range(address) {
+    let reason = if !in_range(address) && !service_addresses::is_in_added_range(address, store) {
         "the provided network does not match the current range"
-    } else if !is_free(&storage_key::cluster_ip(given)) {
+    } else if store.get(&storage_key::cluster_ip(given)).is_some() {
         "provided IP is already allocated"
     } else {
         return;

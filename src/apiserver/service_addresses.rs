@@ -4,16 +4,21 @@
 //! `pkg/controlplane/controller/defaultservicecidr`. **Simplified:** both are written in the
 //! transaction of a Service, the range with that of the Service `kubernetes`.
 
+use std::net::Ipv4Addr;
+
+use ipnet::Ipv4Net;
 use podlab_engine::{Seed, SimTime, Stream};
+use podlab_etcd::Store;
 use podlab_model::core::Service;
 use podlab_model::metav1::{Condition, ObjectMeta};
 use podlab_model::networking::{
     IPAddress, IPAddressSpec, ParentReference, ServiceCIDR, ServiceCIDRSpec, ServiceCIDRStatus,
 };
-use podlab_model::{Meta, Object, time};
+use podlab_model::{Kind, Meta, Object, time};
 
 use super::allocation::{NETWORK, PREFIX_LENGTH};
-use super::registry;
+use super::stored::Stored;
+use super::{registry, storage_key};
 
 const DEFAULT_RANGE: &str = "kubernetes";
 const LABELS: [(&str, &str); 2] = [
@@ -46,6 +51,20 @@ pub(super) fn objects(service: &Service, address: &str, now: SimTime) -> Vec<Obj
         objects.push(default_range(metadata, now).into());
     }
     objects
+}
+
+/// Whether a ServiceCIDR that is not being deleted can give `address` out. Source:
+/// `pkg/api/servicecidr`, `PrefixContainsIP`.
+pub(super) fn is_in_added_range(address: Ipv4Addr, store: &Store<Stored>) -> bool {
+    let keys = storage_key::range(Kind::ServiceCIDR, "");
+    let mut ranges = store.iter(&keys).filter_map(|entry| Stored::read_as::<ServiceCIDR>(entry));
+
+    ranges.any(|range| {
+        let cidrs = range.spec.iter().flat_map(|spec| spec.cidrs.iter().flatten());
+        let mut networks = cidrs.filter_map(|cidr| cidr.parse::<Ipv4Net>().ok());
+        !range.metadata.is_terminating()
+            && networks.any(|network| network.network() < address && address < network.broadcast())
+    })
 }
 
 fn new_metadata(name: &str, now: SimTime, random: &mut Stream) -> ObjectMeta {

@@ -46,6 +46,7 @@ pub mod root_ca;
 mod selected_pods;
 pub mod service_account;
 pub mod service_account_token;
+mod service_cidr;
 pub mod stateful_set;
 mod status_counts;
 pub mod taint_eviction;
@@ -104,5 +105,6 @@ pub fn all(options: &Options) -> Vec<Box<dyn Controller>> {
         Box::new(root_ca::RootCaPublisher::new(Arc::clone(&options.root_ca))),
         Box::new(volume_expand::ExpandController),
         Box::new(ephemeral_volume::EphemeralVolumeController),
+        Box::new(service_cidr::ServiceCidrController),
     ]
 }
