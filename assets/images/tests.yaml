@@ -3,8 +3,16 @@
   about: The Kubernetes test image; its first argument says what it is.
   tags: ["2.39", "2.40", "2.43", "2.45", "2.47", "2.53"]
   versions: ["2.1-66.0-2"]
-  # The real image has these for porter; test-webserver serves them to probes.
-  files: {/localhost.crt: "podlab has no certificate here\n", /localhost.key: "podlab has no key here\n"}
+  users: {user-defined-in-image: 1000}
+  files:
+    /etc/group: |
+      root:x:0:
+      nogroup:x:65534:
+      user-defined-in-image:x:1000:
+      group-defined-in-image:x:50000:user-defined-in-image
+    # The real image has these for porter; test-webserver serves them to probes.
+    /localhost.crt: "podlab has no certificate here\n"
+    /localhost.key: "podlab has no key here\n"
   size: 52000000
   entrypoint: [/agnhost]
   cmd: [pause]
@@ -76,6 +84,11 @@
         listen: [{port: "${arg:port:-8080}", after: 10ms}]
         memory: {start: 8Mi}
         signals: {TERM: {exit: 2}}
+  - path: /coredns
+    component: coredns
+    listen: [{port: 53, after: 300ms}]
+    memory: {start: 14Mi}
+    signals: {TERM: {exit: 0, after: 20ms}}
 
 - name: registry.k8s.io/e2e-test-images/nginx
   about: The web server of the Kubernetes tests.
@@ -101,6 +114,15 @@
   cmd: [sh]
   shell: ash
   tools: busybox
+
+- name: registry.k8s.io/e2e-test-images/nonroot
+  about: A Debian of the Kubernetes tests whose user is not root.
+  tags: ["1.5"]
+  size: 24000000
+  user: "1234"
+  cmd: [sh]
+  shell: dash
+  tools: gnu
 
 - name: registry.k8s.io/serve_hostname
   about: Answers with the name of its Pod, on 9376.

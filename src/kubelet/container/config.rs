@@ -97,6 +97,7 @@ impl ConfigBuilder<'_> {
             Mounter { pod, container: spec, attempt, env: &env, volumes: self.volumes };
         let mounts = mounter.mounts(scope)?;
 
+        let groups = security.groups(user, scope.machine);
         let cgroup = cgroup(spec.resources.as_ref());
         let image = spec.image.as_deref().unwrap_or_default();
         let is_stand_in =
@@ -110,8 +111,8 @@ impl ConfigBuilder<'_> {
             args: expand_all(spec.args.as_deref(), &env),
             working_dir: spec.working_dir.clone().filter(|dir| !dir.is_empty()),
             user,
-            group: security.group(),
-            groups: security.groups(),
+            group: groups.primary,
+            groups: groups.supplementary,
             cpus: scope.shared.cpus.exclusive_cpus_of(pod.metadata.uid(), &spec.name),
             mounts,
             memory_limit: cgroup.memory_limit,

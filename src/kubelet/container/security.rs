@@ -18,6 +18,12 @@ pub(super) struct Security<'a> {
     of_pod: Option<&'a PodSecurityContext>,
 }
 
+pub(super) struct Groups {
+    /// `None` leaves it to the runtime.
+    pub(super) primary: Option<u32>,
+    pub(super) supplementary: Vec<u32>,
+}
+
 impl<'a> Security<'a> {
     pub(super) fn of(pod: &'a Pod, container: &'a Container) -> Self {
         Self {
@@ -67,17 +73,30 @@ impl<'a> Security<'a> {
         }
     }
 
-    /// `runAsGroup`.
-    pub(super) fn group(&self) -> Option<u32> {
-        let group = self.own.and_then(|own| own.run_as_group).or_else(|| self.of_pod?.run_as_group);
-        u32::try_from(group?).ok()
-    }
+    /// The groups of `user`, which is the result of [`Self::user`].
+    pub(super) fn groups(&self, user: Option<u32>, machine: &Machine) -> Groups {
+        let image = self.container.image.as_deref().unwrap_or_default();
+        let in_image = machine.groups_in_image(image, user);
 
-    /// `supplementalGroups` and `fsGroup`.
-    pub(super) fn groups(&self) -> Vec<u32> {
-        let Some(context) = self.of_pod else { return Vec::new() };
-        let all = context.supplemental_groups.iter().flatten().chain(&context.fs_group);
-        all.filter_map(|group| u32::try_from(*group).ok()).collect()
+        // Without `runAsUser`, the image's `USER` names the group.
+        let given = self.own.and_then(|own| own.run_as_group).or_else(|| self.of_pod?.run_as_group);
+        let primary = match given {
+            Some(group) => u32::try_from(group).ok(),
+            None => user.and(in_image.as_ref()).map(|groups| groups.primary),
+        };
+
+        let of_pod = self.of_pod.into_iter().flat_map(|context| {
+            context.supplemental_groups.iter().flatten().chain(&context.fs_group)
+        });
+        let mut supplementary: Vec<u32> =
+            of_pod.filter_map(|group| u32::try_from(*group).ok()).collect();
+
+        let policy = self.of_pod.and_then(|context| context.supplemental_groups_policy.as_deref());
+        if let Some(mut in_image) = in_image.filter(|_| policy != Some("Strict")) {
+            in_image.supplementary.retain(|group| !supplementary.contains(group));
+            supplementary.extend(in_image.supplementary);
+        }
+        Groups { primary, supplementary }
     }
 
     pub(super) fn has_read_only_root(&self) -> bool {

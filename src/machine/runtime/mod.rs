@@ -1,5 +1,6 @@
 //! [`Machine`]: a simulated host and its container runtime API.
 
+pub mod accounts;
 pub mod cni;
 pub mod component;
 pub mod containers;
