@@ -16,7 +16,7 @@ use crate::kernel::settings::{FSTAB, FSTAB_ROOT};
 const NOT_FOUND_HELPER: &str = "command-not-found";
 
 /// Folders that every machine with a kubelet has.
-const DIRECTORIES: [&str; 20] = [
+const DIRECTORIES: [&str; 19] = [
     "/boot",
     "/dev",
     "/etc/cni/net.d",
@@ -32,7 +32,6 @@ const DIRECTORIES: [&str; 20] = [
     "/run/containerd",
     "/srv",
     "/sys/fs/cgroup",
-    "/tmp",
     "/var/lib/containerd",
     "/var/lib/kubelet/pods",
     "/var/log/containers",
@@ -66,6 +65,7 @@ fn common_files() -> Directory {
         root.insert(folder, Node::Directory(Directory::default()));
     }
 
+    root.insert("/tmp", Node::Directory(Directory::with_mode(0o1777)));
     root.insert(&format!("/usr/lib/{NOT_FOUND_HELPER}"), tool(NOT_FOUND_HELPER));
 
     // Ubuntu has a merged /usr.
