@@ -6,6 +6,7 @@ use std::cmp::Reverse;
 
 use super::memory::human_size;
 use crate::ls_layout::Layout;
+use crate::stat::inode;
 use crate::usage::{CommandLine, fail_usage};
 use podlab_engine::Sort;
 use podlab_guest_common::users::{NamesById, group_names, user_names};
@@ -45,7 +46,7 @@ struct Listing {
     groups: NamesById,
 }
 
-/// `ls [-aACdFhlLnprRStU1] path…`
+/// `ls [-aACdFhilLnprRStU1] path…`
 pub fn ls(context: &mut Context<'_, '_>) -> i32 {
     let line = CommandLine::of(context);
     let layout = match Layout::new(&line, context) {
@@ -226,8 +227,17 @@ impl Listing {
     }
 
     fn format_rows(&self, rows: &[FileInfo]) -> String {
+        let number = |row: &FileInfo| match self.has('i') {
+            true => format!("{:>7} ", inode(&row.name)),
+            false => String::new(),
+        };
+
         if !self.has('l') && !self.has('n') {
-            return self.layout.arrange(rows);
+            if !self.has('i') {
+                return self.layout.arrange(rows);
+            }
+            let line = |row| format!("{}{}\n", number(row), self.layout.label(row, false).text);
+            return rows.iter().map(line).collect();
         }
 
         let cells: Vec<[String; 3]> = rows
@@ -261,8 +271,9 @@ impl Listing {
             let time = format_mtime(row);
             let name = self.layout.label(row, true).text;
             let target = &row.target;
+            let number = number(row);
             format!(
-                "{bits} {links} {user:<users$} {group:<groups$} {size:>sizes$} {time} {name}{target}\n"
+                "{number}{bits} {links} {user:<users$} {group:<groups$} {size:>sizes$} {time} {name}{target}\n"
             )
         };
         rows.iter().zip(&cells).map(line).collect()

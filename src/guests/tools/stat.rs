@@ -171,7 +171,7 @@ fn kind_bits(kind: char) -> u32 {
 }
 
 /// podlab has no inode numbers; a hash of the name gives a stable one.
-fn inode(name: &str) -> u32 {
+pub(super) fn inode(name: &str) -> u32 {
     name.bytes()
         .fold(2_166_136_261_u32, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(16_777_619))
         % 1_000_000
