@@ -5,7 +5,7 @@
 //! on request by request, anything else as it arrives. Source:
 //! `kubelet/pkg/cri/streaming/portforward/{httpstream,websocket}.go`.
 
-use podlab_cluster::streams::{ForwardOutcome, RAW_TCP};
+use podlab_cluster::streams::{ForwardOutcome, HttpResponse, RAW_TCP};
 use podlab_cluster::{ForwardedRequest, Input};
 use podlab_engine::SortedMap;
 use podlab_session::CallAnswer;
@@ -38,6 +38,8 @@ struct Connection {
     is_ended: bool,
     /// The client has sent something that is not HTTP.
     is_raw: bool,
+    /// The server has answered the opening of the connection, and is to be told of its end too.
+    reports_end: bool,
 }
 
 enum State {
@@ -130,6 +132,7 @@ impl Tunnel {
             state: State::Connecting,
             is_ended,
             is_raw: false,
+            reports_end: false,
         };
         self.connections.insert(stream, connection);
 
@@ -144,6 +147,14 @@ impl Tunnel {
     fn submit(&self, connection: u32, port: u16, request: Option<ForwardedRequest>) {
         let input = Input::Forward { call: self.call.id(), connection, port, request };
         self.call.sender().act(move |session| session.submit(input));
+    }
+
+    fn submit_bytes(&self, stream: u32, port: u16, body: Vec<u8>) {
+        // The path only tells the connection apart from others.
+        let path = format!("{}/{stream}", self.call.id());
+        let method = RAW_TCP.to_owned();
+        let request = ForwardedRequest { method, path, headers: Vec::new(), body };
+        self.submit(stream, port, Some(request));
     }
 
     fn on_data(&mut self, stream: u32, bytes: &[u8], is_ended: bool) {
@@ -170,19 +181,20 @@ impl Tunnel {
                     State::AwaitingResponse { is_head: request.method == "HEAD", closes };
                 self.submit(stream, port, Some(request));
             }
-            _ if connection.input.is_empty() && connection.is_ended => self.close(stream, ""),
+            _ if connection.input.is_empty() && connection.is_ended => {
+                if connection.reports_end {
+                    self.submit_bytes(stream, port, Vec::new());
+                }
+                self.close(stream, "");
+            }
             _ if connection.input.is_empty() => {}
             Parsed::Incomplete if !connection.is_ended => {}
             Parsed::Incomplete | Parsed::NotHttp => {
-                // From here on the connection is relayed as bytes. The path only tells it apart
-                // from other such connections.
+                // From here on the connection is relayed as bytes.
                 connection.is_raw = true;
                 connection.state = State::AwaitingResponse { is_head: false, closes: false };
-                let path = format!("{}/{stream}", self.call.id());
-                let body = std::mem::take(&mut connection.input);
-                let method = RAW_TCP.to_owned();
-                let request = ForwardedRequest { method, path, headers: Vec::new(), body };
-                self.submit(stream, port, Some(request));
+                let bytes = std::mem::take(&mut connection.input);
+                self.submit_bytes(stream, port, bytes);
             }
         }
     }
@@ -194,12 +206,17 @@ impl Tunnel {
                 connection.state = State::Idle;
                 self.send_next_request(stream);
             }
+            ForwardOutcome::Response(greeting) if matches!(connection.state, State::Connecting) => {
+                connection.state = State::Idle;
+                connection.is_raw = true;
+                connection.reports_end = true;
+                self.write(stream, &greeting.body, ends_raw_connection(&greeting));
+            }
             ForwardOutcome::Response(response) => {
                 let State::AwaitingResponse { is_head, closes } = connection.state else { return };
                 connection.state = State::Idle;
                 if connection.is_raw {
-                    // A web server closes the connection after its 400.
-                    self.write(stream, &response.body, response.status != 200);
+                    self.write(stream, &response.body, ends_raw_connection(&response));
                 } else {
                     self.write(stream, &http1::write(&response, is_head, closes), closes);
                 }
@@ -210,7 +227,9 @@ impl Tunnel {
     }
 
     fn write(&mut self, stream: u32, bytes: &[u8], closes: bool) {
-        self.framing.encode(stream, bytes, false, &mut self.out);
+        if !bytes.is_empty() {
+            self.framing.encode(stream, bytes, false, &mut self.out);
+        }
         if closes {
             self.close(stream, "");
         } else {
@@ -224,4 +243,9 @@ impl Tunnel {
         self.framing.encode(connection.error_stream, error.as_bytes(), true, &mut self.out);
         self.framing.encode(stream, b"", true, &mut self.out);
     }
+}
+
+/// A web server closes the connection after its 400; another server says so.
+fn ends_raw_connection(response: &HttpResponse) -> bool {
+    response.status != 200 || response.header("Connection") == Some("close")
 }

@@ -24,6 +24,10 @@ impl Guest for Program {
         podlab_machine::image::stand_in::takes_any_port(&self.spec)
     }
 
+    fn accepts_connections(&self) -> bool {
+        self.builtin.as_ref().is_some_and(|builtin| builtin.accepts_connections())
+    }
+
     fn on_signal(&mut self, signal: Signal) {
         self.queue_signal(signal);
     }

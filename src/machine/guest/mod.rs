@@ -71,6 +71,12 @@ pub trait Guest: Any + CloneGuest + Debug + Send + Sync {
         false
     }
 
+    /// Whether it learns of a forwarded connection before the client has sent anything, so that it
+    /// can speak first. The opening and the client's end both come as raw TCP without bytes.
+    fn accepts_connections(&self) -> bool {
+        false
+    }
+
     /// Whether a port is opened for it when somebody connects.
     fn takes_any_port(&self) -> bool {
         false

@@ -67,7 +67,7 @@ impl Body {
         self.guest().is_some_and(Guest::takes_any_port)
     }
 
-    pub(super) fn guest(&self) -> Option<&dyn Guest> {
+    pub(crate) fn guest(&self) -> Option<&dyn Guest> {
         match self {
             Self::Guest(guest) => Some(&**guest),
             Self::Idle | Self::Running => None,

@@ -1,11 +1,13 @@
 //! Network calls: connections into sandboxes, and responses to their outbound requests.
 
+use std::net::Ipv4Addr;
+
 use super::Machine;
 use crate::cri::{
     ChannelId, Connection, HttpRequest, MachineEvent, MachineEventKind, Message, Outgoing,
-    OutgoingId, OutgoingResult, SandboxId, SocketId, SocketOutcome,
+    OutgoingId, OutgoingResult, RAW_TCP, SandboxId, SocketId, SocketOutcome,
 };
-use crate::guest::write_line;
+use crate::guest::{Guest, write_line};
 use podlab_engine::{CauseId, SimDuration, SimTime};
 
 impl Machine {
@@ -47,7 +49,8 @@ impl Machine {
     }
 
     /// Like [`Self::tcp_connect`], but from inside the sandbox, as for port forwarding: it also
-    /// reaches 127.0.0.1.
+    /// reaches 127.0.0.1. A server that [accepts connections](Guest::accepts_connections) answers it
+    /// as it would a request.
     pub fn local_connect(
         &mut self,
         now: SimTime,
@@ -56,6 +59,16 @@ impl Machine {
         cause: CauseId,
     ) -> SocketId {
         self.open_port_of_stand_in(now, sandbox, port);
+        let listener = self
+            .sandbox(sandbox)
+            .and_then(|found| found.processes.get(found.listeners.get(&port)?));
+        if listener.and_then(|process| process.body.guest()).is_some_and(Guest::accepts_connections)
+        {
+            let opening = HttpRequest::with_protocol(port, RAW_TCP, Vec::new());
+            let from = Some(Ipv4Addr::LOCALHOST.into());
+            return self.http_request(now, sandbox, HttpRequest { from, ..opening }, cause);
+        }
+
         let listens =
             self.sandbox(sandbox).is_some_and(|found| found.listeners.contains_key(&port));
         self.connect(now, sandbox, listens, cause)

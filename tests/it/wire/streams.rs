@@ -246,6 +246,28 @@ fn ports_are_forwarded() {
 
 #[needs(kubectl)]
 #[test]
+fn a_server_behind_a_forwarded_port_sees_a_connection_open_and_close() {
+    let served = ServedCluster::start(real(Judge::Kubectl));
+    let tester = "--image=registry.k8s.io/e2e-test-images/agnhost:2.53 --restart=Never \
+                  --env=BIND_PORT=80 --env=CHUNKS=2 --env=CHUNK_SIZE=3 --env=CHUNK_INTERVAL=1";
+    served.run_ok(&format!("run talker {tester} -- port-forward-tester"));
+    served.run_ok(&format!(
+        "run reader {tester} --env=EXPECTED_CLIENT_DATA=a -- port-forward-tester"
+    ));
+    served.skip(30);
+
+    let (_forward, port) = BackgroundKubectl::forward(&served, "talker :80");
+    let stream = TcpStream::connect(("127.0.0.1", port)).unwrap();
+    stream.set_read_timeout(Some(Duration::from_secs(20))).unwrap();
+    assert_eq!(std::io::read_to_string(stream).unwrap(), "xxxxxx");
+
+    let (_forward, port) = BackgroundKubectl::forward(&served, "reader :80");
+    drop(TcpStream::connect(("127.0.0.1", port)).unwrap());
+    served.run_until("logs reader", "Expected to read 1 bytes from client, but got 0");
+}
+
+#[needs(kubectl)]
+#[test]
 fn forwarded_ports_carry_other_protocols() {
     let served = ServedCluster::start(real(Judge::Kubectl));
     for line in [

@@ -10,6 +10,7 @@ mod guestbook;
 mod logs_generator;
 mod mounttest;
 mod netexec;
+mod port_forward_tester;
 mod servers;
 mod webhook;
 
@@ -21,7 +22,7 @@ use podlab_machine::flags::Flags;
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::{GuestContext, Reply};
 
-const NOT_MODELLED: [&str; 11] = [
+const NOT_MODELLED: [&str; 10] = [
     "audit-proxy",
     "fake-gitserver",
     "fake-registry-server",
@@ -30,7 +31,6 @@ const NOT_MODELLED: [&str; 11] = [
     "net",
     "no-snat-test",
     "no-snat-test-proxy",
-    "port-forward-tester",
     "resource-consumer-controller",
     "tcp-reset",
 ];
@@ -52,6 +52,7 @@ pub fn start(ctx: &mut GuestContext<'_, '_>) -> Started {
         "mounttest" => return mounttest::start(flags, ctx),
         "netexec" => return netexec::start(flags, ctx),
         "nettest" => return Ok(Box::new(servers::Nettest::default())),
+        "port-forward-tester" => return port_forward_tester::start(ctx),
         "porter" => return servers::start_porter(flags, ctx),
         "serve-hostname" => return servers::start_serve_hostname(flags, ctx),
         "test-service-account-issuer-discovery" => {
