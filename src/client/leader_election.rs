@@ -73,6 +73,14 @@ impl LeaderElector {
         self.leads
     }
 
+    /// Whether the lease named another holder when this instance last read it.
+    #[must_use]
+    pub fn has_seen_another_holder(&self) -> bool {
+        let spec = self.observed.as_ref().and_then(|(lease, _)| lease.spec.as_ref());
+        let holder = spec.and_then(|spec| spec.holder_identity.as_deref());
+        holder.is_some_and(|holder| holder != &*self.identity)
+    }
+
     /// `<host>_<uuid>`.
     #[must_use]
     pub fn identity(&self) -> &str {

@@ -6,6 +6,7 @@ use podlab_kubectl::Reply;
 use podlab_kubelet::StreamInput;
 
 use crate::actor::{ActorId, Role};
+use crate::fault::ComponentName;
 use crate::input::Input;
 use crate::kubectl;
 use crate::nodes::Placement;
@@ -120,6 +121,12 @@ impl Cluster {
 
         self.transport().apply_effects(id);
         match role {
+            Role::Scheduler(host) if !self.actors[id].is_up => {
+                self.on_lease_lost(ComponentName::KubeScheduler, host)
+            }
+            Role::ControllerManager(host) if !self.actors[id].is_up => {
+                self.on_lease_lost(ComponentName::KubeControllerManager, host)
+            }
             Role::MetricsServer(index) => self.scrape_if_due(index),
             Role::NetworkAddon(index) => {
                 self.networking.addons.sync(index, &mut self.nodes, self.now)

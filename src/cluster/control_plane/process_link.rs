@@ -12,7 +12,7 @@ use podlab_model::time;
 
 use super::Etcd;
 use super::etcd_data::{self, DataError, Flags};
-use super::launch::failure::{Failure, Form};
+use super::launch::failure::{Failure, Form, klog};
 use super::launch::{Launch, Settings};
 use super::manifests::{self, manifest_file};
 use super::static_pod::StaticPod;
@@ -245,6 +245,30 @@ impl Cluster {
             self.with_kubelet(node, cause, |kubelet, host, ctx| {
                 kubelet.on_machine(vec![event], host, ctx)
             });
+        }
+    }
+
+    /// Ends the container of a scheduler or controller manager whose Lease another has taken, so
+    /// that the kubelet restarts it. **Simplified:** one that could not reach the API is restarted
+    /// in its container.
+    pub(crate) fn on_lease_lost(&mut self, component: ComponentName, host: ControlPlaneIndex) {
+        let entry = &self.control_plane[host];
+        let (is_replaced, caller, text) = match component {
+            ComponentName::KubeScheduler => (
+                entry.scheduler.1.has_seen_another_leader(),
+                "server.go:338",
+                "Leaderelection lost",
+            ),
+            _ => (
+                entry.manager.1.has_seen_another_leader(),
+                "controllermanager.go:440",
+                "leaderelection lost/stopped",
+            ),
+        };
+
+        if is_replaced && let Some(placement) = self.nodes.find_component(&entry.name, component) {
+            let line = klog('E', caller, &format!("{text:?}"), self.now);
+            self.machines().fail(placement, &line, 1);
         }
     }
 

@@ -125,6 +125,12 @@ impl Scheduler {
         self.elector.as_ref().is_some_and(LeaderElector::leads)
     }
 
+    /// Whether the lease named another holder when this instance last read it.
+    #[must_use]
+    pub fn has_seen_another_leader(&self) -> bool {
+        self.elector.as_ref().is_some_and(LeaderElector::has_seen_another_holder)
+    }
+
     /// The recent attempts to schedule a Pod.
     #[must_use]
     pub fn decision(&self, namespace: &str, name: &str) -> Option<&Decision> {

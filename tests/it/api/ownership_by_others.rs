@@ -1,6 +1,6 @@
 //! Components let go of what an object assigns to somebody else.
 
-use crate::harness::{assert_output, booted, kubectl_ok, wait};
+use crate::harness::{assert_output, booted, booted_with, kubectl_ok, wait};
 
 #[test]
 fn a_scheduler_that_has_lost_its_lease_schedules_nothing() {
@@ -12,6 +12,23 @@ fn a_scheduler_that_has_lost_its_lease_schedules_nothing() {
     kubectl_ok(&mut cluster, "run web --image=nginx");
     wait(&mut cluster, 10);
     assert_output(&mut cluster, "get pod web", &["Pending"]);
+}
+
+#[test]
+fn the_container_of_a_scheduler_whose_lease_was_taken_exits_and_is_restarted() {
+    let mut cluster = booted_with(1, 1, 60, |spec| spec.control_plane_nodes = true);
+    let taken = r#"{"spec":{"holderIdentity":"another","leaseDurationSeconds":60}}"#;
+    kubectl_ok(&mut cluster, &format!("patch lease kube-scheduler -n kube-system -p '{taken}'"));
+    wait(&mut cluster, 30);
+
+    let scheduler = "-n kube-system -l component=kube-scheduler";
+    let status = "-o 'jsonpath=restarts={..restartCount} exit={..lastState..exitCode}'";
+    assert_output(&mut cluster, &format!("get pod {scheduler} {status}"), &["restarts=1 exit=1"]);
+    assert_output(&mut cluster, &format!("logs --previous {scheduler}"), &["Leaderelection lost"]);
+
+    kubectl_ok(&mut cluster, "run web --image=nginx");
+    wait(&mut cluster, 70);
+    assert_output(&mut cluster, "get pod web", &["Running"]);
 }
 
 #[test]
