@@ -9,6 +9,7 @@ use podlab_model::core::{ContainerPort, Service, ServicePort};
 use podlab_model::metav1::IntOrString;
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Selector};
 
+use crate::nodes::kubelet_port::KUBELET_PORT;
 use crate::state::Cluster;
 
 /// The Pod and port that a request goes to.
@@ -65,6 +66,20 @@ pub fn split_name_and_port(name: &str) -> (&str, &str) {
         [name, port] => (name, port),
         _ => (name, ""),
     }
+}
+
+/// The node that `[scheme:]name[:port]` names in a path of `nodes/proxy`.
+///
+/// # Errors
+/// 501 for another port than the kubelet's.
+pub fn node_of_kubelet(target: &str) -> Result<&str, Box<Status>> {
+    let (name, port) = split_name_and_port(target);
+    if port.is_empty() || port.parse() == Ok(KUBELET_PORT) {
+        return Ok(name);
+    }
+
+    let message = format!("podlab: the proxy to port {port} of a node is not modelled");
+    Err(Box::new(Status::new(501, Reason::Unknown, message)))
 }
 
 /// # Errors

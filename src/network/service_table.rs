@@ -19,6 +19,7 @@ pub struct ServiceTable {
     entries: SortedMap<ServiceName, VecDeque<Version>>,
     by_ip: SortedMap<IpAddr, ServiceName>,
     by_node_port: SortedMap<u16, ServiceName>,
+    by_health_check_port: SortedMap<u16, ServiceName>,
     size: RuleSetSize,
 }
 
@@ -126,6 +127,10 @@ impl ServiceTable {
         self.by_node_port.get(&port)
     }
 
+    pub(crate) fn by_health_check_port(&self, port: u16) -> Option<&ServiceName> {
+        self.by_health_check_port.get(&port)
+    }
+
     /// All Services, newest version of each.
     pub fn iter(&self) -> impl Iterator<Item = (&ServiceName, &Version)> {
         self.entries.iter().filter_map(|(name, versions)| Some((name, versions.back()?)))
@@ -143,7 +148,14 @@ impl ServiceTable {
                 self.by_node_port.remove(&port);
             }
         }
+        if let Some(port) = before.and_then(health_check_port)
+            && self.by_health_check_port.get(&port) == Some(name)
+        {
+            self.by_health_check_port.remove(&port);
+        }
 
+        self.by_health_check_port
+            .extend(after.and_then(health_check_port).map(|port| (port, name.clone())));
         self.by_ip.extend(after.into_iter().flat_map(addresses).map(|ip| (ip, name.clone())));
         self.by_node_port
             .extend(after.into_iter().flat_map(node_ports).map(|port| (port, name.clone())));
@@ -181,4 +193,9 @@ pub(crate) fn load_balancer_ips(service: &Service) -> impl Iterator<Item = &str>
 fn node_ports(service: &Service) -> Vec<u16> {
     let ports = service.spec.iter().filter_map(|spec| spec.ports.as_ref()).flatten();
     ports.filter_map(|port| u16::try_from(port.node_port?).ok()).filter(|port| *port != 0).collect()
+}
+
+fn health_check_port(service: &Service) -> Option<u16> {
+    let port = service.spec.as_ref()?.health_check_node_port?;
+    u16::try_from(port).ok().filter(|port| *port != 0)
 }

@@ -13,6 +13,7 @@ use podlab_apiserver::endpoints::route::Route;
 use podlab_apiserver::{
     Credentials, Payload, Reason, Request, Status, Subresource, User, Verb, metrics,
 };
+use podlab_cluster::Cluster;
 use podlab_model::{Kind, Object};
 use podlab_session::{CallAnswer, ExternalMessage, Session};
 
@@ -64,7 +65,10 @@ async fn route(
 
     let path = request.uri().path().to_owned();
     let query = Query::parse(request.uri().query());
-    let Some(target) = path::parse(&path) else {
+    let target = path::parse(&path);
+    query.validate_timeout(target.as_ref())?;
+
+    let Some(target) = target else {
         let verb = request.method().as_str().to_ascii_lowercase();
         return nonresource(state, credentials, &verb, &path, &query, request.headers()).await;
     };
@@ -106,8 +110,13 @@ async fn nonresource(
     }
 
     let accepts_gzip = accepts_gzip(headers);
-    if path == "/metrics" {
-        let text = state.sender.read(|session| session.cluster().api_server_metrics()).await;
+    let exposition: Option<fn(&Cluster) -> Option<String>> = match path {
+        "/metrics" => Some(Cluster::api_server_metrics),
+        "/metrics/slis" => Some(Cluster::api_server_slis),
+        _ => None,
+    };
+    if let Some(exposition) = exposition {
+        let text = state.sender.read(move |session| exposition(session.cluster())).await;
         let text = text.flatten().ok_or_else(session_gone)?;
         return Ok(reply::from_bytes(200, metrics::CONTENT_TYPE, text.into_bytes(), accepts_gzip));
     }

@@ -1,8 +1,8 @@
 //! The `nodes/proxy` subresource: access to the kubelet's HTTP endpoints through the API server.
 //!
 //! Source: `pkg/registry/core/node/rest/proxy.go`, `pkg/kubelet/server/server.go`. **Not
-//! modelled.** Endpoints other than `/stats/summary`, `/metrics/resource`, `/metrics/cadvisor` and
-//! `/healthz`.
+//! modelled.** Endpoints other than `/stats/summary`, `/metrics/resource`, `/metrics/cadvisor`,
+//! `/pods`, `/runningpods`, `/logs` and `/healthz`.
 
 use axum::body::Body;
 use axum::http::{HeaderValue, Method, Response, StatusCode, header};
@@ -44,7 +44,7 @@ pub async fn handle(
     let requested = target.clone();
     let answer = sender.read(move |session| {
         authorize(session.cluster(), &credentials, &requested)?;
-        let (name, _) = podlab_cluster::proxy_backend::split_name_and_port(&requested.name);
+        let name = podlab_cluster::proxy_backend::node_of_kubelet(&requested.name)?;
         query_kubelet(session.cluster(), name, &format!("/{}", requested.rest))
     });
     let Some(result) = answer.await else {

@@ -5,6 +5,8 @@
 
 use std::sync::Arc;
 
+use podlab_engine::go_parse;
+
 use crate::field_errors::Errors;
 use crate::request::VersionMatch;
 use crate::{
@@ -12,7 +14,10 @@ use crate::{
     WriteOptions,
 };
 
-use super::path::percent_decode;
+use super::path::{ResourcePath, percent_decode};
+
+/// Requests for these have no deadline. Source: `BasicLongRunningRequestCheck`.
+const LONG_RUNNING: [&str; 5] = ["attach", "exec", "log", "portforward", "proxy"];
 
 /// The parameters of a query, in order.
 #[derive(Clone, Debug, Default)]
@@ -105,6 +110,20 @@ impl Query {
             timeout_seconds: self.number("timeoutSeconds")?,
             managed_fields: true,
             ..Options::default()
+        })
+    }
+
+    /// Fails with 400 if `timeout` is no duration. `target` is `None` for a path that is no
+    /// resource. Source: `endpoints/filters/request_deadline.go`.
+    pub fn validate_timeout(&self, target: Option<&ResourcePath>) -> Result<(), Box<Status>> {
+        let is_long_running = target.is_some_and(|target| {
+            self.is_true("watch") || LONG_RUNNING.contains(&target.subresource.as_str())
+        });
+        let Some(text) = self.text("timeout").filter(|_| !is_long_running) else { return Ok(()) };
+
+        go_parse::duration(&text).map(drop).map_err(|error| {
+            let message = format!("invalid timeout specified in the request URL - {error}");
+            Box::new(Status::bad_request(message))
         })
     }
 

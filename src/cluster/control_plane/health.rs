@@ -1,6 +1,7 @@
 //! What the API server says of itself: its health and its metrics.
 
 use podlab_apiserver::endpoints::query::Query;
+use podlab_engine::Sort;
 
 use super::discovery;
 use crate::state::Cluster;
@@ -17,6 +18,32 @@ impl Cluster {
         Some(node.server.metrics(self.store()?, &custom_kinds))
     }
 
+    /// The body of `/metrics/slis`, from the first running API server: the result of each health
+    /// check. Source: `component-base/metrics/prometheus/slis`.
+    #[must_use]
+    pub fn api_server_slis(&self) -> Option<String> {
+        let node = self.control_plane_nodes().iter().find(|node| node.is_server_running())?;
+        let live = node.server.livez(self.has_etcd_leader());
+        let ready = node.server.readyz(self.has_etcd_leader());
+
+        let mut samples = Vec::new();
+        for (endpoint, health) in [("healthz", &live), ("livez", &live), ("readyz", &ready)] {
+            samples.extend(health.checks.iter().map(|check| {
+                let labels = format!("name=\"{}\",type=\"{endpoint}\"", check.name);
+                format!("kubernetes_healthcheck{{{labels}}} {}\n", u8::from(check.passed))
+            }));
+        }
+        samples.stable_sort();
+
+        let help = "# HELP kubernetes_healthcheck [STABLE] The result of one health check.";
+        Some(format!("{help}\n# TYPE kubernetes_healthcheck gauge\n{}", samples.concat()))
+    }
+
+    fn has_etcd_leader(&self) -> bool {
+        let mut nodes = self.control_plane_nodes().iter();
+        nodes.any(|node| node.is_etcd_running() && node.etcd.is_leader())
+    }
+
     /// The status code and the body of `/healthz`, `/livez` or `/readyz`, from the first running
     /// API server.
     #[must_use]
@@ -25,10 +52,7 @@ impl Cluster {
         let endpoint = parts.next().unwrap_or_default().to_owned();
         let single = parts.next();
 
-        let has_leader = self
-            .control_plane_nodes()
-            .iter()
-            .any(|node| node.is_etcd_running() && node.etcd.is_leader());
+        let has_leader = self.has_etcd_leader();
         let Some(node) = self.control_plane_nodes().iter().find(|node| node.is_server_running())
         else {
             return (503, "no API server runs\n".to_owned());

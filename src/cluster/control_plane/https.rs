@@ -131,9 +131,11 @@ pub(super) fn route(cluster: &Cluster, server: ControlPlaneIndex, request: &Http
     let user_agent = header(request, "user-agent").to_owned();
     let encoding = Encoding::json(&query, &user_agent);
 
-    let result = match path::parse(path) {
-        None => serve_document(cluster, server, request, path, encoding),
-        Some(target) => {
+    let target = path::parse(path);
+    let result = match (query.validate_timeout(target.as_ref()), target) {
+        (Err(status), _) => Err(status),
+        (Ok(()), None) => serve_document(cluster, server, request, path, encoding),
+        (Ok(()), Some(target)) => {
             let route =
                 Route { credentials: credentials(request, cluster.now), target, query, user_agent };
             match api_request(cluster, &route, request) {
@@ -274,7 +276,7 @@ fn header<'r>(request: &'r HttpRequest, name: &str) -> &'r str {
 }
 
 /// A token is only passed on here; the API server finds out whose it is.
-fn credentials(request: &HttpRequest, now: SimTime) -> Credentials {
+pub(crate) fn credentials(request: &HttpRequest, now: SimTime) -> Credentials {
     if let Some(user) = certified_user(request, now) {
         return Credentials { user: Arc::new(user), bearer: None, impersonate: None };
     }

@@ -42,8 +42,10 @@ mod webhooks;
 use std::net::IpAddr;
 use std::ops::{Index, IndexMut};
 
+use std::sync::Arc;
+
 use podlab_apiserver::authorization::Attributes;
-use podlab_apiserver::{Credentials, Status, Stored};
+use podlab_apiserver::{Credentials, Status, Stored, User};
 use podlab_engine::SimTime;
 use podlab_etcd::{Member, RequestId, Store};
 use podlab_model::Object;
@@ -144,6 +146,13 @@ impl ControlPlane {
     ) -> Option<Result<(), Box<Status>>> {
         let host = self.nodes.iter().find(|host| host.is_server_running())?;
         Some(host.server.authorize(credentials, attributes, host.etcd.store(), now))
+    }
+
+    /// `None` if the credentials are refused, or no API server runs.
+    pub(crate) fn identify(&self, credentials: &Credentials, now: SimTime) -> Option<Arc<User>> {
+        let host = self.nodes.iter().find(|host| host.is_server_running())?;
+        let attributes = Attributes::path(&credentials.user, "get", "/");
+        host.server.identify(credentials, &attributes, host.etcd.store(), now).ok()
     }
 
     /// The store with the highest revision in the etcd group that last elected a leader.

@@ -3,12 +3,14 @@
 
 use podlab_apiserver::authorization::Attributes;
 use podlab_apiserver::endpoints::accept::Encoding;
+use podlab_apiserver::endpoints::path;
 use podlab_apiserver::endpoints::query::Query;
 use podlab_apiserver::{Credentials, Reason, Status};
 use podlab_kubectl::verbs::get_raw::not_found;
 use podlab_kubectl::{Defaults, Failure};
 
 use crate::control_plane::discovery;
+use crate::proxy_backend;
 use crate::state::Cluster;
 
 /// What `kubectl get --raw` prints.
@@ -19,6 +21,7 @@ pub(super) fn get(
 ) -> Result<String, Failure> {
     let (path, query) = uri.split_once('?').unwrap_or((uri, ""));
     let query = Query::parse(Some(query));
+    query.validate_timeout(path::parse(path).as_ref()).map_err(Failure::Server)?;
 
     let steps: Vec<&str> = path.trim_matches('/').splitn(6, '/').collect();
     let mut attributes = Attributes::path(&credentials.user, "get", path);
@@ -40,13 +43,15 @@ pub(super) fn get(
             (_, body) => Err(server_error(&body)),
         },
         ["metrics"] => cluster.api_server_metrics().ok_or_else(connection_refused),
-        ["api", "v1", "nodes", node, "proxy", rest] => {
+        ["metrics", "slis"] => cluster.api_server_slis().ok_or_else(connection_refused),
+        ["api", "v1", "nodes", name, "proxy", rest] => {
+            let node = proxy_backend::node_of_kubelet(name).map_err(Failure::Server)?;
             cluster.node(node).ok_or_else(not_found)?;
             let answer =
                 cluster.ask_kubelet_server(node, &format!("/{rest}")).map_err(server_error)?;
             answer.map(|(_, body)| body).ok_or_else(not_found)
         }
-        _ if matches!(steps[0], "" | "metrics" | "openapi" | "debug" | "logs")
+        _ if matches!(steps[0], "" | "metrics" | "openapi" | "debug")
             || path.contains("/proxy") =>
         {
             Err(Failure::not_modelled(&format!("--raw {path}")))

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use podlab_engine::{CauseId, SimDuration};
 use podlab_machine::cri::{HttpRequest, OutgoingResult, SocketOutcome};
 
+use super::daemon_ports::DaemonCall;
 use super::handoff::Handoff;
 use super::hop::{Hop, Origin};
 use super::load_clients::{self, LoadClients};
@@ -63,13 +64,17 @@ impl Dispatcher<'_> {
         mut request: Option<HttpRequest>,
         cause: CauseId,
     ) {
-        if let Some(request) = &mut request {
-            request.headers.retain(|(name, _)| name != HttpRequest::CLIENT_CERTIFICATE);
-        }
-
         let router = self.traffic.router();
         if !router.nodes[node].is_on {
             return;
+        }
+        if let Some(port) = router.daemon_port(node, to, request.as_ref()) {
+            let call = DaemonCall { origin, node, port, request };
+            return self.traffic.hand_off(Handoff::Daemon(call));
+        }
+
+        if let Some(request) = &mut request {
+            request.headers.retain(|(name, _)| name != HttpRequest::CLIENT_CERTIFICATE);
         }
         let Some(sandbox) = router.nodes.find_sandbox(node, to) else {
             // The address belonged to a deleted Pod, so nothing replies on the bridge.

@@ -5,6 +5,7 @@ use podlab_etcd::RequestId;
 use podlab_machine::cri::{HttpRequest, OutgoingId, OutgoingResult, SocketOutcome};
 use podlab_machine::data::host::HostCall;
 
+use super::daemon_ports::DaemonCall;
 use super::hop::Origin;
 use crate::control_plane::https;
 use crate::index::{ControlPlaneIndex, NodeIndex};
@@ -18,6 +19,8 @@ pub(super) enum Handoff {
         request: HttpRequest,
         cause: CauseId,
     },
+    /// A connection to the kubelet or to kube-proxy.
+    Daemon(DaemonCall),
     /// A request of `etcdctl`.
     Etcd {
         origin: Origin,

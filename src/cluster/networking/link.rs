@@ -159,6 +159,7 @@ impl Cluster {
             Handoff::Https { connection, request, cause } => {
                 self.serve_https(connection, &request, cause)
             }
+            Handoff::Daemon(call) => self.on_daemon_call(&call),
             Handoff::Etcd { origin, host, body } => self.on_etcd_call(origin, host, &body),
             Handoff::HostCall { origin, node, call, cause } => {
                 self.on_host_call(origin, node, &call, cause)

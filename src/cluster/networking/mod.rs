@@ -8,6 +8,7 @@
 
 pub(crate) mod addons;
 pub(crate) mod connection_path;
+mod daemon_ports;
 mod dispatch;
 pub(crate) mod dns;
 pub(crate) mod fabric;

@@ -5,6 +5,7 @@
 
 pub(crate) mod hardware;
 mod kubelet_link;
+pub(crate) mod kubelet_port;
 pub(crate) mod machines;
 pub(crate) mod node;
 pub(crate) mod stream_link;

@@ -3,6 +3,8 @@
 //! Models `pkg/kubelet/server/server.go`.
 
 pub mod cadvisor;
+mod node_logs;
+mod pods;
 pub mod streams;
 pub mod summary;
 

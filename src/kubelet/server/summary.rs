@@ -16,6 +16,7 @@ use podlab_model::time::{TimeZone, rfc3339_in, timestamp};
 use crate::kubelet::Kubelet;
 use crate::pod::worker::PodWorker;
 use crate::server::cadvisor::Counters;
+use crate::server::node_logs;
 
 /// A metric in the text format of Prometheus. `value` computes one of its samples.
 struct Family<F> {
@@ -113,7 +114,10 @@ impl Kubelet {
             "/metrics/resource" => Some((TEXT, self.resource_text(machine, now))),
             "/metrics/cadvisor" => Some((TEXT, self.cadvisor_text(machine, now))),
             "/healthz" => Some(("text/plain; charset=utf-8", "ok".to_owned())),
-            _ => None,
+            "/pods" => Some(("application/json", self.pod_list())),
+            "/runningpods" => Some(("application/json", self.running_pod_list(machine))),
+            "/logs" => node_logs::serve("", machine),
+            other => node_logs::serve(other.strip_prefix("/logs/")?, machine),
         }
     }
 

@@ -51,6 +51,17 @@ impl Machine {
         self.pod_logs = Some(PodLogs { hash, pods });
     }
 
+    /// The machine's files with the logs of its containers as they are now.
+    #[must_use]
+    pub fn host_files_with_logs(&self) -> Directory {
+        let mut files = self.shared.host.clone();
+        let (pods, links) = self.log_files();
+        // These fail only if a file is in the place of /var/log.
+        drop(files.put(&PODS, Node::Directory(pods)));
+        drop(files.put(&CONTAINERS, Node::Directory(links)));
+        files
+    }
+
     /// Files that the user has deleted come back, so their space must be taken again.
     fn undo_changes_to_pod_logs(&mut self) {
         let Some(written) = &self.pod_logs else { return };

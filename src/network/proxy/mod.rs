@@ -10,6 +10,7 @@ pub mod affinity;
 pub mod chain;
 pub mod conntrack;
 pub mod cost;
+pub mod health;
 pub mod iptables;
 pub mod ipvs;
 pub mod mode;
