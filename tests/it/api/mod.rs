@@ -1,15 +1,21 @@
 //! Tests of API behaviour in a whole cluster, written as transcripts.
 
+mod agnhost_tools;
 mod custom_resources;
+mod daemon_ports;
 mod drain;
 mod host_access;
+mod image_groups;
 mod image_volumes;
 mod in_cluster;
 mod kubectl_verbs;
 mod nodes;
 mod ownership_by_others;
+mod quota_scopes;
 mod requests;
 mod revisions;
+mod server_paths;
+mod service_ranges;
 mod transition_rules;
 mod volumes;
 mod webhook_certificates;
