@@ -80,7 +80,8 @@ pub(super) const ROWS: &[Row] = &[
         "all fields",
         Simplified,
         "Evaluated with bindings, parameters and authorizer, but without cost limits, durations \
-         and timestamps. Type checking finds only undefined fields.",
+         and timestamps. Type checking finds only undefined fields, and operators between \
+         scalars that do not go together.",
     ),
     row(
         "ValidatingAdmissionPolicyBinding",

@@ -96,7 +96,9 @@ pub(super) const ROWS: &[Row] = &[
         "API",
         "/proxy of nodes",
         Simplified,
-        "Only the kubelet's /stats/summary, /metrics/resource, /metrics/cadvisor and /healthz.",
+        "Only the kubelet's /stats/summary, /metrics/resource, /metrics/cadvisor, /pods, \
+         /runningpods, /logs and /healthz. Port 10250 of a node serves the same, and always \
+         authenticates and authorises as kubeadm sets it up.",
     ),
     row(
         "API",

@@ -34,8 +34,7 @@ pub(super) const ROWS: &[Row] = &[
         "LoadBalancer",
         Simplified,
         "Pending without a controller; the add-on metallb gives addresses out of its pools, and \
-         one node answers for each. A healthCheckNodePort is allocated, but nothing listens on \
-         it.",
+         one node answers for each. kube-proxy answers on the healthCheckNodePort.",
     ),
     row(
         "Service",
@@ -63,7 +62,8 @@ pub(super) const ROWS: &[Row] = &[
         "ServiceCIDR",
         "all fields",
         Simplified,
-        "Cluster IPs come only from the one named kubernetes.",
+        "A Service may ask for a cluster IP of any range; one that does not ask gets it from the \
+         range named kubernetes, which has no finalizer.",
     ),
     row(
         "Ingress",

@@ -186,8 +186,7 @@ pub(super) const ROWS: &[Row] = &[
         Simplified,
         "Users, groups, fsGroup and read-only root file systems are enforced. Capabilities, \
          setuid, seccomp and AppArmor are enforced for files, signals, listening ports and the \
-         tools that need them. SELinux has no effect, and a user does not get the groups of the \
-         image's /etc/group.",
+         tools that need them. SELinux has no effect.",
     ),
     row(
         "Pod",
