@@ -271,7 +271,7 @@ pub(super) fn validate_finalizer_domains(object: &Object, errors: &mut Errors) {
 
 /// Source: `validateKubeFinalizerName`.
 pub(super) fn validate_finalizer_domain(name: &str, field: Path<'_>, errors: &mut Errors) {
-    if !name.contains('/') && !STANDARD_FINALIZERS.contains(&name) {
+    if is_unqualified(name) {
         let detail = "name is neither a standard finalizer name nor is it fully qualified";
         errors.invalid(field, name, detail);
     }
