@@ -1,6 +1,7 @@
 //! The paths of the API server that are no resources, and the order of its objections.
 
-use crate::harness::{assert_output, booted, kubectl_with_stdin};
+use super::{agnhost, cluster_with};
+use crate::harness::{assert_output, booted, kubectl_ok};
 
 #[test]
 fn the_health_checks_are_listed_and_exported_as_metrics() {
@@ -29,14 +30,21 @@ fn a_timeout_must_be_a_duration() {
 
 #[test]
 fn a_resource_version_is_the_last_objection_to_a_new_object() {
-    let cluster = &mut booted(1, 1, 25);
-    let mut create = |name: &str| {
+    let cluster = &mut cluster_with(&agnhost("client", "args: [pause]", ""));
+    kubectl_ok(
+        cluster,
+        "create rolebinding all --clusterrole=cluster-admin --serviceaccount=default:default",
+    );
+    let create = |name: &str| {
+        let token = "$(cat /var/run/secrets/kubernetes.io/serviceaccount/token)";
+        let headers =
+            format!(r#"-H "Authorization: Bearer {token}" -H Content-Type:application/json"#);
         let metadata = format!(r#"{{"name":"{name}","resourceVersion":"5"}}"#);
         let object = format!(r#"{{"apiVersion":"v1","kind":"ConfigMap","metadata":{metadata}}}"#);
-        let line = "create --raw /api/v1/namespaces/default/configmaps -f -";
-        kubectl_with_stdin(cluster, line, Some(&object))
+        let url = "https://kubernetes.default.svc/api/v1/namespaces/default/configmaps";
+        format!(r#"exec client -- sh -c 'curl -sk {headers} -d "$0" {url}' '{object}'"#)
     };
 
-    assert!(create("Bad").contains("metadata.name: Invalid value"), "{}", create("Bad"));
-    assert!(create("good").contains("resourceVersion should not be set"), "{}", create("good"));
+    assert_output(cluster, &create("Bad"), &["metadata.name: Invalid value"]);
+    assert_output(cluster, &create("good"), &["resourceVersion should not be set"]);
 }
