@@ -1,5 +1,6 @@
 # What a real API server says of changes: `#>` what is done, `#!` faults, `#~` warnings, `#=` what is different afterwards.
 # Recorded from v1.34; what v1.36 says otherwise is written as v1.36 says it.
+# Warnings that begin with `podlab:` are podlab's own.
 ---
 apiVersion: v1
 kind: Pod
@@ -1052,6 +1053,7 @@ provisioner: a/b
 #> merge {allowVolumeExpansion: true}
 #= {"allowVolumeExpansion": true, "managers": {"changer Update": {"f:allowVolumeExpansion": {}}}}
 #> merge {mountOptions: [a]}
+#~ podlab: mountOptions is not modelled: volumes are mounted without options
 #= {"managers": {"changer Update": {"f:mountOptions": {}}}, "mountOptions": ["a"]}
 #> merge {allowedTopologies: [{matchLabelExpressions: [{key: a, values: [b]}]}]}
 #= {"allowedTopologies": [{"matchLabelExpressions": [{"key": "a", "values": ["b"]}]}], "managers": {"changer Update": {"f:allowedTopologies": {}}}}
@@ -1092,6 +1094,7 @@ spec: {controller: a.b/c}
 #> merge {spec: {controller: a.b/d}}
 #! spec.controller: Invalid value: "a.b/d": field is immutable
 #> merge {spec: {parameters: {kind: X, name: yy}}}
+#~ podlab: spec.parameters is not modelled: ingress controllers read no parameters
 #= {"managers": {"changer Update": {"f:spec": {"f:parameters": {".": {}, "f:kind": {}, "f:name": {}, "f:scope": {}}}}}, "metadata": {"generation": 2}, "spec": {"parameters": {"kind": "X", "name": "yy", "scope": "Cluster"}}}
 #> merge {spec: {parameters: {scope: Namespace}}}
 #! spec.parameters.namespace: Required value: `parameters.scope` is set to 'Namespace'
