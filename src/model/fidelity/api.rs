@@ -176,7 +176,8 @@ pub(super) const ROWS: &[Row] = &[
         "x-kubernetes-validations",
         Simplified,
         "CEL rules are evaluated. A definition is refused if a rule does not parse, names a field \
-         that does not exist or costs too much; other type errors show only when the rule runs. \
+         that does not exist, has an operator between scalars that do not go together, or costs \
+         too much; other type errors show only when the rule runs. \
          Costs may be estimated lower than in Kubernetes, and the rules of an object share no \
          budget. A rule with optionalOldSelf is evaluated only on updates.",
     ),
