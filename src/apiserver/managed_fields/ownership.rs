@@ -170,6 +170,10 @@ impl Ownership {
             && matches!(&last.to, Some(Snapshot::Object(sent)) if sent.copy().as_ref() == Some(stored))
         {
             last.to = Some(Snapshot::Next);
+            // They are written for each change of a Pod, and are large.
+            if stored.kind() == Kind::Endpoints {
+                last.absorb_previous();
+            }
         }
     }
 
@@ -265,6 +269,18 @@ impl Ownership {
 impl WriteRecord {
     fn is_by(&self, writer: &Writer) -> bool {
         self.manager == writer.manager && self.subresource == writer.subresource
+    }
+
+    /// Makes one record of this and the previous one, if that is by the same manager and was stored
+    /// as it was sent.
+    fn absorb_previous(&mut self) {
+        if let Some(Node::Deferred(previous)) = self.previous.clone().0.as_deref()
+            && previous.manager == self.manager
+            && previous.subresource == self.subresource
+            && matches!(previous.to, Some(Snapshot::Next))
+        {
+            *self = Self { at: self.at, ..previous.clone() };
+        }
     }
 
     /// Applies this write to the previous managers.

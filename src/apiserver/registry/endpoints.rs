@@ -8,6 +8,12 @@ use podlab_model::names;
 use super::{Strategy, addresses};
 
 impl Strategy for Endpoints {
+    fn is_stored_as_sent(&self) -> bool {
+        let subsets = self.subsets.iter().flatten();
+        let mut ports = subsets.flat_map(|subset| subset.ports.iter().flatten());
+        ports.all(|port| port.protocol.is_some())
+    }
+
     fn set_defaults(&mut self) {
         let subsets = self.subsets.iter_mut().flatten();
         for port in subsets.flat_map(|subset| subset.ports.iter_mut().flatten()) {

@@ -19,7 +19,9 @@ pub(crate) fn is_valid(name: &str, event: &PodEvent) -> bool {
 }
 
 impl Strategy for Event {
-    const IS_STORED_AS_SENT: bool = true;
+    fn is_stored_as_sent(&self) -> bool {
+        true
+    }
 
     fn validate_name(name: &str) -> Vec<String> {
         // Only the newer API asks for a subdomain. podlab holds both to its length.

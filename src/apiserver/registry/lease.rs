@@ -7,7 +7,10 @@ use super::Strategy;
 
 impl Strategy for Lease {
     const UPDATE_NEEDS_REVISION: bool = true;
-    const IS_STORED_AS_SENT: bool = true;
+
+    fn is_stored_as_sent(&self) -> bool {
+        true
+    }
 
     fn validate(&self, errors: &mut Errors) {
         let Some(spec) = &self.spec else { return };

@@ -147,13 +147,15 @@ pub(super) trait Strategy: Resource {
     /// Whether `validate_update` runs before `validate`, which determines the order of errors.
     const VALIDATES_UPDATE_FIRST: bool = false;
 
-    /// Whether it has neither defaults nor fields that the server sets, so that an update needs no
-    /// copy of it.
-    const IS_STORED_AS_SENT: bool = false;
-
     /// Returns one message per violated naming rule.
     fn validate_name(name: &str) -> Vec<String> {
         names::dns1123_subdomain(name)
+    }
+
+    /// Whether it needs neither defaults nor fields that the server sets, so that an update needs
+    /// no copy of it.
+    fn is_stored_as_sent(&self) -> bool {
+        false
     }
 
     fn set_defaults(&mut self) {}
@@ -183,7 +185,7 @@ pub(super) trait Strategy: Resource {
 
 pub(super) fn apply_defaults(object: &mut Object) {
     fn apply<S: Strategy>(typed: &mut Arc<S>) {
-        if !S::IS_STORED_AS_SENT {
+        if !typed.is_stored_as_sent() {
             Arc::make_mut(typed).set_defaults();
         }
     }
@@ -239,7 +241,7 @@ pub(super) fn prepare_for_update(object: &mut Object, old: &Object) {
     fn prepare<S: Strategy>(typed: &mut Arc<S>, old: &Object) {
         let Some(old) = S::of(old) else { return };
         // `make_mut` would copy the object for nothing.
-        if S::IS_STORED_AS_SENT && typed.meta().generation == old.meta().generation {
+        if typed.is_stored_as_sent() && typed.meta().generation == old.meta().generation {
             return;
         }
 

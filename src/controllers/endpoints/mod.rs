@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
-    Body, Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Recorder, Verb,
+    Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Recorder, Verb,
     Verdict,
 };
 use podlab_engine::{SimDuration, SortedMap};
@@ -39,6 +39,9 @@ pub struct EndpointsController {
     /// The resource versions that were replaced last. While the cache shows one of them, it is out
     /// of date.
     replaced: SortedMap<ObjectKey, u64>,
+    /// The metadata of the writes in flight. If their bodies were kept, the API server would have
+    /// to copy them.
+    sent: SortedMap<ObjectKey, ObjectMeta>,
 }
 
 /// What the last sync of a Service computed, and from what.
@@ -61,10 +64,6 @@ impl Controller for EndpointsController {
 
     fn event_source(&self) -> &'static str {
         "endpoint-controller"
-    }
-
-    fn reads_bodies(&self) -> bool {
-        true
     }
 
     fn watches(&self) -> &'static [Kind] {
@@ -157,6 +156,7 @@ impl Controller for EndpointsController {
             annotations.remove(OVER_CAPACITY);
         }
 
+        self.sent.insert(key.clone(), endpoints.metadata.clone());
         let verb = if present.is_some() { Verb::Update } else { Verb::Create };
         Plan::call(ctx.request_with(verb, endpoints))
     }
@@ -169,10 +169,10 @@ impl Controller for EndpointsController {
         recorder: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Verdict {
-        // A call without an object is the deletion.
-        let Body::Object(sent) = &call.request.body else {
+        if call.request.verb == Verb::Delete {
             return Verdict::from_outcome(outcome, Verdict::Continue);
-        };
+        }
+        let sent = self.sent.remove(key).expect("every write is noted");
 
         let status = match outcome {
             Ok(response) => {
@@ -192,7 +192,8 @@ impl Controller for EndpointsController {
             _ => ("FailedToUpdateEndpoint", "update endpoint"),
         };
         let text = format!("Failed to {action} {}: {status}", key.namespaced_name());
-        recorder.event(ctx, sent, EventType::Warning, reason, text);
+        let subject = Endpoints { metadata: sent, subsets: None }.into();
+        recorder.event(ctx, &subject, EventType::Warning, reason, text);
         Verdict::Retry
     }
 

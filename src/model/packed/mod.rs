@@ -1,10 +1,12 @@
 //! Objects in a compact form, for those that are kept but rarely read: past revisions and Events.
 //!
 //! Names, times and counts are taken out of an object. What remains is the same for many, which
-//! share it as a [`Template`].
+//! share it as a [`Template`]. Endpoints and EndpointSlices share the items of their lists instead.
 //!
-//! Reading order: this file, `fields` (which values are taken), `values`, `template`.
+//! Reading order: this file, `fields` (which values are taken), `values`, `template`,
+//! `endpoint_lists`.
 
+mod endpoint_lists;
 mod fields;
 mod template;
 #[cfg(test)]
@@ -16,8 +18,10 @@ use std::sync::Arc;
 
 use podlab_engine::FastMap;
 
-use crate::core::Event;
+use crate::core::{EndpointAddress, Event};
+use crate::discovery::Endpoint;
 use crate::{Kind, Meta, Object};
+use endpoint_lists::{KnownItems, PackedEndpoints, PackedSlice};
 use template::Template;
 use values::Values;
 
@@ -29,11 +33,18 @@ const GROUP_LENGTH_MAX: usize = 4;
 const USES_MAX: u32 = 512;
 
 #[derive(Clone, Debug)]
-pub struct PackedObject {
-    template: Arc<Template>,
-    differences: Box<[u8]>,
-    /// For an Event, so that a search need not unpack it.
-    involved_name_hash: Option<u64>,
+pub struct PackedObject(Form);
+
+#[derive(Clone, Debug)]
+enum Form {
+    Templated {
+        template: Arc<Template>,
+        differences: Box<[u8]>,
+        /// For an Event, so that a search need not unpack it.
+        involved_name_hash: Option<u64>,
+    },
+    Endpoints(Arc<PackedEndpoints>),
+    EndpointSlice(Arc<PackedSlice>),
 }
 
 impl PackedObject {
@@ -41,23 +52,33 @@ impl PackedObject {
     /// are compact as they are.
     #[must_use]
     pub fn supports(kind: Kind) -> bool {
-        matches!(kind, Kind::Deployment | Kind::ReplicaSet | Kind::Event | Kind::Node | Kind::Lease)
+        use Kind::{Deployment, EndpointSlice, Endpoints, Event, Lease, Node, ReplicaSet};
+        matches!(kind, Deployment | ReplicaSet | Event | Node | Lease | Endpoints | EndpointSlice)
     }
 
     #[must_use]
     pub fn unpack(&self) -> Object {
-        self.template.restore(&self.differences)
+        match &self.0 {
+            Form::Templated { template, differences, .. } => template.restore(differences),
+            Form::Endpoints(endpoints) => endpoints.unpack().into(),
+            Form::EndpointSlice(slice) => slice.unpack().into(),
+        }
     }
 
     #[must_use]
     pub fn kind(&self) -> Kind {
-        self.template.kind()
+        match &self.0 {
+            Form::Templated { template, .. } => template.kind(),
+            Form::Endpoints(_) => Kind::Endpoints,
+            Form::EndpointSlice(_) => Kind::EndpointSlice,
+        }
     }
 
     /// False if this is certainly not an Event about an object of that name.
     #[must_use]
     pub fn may_involve(&self, name: &str) -> bool {
-        self.involved_name_hash == Some(hash(name))
+        let Form::Templated { involved_name_hash, .. } = &self.0 else { return false };
+        *involved_name_hash == Some(hash(name))
     }
 }
 
@@ -72,6 +93,8 @@ pub struct Packer {
     groups: FastMap<u64, Vec<UsedTemplate>>,
     values: Values,
     differences: Vec<u8>,
+    addresses: KnownItems<EndpointAddress>,
+    endpoints: KnownItems<Endpoint>,
 }
 
 #[derive(Clone, Debug)]
@@ -81,9 +104,22 @@ struct UsedTemplate {
 }
 
 impl Packer {
-    /// Takes the values out of `object`, which is copied first if it is shared. `None`, and no
+    /// May take the values out of `object`, which is copied first if it is shared. `None`, and no
     /// change, unless the kind is [supported](PackedObject::supports).
     pub fn pack(&mut self, object: &mut Object) -> Option<PackedObject> {
+        let form = match object {
+            Object::Endpoints(endpoints) => {
+                Form::Endpoints(Arc::new(PackedEndpoints::new(endpoints, &mut self.addresses)))
+            }
+            Object::EndpointSlice(slice) => {
+                Form::EndpointSlice(Arc::new(PackedSlice::new(slice, &mut self.endpoints)))
+            }
+            _ => self.fit_to_template(object)?,
+        };
+        Some(PackedObject(form))
+    }
+
+    fn fit_to_template(&mut self, object: &mut Object) -> Option<Form> {
         let group = group_of(object)?;
         let involved_name_hash = object
             .get::<Event>()
@@ -112,7 +148,7 @@ impl Packer {
         *uses += 1;
         self.differences.clear();
         template.write_differences(&self.values, &mut self.differences);
-        Some(PackedObject {
+        Some(Form::Templated {
             template: Arc::clone(template),
             differences: self.differences[..].into(),
             involved_name_hash,

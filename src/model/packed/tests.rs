@@ -31,7 +31,7 @@ fn a_similar_object_takes_a_few_bytes_and_can_be_searched() {
     let mut packer = Packer::default();
     packer.pack(&mut event("web-1", "Container started", 1));
     let packed = packer.pack(&mut event("web-2", "Container started", 1)).unwrap();
-    assert_eq!(packed.differences.len(), 14);
+    assert!(matches!(&packed.0, Form::Templated { differences, .. } if differences.len() == 14));
     assert!(packed.may_involve("web-2") && !packed.may_involve("web-1"));
 }
 
