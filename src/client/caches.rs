@@ -4,7 +4,9 @@ use std::sync::Arc;
 
 use podlab_apiserver::CallId;
 use podlab_engine::{SortedMap, VecMap};
-use podlab_model::{Kind, Pod, Resource};
+use podlab_model::core::Service;
+use podlab_model::discovery::EndpointSlice;
+use podlab_model::{Kind, Meta, Pod, Resource};
 
 use super::component::Incoming;
 use super::informer::Informer;
@@ -138,6 +140,34 @@ impl Caches {
             .into_iter()
             .flat_map(move |store| store.controlled_by(uid))
             .filter_map(R::of)
+    }
+
+    /// The slices that are labelled with the name of a Service, by name.
+    pub fn slices_of<'a>(
+        &'a self,
+        namespace: &'a str,
+        service: &'a str,
+    ) -> impl Iterator<Item = &'a Arc<EndpointSlice>> {
+        self.store(Kind::EndpointSlice)
+            .into_iter()
+            .flat_map(move |store| store.of_service(namespace, service))
+            .filter_map(EndpointSlice::of)
+    }
+
+    /// The Services whose selector matches a Pod. As in the original, an empty selector matches
+    /// every Pod.
+    pub fn services_of<'a>(&'a self, pod: &'a Pod) -> impl Iterator<Item = &'a Arc<Service>> {
+        let labels = pod.metadata.label_map();
+        let selects = move |service: &&Arc<Service>| {
+            let selector = service.spec.iter().flat_map(|spec| &spec.selector);
+            selector.flatten().all(|(key, value)| labels.get(key) == Some(value))
+        };
+
+        self.store(Kind::Service)
+            .into_iter()
+            .flat_map(move |store| store.may_select(pod.metadata.namespace(), labels))
+            .filter_map(Service::of)
+            .filter(selects)
     }
 
     pub fn pods_on<'a>(&'a self, node: &'a str) -> impl Iterator<Item = &'a Arc<Pod>> {

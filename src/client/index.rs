@@ -1,6 +1,7 @@
 //! An index of a store that is built on first use, and dropped when it has not been read for a long
 //! time. Most indices of most stores are never read.
 
+use std::ops::Bound;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, OnceLock};
 
@@ -99,6 +100,17 @@ fn add(groups: &mut Groups, group: &str, object: &Object, slot: usize) {
         None => groups.entry(group.into()).or_default(),
     };
     members.insert(sort_key(object).into(), slot);
+}
+
+/// The slots of the members of a group that are in one namespace, by name.
+pub(super) fn members_in<'a>(
+    members: &'a Group,
+    namespace: &str,
+) -> impl Iterator<Item = usize> + use<'a> {
+    let first = [namespace, "\0"].concat();
+    let end = [namespace, "\x01"].concat();
+    let bounds = (Bound::Included(first.as_str()), Bound::Excluded(end.as_str()));
+    members.range::<str, _>(bounds).map(|(_, slot)| *slot)
 }
 
 /// Sorts by namespace, then by name.

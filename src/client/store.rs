@@ -1,11 +1,13 @@
-//! The store of an informer: the last known state of each object, with indices by owner and by
-//! node.
+//! The store of an informer: the last known state of each object, with indices by owner, by node
+//! and by Service.
 
-use podlab_engine::SortedMap;
+use podlab_engine::{SortedMap, SortedSet};
+use podlab_model::core::Service;
 use podlab_model::meta::is_same_text;
-use podlab_model::{Meta, Object, Pod, Resource};
+use podlab_model::selector::Labels;
+use podlab_model::{Meta, Object, Pod, Resource, well_known};
 
-use super::index::Index;
+use super::index::{Index, members_in};
 use super::name_index::{NameIndex, hash_of};
 
 /// Objects of one kind, by namespace and name.
@@ -17,6 +19,10 @@ pub struct Store {
     by_namespace: Index,
     by_owner: Index,
     by_node: Index,
+    /// By the label that names the Service of an EndpointSlice.
+    by_service: Index,
+    /// Services, by [`first_selector_value`].
+    by_selector: Index,
 }
 
 impl Default for Store {
@@ -30,6 +36,8 @@ impl Default for Store {
             by_node: Index::by(|object| {
                 Pod::of(object).map(|pod| pod.node_name()).filter(|node| !node.is_empty())
             }),
+            by_service: Index::by(|object| object.label(well_known::SERVICE_NAME_LABEL)),
+            by_selector: Index::by(first_selector_value),
         }
     }
 }
@@ -82,6 +90,23 @@ impl Store {
         self.indexed(&self.by_node, node)
     }
 
+    /// The objects that are labelled with the name of a Service, by name.
+    pub(crate) fn of_service(&self, namespace: &str, name: &str) -> impl Iterator<Item = &Object> {
+        self.indexed_in(&self.by_service, name, namespace)
+    }
+
+    /// The Services of a namespace that may select a Pod with these labels. The caller has to
+    /// compare the selectors.
+    pub(crate) fn may_select(
+        &self,
+        namespace: &str,
+        labels: &Labels,
+    ) -> impl Iterator<Item = &Object> {
+        // An empty selector is filed under the empty value.
+        let values: SortedSet<&str> = labels.values().map(String::as_str).chain([""]).collect();
+        values.into_iter().flat_map(|value| self.indexed_in(&self.by_selector, value, namespace))
+    }
+
     /// The names of the nodes to which Pods are bound, even if the node does not exist.
     pub fn node_names(&self) -> impl Iterator<Item = &str> {
         self.by_node.groups(&self.slots).keys().map(|name| &**name)
@@ -111,6 +136,17 @@ impl Store {
         slots.filter_map(|slot| self.slots[*slot].as_ref())
     }
 
+    fn indexed_in<'a>(
+        &'a self,
+        index: &'a Index,
+        group: &str,
+        namespace: &str,
+    ) -> impl Iterator<Item = &'a Object> + use<'a> {
+        let members = index.groups(&self.slots).get(group);
+        let slots = members.map(|members| members_in(members, namespace));
+        slots.into_iter().flatten().filter_map(|slot| self.slots[slot].as_ref())
+    }
+
     fn add_slot(&mut self, namespace: &str, name: &str) -> usize {
         let slot = self.free_slots.pop().unwrap_or(self.slots.len());
         if slot == self.slots.len() {
@@ -121,11 +157,18 @@ impl Store {
     }
 
     fn replace(&mut self, slot: usize, new: Option<Object>) -> Option<Object> {
-        for index in [&mut self.by_namespace, &mut self.by_owner, &mut self.by_node] {
+        let Self { by_namespace, by_owner, by_node, by_service, by_selector, .. } = self;
+        for index in [by_namespace, by_owner, by_node, by_service, by_selector] {
             index.update(slot, self.slots[slot].as_ref(), new.as_ref());
         }
         std::mem::replace(&mut self.slots[slot], new)
     }
+}
+
+/// A value that every Pod of a Service has among its labels; `None` without a selector.
+fn first_selector_value(object: &Object) -> Option<&str> {
+    let selector = Service::of(object)?.spec.as_ref()?.selector.as_ref()?;
+    Some(selector.values().next().map_or("", String::as_str))
 }
 
 fn is_named(slots: &[Option<Object>], slot: usize, namespace: &str, name: &str) -> bool {
@@ -139,6 +182,26 @@ mod tests {
     use podlab_engine::Seed;
 
     use super::*;
+
+    #[test]
+    fn only_services_that_share_a_value_with_a_pod_are_candidates() {
+        let mut store = Store::default();
+        for (namespace, name, selector) in [
+            ("a", "web", serde_json::json!({"app": "web", "tier": "front"})),
+            ("a", "db", serde_json::json!({"app": "db"})),
+            ("a", "all", serde_json::json!({})),
+            ("a", "manual", serde_json::Value::Null),
+            ("a-b", "other", serde_json::json!({"app": "web"})),
+        ] {
+            let service = serde_json::json!({
+                "metadata": {"namespace": namespace, "name": name}, "spec": {"selector": selector}});
+            store.insert(podlab_model::from_value::<Service>(service).unwrap().into());
+        }
+
+        let labels = Labels::from([("app".into(), "web".into()), ("name".into(), "web".into())]);
+        let found: Vec<_> = store.may_select("a", &labels).map(Object::name).collect();
+        assert_eq!(found, ["all", "web"]);
+    }
 
     #[test]
     fn the_pods_of_a_node_are_right_however_long_nobody_has_asked() {

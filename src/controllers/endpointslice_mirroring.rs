@@ -86,8 +86,8 @@ impl Controller for EndpointSliceMirroringController {
         ctx: &mut Ctx<'_>,
     ) -> Plan {
         let existing: Vec<_> = caches
-            .list::<EndpointSlice>(&key.namespace)
-            .filter(|slice| is_mirror_of(slice, &key.name))
+            .slices_of(&key.namespace, &key.name)
+            .filter(|slice| slice.metadata.label(MANAGED_BY) == Some(MANAGER))
             .cloned()
             .collect();
 
@@ -148,11 +148,6 @@ impl EndpointSliceMirroringController {
             enqueue.add(key);
         }
     }
-}
-
-fn is_mirror_of(slice: &EndpointSlice, service: &str) -> bool {
-    slice.metadata.label(SERVICE_NAME) == Some(service)
-        && slice.metadata.label(MANAGED_BY) == Some(MANAGER)
 }
 
 /// `None` if the Service or its Endpoints are missing, or are not to be mirrored.

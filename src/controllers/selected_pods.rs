@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use podlab_client::{Caches, Delta};
 use podlab_engine::{SortedMap, SortedSet};
+use podlab_model::selector::Operator;
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Selector};
 
 /// By namespace. `T` is what a controller derives from the Pods of one owner: a Service or a
@@ -17,6 +18,8 @@ struct Namespace<T> {
     by_owner: SortedMap<Arc<str>, Selection<T>>,
     /// For each Pod, the owners that selected it at their last sync.
     owners: SortedMap<Arc<str>, Vec<Arc<str>>>,
+    /// The owners by the [`required_value`] of their selector.
+    by_value: SortedMap<Arc<str>, Vec<Arc<str>>>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -41,7 +44,8 @@ impl<T: Default> SelectedPods<T> {
         if object.kind() != Kind::Pod {
             return;
         }
-        let Some(Namespace { by_owner, owners }) = self.0.get_mut(object.namespace()) else {
+        let Some(Namespace { by_owner, owners, by_value }) = self.0.get_mut(object.namespace())
+        else {
             return;
         };
 
@@ -57,7 +61,9 @@ impl<T: Default> SelectedPods<T> {
         let [old, new] =
             [&delta.old, &delta.new].map(|side| side.as_ref().map(|object| object.label_map()));
         let Some(labels) = new.filter(|_| old != new) else { return };
-        for selection in by_owner.values_mut() {
+        let values = labels.values().map(String::as_str).chain([""]);
+        for owner in values.filter_map(|value| by_value.get(value)).flatten() {
+            let selection = by_owner.get_mut(owner).expect("an owner has a selection");
             if selection.selector.as_ref().is_some_and(|selector| selector.matches(labels)) {
                 selection.dirty.insert(object.name().into());
             }
@@ -72,7 +78,7 @@ impl<T: Default> SelectedPods<T> {
         selector: &Selector,
         caches: &Caches,
     ) -> (&mut Selection<T>, Vec<PodChange>) {
-        let Namespace { by_owner, owners } =
+        let Namespace { by_owner, owners, by_value } =
             self.0.entry(Arc::clone(&owner.namespace)).or_default();
         let selection = by_owner.entry(Arc::clone(&owner.name)).or_default();
         let matches = |pod: &&Arc<Pod>| selector.matches(pod.metadata.label_map());
@@ -80,7 +86,12 @@ impl<T: Default> SelectedPods<T> {
         // A new selector needs one pass over the namespace. The Pods of the old one are read too,
         // to drop them.
         if selection.selector.as_ref() != Some(selector) {
-            selection.selector = Some(selector.clone());
+            if let Some(old) = selection.selector.replace(selector.clone()) {
+                remove_owner(by_value, required_value(&old), &owner.name);
+            }
+            let alike = by_value.entry(required_value(selector).into()).or_default();
+            alike.push(Arc::clone(&owner.name));
+
             let names = caches
                 .list::<Pod>(&owner.namespace)
                 .filter(matches)
@@ -108,18 +119,31 @@ impl<T: Default> SelectedPods<T> {
     }
 
     pub(crate) fn forget(&mut self, owner: &ObjectKey) {
-        let Some(Namespace { by_owner, owners }) = self.0.get_mut(&owner.namespace) else { return };
+        let Some(Namespace { by_owner, owners, by_value }) = self.0.get_mut(&owner.namespace)
+        else {
+            return;
+        };
         let Some(selection) = by_owner.remove(&owner.name) else { return };
+        if let Some(selector) = &selection.selector {
+            remove_owner(by_value, required_value(selector), &owner.name);
+        }
         for pod in selection.pods.keys() {
             remove_owner(owners, pod, &owner.name);
         }
     }
 }
 
-fn remove_owner(owners: &mut SortedMap<Arc<str>, Vec<Arc<str>>>, pod: &str, owner: &str) {
-    let of_pod = owners.get_mut(pod).expect("a selected Pod has an owner");
-    of_pod.retain(|other| **other != *owner);
-    if of_pod.is_empty() {
-        owners.remove(pod);
+/// A value that every selected Pod has among its labels; empty if there is no such value.
+fn required_value(selector: &Selector) -> &str {
+    let mut requirements = selector.requirements().iter();
+    let equality = requirements.find(|one| one.operator() == Operator::Equals);
+    equality.map_or("", |equality| &equality.values()[0])
+}
+
+fn remove_owner(index: &mut SortedMap<Arc<str>, Vec<Arc<str>>>, key: &str, owner: &str) {
+    let owners = index.get_mut(key).expect("the owner is in the index");
+    owners.retain(|other| **other != *owner);
+    if owners.is_empty() {
+        index.remove(key);
     }
 }

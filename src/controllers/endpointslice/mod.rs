@@ -27,7 +27,7 @@ use super::rejection::is_namespace_terminating;
 use super::selected_pods::{PodChange, SelectedPods};
 use crate::calls::deletion_by_uid;
 use crate::keys::{core_reference, key_of};
-use slices::{Changes, MANAGED_BY, MANAGER, SERVICE_NAME};
+use slices::{Changes, MANAGED_BY, MANAGER};
 use tracker::Tracker;
 use wanted::Wanted;
 
@@ -108,8 +108,8 @@ impl Controller for EndpointSliceController {
         let Some(selector) = selector(service) else { return Plan::none() };
 
         let existing: Vec<_> = caches
-            .list::<EndpointSlice>(&key.namespace)
-            .filter(|slice| is_of(slice, &key.name))
+            .slices_of(&key.namespace, &key.name)
+            .filter(|slice| slice.metadata.label(MANAGED_BY) == Some(MANAGER))
             .cloned()
             .collect();
 
@@ -263,23 +263,10 @@ pub(super) fn selector(service: &Service) -> Option<&Labels> {
     spec.selector.as_ref()
 }
 
-/// As in the original, an empty selector of a Service matches every Pod.
-fn selects(selector: &Labels, labels: &Labels) -> bool {
-    selector.iter().all(|(key, value)| labels.get(key) == Some(value))
-}
-
-fn is_of(slice: &EndpointSlice, service: &str) -> bool {
-    slice.metadata.label(SERVICE_NAME) == Some(service)
-        && slice.metadata.label(MANAGED_BY) == Some(MANAGER)
-}
-
 /// Enqueues the Services whose selector matches the Pod before or after the change.
 pub(super) fn on_pod(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
-    let mut services = caches
-        .list::<Service>(delta.object().namespace())
-        .filter(|service| selector(service).is_some())
-        .peekable();
-    if services.peek().is_none() {
+    let mut services = caches.list::<Service>(delta.object().namespace());
+    if !services.any(|service| selector(service).is_some()) {
         return;
     }
 
@@ -293,11 +280,13 @@ pub(super) fn on_pod(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
         return;
     }
 
-    for service in services {
-        let Some(selector) = selector(service) else { continue };
-        if old.into_iter().chain(new).any(|pod| selects(selector, pod.metadata.label_map())) {
-            enqueue.add(key_of(Kind::Service, &service.metadata));
-        }
+    let selecting = old.into_iter().chain(new).flat_map(|pod| caches.services_of(pod));
+    let keys: SortedSet<ObjectKey> = selecting
+        .filter(|service| selector(service).is_some())
+        .map(|service| key_of(Kind::Service, &service.metadata))
+        .collect();
+    for key in keys {
+        enqueue.add(key);
     }
 }
 
