@@ -4,6 +4,7 @@
 //! Models `pkg/controller/volume/attachdetach`.
 
 mod attachment;
+mod claim_users;
 mod desired;
 
 use std::sync::Arc;
@@ -12,7 +13,7 @@ use serde_json::json;
 
 use podlab_client::{Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Plan, Recorder};
 use podlab_engine::{SimDuration, SortedMap, SortedSet};
-use podlab_model::core::{AttachedVolume, Node};
+use podlab_model::core::{AttachedVolume, Node, PersistentVolume};
 use podlab_model::storage::VolumeAttachment;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 
@@ -20,6 +21,7 @@ use crate::requests::patch_status;
 use crate::volume_spec::{VolumeSpec, attachment_name};
 use attachment::{Attachment, State};
 pub use attachment::{is_ready, listed_volumes};
+use claim_users::ClaimUsers;
 use desired::DesiredVolume;
 
 /// A node that waits for a disk is normally woken by its detach. This covers an attach that was
@@ -32,6 +34,7 @@ pub struct AttachDetach {
     /// disk.
     actual: SortedMap<Arc<str>, SortedMap<String, Attachment>>,
     is_populated: bool,
+    claim_users: ClaimUsers,
     /// By node: the Pod UIDs and devices that wait for another node, and have had their
     /// Multi-Attach Event.
     waiting: SortedMap<Arc<str>, SortedSet<(String, String)>>,
@@ -54,6 +57,14 @@ impl Controller for AttachDetach {
     }
 
     fn on_change(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
+        self.claim_users.observe(delta);
+        if let Some(claim) = affected_claim(delta) {
+            for node in self.claim_users.nodes(&claim) {
+                enqueue.add(ObjectKey::new(Kind::Node, "", node));
+            }
+            return;
+        }
+
         let mut add = |node: &str| enqueue.add(ObjectKey::new(Kind::Node, "", node));
         let changed = match delta.object() {
             Object::Pod(pod) if desired::may_need_disks(pod) => return add(pod.node_name()),
@@ -133,6 +144,19 @@ impl Controller for AttachDetach {
     fn clone_box(&self) -> Box<dyn Controller> {
         Box::new(self.clone())
     }
+}
+
+/// The claim that has changed, or the one to which the changed volume belongs.
+fn affected_claim(delta: &Delta) -> Option<ObjectKey> {
+    let object = delta.object();
+    if object.kind() == Kind::PersistentVolumeClaim {
+        return Some(object.key());
+    }
+
+    let claim = object.get::<PersistentVolume>()?.spec.as_ref()?.claim_ref.as_ref()?;
+    let namespace = claim.namespace.as_deref()?;
+    let name = claim.name.as_deref()?;
+    Some(ObjectKey::new(Kind::PersistentVolumeClaim, namespace, name))
 }
 
 impl AttachDetach {
