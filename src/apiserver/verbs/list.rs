@@ -121,6 +121,7 @@ pub(crate) fn read(request: &Request, store: &Store<Stored>) -> Result<List, Box
             )))
         })?;
 
+    let range = selection.key_range();
     let paginator = Paginator { request, selection, store, limit };
     match from {
         // The token carries the revision already.
@@ -130,9 +131,9 @@ pub(crate) fn read(request: &Request, store: &Store<Stored>) -> Result<List, Box
         Some(from) => paginator.next_page(from),
         None => match exact_revision(options) {
             Some(revision) => paginator
-                .page_at(revision, &range_of(request))
+                .page_at(revision, &range)
                 .ok_or_else(|| Box::new(Status::new(410, Reason::Expired, REVISION_EXPIRED))),
-            None => Ok(paginator.latest_page(&range_of(request))),
+            None => Ok(paginator.latest_page(&range)),
         },
     }
 }
@@ -150,10 +151,6 @@ fn exact_revision(options: &Options) -> Option<Revision> {
         || (options.resource_version_match.is_none()
             && options.limit.is_some_and(|limit| limit > 0));
     is_exact.then_some(Revision(revision))
-}
-
-fn range_of(request: &Request) -> KeyRange {
-    storage_key::range(request.kind, &request.namespace)
 }
 
 fn prefix_of(request: &Request) -> String {

@@ -132,10 +132,11 @@ pub(crate) fn changes_since(
     seen: Revision,
 ) -> Option<Vec<Change>> {
     let range = selection.key_range();
-    let events = store.events(&range, seen.next()).ok()?;
+    let all = store.events(&range, seen.next()).ok()?;
+    let events = events_of_one_key(store, &range, seen).unwrap_or_else(|| all.collect());
 
     let node = selection.required_node();
-    let events = events.filter(|event| {
+    let events = events.into_iter().filter(|event| {
         let mut states = event.current.iter().chain(&event.previous);
         node.is_none_or(|node| states.any(|entry| *entry.value.node() == *node))
     });
@@ -143,6 +144,28 @@ pub(crate) fn changes_since(
     let changes = events
         .filter_map(|event| Change::from_event(event, || deletion_cause_at(store, event.revision)));
     Some(changes.collect())
+}
+
+/// The events after `seen`, found from the key's present value backwards. Thousands of kubelets may
+/// resume the watch of their Node at once, and each must not read the changes of all Nodes. `None`
+/// unless the range is one key that has existed all the time.
+fn events_of_one_key<'a>(
+    store: &'a Store<Stored>,
+    range: &'a KeyRange,
+    seen: Revision,
+) -> Option<Vec<&'a Event<Stored>>> {
+    let KeyRange::Key(key) = range else { return None };
+
+    let mut events = Vec::new();
+    let mut revision = store.get(key)?.mod_revision;
+    while revision > seen {
+        let event = store.events(range, revision).ok()?.next()?;
+        revision = event.previous.as_ref()?.mod_revision;
+        events.push(event);
+    }
+
+    events.reverse();
+    Some(events)
 }
 
 /// The cause of the deletion at `revision`, from the record that was written with it.
