@@ -6,6 +6,7 @@
 use std::fmt;
 use std::sync::Arc;
 
+use podlab_apiserver::server::CauseDetail;
 use podlab_engine::trace::Recording;
 use podlab_engine::{CauseId, SimDuration, SimTime};
 use podlab_machine::{Ledger, Machine};
@@ -17,6 +18,12 @@ use crate::timeline::Timeline;
 
 /// How often what can shrink or grow unnoticed is measured.
 const REVIEW_PERIOD: SimDuration = SimDuration::from_secs(10);
+/// Heartbeats stay in the trace for so long: longer than etcd keeps the revisions that name them.
+const HEARTBEAT_RETENTION: SimDuration = SimDuration::from_secs(11 * 60);
+/// How often older ones are forgotten.
+const THINNING_PERIOD: SimDuration = SimDuration::from_secs(5 * 60);
+/// Causes are numbered with 32 bits. This leaves room for those until the next review.
+const CAUSE_NUMBERS_MAX: usize = 4_000_000_000;
 /// A limit is news again after so long without a refusal: longer than the back-off of controllers.
 const QUIET_TIME: SimDuration = SimDuration::from_secs(20 * 60);
 
@@ -51,6 +58,8 @@ pub(crate) struct Limits {
     /// When each limit was last met, by its position in [`Limit::ALL`].
     last_met: [Option<SimTime>; Limit::ALL.len()],
     reviewed_at: SimTime,
+    /// The heartbeats before this instant are forgotten.
+    thinned_until: SimTime,
 }
 
 impl Limits {
@@ -88,10 +97,19 @@ impl Limits {
         self.ledger.large_machines()
     }
 
-    /// Stops recording causes once there are too many.
+    /// Forgets old heartbeats, and stops recording causes once there are too many others.
     fn bound_trace(&mut self, timeline: &mut Timeline<'_>) {
+        if timeline.now().since(self.thinned_until) >= HEARTBEAT_RETENTION + THINNING_PERIOD {
+            self.thinned_until += THINNING_PERIOD;
+            timeline.trace().thin(self.thinned_until, |detail| {
+                detail.downcast_ref().is_some_and(CauseDetail::is_heartbeat)
+            });
+        }
+
         let trace = timeline.trace();
-        if trace.is_recording() && trace.len() as u64 >= Limit::Causes.for_nodes(self.nodes) {
+        let is_full = trace.kept_len() as u64 >= Limit::Causes.for_nodes(self.nodes)
+            || trace.len() >= CAUSE_NUMBERS_MAX;
+        if trace.is_recording() && is_full {
             // The note is the last entry, so it comes before the switch.
             self.note_exceeded(Limit::Causes, timeline);
             timeline.trace().set_recording(Recording::Off);

@@ -27,6 +27,8 @@ pub enum CauseDetail {
     Evicted,
     /// A Lease was replaced, which is how nodes and leaders show that they are alive.
     LeaseRenewed,
+    /// A kubelet has reported the status of its node, and only the times have changed.
+    NodeStatusRepeated,
     /// The scheduler has chosen a node for a Pod, or the API server has stored that choice.
     Bound {
         node: Arc<str>,
@@ -65,6 +67,12 @@ impl CauseDetail {
     /// The verb of [`Self::PreStopFailed`].
     pub const PRE_STOP_FAILED: &'static str = "preStop failed";
 
+    /// Whether it says only that somebody is still alive.
+    #[must_use]
+    pub fn is_heartbeat(&self) -> bool {
+        matches!(self, Self::LeaseRenewed | Self::NodeStatusRepeated)
+    }
+
     /// The verb of the cause. Saved attempts hold a checksum of the verbs, and the screen `why`
     /// finds its translations by them.
     #[must_use]
@@ -74,6 +82,7 @@ impl CauseDetail {
             Self::Deleted => "delete",
             Self::Evicted => "evict",
             Self::LeaseRenewed => "update",
+            Self::NodeStatusRepeated => "patch status",
             Self::Bound { .. } => "bind",
             Self::PodEnded { .. } => "end pod",
             Self::PodGone => "object gone",
@@ -110,6 +119,7 @@ impl fmt::Display for CauseDetail {
             Self::Deleted
             | Self::Evicted
             | Self::LeaseRenewed
+            | Self::NodeStatusRepeated
             | Self::PreStopEnded
             | Self::PreStopFailed => Ok(()),
         }

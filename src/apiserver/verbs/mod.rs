@@ -194,8 +194,8 @@ impl WriteCtx<'_> {
             return *self.cause.insert(self.inbound.cause);
         }
 
-        // The trace is never shortened, and most of a long one is the renewals of the same leases.
-        // So a write shares the path of its object with the write before.
+        // Most of the trace is the renewals of the same leases, so a write shares the path of its
+        // object with the write before.
         let path = key().path();
         let object = match entry.and_then(|entry| self.trace.get(entry.value.cause())) {
             Some(previous) if *previous.object == *path => Arc::clone(&previous.object),

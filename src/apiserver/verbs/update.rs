@@ -15,7 +15,7 @@ use podlab_etcd::{KeyValue, Txn};
 use podlab_model::{Kind, Meta, Object};
 
 use super::cause_detail::{Action, CauseDetail};
-use super::summary::describe_change;
+use super::summary::{describe_change, repeats_node_status};
 use super::{CurrentEntry, Reply, Step, TakenBody, Write, WriteCtx, delete, object_of};
 
 /// Replaces an object, its status, or the finalizers of a namespace.
@@ -75,7 +75,12 @@ fn patch_status(
     let mut object = registry::with_status_of(old, sent);
     admission::admit_subresource(&mut object, old, &mut ctx.admission_ctx())?;
     let ownership = ctx.ownership_after_update(entry, old, Submitted::Subresource, &object);
-    store(ctx, entry, old, object, Change::new("patch status", ownership))
+    let action = if repeats_node_status(old, &object) {
+        CauseDetail::NodeStatusRepeated.into()
+    } else {
+        Action::Plain("patch status")
+    };
+    store(ctx, entry, old, object, Change::new(action, ownership))
 }
 
 /// Replaces `old` with `object`, which must already be defaulted.

@@ -77,7 +77,7 @@ impl Recorder {
     }
 
     fn entry(&mut self, session: &Session, at: SimTime) -> Entry {
-        let history = Some(self.fingerprint.before(session, at));
+        let history = self.fingerprint.before(session, at);
         Entry { at: at.since(session.arrived_at()), history, ..Entry::default() }
     }
 

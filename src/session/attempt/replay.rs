@@ -132,7 +132,7 @@ impl Replay {
 
         // Once the histories differ, later checksums say nothing.
         match entry.history.filter(|_| !self.has_diverged) {
-            Some(recorded) if recorded == self.fingerprint.before(session, at) => {
+            Some(recorded) if Some(recorded) == self.fingerprint.before(session, at) => {
                 self.agrees_until = entry.at
             }
             Some(_) => self.has_diverged = true,

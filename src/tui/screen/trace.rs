@@ -33,7 +33,7 @@ pub struct TraceScreen {
     heartbeats: Heartbeats,
 }
 
-/// Whether lease renewals are shown. In an idle cluster most writes are lease renewals.
+/// Whether heartbeats are shown. In an idle cluster they are most of the writes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Heartbeats {
     #[default]
@@ -59,7 +59,7 @@ impl TraceScreen {
     fn hides(&self, trace: &Trace, id: CauseId, cause: &Cause) -> bool {
         // Notes of the lesson are not part of the cluster.
         let is_note = Actor::named(&cause.actor) == Actor::Learner;
-        let is_heartbeat = trace.detail(id) == Some(&CauseDetail::LeaseRenewed);
+        let is_heartbeat = trace.detail(id).is_some_and(CauseDetail::is_heartbeat);
         is_note || is_heartbeat && self.heartbeats == Heartbeats::Hidden
     }
 

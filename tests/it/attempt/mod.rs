@@ -3,6 +3,7 @@
 mod grade;
 mod kept;
 
+use podlab::cluster::{Fault, Input};
 use podlab::engine::SimDuration;
 use podlab::scenario::{LessonAction, catalog};
 use podlab::session::Session;
@@ -125,4 +126,22 @@ fn a_damaged_attempt_is_refused_with_its_line() {
         "a.jsonl:3: `at` is earlier than in the line before"
     );
     assert!(error(&SAMPLE[..SAMPLE.len() - 5]).starts_with("a.jsonl:13: damaged line"));
+}
+
+#[test]
+fn old_heartbeats_are_forgotten_and_the_attempt_still_replays() {
+    let mut session = open("pending-cpu");
+    session.disable_checkpoints();
+    session.submit(Input::Fault(Fault::NodeDown { node: "node-1".into() }));
+    session.run_for(SimDuration::from_secs(20 * 60));
+    let (recorded, kept) = (session.cluster().trace().len(), session.cluster().trace().kept_len());
+
+    session.run_for(SimDuration::from_secs(30 * 60));
+    let trace = session.cluster().trace();
+    // Causes are forgotten in chunks of 1,024.
+    assert!(trace.len() > recorded + 2_000, "{} after {recorded}", trace.len());
+    assert!(trace.kept_len() < kept + 1_024, "{} after {kept}", trace.kept_len());
+    assert!(trace.iter().any(|(_, cause)| &*cause.actor == "fault"));
+
+    assert_replays(&session);
 }

@@ -3,16 +3,21 @@
 //!
 //! The text of a cause is for people. What a program needs to know about a cause is its *detail*: a
 //! value of any type, which the trace keeps beside it.
+//!
+//! Most of a long trace is heartbeats. [`Trace::thin`] forgets the old ones that led to nothing.
+//! Every other cause keeps its number.
+
+mod checksum;
+mod chunk;
 
 use std::any::Any;
+use std::ops::Range;
 use std::sync::Arc;
 
+use super::fast_map::FastSet;
 use super::time::SimTime;
-
-/// Records per chunk; whole chunks are shared between a world and its checkpoints.
-const CHUNK_LEN: usize = 1024;
-/// A detail is stored only once if it equals one of this many before it.
-const RECENT_DETAILS: usize = 8;
+pub use checksum::Checksum;
+use chunk::{CHUNK_LEN, Chunk};
 
 /// Identifies a [`Cause`] in the trace.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -32,6 +37,11 @@ impl CauseId {
     #[must_use]
     pub fn number(self) -> u32 {
         self.0
+    }
+
+    /// IDs count from 1, because 0 is [`CauseId::NONE`].
+    fn at(chunk: usize, offset: usize) -> Self {
+        Self(u32::try_from(chunk * CHUNK_LEN + offset + 1).unwrap_or(u32::MAX))
     }
 }
 
@@ -55,42 +65,9 @@ pub struct Cause {
 pub struct Trace {
     chunks: Vec<Arc<Chunk>>,
     recording: Recording,
-}
-
-/// Up to [`CHUNK_LEN`] causes in a row.
-#[derive(Clone, Debug)]
-struct Chunk {
-    causes: Vec<Cause>,
-    /// For each cause, the index of its detail in `details`.
-    detail_indices: Vec<Option<u16>>,
-    details: Vec<Arc<dyn Any + Send + Sync>>,
-}
-
-impl Chunk {
-    fn new() -> Self {
-        Self {
-            causes: Vec::with_capacity(CHUNK_LEN),
-            detail_indices: Vec::with_capacity(CHUNK_LEN),
-            details: Vec::new(),
-        }
-    }
-
-    fn push(&mut self, cause: Cause, detail_index: Option<u16>) {
-        self.causes.push(cause);
-        self.detail_indices.push(detail_index);
-    }
-
-    /// The index of `detail`. Most of a long trace is the same few periodic actions, so they share
-    /// their details.
-    fn intern<D: Any + PartialEq + Send + Sync>(&mut self, detail: D) -> u16 {
-        let mut recent = (0..self.details.len()).rev().take(RECENT_DETAILS);
-        let known = recent.find(|index| self.details[*index].downcast_ref() == Some(&detail));
-        let index = known.unwrap_or_else(|| {
-            self.details.push(Arc::new(detail));
-            self.details.len() - 1
-        });
-        u16::try_from(index).expect("a chunk has no more details than causes")
-    }
+    /// Of the chunks that were thinned, as they were before.
+    thinned: Checksum,
+    forgotten: usize,
 }
 
 /// Whether the trace stores causes.
@@ -105,7 +82,7 @@ pub enum Recording {
 impl Trace {
     #[must_use]
     pub fn new(recording: Recording) -> Self {
-        Self { chunks: Vec::new(), recording }
+        Self { recording, ..Self::default() }
     }
 
     /// Returns the previous setting.
@@ -146,29 +123,28 @@ impl Trace {
 
     /// The chunk that has room for the next cause. It is copied first if a checkpoint shares it.
     fn open_chunk(&mut self) -> &mut Chunk {
-        if self.chunks.last().is_none_or(|chunk| chunk.causes.len() == CHUNK_LEN) {
-            self.chunks.push(Arc::new(Chunk::new()));
+        if self.chunks.last().is_none_or(|chunk| chunk.causes().len() == CHUNK_LEN) {
+            self.chunks.push(Arc::new(Chunk::with_room()));
         }
         Arc::make_mut(self.chunks.last_mut().expect("there is a chunk"))
     }
 
     fn last_id(&self) -> CauseId {
-        // IDs count from 1, because 0 is `CauseId::NONE`.
         CauseId(u32::try_from(self.len()).unwrap_or(u32::MAX))
     }
 
+    /// `None` also for a cause that was forgotten.
     #[must_use]
     pub fn get(&self, id: CauseId) -> Option<&Cause> {
         let (chunk, offset) = self.locate(id)?;
-        chunk.causes.get(offset)
+        chunk.get(offset)
     }
 
     /// The detail of a cause, if it was recorded with one of this type.
     #[must_use]
     pub fn detail<D: Any>(&self, id: CauseId) -> Option<&D> {
         let (chunk, offset) = self.locate(id)?;
-        let index = (*chunk.detail_indices.get(offset)?)?;
-        chunk.details[usize::from(index)].downcast_ref()
+        chunk.detail(offset)?.downcast_ref()
     }
 
     /// The chunk of a cause, and its place there.
@@ -177,10 +153,17 @@ impl Trace {
         Some((self.chunks.get(index / CHUNK_LEN)?, index % CHUNK_LEN))
     }
 
+    /// How many causes were recorded, including the forgotten ones.
     #[must_use]
     pub fn len(&self) -> usize {
         let Some((last, full)) = self.chunks.split_last() else { return 0 };
-        full.len() * CHUNK_LEN + last.causes.len()
+        full.len() * CHUNK_LEN + last.causes().len()
+    }
+
+    /// How many causes are still stored.
+    #[must_use]
+    pub fn kept_len(&self) -> usize {
+        self.len() - self.forgotten
     }
 
     #[must_use]
@@ -195,10 +178,66 @@ impl Trace {
 
     /// Like [`Trace::iter`], without the first `count` causes.
     pub fn iter_from(&self, count: usize) -> impl DoubleEndedIterator<Item = (CauseId, &Cause)> {
-        (count..self.len()).filter_map(|index| {
-            let id = CauseId(u32::try_from(index).unwrap_or(u32::MAX) + 1);
-            self.get(id).map(|cause| (id, cause))
+        let numbers = count / CHUNK_LEN..self.chunks.len();
+        numbers.flat_map(move |number| {
+            let causes = self.chunks[number].iter_from(count.saturating_sub(number * CHUNK_LEN));
+            causes.map(move |(offset, cause)| (CauseId::at(number, offset), cause))
         })
+    }
+
+    /// Forgets heartbeats from before `before`. One stays if it is the last of its object, or the
+    /// parent of a cause that stays. `is_heartbeat` tells them by their detail.
+    pub fn thin(&mut self, before: SimTime, is_heartbeat: fn(&dyn Any) -> bool) {
+        let first = self.thinned.causes() / CHUNK_LEN;
+        let closed = &self.chunks[first..self.chunks.len().saturating_sub(1)];
+        let end = first + closed.partition_point(|old| old.causes()[CHUNK_LEN - 1].at < before);
+        if first == end {
+            return;
+        }
+
+        for cause in self.chunks[first..end].iter().flat_map(|chunk| chunk.causes()) {
+            self.thinned.add(cause);
+        }
+
+        let kept = self.offsets_to_keep(first..end, is_heartbeat);
+        for (chunk, offsets) in self.chunks[first..end].iter_mut().zip(kept) {
+            self.forgotten += CHUNK_LEN - offsets.len();
+            *chunk = Arc::new(chunk.only(offsets));
+        }
+    }
+
+    /// What stays of each of these whole chunks.
+    fn offsets_to_keep(
+        &self,
+        numbers: Range<usize>,
+        is_heartbeat: fn(&dyn Any) -> bool,
+    ) -> Vec<Box<[u16]>> {
+        let mut parents = FastSet::default();
+        let mut beating: FastSet<&str> = FastSet::default();
+        let mut kept = Vec::new();
+
+        // Backwards, because whether a cause stays depends on those after it.
+        for (number, chunk) in self.chunks.iter().enumerate().skip(numbers.start).rev() {
+            let mut offsets = Vec::new();
+            for (offset, cause) in chunk.iter_from(0).rev() {
+                let is_superseded = chunk.detail(offset).is_some_and(|detail| is_heartbeat(detail))
+                    && !beating.insert(&cause.object);
+                let is_parent = || parents.contains(&CauseId::at(number, offset));
+                if is_superseded && numbers.contains(&number) && !is_parent() {
+                    continue;
+                }
+
+                parents.insert(cause.parent);
+                offsets.push(u16::try_from(offset).expect("a chunk is short"));
+            }
+
+            if numbers.contains(&number) {
+                kept.push(offsets.into_iter().rev().collect());
+            }
+        }
+
+        kept.reverse();
+        kept
     }
 
     /// The chain from `id` up to its root cause.
@@ -272,6 +311,56 @@ mod tests {
         trace.set_recording(Recording::Off);
         assert_eq!(trace.record_with(cause(parent, "b"), true), parent);
         assert_eq!(trace.detail::<bool>(parent), None);
+    }
+
+    #[derive(PartialEq)]
+    struct Heartbeat;
+
+    /// One heartbeat a second for three chunks. `dead` beats only at first.
+    fn heartbeats() -> Trace {
+        let mut trace = Trace::default();
+        for second in 0..3 * CHUNK_LEN as u64 {
+            let object = if second < 3 { "dead" } else { "alive" };
+            let at = SimTime::ZERO + crate::SimDuration::from_secs(second);
+            let beat = Cause { at, object: object.into(), ..cause(CauseId::NONE, "beat") };
+            let beat = trace.record_with(beat, Heartbeat);
+            if second == 1500 {
+                trace.record_with(Cause { at, ..cause(beat, "effect") }, 7_u8);
+            }
+        }
+        trace
+    }
+
+    fn thinned(mut trace: Trace) -> Trace {
+        trace.thin(SimTime::ZERO + crate::SimDuration::from_secs(2500), |it| it.is::<Heartbeat>());
+        trace
+    }
+
+    #[test]
+    fn old_heartbeats_stay_only_as_the_last_of_their_object_or_as_a_parent() {
+        let trace = thinned(thinned(heartbeats()));
+
+        let first: Vec<_> = trace.iter().take(4).map(|(id, _)| id.number()).collect();
+        assert_eq!(first, [3, 1501, 1502, 2049]);
+        assert_eq!((trace.len(), trace.kept_len()), (3073, 1028));
+        assert_eq!(trace.chain(CauseId(1502)).count(), 2);
+        assert_eq!(trace.detail::<u8>(CauseId(1502)), Some(&7));
+        assert_eq!(trace.get(CauseId(4)), None);
+        assert_eq!(trace.iter_from(1501).next().unwrap().0, CauseId(1502));
+    }
+
+    #[test]
+    fn the_checksum_covers_what_was_forgotten() {
+        let whole = heartbeats();
+        let thin = thinned(heartbeats());
+        let checksum = |trace, second| {
+            Checksum::default().before(trace, SimTime::ZERO + crate::SimDuration::from_secs(second))
+        };
+
+        assert!(checksum(&whole, 2047).is_some());
+        assert_eq!(checksum(&thin, 2047), checksum(&whole, 2047));
+        assert_eq!(checksum(&thin, 3000), checksum(&whole, 3000));
+        assert_eq!(checksum(&thin, 2046), None);
     }
 
     #[test]
