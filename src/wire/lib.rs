@@ -48,6 +48,7 @@ pub mod token_key;
 pub mod transport;
 pub mod upgrade;
 pub mod users;
+mod wall_clock;
 
 pub use podlab_apiserver::endpoints::{accept, body, discovery, path, protobuf, query, rendering};
 

@@ -3,19 +3,18 @@
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use podlab_cluster::ExceededLimit;
 use podlab_session::Session;
 
 use super::session_channel::SessionReceiver;
+use super::wall_clock::WallClock;
 
 /// The longest sleep; a stop is noticed within it.
 const SLEEP_MAX: Duration = Duration::from_millis(50);
-/// Cap on the wall time simulated per iteration, so that a host that cannot keep up runs slower but
-/// stays responsive.
-const LAG_MAX_MICROS: u64 = 200_000;
-/// At full speed, the number of simulation steps between checks for requests.
+/// At full speed, the number of simulation steps between checks for requests, unless a client is
+/// about to get an answer.
 const BURST: usize = 512;
 
 /// The speed of simulated time.
@@ -85,31 +84,20 @@ fn follow_real_time(
     receiver: &mut SessionReceiver,
     mut keep_running: impl FnMut(&Session) -> bool,
 ) {
-    let mut last = now();
+    let mut clock = WallClock::start();
     while keep_running(session) {
-        let timeout = until_next(session);
-        if !receiver.wait(session, timeout, |session| catch_up(session, &mut last)) {
+        if receiver.answer_expected_by().is_some_and(|by| clock.run_ahead(session, by)) {
+            clock.catch_up(session);
+            receiver.pump(session);
+            continue;
+        }
+
+        let next = session.cluster().next_at();
+        let timeout = next.map_or(SLEEP_MAX, |at| clock.until(at, session).min(SLEEP_MAX));
+        if !receiver.wait(session, timeout, |session| clock.catch_up(session)) {
             return;
         }
     }
-}
-
-/// Simulates the wall time that has passed since `last`.
-fn catch_up(session: &mut Session, last: &mut Instant) {
-    let instant = now();
-    let elapsed = u64::try_from(instant.duration_since(*last).as_micros()).unwrap_or(u64::MAX);
-    *last = instant;
-    session.tick(elapsed.min(LAG_MAX_MICROS));
-}
-
-/// The wall time until the next simulation event, at most [`SLEEP_MAX`].
-fn until_next(session: &Session) -> Duration {
-    let cluster = session.cluster();
-    let Some(next) = cluster.next_at() else { return SLEEP_MAX };
-    // The speed is in thousandths of real time.
-    let micros =
-        next.since(cluster.now()).as_micros().saturating_mul(1_000) / session.pace().speed().max(1);
-    Duration::from_micros(micros).min(SLEEP_MAX)
 }
 
 fn run_at_max_speed(
@@ -120,7 +108,9 @@ fn run_at_max_speed(
     while keep_running(session) {
         // The cluster sees a call only once simulated time has reached it, so check both.
         if receiver.has_callers() || session.cluster().has_open_calls() {
-            for _ in 0..BURST {
+            let is_answer_near =
+                receiver.answer_expected_by().is_some_and(|by| session.cluster().now() < by);
+            for _ in 0..if is_answer_near { 1 } else { BURST } {
                 session.step();
             }
             receiver.pump(session);
@@ -128,12 +118,4 @@ fn run_at_max_speed(
             return;
         }
     }
-}
-
-#[expect(
-    clippy::disallowed_methods,
-    reason = "the pace of a served cluster is real time, which nothing in the core sees"
-)]
-fn now() -> Instant {
-    Instant::now()
 }

@@ -9,12 +9,14 @@ use std::time::Duration;
 use tokio::sync::{mpsc, oneshot};
 
 use podlab_apiserver::{Payload, Request};
-use podlab_engine::SortedMap;
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_session::{CallAnswer, ExternalMessage, Session};
 
 /// Replies buffered for a slow reader before its call is cancelled. Source: the API server also
 /// ends a watch whose buffer is full (`cacher.forgetWatcher`); its buffers hold 10 to 1,000 events.
 const BACKLOG_MAX: usize = 1_024;
+/// A healthy cluster has answered a request after this much simulated time.
+const ANSWER_TIME: SimDuration = SimDuration::from_millis(20);
 
 /// A message from a connection to the session's thread.
 enum SessionRequest {
@@ -34,6 +36,8 @@ pub struct SessionSender {
 pub struct SessionReceiver {
     requests: Receiver<SessionRequest>,
     callers: SortedMap<u64, mpsc::Sender<ExternalMessage>>,
+    /// The calls that have had no reply yet, and when they were sent.
+    unanswered: SortedMap<u64, SimTime>,
 }
 
 /// An API request in flight; dropping it cancels the request.
@@ -48,7 +52,9 @@ pub struct Call {
 #[must_use]
 pub fn open() -> (SessionSender, SessionReceiver) {
     let (sender, requests) = channel();
-    (SessionSender { requests: sender }, SessionReceiver { requests, callers: SortedMap::new() })
+    let receiver =
+        SessionReceiver { requests, callers: SortedMap::new(), unanswered: SortedMap::new() };
+    (SessionSender { requests: sender }, receiver)
 }
 
 impl SessionSender {
@@ -171,6 +177,7 @@ impl SessionReceiver {
             SessionRequest::Call { request, replies, id } => {
                 let call = session.send_request(*request);
                 self.callers.insert(call, replies);
+                self.unanswered.insert(call, session.cluster().now());
                 // The connection went away while the request waited in the channel.
                 if id.send(call).is_err() {
                     self.cancel(call, session);
@@ -185,6 +192,7 @@ impl SessionReceiver {
     fn deliver_replies(&mut self, session: &mut Session) {
         for reply in session.take_external_messages() {
             let call = reply.call;
+            self.unanswered.remove(&call);
             let Some(caller) = self.callers.get(&call) else { continue };
             let is_final = is_last(&reply);
             match caller.try_send(reply) {
@@ -197,6 +205,7 @@ impl SessionReceiver {
     }
 
     fn cancel(&mut self, call: u64, session: &mut Session) {
+        self.unanswered.remove(&call);
         if self.callers.remove(&call).is_some() {
             session.cancel_request(call);
         }
@@ -208,14 +217,20 @@ impl SessionReceiver {
         !self.callers.is_empty()
     }
 
+    /// When a healthy cluster will have answered the latest request that has had no reply.
+    pub(crate) fn answer_expected_by(&self) -> Option<SimTime> {
+        self.unanswered.values().max().map(|sent| *sent + ANSWER_TIME)
+    }
+
     /// Drops all queued requests and open calls; used when there is no session.
     pub fn reject_all(&mut self) {
         while self.requests.try_recv().is_ok() {}
-        self.callers.clear();
+        self.disconnect_all();
     }
 
     /// Ends all open calls, for example after a rewind has invalidated what clients have seen.
     pub fn disconnect_all(&mut self) {
         self.callers.clear();
+        self.unanswered.clear();
     }
 }
