@@ -73,6 +73,11 @@ impl ClassLesson {
         let mut document = self.document.clone();
         let spec = &mut document["spec"];
         spec["solutions"] = json!([]);
+        // A class plays one size, and the values of the other could give answers away.
+        if let Some(spec) = spec.as_object_mut() {
+            spec.remove("small");
+        }
+
         if !disclosed.debrief {
             withhold(spec, "debrief");
             // The debrief tells a seat whether it has the answers, so an exam needs one.

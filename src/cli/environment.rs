@@ -4,7 +4,10 @@ use std::path::PathBuf;
 
 use etcetera::{AppStrategy, AppStrategyArgs, choose_app_strategy};
 
+use podlab_scenario::Size;
 use podlab_session::Language;
+
+use super::failure::Failure;
 
 #[expect(deprecated, reason = "the released path has to resolve")]
 pub use super::compat::kubeconfig_file;
@@ -61,6 +64,18 @@ pub fn data_folder() -> Option<PathBuf> {
         app_name: "podlab".into(),
     };
     choose_app_strategy(names).ok().map(|folders| folders.data_dir())
+}
+
+/// The size that `PODLAB_SIZE` asks for, or else `usual`.
+pub(crate) fn size_or(usual: Size) -> Result<Size, Failure> {
+    match variable("PODLAB_SIZE").as_deref() {
+        None | Some("") => Ok(usual),
+        Some("small") => Ok(Size::Small),
+        Some("full") => Ok(Size::Full),
+        Some(other) => {
+            Err(Failure::input(format!("PODLAB_SIZE is {other:?}; write small or full")))
+        }
+    }
 }
 
 /// The user's shell.

@@ -87,7 +87,7 @@ impl Job {
             Some(given) => {
                 differs(given).then_some("played with another text of the lesson; graded by yours")
             }
-            None if catalog::FILES.iter().any(|(_, text)| **text == *scenario.text) => None,
+            None if catalog::has(&scenario) => None,
             None => match catalog::find(scenario.name()).map_err(|error| error.to_string())? {
                 Some(known) => differs(&known.text).then_some(
                     "graded by its own copy of the lesson, which differs from this podlab's",

@@ -4,7 +4,7 @@ use std::io::{self, IsTerminal, Write};
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use podlab_scenario::{Language, Scenario};
+use podlab_scenario::{Language, Scenario, Size};
 use podlab_session::ProgressStore;
 use podlab_tui::app::{App, Start};
 use podlab_tui::lesson_list::LessonList;
@@ -176,7 +176,8 @@ pub(super) fn learners_app(options: Options, folders: &[PathBuf]) -> Result<App,
 /// When the progress cannot be read or the scenario's cluster cannot be built.
 pub fn app(scenario: Option<Arc<Scenario>>, options: Options) -> io::Result<App> {
     let store = options.progress.map(|path| Box::new(ProgressFile(path)) as Box<dyn ProgressStore>);
-    let lesson_list = LessonList::built_in(store).map_err(io::Error::other)?;
+    let mut lesson_list = LessonList::built_in(store).map_err(io::Error::other)?;
+    lesson_list.size = environment::size_or(Size::Full).map_err(io::Error::other)?;
     let language =
         options.language.or(lesson_list.language()).or_else(environment::system_language);
     let locale = Locale::new(language.unwrap_or_default());

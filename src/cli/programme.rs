@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use anyhow::Context;
 
-use podlab_scenario::Scenario;
+use podlab_scenario::{Scenario, Size};
 use podlab_session::Session;
 
 use super::failure::Failure;
@@ -17,12 +17,12 @@ pub(crate) fn lessons(names: &[String]) -> Result<Vec<Arc<Scenario>>, Failure> {
     let mut lessons = Vec::new();
     for name in names {
         if !Path::new(name).exists() {
-            add(&mut lessons, sources::scenario(name)?)?;
+            add(&mut lessons, sources::small_scenario(name)?)?;
             continue;
         }
 
         for loaded in sources::lessons_in(Path::new(name))? {
-            let lesson = loaded?;
+            let lesson = sources::sized(&loaded?, Size::Small)?;
             Session::open(Arc::clone(&lesson), 1).with_context(|| lesson.source.to_string())?;
             add(&mut lessons, lesson)?;
         }

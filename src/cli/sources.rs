@@ -7,7 +7,7 @@ use std::sync::Arc;
 use podlab_engine::Sort;
 use podlab_model::suggest;
 use podlab_scenario::bundle::is_lesson;
-use podlab_scenario::{Finding, Folder, Scenario, catalog, lint_in, load_in};
+use podlab_scenario::{Finding, Folder, Scenario, Size, catalog, lint_in, load_in};
 
 use super::disk_folder::{self, Visits};
 use super::environment;
@@ -15,11 +15,25 @@ use super::failure::Failure;
 use super::files::{folder_of, read_bytes, read_text};
 use super::killercoda;
 
-/// The scenario of that name, or in that file.
+/// The scenario of that name, or in that file. It has its full size, unless `PODLAB_SIZE` is small.
 ///
 /// # Errors
 /// When there is none, with the nearest name; when the file does not load, with the place in it.
 pub fn scenario(name: &str) -> Result<Arc<Scenario>, Failure> {
+    sized(&as_written(name)?, Size::Full)
+}
+
+/// Like [`scenario`], for a command that runs it many times: small, unless `PODLAB_SIZE` is full.
+pub(super) fn small_scenario(name: &str) -> Result<Arc<Scenario>, Failure> {
+    sized(&as_written(name)?, Size::Small)
+}
+
+/// The scenario in the size that `PODLAB_SIZE` asks for, or else in the `usual` one.
+pub(super) fn sized(scenario: &Arc<Scenario>, usual: Size) -> Result<Arc<Scenario>, Failure> {
+    scenario.in_size(environment::size_or(usual)?).map_err(Failure::input)
+}
+
+fn as_written(name: &str) -> Result<Arc<Scenario>, Failure> {
     let path = Path::new(name);
     if let Some(converted) = killercoda::scenario(path)? {
         return Ok(converted);

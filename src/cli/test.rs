@@ -6,13 +6,13 @@ use std::sync::Arc;
 use serde_json::json;
 
 use podlab_scenario::test::{Check, Report, test_explained};
-use podlab_scenario::{Scenario, mutation};
+use podlab_scenario::{Scenario, Size, mutation};
 
 use super::args::{Format, Paths};
 use super::failure::{Failure, warn};
 use super::killercoda;
 use super::test_pages::PagesTest;
-use super::{NOT_MET, test_why};
+use super::{NOT_MET, sources, test_why};
 
 /// Arguments of `test`.
 #[derive(Debug, clap::Args)]
@@ -49,7 +49,13 @@ pub fn test(args: &Test, out: &mut dyn Write) -> Result<u8, Failure> {
     }
 
     for lesson in &lessons {
-        let scenario = Arc::new(lesson.load()?);
+        let written = Arc::new(lesson.load()?);
+        let scenario = sources::sized(&written, Size::Small)?;
+        if !Arc::ptr_eq(&scenario, &written) && !args.files.paths.is_empty() {
+            let name = scenario.name();
+            warn(format!("{name} is tested in its small size; PODLAB_SIZE=full tests the other"));
+        }
+
         if scenario.pages().is_some() {
             pages.scenario(&scenario, out)?;
             continue;

@@ -6,6 +6,7 @@ use podlab_engine::Sort;
 
 use super::load::{LoadError, read};
 use super::scenario::Scenario;
+use super::size::Size;
 
 /// Every scenario file, embedded so that the binary needs nothing beside it. A test checks that
 /// none is forgotten.
@@ -126,8 +127,19 @@ pub fn find(name: &str) -> Result<Option<Arc<Scenario>>, LoadError> {
         return Ok(Some(drawn));
     }
 
-    let index = FILES.iter().position(|(file, _)| *file == format!("scenarios/{name}.yaml"));
-    index.map(lesson).transpose()
+    index_of(name).map(lesson).transpose()
+}
+
+/// Whether this is a lesson that comes with this podlab, word for word, in either size.
+#[must_use]
+pub fn has(scenario: &Scenario) -> bool {
+    let Some(Ok(known)) = index_of(scenario.name()).map(lesson) else { return false };
+    known.text == scenario.text
+        || known.in_size(Size::Small).is_ok_and(|small| small.text == scenario.text)
+}
+
+fn index_of(name: &str) -> Option<usize> {
+    FILES.iter().position(|(file, _)| *file == format!("scenarios/{name}.yaml"))
 }
 
 /// The scenario at that index of [`FILES`]. Each is parsed once, since all of them take half a

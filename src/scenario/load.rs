@@ -18,6 +18,7 @@ use super::lint::finding::path_of;
 use super::origins::{Location, Origins, SourceText};
 use super::pages::{self, Pages};
 use super::scenario::Scenario;
+use super::size::{self, SmallSize};
 use super::spec::{ScenarioFile, TimelineEntry};
 use super::{borrowed_image, bundle, exported_manifest, shorthand};
 
@@ -94,9 +95,18 @@ pub fn load_stored(file: &str, text: &str) -> Result<Scenario, LoadError> {
 }
 
 fn with_valid_goals(scenario: Scenario) -> Result<Scenario, LoadError> {
+    check_goals(&scenario)?;
+    if let Some(small) = &scenario.small {
+        let small = small.of(&scenario)?;
+        check_goals(&small).map_err(|error| size::in_small_size(&scenario, error))?;
+    }
+    Ok(scenario)
+}
+
+fn check_goals(scenario: &Scenario) -> Result<(), LoadError> {
     match scenario.goals().errors.first() {
-        Some(wrong) => Err(goal_error(&scenario, wrong)),
-        None => Ok(scenario),
+        Some(wrong) => Err(goal_error(scenario, wrong)),
+        None => Ok(()),
     }
 }
 
@@ -190,6 +200,7 @@ fn only_document(
 /// `document` is what `source` says, and names no file.
 fn scenario(source: SourceText, origins: Origins, document: &Value) -> Result<Scenario, LoadError> {
     let mut plain = document.clone();
+    let small = take_small_size(&origins, document, &mut plain)?;
     shorthand::number_answers(&mut plain).map_err(|flaw| flaw.into_error(&origins))?;
     shorthand::number_answer_commands(&mut plain);
     let early_entries = shorthand::take_early_entries(&mut plain);
@@ -213,7 +224,41 @@ fn scenario(source: SourceText, origins: Origins, document: &Value) -> Result<Sc
     }
 
     let parts = parts.unwrap_or_else(|| GoalParts::of_steps(document));
-    Ok(Scenario::new(source, Arc::new(origins), decoded, parts, early_entries).with_pages(pages))
+    let mut scenario = Scenario::new(source, Arc::new(origins), decoded, parts, early_entries);
+    scenario.small = small.map(Arc::new);
+    Ok(scenario.with_pages(pages))
+}
+
+/// Takes `spec.small` out of `plain`.
+fn take_small_size(
+    origins: &Origins,
+    document: &Value,
+    plain: &mut Value,
+) -> Result<Option<SmallSize>, LoadError> {
+    let Some(small) = take_section::<SmallSize>("small", origins, document, plain)? else {
+        return Ok(None);
+    };
+
+    match small.flaw(&plain["spec"]) {
+        Some(flaw) => Err(flaw.into_error(origins)),
+        None => Ok(Some(small)),
+    }
+}
+
+/// Takes a field of `spec` that the type of `spec` does not have.
+fn take_section<T: DeserializeOwned>(
+    name: &str,
+    origins: &Origins,
+    document: &Value,
+    plain: &mut Value,
+) -> Result<Option<T>, LoadError> {
+    let spec = plain.get_mut("spec").and_then(Value::as_object_mut);
+    let Some(written) = spec.and_then(|spec| spec.remove(name)) else { return Ok(None) };
+
+    from_value(written).map(Some).map_err(|error| {
+        let path = format!("spec.{name}.{}", error.path);
+        explain(origins, document, path.trim_end_matches('.'), &error.message)
+    })
 }
 
 /// Replaces `spec.pages` with the steps that they stand for.
@@ -222,13 +267,9 @@ fn take_pages(
     document: &Value,
     plain: &mut Value,
 ) -> Result<Option<Pages>, LoadError> {
-    let spec = plain.get_mut("spec").and_then(Value::as_object_mut);
-    let Some(written) = spec.and_then(|spec| spec.remove("pages")) else { return Ok(None) };
-
-    let pages: Pages = from_value(written).map_err(|error| {
-        let path = format!("spec.pages.{}", error.path);
-        explain(origins, document, path.trim_end_matches('.'), &error.message)
-    })?;
+    let Some(pages) = take_section::<Pages>("pages", origins, document, plain)? else {
+        return Ok(None);
+    };
 
     if let Some(pages::Misfit { pointer, message }) = pages.misfit(&plain["spec"]) {
         let pointer = format!("/spec/pages{pointer}");

@@ -16,8 +16,10 @@ use podlab_network::{LoadSource, LoadSpec};
 use super::goal::{Expression, breakdown};
 use super::goal_parts::{GoalPart, GoalParts};
 use super::goals::Goals;
+use super::load::LoadError;
 use super::origins::{Location, Origins, SourceText, Written};
 use super::pages::{self, Pages};
+use super::size::{Size, SmallSize};
 use super::snapshot::Refusal;
 use super::spec::{Duration, Load, ScenarioFile, ScenarioSpec, Step};
 use super::text::Text;
@@ -56,6 +58,7 @@ pub struct Scenario {
     /// In the scenario of a host: the step of the exam that it belongs to.
     step_in_exam: Option<usize>,
     pages: Option<Arc<Pages>>,
+    pub(super) small: Option<Arc<SmallSize>>,
 }
 
 impl Scenario {
@@ -72,6 +75,7 @@ impl Scenario {
             host_scenarios: parts.iter().map(|_| OnceLock::new()).collect(),
             step_in_exam: None,
             pages: None,
+            small: None,
             source: source.file,
             text: source.text,
             file: Arc::new(file),
@@ -86,6 +90,17 @@ impl Scenario {
 
     pub(super) fn with_pages(self, pages: Option<Pages>) -> Self {
         Self { pages: pages.map(Arc::new), ..self }
+    }
+
+    /// The scenario in that size. Most have only one, and are the same in both.
+    ///
+    /// # Errors
+    /// When the small size does not load, which [`load`](crate::load()) rules out.
+    pub fn in_size(self: &Arc<Self>, size: Size) -> Result<Arc<Self>, LoadError> {
+        match (&self.small, size) {
+            (Some(small), Size::Small) => small.of(self),
+            _ => Ok(Arc::clone(self)),
+        }
     }
 
     /// If its story is written as pages, from which its steps are derived.

@@ -8,6 +8,7 @@ use podlab_model::Kind;
 
 use super::bundle::ManifestSource;
 use super::pages::Pages;
+use super::size::SmallSize;
 use super::spec::ScenarioFile;
 
 /// The definitions that have a list of objects, and its field.
@@ -64,11 +65,13 @@ fn format_schema() -> Value {
     let mut generator = schemars::SchemaGenerator::default();
     generator.subschema_for::<ManifestSource>();
     let pages = generator.subschema_for::<Pages>();
+    let small = generator.subschema_for::<SmallSize>();
 
     let mut schema = generator.into_root_schema_for::<ScenarioFile>().to_value();
     allow_files(&mut schema["$defs"]);
     allow_shorthand(&mut schema["$defs"]);
     allow_pages(&mut schema["$defs"]["ScenarioSpec"], pages.to_value());
+    schema["$defs"]["ScenarioSpec"]["properties"]["small"] = small.to_value();
     schema
 }
 

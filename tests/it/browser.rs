@@ -22,6 +22,10 @@ fn every_solution_has_the_same_history_in_the_module() {
     let mut node = node("web/tests/histories.mjs");
     let mut node = node.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
     let mut replies = BufReader::new(node.stdout.take().unwrap()).lines();
+    writeln!(node.stdin.as_ref().unwrap(), "{}", json!({"type": "chooseSize", "isSmall": true}))
+        .unwrap();
+    replies.next().unwrap().unwrap();
+
     for scenario in catalog::all().unwrap() {
         for (index, solution) in scenario.spec().solutions.iter().enumerate() {
             let name = format!("{} by {}", scenario.name(), solution.name);

@@ -6,10 +6,10 @@
 use std::sync::Arc;
 
 use podlab::engine::SimDuration;
+use podlab::scenario::test;
 use podlab::scenario::test::Check;
-use podlab::scenario::{catalog, test};
 
-use crate::harness::{each_lesson, lesson_start, play_solution};
+use crate::harness::{each_lesson, lesson_start, play_solution, small_lesson};
 
 #[track_caller]
 fn assert_all_pass(checks: &[Check]) {
@@ -31,7 +31,7 @@ fn is_solved(lesson: &str) {
 /// `browser` shares the runs of the solutions, and checks that they give the same history again.
 #[each_lesson(gate)]
 fn passes(lesson: &str) {
-    let mut scenario = catalog::find(lesson).unwrap().unwrap();
+    let mut scenario = small_lesson(lesson);
     let file = Arc::make_mut(&mut Arc::make_mut(&mut scenario).file);
     let solutions = std::mem::take(&mut file.spec.solutions);
     for index in 0..solutions.len() {
@@ -46,7 +46,7 @@ fn passes(lesson: &str) {
 
 #[each_lesson(gate)]
 fn passes_with_another_seed(lesson: &str) {
-    assert_all_pass(&test(&catalog::find(lesson).unwrap().unwrap(), 2).checks);
+    assert_all_pass(&test(&small_lesson(lesson), 2).checks);
 }
 
 #[test]

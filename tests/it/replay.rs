@@ -8,7 +8,7 @@ use podlab::scenario::{Scenario, catalog};
 use podlab::session::history::history;
 use podlab::session::{Fault, Session};
 
-use crate::harness::each_lesson;
+use crate::harness::{each_lesson, small_lesson};
 
 fn play(scenario: &Arc<Scenario>, seed: u64) -> Session {
     let mut session = Session::open(Arc::clone(scenario), seed).unwrap();
@@ -40,7 +40,7 @@ fn the_same_run_twice_has_the_same_history() {
 /// `lessons::passes_with_another_seed` checks this for a solution; here a node fails too.
 #[each_lesson(gate)]
 fn has_the_same_history_twice(lesson: &str) {
-    let scenario = catalog::find(lesson).unwrap().unwrap();
+    let scenario = small_lesson(lesson);
     for seed in [1, 7] {
         assert_same_history_twice(&scenario, seed);
     }

@@ -25,7 +25,8 @@ const ownLessons = isClass ? Promise.resolve([]) : loadLessons();
 
 let simulation;
 const views = {};
-let viewName = load("view") ?? (matchMedia("(max-width: 700px), (pointer: coarse)").matches ? "text" : "terminal");
+const isPhone = matchMedia("(max-width: 700px), (pointer: coarse)").matches;
+let viewName = load("view") ?? (isPhone ? "text" : "terminal");
 /** The last response. */
 let state;
 /** The type of the request by which the page, and not the learner at home, is opening a lesson. */
@@ -170,6 +171,8 @@ async function startSimulation() {
   const { error } = await send({ type: "start", progress: load("progress"), language: navigator.language });
   if (error) setAside("progress");
   applyMotion();
+  // The hall of 5,000 servers takes hundreds of megabytes.
+  send({ type: "chooseSize", isSmall: isPhone || navigator.deviceMemory < 4 });
   if (!isClass) await send({ type: "keepAttempts", attempts: loadAll(attemptKey("")), last: load("last-lesson") });
   const lessons = await ownLessons;
   if (lessons.length > 0) await send({ type: "addLessons", lessons });

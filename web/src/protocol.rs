@@ -66,6 +66,10 @@ pub(crate) enum Request {
     ReduceMotion {
         is_reduced: bool,
     },
+    /// Whether scenarios that have two sizes open in the small one.
+    ChooseSize {
+        is_small: bool,
+    },
     /// Whether somebody can be looking at the page.
     Focus {
         has_focus: bool,

@@ -8,7 +8,7 @@ use podlab_classroom::seat_client::{SavedSeat, SeatClient};
 use podlab_classroom::teacher_client::TeacherClient;
 use podlab_engine::SimDuration;
 use podlab_scenario::run::Run;
-use podlab_scenario::{Language, load, load_stored};
+use podlab_scenario::{Language, Size, load, load_stored};
 use podlab_session::attempt::{Attempt, complete_lines};
 use podlab_session::history::history;
 use podlab_session::{Progress, Session};
@@ -103,6 +103,9 @@ impl Runtime {
             Request::TextView { device } => self.view = Some(View::text(device)),
             Request::ReduceMotion { is_reduced } => {
                 self.app.set_motion(if is_reduced { Motion::Reduced } else { Motion::Full })
+            }
+            Request::ChooseSize { is_small } => {
+                self.app.set_size(if is_small { Size::Small } else { Size::Full })
             }
             Request::Focus { has_focus } => self.app.on(Event::Focus(has_focus)),
             Request::Home => self.app.go_home(),
@@ -250,7 +253,8 @@ impl Runtime {
     }
 
     fn solution_history(&self, name: &str, solution: usize) -> Result<Vec<String>, String> {
-        let scenario = self.app.lesson_list().find(name)?;
+        let lessons = self.app.lesson_list();
+        let scenario = lessons.find(name)?.in_size(lessons.size).map_err(|it| it.to_string())?;
         let solution =
             scenario.spec().solutions.get(solution).ok_or("there is no such solution")?;
 

@@ -21,7 +21,7 @@ use podlab_classroom::handout::ClassLesson;
 use podlab_classroom::programme::{Change, Pace};
 use podlab_classroom::protocol::grouped;
 use podlab_engine::SimDuration;
-use podlab_scenario::{Language, catalog};
+use podlab_scenario::{Language, Size, catalog};
 use podlab_session::grade::Grade;
 use podlab_wire::http_server;
 use podlab_wire::site::Site;
@@ -29,7 +29,7 @@ use podlab_wire::site::Site;
 use crate::failure::Failure;
 use crate::grade::Grader;
 use crate::serve::{reachable, termination_signal};
-use crate::{environment, files, programme, threads, web};
+use crate::{environment, files, programme, sources, threads, web};
 
 /// After a restart all seats connect at once.
 const BACKLOG: u32 = 8192;
@@ -140,7 +140,10 @@ pub fn classroom(
 
 fn programme(names: &[String]) -> Result<Vec<Arc<ClassLesson>>, Failure> {
     let scenarios = match names {
-        [] => catalog::all().map_err(Failure::input)?,
+        [] => {
+            let all = catalog::all().map_err(Failure::input)?;
+            all.iter().map(|one| sources::sized(one, Size::Small)).collect::<Result<_, _>>()?
+        }
         names => programme::lessons(names)?,
     };
 

@@ -54,7 +54,7 @@ pub(super) fn fuzz(args: &FuzzArgs, out: &mut dyn Write) -> Result<u8, Failure> 
     let seeds = args.seed_range()?;
     // Opened once here, so that a bad file is the user's error and not a finding of each worker.
     if let Some(name) = &args.scenario {
-        Session::open(sources::scenario(name)?, *seeds.start()).map_err(Failure::input)?;
+        Session::open(sources::small_scenario(name)?, *seeds.start()).map_err(Failure::input)?;
     }
     if !args.output.is_dir() {
         return Err(Failure::input(format!("{}: no such folder", args.output.display())));

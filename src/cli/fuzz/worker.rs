@@ -153,8 +153,8 @@ pub(crate) fn fuzz_worker(out: &mut dyn Write) -> Result<u8, Failure> {
 
     for seed in job.seeds {
         let name = job.scenario.clone().unwrap_or_else(|| lesson_of_seed(seed));
-        let scenario =
-            sources::scenario(&name).expect("the lesson is built in, or the parent has opened it");
+        let scenario = sources::small_scenario(&name)
+            .expect("the lesson is built in, or the parent has opened it");
         let plan = match &job.script {
             Some(script) => Plan::Script(parse_script(script).map_err(Failure::input)?),
             None => Plan::Seed,

@@ -47,7 +47,7 @@ use std::sync::Arc;
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
-use podlab_scenario::{Language, Scenario};
+use podlab_scenario::{Language, Scenario, Size};
 use podlab_session::attempt::{Attempt, AttemptStore};
 use podlab_session::{Progress, Session, SessionError};
 
@@ -264,6 +264,11 @@ impl App {
 
     pub fn set_motion(&mut self, motion: Motion) {
         self.ui.change_preferences(|preferences| preferences.motion = motion);
+    }
+
+    /// Scenarios that are opened from now on have this size, if they have two.
+    pub fn set_size(&mut self, size: Size) {
+        self.ui.lesson_list.size = size;
     }
 
     /// Whether anything has changed since the last call.

@@ -344,10 +344,15 @@ impl Ui {
     }
 
     pub(super) fn open(&mut self, scenario: Arc<Scenario>) -> Result<(), SessionError> {
-        let mut session = Session::open(scenario, self.start.seed)?;
+        let mut session = Session::open(self.sized(&scenario)?, self.start.seed)?;
         session.pace_mut().set_speed(self.start.speed);
         self.attach(session, Opening::New);
         Ok(())
+    }
+
+    fn sized(&self, scenario: &Arc<Scenario>) -> Result<Arc<Scenario>, SessionError> {
+        let sized = scenario.in_size(self.lesson_list.size);
+        sized.map_err(|error| SessionError::Manifest(error.to_string()))
     }
 
     pub(super) fn attach(&mut self, mut session: Session, opening: Opening) {
@@ -372,6 +377,7 @@ impl Ui {
     }
 
     pub(super) fn play(&mut self, scenario: Arc<Scenario>) -> Result<(), String> {
+        let scenario = self.sized(&scenario).map_err(|error| error.to_string())?;
         let unreadable = match self.attempts.continue_at(&scenario, self.start.seed) {
             Ok(Some(loading)) => {
                 self.begin_loading(loading);

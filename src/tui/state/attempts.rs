@@ -61,7 +61,7 @@ impl Attempts {
     ) -> Result<Option<Loading>, String> {
         // An author who has edited a file wants to see the change. An update of podlab must not
         // cost a learner anything.
-        let is_built_in = catalog::FILES.iter().any(|(_, text)| **text == *scenario.text);
+        let is_built_in = catalog::has(scenario);
         let stored =
             self.unfinished(scenario.name())?.filter(|StoredAttempt { attempt, .. }| {
                 attempt.header.seed == seed

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use podlab_model::suggest;
 use podlab_scenario::learning_path::LearningPath;
-use podlab_scenario::{Language, LoadError, Scenario, catalog};
+use podlab_scenario::{Language, LoadError, Scenario, Size, catalog};
 use podlab_session::attempt::Summary;
 use podlab_session::{Lesson, Progress, ProgressStore};
 
@@ -19,6 +19,8 @@ pub struct LessonList {
     attempts: Vec<(String, Summary)>,
     /// How many of the scenarios, from the first on, are the user's own.
     own: usize,
+    /// In which the scenarios are played.
+    pub size: Size,
     store: Option<Box<dyn ProgressStore>>,
     /// Whether the learner has chosen a language that the store does not have yet.
     is_language_unsaved: bool,
@@ -49,6 +51,7 @@ impl LessonList {
             path: None,
             attempts: Vec::new(),
             own: 0,
+            size: Size::default(),
             store,
             is_language_unsaved: false,
             save_error: None,

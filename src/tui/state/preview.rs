@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use podlab_engine::{SimDuration, SimTime};
-use podlab_scenario::{Scenario, catalog};
+use podlab_scenario::{Scenario, Size, catalog};
 use podlab_session::Session;
 
 use super::active_session::ActiveSession;
@@ -157,7 +157,8 @@ impl Shown {
 
     /// `None` if its cluster cannot be built.
     fn of_lesson(scenario: &Arc<Scenario>, preferences: Preferences) -> Option<Self> {
-        let mut session = Session::open(Arc::new(scenario.without_lesson()), 1).ok()?;
+        let small = scenario.in_size(Size::Small).ok()?;
+        let mut session = Session::open(Arc::new(small.without_lesson()), 1).ok()?;
         session.disable_history();
 
         let settled_at = session.now() + scenario.spec().settle.0.min(SETTLE_MAX);

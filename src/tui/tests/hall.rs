@@ -1,6 +1,6 @@
 //! The hall view: its layers, its zoom and its faults.
 
-use podlab_scenario::{Language, catalog};
+use podlab_scenario::{Language, Size, catalog};
 use podlab_session::Session;
 
 use super::{SMALL, app, frame, plain};
@@ -9,7 +9,8 @@ use crate::capture::picture;
 #[test]
 fn the_hall_zooms_to_a_rack_a_server_and_its_pods() {
     let mut app = app(Language::English, plain());
-    app.attach(Session::open(catalog::find("pdu-gone").unwrap().unwrap(), 1).unwrap());
+    let lesson = catalog::find("pdu-gone").unwrap().unwrap();
+    app.attach(Session::open(lesson.in_size(Size::Small).unwrap(), 1).unwrap());
     app.settle();
     for (keys, expected) in [
         ("wait:6s", "8 running  4 no power  Nodes:  12 Ready"),

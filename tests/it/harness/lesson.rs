@@ -1,16 +1,23 @@
 //! The lessons that come with podlab, played with seed 1. Several tests need the same runs.
 
+use std::sync::Arc;
+
 use podlab::scenario::test::check_solution;
-use podlab::scenario::{Run, catalog};
+use podlab::scenario::{Run, Scenario, Size, catalog};
 use podlab::session::history::history;
 
 use super::memo::Memo;
+
+/// A lesson in its small size, if it has two.
+pub(crate) fn small_lesson(name: &str) -> Arc<Scenario> {
+    catalog::find(name).unwrap().unwrap().in_size(Size::Small).unwrap()
+}
 
 /// A lesson at the moment at which the learner arrives.
 pub(crate) fn lesson_start(lesson: &str) -> Run {
     static STARTS: Memo<Run> = Memo::new();
 
-    STARTS.get(lesson, || Run::open(catalog::find(lesson).unwrap().unwrap(), 1).unwrap())
+    STARTS.get(lesson, || Run::open(small_lesson(lesson), 1).unwrap())
 }
 
 /// Plays a solution, and fails the test unless it solves the lesson. Returns a line for each entry

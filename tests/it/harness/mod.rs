@@ -18,7 +18,7 @@ pub(crate) use cluster::{
     wait_until,
 };
 pub(crate) use judges::{Judge, real};
-pub(crate) use lesson::{lesson_start, play_solution};
+pub(crate) use lesson::{lesson_start, play_solution, small_lesson};
 pub(crate) use podlab_test_macros::{each_lesson, needs};
 pub(crate) use program::{podlab, program};
 pub(crate) use script::{play, play_ok};
