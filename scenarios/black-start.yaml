@@ -16,17 +16,19 @@ spec:
   maps: [CKA/troubleshooting]
   cluster:
     controlPlaneNodes: false
+    etcdQuota: 8Gi
     nodes: []
+    addons: [flow-control]
     hall:
-      rows: 2
-      racksPerRow: 2
-      serversPerRack: 2
-      racksPerPdu: 2
+      racksPerRow: 20
+      serversPerRack: 25
+      racksPerPdu: 20
       rowsPerCoolingZone: 1
-      controlPlaneRacks: [3]
+      controlPlaneRacks: [23]
       ageing: 0
       registry: {host: registry.hall.example, namespace: registry}
   settle: 12s
+  fastStart: true
   images:
   - name: registry.hall.example/registry
     about: Stands in for the hall's image registry.
@@ -64,7 +66,7 @@ spec:
     kind: Deployment
     metadata: {name: shop}
     spec:
-      replicas: 4
+      replicas: 100
       selector: {matchLabels: {app: shop}}
       template:
         metadata: {labels: {app: shop}}
@@ -76,29 +78,41 @@ spec:
   - {at: 0s, fault: {kind: EquipmentDown, unit: feed-b}}
   - {at: 1s, fault: {kind: EquipmentUp, unit: feed-a}}
   - {at: 1s, fault: {kind: EquipmentUp, unit: feed-b}}
+  small:
+    say:
+      en: In this small hall, each of the ten rows has one server, too few to swamp the API server.
+      zh-Hant: 在這個小機房裡，十排各只有一台伺服器，不足以淹沒 API server。
+      zh-Hans: 在这个小机房里，十排各只有一台服务器，不足以淹没 API server。
+    set:
+      /fastStart: false
+      /cluster/hall/racksPerRow: 1
+      /cluster/hall/serversPerRack: 1
+      /cluster/hall/racksPerPdu: 1
+      /cluster/hall/controlPlaneRacks: [2]
+      /manifests/2/spec/replicas: 4
+      /steps/2/goal/parts/2/expr: pods('default', 'app=shop').filter(p, p.ready && !p.deleting).size() >= 4
   steps:
   - say:
       en: |
         Both power feeds failed. They are back, but the PDUs and the cooling have to be started by hand, and kubectl gets no
-        answer. The nodes still count as Ready, because nothing is running that could update them. Eight servers and one
-        control-plane node stand in for the hall's 5,000.
+        answer. The nodes still count as Ready, because nothing is running that could update them.
 
             dcim status
-            dcim racks
+            dcim racks | less
 
         **Your task:** use `dcim power on` to start the row with the control plane, including its cooling.
       zh-Hant: |
-        兩路供電同時中斷。現在電來了，但 PDU 和冷卻系統都要手動啟動，kubectl 也得不到回應。節點仍然顯示 Ready，因為沒有任何元件能更新它們。這一課用八台伺服器和一個控制平面節點代表機房的 5,000 台。
+        兩路供電同時中斷。現在電來了，但 PDU 和冷卻系統都要手動啟動，kubectl 也得不到回應。節點仍然顯示 Ready，因為沒有任何元件能更新它們。
 
             dcim status
-            dcim racks
+            dcim racks | less
 
         **任務**：用 `dcim power on` 啟動控制平面所在的那一排，包括它的冷卻系統。
       zh-Hans: |
-        两路供电同时中断。现在电来了，但 PDU 和冷却系统都要手动启动，kubectl 也得不到响应。节点仍然显示 Ready，因为没有任何组件能更新它们。这一课用八台服务器和一个控制平面节点代表机房的 5,000 台。
+        两路供电同时中断。现在电来了，但 PDU 和冷却系统都要手动启动，kubectl 也得不到响应。节点仍然显示 Ready，因为没有任何组件能更新它们。
 
             dcim status
-            dcim racks
+            dcim racks | less
 
         **任务**：用 `dcim power on` 启动控制平面所在的那一排，包括它的冷却系统。
     predict:
@@ -124,12 +138,12 @@ spec:
         zh-Hant: 控制平面已啟動，也有冷卻
         zh-Hans: 控制平面已启动，也有冷却
       parts:
-      - expr: since_arrival() >= 2 && racks().exists(r, r.number == 3 && r.powered)
+      - expr: since_arrival() >= 2 && racks().exists(r, r.pdu == 2 && r.powered)
         unmet:
           en: The rack of master-1 has no power.
           zh-Hant: master-1 所在的機櫃沒有電。
           zh-Hans: master-1 所在的机柜没有电。
-      - expr: racks().exists(r, r.number == 3 && r.cooled)
+      - expr: racks().exists(r, r.pdu == 2 && r.cooled)
         unmet:
           en: The rack of master-1 is not cooled.
           zh-Hant: master-1 所在的機櫃沒有冷卻。
@@ -151,17 +165,19 @@ spec:
       zh-Hans: 输入：`dcim power on cooling-2 pdu-2`
   - say:
       en: |
-        The API answers again, so kubelets that boot now can find out which Pods to run.
+        The API answers again, so kubelets that boot now can find out which Pods to run. Each of them lists its Pods and
+        the Services, reports its status and writes Events, all in its first second. `:flows` shows how many requests the
+        API server has rejected so far.
 
-        **Your task:** start the rest of the hall.
+        **Your task:** start the other nine rows, at once or one by one.
       zh-Hant: |
-        API 又有回應了，現在開機的 kubelet 可以查到自己該跑哪些 Pod。
+        API 又有回應了，現在開機的 kubelet 可以查到自己該跑哪些 Pod。每個 kubelet 都會在第一秒內列出自己的 Pod 和 Service、回報狀態、寫入事件。`:flows` 會顯示 API server 到目前為止拒絕了多少請求。
 
-        **任務**：啟動機房的其餘部分。
+        **任務**：啟動其餘九排，一次全開或一排一排開都可以。
       zh-Hans: |
-        API 又有响应了，现在开机的 kubelet 可以查到自己该跑哪些 Pod。
+        API 又有响应了，现在开机的 kubelet 可以查到自己该跑哪些 Pod。每个 kubelet 都会在第一秒内列出自己的 Pod 和 Service、上报状态、写入事件。`:flows` 会显示 API server 到目前为止拒绝了多少请求。
 
-        **任务**：启动机房的其余部分。
+        **任务**：启动其余九排，一次全开或一排一排开都可以。
     predict:
       ask:
         en: With three control-plane nodes, which placement survives the loss of any PDU?
@@ -211,15 +227,15 @@ spec:
     - en: Overheated servers start by themselves once they have cooled down.
       zh-Hant: 過熱的伺服器降溫之後會自己啟動。
       zh-Hans: 过热的服务器降温之后会自己启动。
-    - en: "Type: `dcim power on cooling-1 pdu-1`"
-      zh-Hant: 輸入：`dcim power on cooling-1 pdu-1`
-      zh-Hans: 输入：`dcim power on cooling-1 pdu-1`
+    - en: "Type: `for n in $(seq 10); do dcim power on cooling-$n pdu-$n; done`"
+      zh-Hant: 輸入：`for n in $(seq 10); do dcim power on cooling-$n pdu-$n; done`
+      zh-Hans: 输入：`for n in $(seq 10); do dcim power on cooling-$n pdu-$n; done`
   - say:
       en: |
         Every node is Ready, but no container starts. All images come from `registry.hall.example`, which runs in this
         cluster.
 
-            kubectl get pods -A
+            kubectl get deployments -A
             kubectl describe pods -n registry
 
         The disks are intact, and there is an off-site copy of one image, `mirror.example/registry:3`.
@@ -229,7 +245,7 @@ spec:
       zh-Hant: |
         每個節點都是 Ready，卻沒有任何容器啟動。所有映像檔都來自 `registry.hall.example`，而它就跑在這個叢集裡。
 
-            kubectl get pods -A
+            kubectl get deployments -A
             kubectl describe pods -n registry
 
         磁碟都沒有損壞，另外在機房外還有一份映像檔：`mirror.example/registry:3`。
@@ -238,17 +254,36 @@ spec:
       zh-Hans: |
         每个节点都是 Ready，却没有任何容器启动。所有镜像都来自 `registry.hall.example`，而它就跑在这个集群里。
 
-            kubectl get pods -A
+            kubectl get deployments -A
             kubectl describe pods -n registry
 
         磁盘都没有损坏，另外在机房外还有一份镜像：`mirror.example/registry:3`。
 
         **任务**：先让 registry 跑起来，然后是 `shop`，它的镜像不能换。失败的 Pod 最多要等五分钟才会重试，新的 Pod 则会立刻尝试。
+    predict:
+      ask:
+        en: Thousands of kubelets that boot together swamp the API server. Why do the controllers keep their leases?
+        zh-Hant: 幾千個 kubelet 同時開機會淹沒 API server。控制器為什麼還保得住自己的租約？
+        zh-Hans: 几千个 kubelet 同时开机会淹没 API server。控制器为什么还保得住自己的租约？
+      options:
+      - en: They write to etcd directly
+        zh-Hant: 它們直接寫入 etcd
+        zh-Hans: 它们直接写入 etcd
+      - en: Their renewals have a queue of their own
+        zh-Hant: 續約的請求有自己的佇列
+        zh-Hans: 续约的请求有自己的队列
+      answer: 1
+      because:
+        en: >-
+          This is a thundering herd. The API server rejects what overflows the nodes' levels, `system` and `node-high`, with
+          429, while `leader-election` keeps its own seats. See `:flows`.
+        zh-Hant: 這叫做驚群。節點所用的層級 `system` 和 `node-high` 滿了之後，API server 就以 429 拒絕，而 `leader-election` 保有自己的席位。請看 `:flows`。
+        zh-Hans: 这叫做惊群。节点所用的级别 `system` 和 `node-high` 满了之后，API server 就以 429 拒绝，而 `leader-election` 保有自己的席位。请看 `:flows`。
     goal:
       title:
-        en: The registry and four shop Pods are ready
-        zh-Hant: registry 和四個 shop Pod 都已就緒
-        zh-Hans: registry 和四个 shop Pod 都已就绪
+        en: The registry and all shop Pods are ready
+        zh-Hant: registry 和所有 shop Pod 都已就緒
+        zh-Hans: registry 和所有 shop Pod 都已就绪
       parts:
       - expr: pods('registry').exists(p, p.ready && !p.deleting && p.spec.containers[0].image.contains('/registry:'))
         unmet:
@@ -261,11 +296,11 @@ spec:
           en: "`shop` no longer uses its own image."
           zh-Hant: "`shop` 用的不再是它自己的映像檔。"
           zh-Hans: "`shop` 用的不再是它自己的镜像。"
-      - expr: pods('default', 'app=shop').filter(p, p.ready && !p.deleting).size() >= 4
+      - expr: pods('default', 'app=shop').filter(p, p.ready && !p.deleting).size() >= 100
         unmet:
-          en: Fewer than four `shop` Pods are ready. Failed Pods wait before they pull again.
-          zh-Hant: 就緒的 `shop` Pod 不到四個。失敗的 Pod 要等一陣子才會再次拉取。
-          zh-Hans: 就绪的 `shop` Pod 不到四个。失败的 Pod 要等一阵子才会再次拉取。
+          en: Not all `shop` Pods are ready. Failed Pods wait before they pull again.
+          zh-Hant: 還不是所有 `shop` Pod 都已就緒。失敗的 Pod 要等一陣子才會再次拉取。
+          zh-Hans: 还不是所有 `shop` Pod 都已就绪。失败的 Pod 要等一阵子才会再次拉取。
       hold: 3s
     hints:
     - en: Where does the registry's own image come from?
@@ -288,8 +323,9 @@ spec:
     - dcim power on cooling-2 pdu-2
     - wait-goal 1m
     - answer 3
-    - dcim power on cooling-1 pdu-1
+    - for n in $(seq 10); do dcim power on cooling-$n pdu-$n; done
     - wait-goal 1m
+    - answer 2
     - kubectl set image -n registry deployment/registry registry=mirror.example/registry:3
     - wait 8s
     - kubectl delete pods -l app=shop
@@ -300,8 +336,9 @@ spec:
     - dcim power on cooling-2 pdu-2
     - wait-goal 1m
     - answer 3
-    - dcim power on cooling-1 pdu-1
+    - for n in $(seq 10); do dcim power on cooling-$n pdu-$n; done
     - wait-goal 1m
+    - answer 2
     - kubectl patch -n registry deployment registry -p '{"spec":{"template":{"spec":{"containers":[{"name":"registry","imagePullPolicy":"IfNotPresent"}]}}}}'
   wrong:
   - name: no-cooling
@@ -324,8 +361,9 @@ spec:
     - dcim power on cooling-2 pdu-2
     - wait-goal 1m
     - answer 3
-    - dcim power on cooling-1 pdu-1
+    - for n in $(seq 10); do dcim power on cooling-$n pdu-$n; done
     - wait-goal 1m
+    - answer 2
     - kubectl rollout restart -n registry deployment registry
     detect: >-
       has(get('Deployment', 'registry', 'registry').spec.template.metadata.annotations) &&
@@ -341,35 +379,16 @@ spec:
 
       - Write down the order and rehearse it: cooling, control plane, registry and DNS, applications.
       - Keep whatever the first steps need outside the cluster, including that document.
-      - Start a real hall row by row. podlab doesn't simulate the inrush current, or a registry overloaded by 5,000 pulls.
-
-      **At full size:** `podlab play hall` opens all 5,000 servers. Its control plane and registry are elsewhere, so only
-      power and cooling matter. Cause a blackout, then start the first 1,000 servers:
-
-          dcim power off feed-a feed-b
-          dcim power on feed-a feed-b
-          dcim power on cooling-1 pdu-1 pdu-2
+      - Start a real hall row by row, to keep the herd of kubelets small. podlab doesn't simulate the inrush current, or a registry overloaded by 5,000 pulls.
     zh-Hant: |
       **從來沒停過的系統，可能根本啟動不了**。每次滾動更新時，都是舊的 registry Pod 提供新 Pod 的映像檔，循環依賴因此一直沒被發現。
 
       - 寫下啟動順序並實際演練：冷卻、控制平面、registry 和 DNS、應用程式。
       - 前幾步需要的東西都要放在叢集之外，包括這份手冊。
-      - 真實的機房要一排一排啟動。podlab 沒有模擬開機瞬間的大電流，也沒有模擬 5,000 次拉取壓垮 registry 的情況。
-
-      **完整規模**：`podlab play hall` 會打開全部 5,000 台伺服器。它的控制平面和 registry 都在別處，所以只需要處理電源和冷卻。製造一次停電，再啟動前 1,000 台：
-
-          dcim power off feed-a feed-b
-          dcim power on feed-a feed-b
-          dcim power on cooling-1 pdu-1 pdu-2
+      - 真實的機房要一排一排啟動，同時開機的 kubelet 才不會太多。podlab 沒有模擬開機瞬間的大電流，也沒有模擬 5,000 次拉取壓垮 registry 的情況。
     zh-Hans: |
       **从来没停过的系统，可能根本启动不了**。每次滚动更新时，都是旧的 registry Pod 提供新 Pod 的镜像，循环依赖因此一直没被发现。
 
       - 写下启动顺序并实际演练：冷却、控制平面、registry 和 DNS、应用程序。
       - 前几步需要的东西都要放在集群之外，包括这份手册。
-      - 真实的机房要一排一排启动。podlab 没有模拟开机瞬间的大电流，也没有模拟 5,000 次拉取压垮 registry 的情况。
-
-      **完整规模**：`podlab play hall` 会打开全部 5,000 台服务器。它的控制平面和 registry 都在别处，所以只需要处理电源和冷却。制造一次停电，再启动前 1,000 台：
-
-          dcim power off feed-a feed-b
-          dcim power on feed-a feed-b
-          dcim power on cooling-1 pdu-1 pdu-2
+      - 真实的机房要一排一排启动，同时开机的 kubelet 才不会太多。podlab 没有模拟开机瞬间的大电流，也没有模拟 5,000 次拉取压垮 registry 的情况。

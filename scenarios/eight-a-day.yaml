@@ -16,14 +16,16 @@ spec:
   maps: [CKA/cluster-architecture]
   cluster:
     controlPlaneNodes: false
+    etcdQuota: 8Gi
     nodes: []
     hall:
-      rows: 2
-      racksPerRow: 2
-      serversPerRack: 3
-      ageing: 50000
+      rows: 10
+      racksPerRow: 20
+      serversPerRack: 25
+      ageing: 360
       repair: {automatic: false, technicians: 3, boards: 1, disks: 5, repairSeconds: 20, deliverySeconds: 15}
   settle: 8s
+  fastStart: true
   manifests:
   - apiVersion: apps/v1
     kind: Deployment
@@ -38,11 +40,22 @@ spec:
           - {name: shop, image: "podlab/idle:1", resources: {requests: {cpu: "3"}}}
   timeline:
   - {at: 1s, fault: {kind: BreakServer, node: r2-1}}
+  small:
+    say:
+      en: In this small hall, 12 servers stand in for the 5,000, and fail as often.
+      zh-Hant: 在這個小機房裡，12 台伺服器代表那 5,000 台，故障的次數也一樣多。
+      zh-Hans: 在这个小机房里，12 台服务器代表那 5,000 台，故障的次数也一样多。
+    set:
+      /fastStart: false
+      /cluster/hall/rows: 2
+      /cluster/hall/racksPerRow: 2
+      /cluster/hall/serversPerRack: 3
+      /cluster/hall/ageing: 150000
   steps:
   - say:
       en: |
-        A full hall has 5,000 servers. This lesson has 12, which age 50,000 times as fast, so one fails about every 90
-        seconds. Repairs take seconds instead of hours.
+        This hall has 5,000 servers. They age 360 times as fast as real ones, so a day's failures take four minutes.
+        Repairs take seconds instead of hours.
 
         Kubernetes doesn't repair hardware. For that, podlab has a tool of its own, `dcim`. The hall view (`2`) shows the
         racks; `r4-3` is the third server of rack 4.
@@ -51,7 +64,7 @@ spec:
 
         **Your task:** find a broken server and report it with `dcim repair SERVER`. The repair takes about 20 seconds.
       zh-Hant: |
-        完整的機房有 5,000 台伺服器。這一課只有 12 台，老化速度是實際的 50,000 倍，大約每 90 秒壞一台。維修也從幾小時縮短成幾十秒。
+        這間機房有 5,000 台伺服器。它們老化的速度是實際的 360 倍，一天的故障只需要四分鐘。維修也從幾小時縮短成幾十秒。
 
         Kubernetes 不會修硬體，這件事由 podlab 自己的工具 `dcim` 負責。機房畫面（`2`）會顯示所有機櫃；`r4-3` 是 4 號機櫃的第三台伺服器。
 
@@ -59,7 +72,7 @@ spec:
 
         **任務**：找出一台壞掉的伺服器，用 `dcim repair SERVER` 報修。維修大約要 20 秒。
       zh-Hans: |
-        完整的机房有 5,000 台服务器。这一课只有 12 台，老化速度是实际的 50,000 倍，大约每 90 秒坏一台。维修也从几小时缩短成几十秒。
+        这间机房有 5,000 台服务器。它们老化的速度是实际的 360 倍，一天的故障只需要四分钟。维修也从几小时缩短成几十秒。
 
         Kubernetes 不会修硬件，这件事由 podlab 自己的工具 `dcim` 负责。机房画面（`2`）会显示所有机柜；`r4-3` 是 4 号机柜的第三台服务器。
 
@@ -175,6 +188,71 @@ spec:
       zh-Hans: 输入：`dcim auto-repair on`，然后 `dcim order boards 30`
   - say:
       en: |
+        Now let a day pass. Open the hall view (`2`) and speed up time (`+`): servers fail here and there, and come back.
+
+            dcim repairs
+
+        **Your task:** get through eight repairs, with no more than two servers down at the end. Don't run out of parts.
+      zh-Hant: |
+        現在讓一天過去。打開機房畫面（`2`），加快時間（`+`）：伺服器這裡壞一台、那裡壞一台，然後又回來。
+
+            dcim repairs
+
+        **任務**：完成八次維修，而且最後停擺的伺服器不超過兩台。別讓備品用完。
+      zh-Hans: |
+        现在让一天过去。打开机房画面（`2`），加快时间（`+`）：服务器这里坏一台、那里坏一台，然后又回来。
+
+            dcim repairs
+
+        **任务**：完成八次维修，而且最后停摆的服务器不超过两台。别让备件用完。
+    predict:
+      ask:
+        en: In a real hall, boards take a week to arrive. About how many should be in stock when you order?
+        zh-Hant: 在真實的機房，主機板要一週才會送到。訂貨的時候，庫存大約應該還有幾片？
+        zh-Hans: 在真实的机房，主板要一周才会送到。订货的时候，库存大约应该还有几片？
+      options:
+      - en: Five
+        zh-Hant: 五片
+        zh-Hans: 五片
+      - en: Sixty
+        zh-Hant: 六十片
+        zh-Hans: 六十片
+      - en: Five hundred
+        zh-Hant: 五百片
+        zh-Hans: 五百片
+      answer: 1
+      because:
+        en: Nobody knows which server fails next, but the rate is steady. Eight a day for seven days are 56.
+        zh-Hant: 沒有人知道下一台壞的是誰，但故障率很穩定。一天八台，七天就是 56 台。
+        zh-Hans: 没有人知道下一台坏的是谁，但故障率很稳定。一天八台，七天就是 56 台。
+    goal:
+      title:
+        en: Eight servers are repaired, and at most two are down
+        zh-Hant: 修好了八台伺服器，停擺的不超過兩台
+        zh-Hans: 修好了八台服务器，停摆的不超过两台
+      parts:
+      - expr: hall().repaired >= 8
+        unmet:
+          en: Fewer than eight repairs have finished. A server fails about every 30 seconds.
+          zh-Hant: 完成的維修還不到八次。大約每 30 秒會壞一台。
+          zh-Hans: 完成的维修还不到八次。大约每 30 秒会坏一台。
+      - expr: hall().down.size() <= 2
+        unmet:
+          en: More than two servers are down.
+          zh-Hant: 停擺的伺服器超過兩台。
+          zh-Hans: 停摆的服务器超过两台。
+    hints:
+    - en: A day takes four minutes, or 24 seconds at ten times the speed.
+      zh-Hant: 一天需要四分鐘；十倍速時是 24 秒。
+      zh-Hans: 一天需要四分钟；十倍速时是 24 秒。
+    - en: If the queue grows, look at the stock in `dcim repairs`.
+      zh-Hant: 如果佇列變長，用 `dcim repairs` 看看庫存。
+      zh-Hans: 如果队列变长，用 `dcim repairs` 看看库存。
+    - en: "Type: `dcim order boards 30`, then press `+`"
+      zh-Hant: 輸入：`dcim order boards 30`，然後按 `+`
+      zh-Hans: 输入：`dcim order boards 30`，然后按 `+`
+  - say:
+      en: |
         `shop` needs four Pods to handle its traffic. It has exactly four, each on a server of its own. When a server dies,
         Kubernetes waits almost six minutes before it replaces the Pod.
 
@@ -206,8 +284,8 @@ spec:
           zh-Hant: "`shop` 的 Pod 超過八個。"
           zh-Hans: "`shop` 的 Pod 超过八个。"
       - expr: >-
-          servers().filter(s, s.state == 'running' && pods('default', 'app=shop').exists(p, p.node == s.name && p.ready &&
-          !p.deleting)).size() >= 6
+          pods('default', 'app=shop').filter(p, p.ready && !p.deleting && !(p.node in hall().down) &&
+          !pods('default', 'app=shop').exists(q, q.ready && !q.deleting && q.node == p.node && q.name < p.name)).size() >= 6
         unmet:
           en: If two more servers died, fewer than four would run a ready Pod of `shop`.
           zh-Hant: 如果再壞兩台伺服器，執行 `shop` 就緒 Pod 的伺服器就不到四台。
@@ -234,6 +312,8 @@ spec:
     - dcim auto-repair on
     - dcim order boards 30
     - wait-goal 1m
+    - answer 2
+    - wait-goal 5m
     - kubectl scale deployment shop --replicas=6
   - name: automate-first
     run:
@@ -243,6 +323,8 @@ spec:
     - answer 2
     - dcim order boards 10
     - wait-goal 1m
+    - answer 2
+    - wait-goal 5m
     - kubectl scale deployment shop --replicas=7
   wrong:
   - name: delete-the-node
@@ -250,7 +332,7 @@ spec:
     - answer 3
     - wait 2s
     - kubectl delete node r2-1
-    detect: nodes().size() < 12
+    detect: "!exists('Node', '', 'r2-1')"
     because:
       en: Deleting the Node removes it from the list, but the server is still broken and its capacity is still missing.
       zh-Hant: 刪掉 Node 只是讓它從列表上消失，伺服器還是壞的，容量也沒有回來。
@@ -262,31 +344,15 @@ spec:
       - Servers down = failures per day × days to repair. Eight a day and a week without parts leave 56 servers down.
       - Automate the reports, and alert on the failure rate and the length of the queue.
       - Run N+2 replicas: one server may be in maintenance when another fails.
-
-      **At full size:** `podlab play hall` opens all 5,000 servers. A day's failures take four minutes there. Stop the
-      repairs and watch the queue grow:
-
-          dcim auto-repair off
-          dcim repairs
     zh-Hant: |
       **在大型叢集裡，故障是常態**。要針對故障率做規劃，而不是單一事件。
 
       - 停擺的台數 = 每天故障數 × 維修天數。一天八台，一週沒有備品，就是 56 台。
       - 報修要自動化；告警要看故障率和佇列長度。
       - 副本數用 N+2：一台在維護的時候，另一台可能剛好壞掉。
-
-      **完整規模**：`podlab play hall` 會打開全部 5,000 台伺服器。在那裡，一天的故障只需要四分鐘。停止報修，看佇列怎麼變長：
-
-          dcim auto-repair off
-          dcim repairs
     zh-Hans: |
       **在大型集群里，故障是常态**。要针对故障率做规划，而不是单一事件。
 
       - 停摆的台数 = 每天故障数 × 维修天数。一天八台，一周没有备件，就是 56 台。
       - 报修要自动化；告警要看故障率和队列长度。
       - 副本数用 N+2：一台在维护的时候，另一台可能刚好坏掉。
-
-      **完整规模**：`podlab play hall` 会打开全部 5,000 台服务器。在那里，一天的故障只需要四分钟。停止报修，看队列怎么变长：
-
-          dcim auto-repair off
-          dcim repairs

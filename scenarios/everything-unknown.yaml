@@ -15,10 +15,13 @@ spec:
   minutes: 12
   maps: [CKA/troubleshooting]
   cluster:
-    controlPlaneNodes: false
-    nodes: [{name: admin, count: 1, taints: ["admin:NoSchedule"]}]
-    hall: {rows: 1, racksPerRow: 3, serversPerRack: 2, ageing: 0}
+    controlPlanes: 1
+    controlPlaneNodes: true
+    etcdQuota: 8Gi
+    nodes: []
+    hall: {ageing: 0}
   settle: 8s
+  fastStart: true
   manifests:
   - apiVersion: v1
     kind: Service
@@ -28,7 +31,7 @@ spec:
     kind: Deployment
     metadata: {name: shop}
     spec:
-      replicas: 3
+      replicas: 30
       selector: {matchLabels: {app: shop}}
       template:
         metadata: {labels: {app: shop}}
@@ -39,28 +42,39 @@ spec:
   - {name: customers, target: "http://shop", rate: 1, node: r1-1}
   timeline:
   - {at: 1s, run: [dcim power off uplink]}
+  small:
+    say:
+      en: In this small hall, six servers stand in for the 5,000.
+      zh-Hant: 在這個小機房裡，六台伺服器代表那 5,000 台。
+      zh-Hans: 在这个小机房里，六台服务器代表那 5,000 台。
+    set:
+      /fastStart: false
+      /cluster/hall: {rows: 1, racksPerRow: 3, serversPerRack: 2, ageing: 0}
+      /manifests/1/spec/replicas: 3
+      /steps/1/goal/always: nodes().size() == 7 && pods('default', 'app=shop').all(p, p.restarts == 0 && !p.deleting)
+      /wrong/0/detect: nodes().size() < 7
   steps:
   - say:
       en: |
-        Six servers stand in for the hall's 5,000. The control plane and the node `admin-1` are in another room. Customers
+        The hall has 5,000 servers. The control plane and its node, `master-1`, are in another room. Customers
         reach the hall by a separate line.
 
         The hall's heartbeats are about to stop. Speed up time (`+`), and compare the nodes with the customers' requests
         (`9`).
 
-            kubectl get nodes
+            kubectl get nodes | grep -c NotReady
       zh-Hant: |
-        這一課用六台伺服器代表機房的 5,000 台。控制平面和節點 `admin-1` 在另一個房間，顧客則從另一條線路連進機房。
+        機房有 5,000 台伺服器。控制平面和它的節點 `master-1` 在另一個房間，顧客則從另一條線路連進機房。
 
         機房的心跳馬上就會停止。加快時間（`+`），比較節點的狀態和顧客的請求（`9`）。
 
-            kubectl get nodes
+            kubectl get nodes | grep -c NotReady
       zh-Hans: |
-        这一课用六台服务器代表机房的 5,000 台。控制平面和节点 `admin-1` 在另一个房间，顾客则从另一条线路连进机房。
+        机房有 5,000 台服务器。控制平面和它的节点 `master-1` 在另一个房间，顾客则从另一条线路连进机房。
 
         机房的心跳马上就会停止。加快时间（`+`），比较节点的状态和顾客的请求（`9`）。
 
-            kubectl get nodes
+            kubectl get nodes | grep -c NotReady
     predict:
       ask:
         en: A node's Ready condition is Unknown. What does that say about its Pods?
@@ -134,9 +148,9 @@ spec:
         **任务**：让所有节点恢复 Ready，而且不重启、不替换任何一个 Pod。
     predict:
       ask:
-        en: Six of seven nodes are NotReady. When will their Pods be evicted?
-        zh-Hant: 七個節點裡有六個 NotReady。它們的 Pod 什麼時候會被驅逐？
-        zh-Hans: 七个节点里有六个 NotReady。它们的 Pod 什么时候会被驱逐？
+        en: All nodes but one are NotReady. When will their Pods be evicted?
+        zh-Hant: 除了一個節點，其他都是 NotReady。它們的 Pod 什麼時候會被驅逐？
+        zh-Hans: 除了一个节点，其他都是 NotReady。它们的 Pod 什么时候会被驱逐？
       options:
       - en: After five minutes, as usual
         zh-Hant: 和平常一樣，五分鐘後
@@ -147,27 +161,27 @@ spec:
       answer: 1
       because:
         en: >-
-          When at least 55% of a zone is unhealthy, the node controller stops adding NoExecute taints. In a zone of more
-          than 50 nodes, like the full hall, it adds one every 100 seconds.
-        zh-Hant: 一個 zone 有 55% 以上不健康時，節點控制器就不再加上 NoExecute taint。如果 zone 超過 50 個節點，例如完整的機房，則是每 100 秒加一個。
-        zh-Hans: 一个 zone 有 55% 以上不健康时，节点控制器就不再加上 NoExecute 污点。如果 zone 超过 50 个节点，例如完整的机房，则是每 100 秒加一个。
+          When at least 55% of a zone is unhealthy, the node controller brakes. It adds one NoExecute taint every 100
+          seconds, so 5,000 take almost six days. In a zone of up to 50 nodes it adds none.
+        zh-Hant: 一個 zone 有 55% 以上不健康時，節點控制器就會煞車：每 100 秒才加一個 NoExecute taint，5,000 個要將近六天。zone 不超過 50 個節點時則完全不加。
+        zh-Hans: 一个 zone 有 55% 以上不健康时，节点控制器就会刹车：每 100 秒才加一个 NoExecute 污点，5,000 个要将近六天。zone 不超过 50 个节点时则完全不加。
     goal:
       title:
         en: All nodes and shop's Pods are ready again
         zh-Hant: 所有節點和 shop 的 Pod 都恢復就緒
         zh-Hans: 所有节点和 shop 的 Pod 都恢复就绪
       parts:
-      - expr: nodes().filter(n, n.ready).size() == 7
+      - expr: nodes().all(n, n.ready)
         unmet:
-          en: Not all seven nodes are Ready.
-          zh-Hant: 七個節點沒有全部 Ready。
-          zh-Hans: 七个节点没有全部 Ready。
-      - expr: pods('default', 'app=shop').filter(p, p.ready).size() >= 3
+          en: Not all nodes are Ready. The kubelets try again at different times, for up to a minute.
+          zh-Hant: 還不是所有節點都 Ready。各個 kubelet 重試的時間不同，最多要一分鐘。
+          zh-Hans: 还不是所有节点都 Ready。各个 kubelet 重试的时间不同，最多要一分钟。
+      - expr: pods('default', 'app=shop').all(p, p.ready)
         unmet:
-          en: The three Pods of `shop` are not all ready yet.
-          zh-Hant: "`shop` 的三個 Pod 還沒有全部就緒。"
-          zh-Hans: "`shop` 的三个 Pod 还没有全部就绪。"
-      always: nodes().size() == 7 && pods('default', 'app=shop').all(p, p.restarts == 0 && !p.deleting)
+          en: The Pods of `shop` are not all ready yet.
+          zh-Hant: "`shop` 的 Pod 還沒有全部就緒。"
+          zh-Hans: "`shop` 的 Pod 还没有全部就绪。"
+      always: nodes().size() == 5001 && pods('default', 'app=shop').all(p, p.restarts == 0 && !p.deleting)
       broken:
         en: A node was deleted, or a Pod of `shop` was restarted or replaced. Rewind to before that.
         zh-Hant: 有節點被刪除，或是 `shop` 的 Pod 被重新啟動或替換了。請倒轉到那之前。
@@ -187,17 +201,17 @@ spec:
         So far, all nodes have been in one zone. **Your task:** make the hall a zone of its own, repeat the outage as a
         drill, and watch the hall view (`2`) for about 80 seconds (`+` speeds up time).
 
-            kubectl label nodes -l hall/rack topology.kubernetes.io/zone=hall
+            kubectl label nodes -l hall/rack topology.kubernetes.io/zone=hall | tail -1
             dcim power off uplink
       zh-Hant: |
         到目前為止，所有節點都在同一個 zone。**任務**：把機房設成獨立的 zone，再演練一次同樣的故障，並觀察機房畫面（`2`）大約 80 秒（`+` 可以加速）。
 
-            kubectl label nodes -l hall/rack topology.kubernetes.io/zone=hall
+            kubectl label nodes -l hall/rack topology.kubernetes.io/zone=hall | tail -1
             dcim power off uplink
       zh-Hans: |
         到目前为止，所有节点都在同一个 zone。**任务**：把机房设成独立的 zone，再演练一次同样的故障，并观察机房画面（`2`）大约 80 秒（`+` 可以加速）。
 
-            kubectl label nodes -l hall/rack topology.kubernetes.io/zone=hall
+            kubectl label nodes -l hall/rack topology.kubernetes.io/zone=hall | tail -1
             dcim power off uplink
     predict:
       ask:
@@ -231,9 +245,9 @@ spec:
           !nodes('!hall/rack,topology.kubernetes.io/zone').exists(a, nodes('hall/rack,topology.kubernetes.io/zone').exists(n,
           n.labels['topology.kubernetes.io/zone'] == a.labels['topology.kubernetes.io/zone']))
         unmet:
-          en: "`admin-1` is in the hall's zone too."
-          zh-Hant: "`admin-1` 也在機房的 zone 裡。"
-          zh-Hans: "`admin-1` 也在机房的 zone 里。"
+          en: "`master-1` is in the hall's zone too."
+          zh-Hant: "`master-1` 也在機房的 zone 裡。"
+          zh-Hans: "`master-1` 也在机房的 zone 里。"
       - expr: nodes('hall/rack').exists(n, !n.ready)
         unmet:
           en: The hall's nodes are still Ready. Without the link, that changes after about 50 seconds.
@@ -247,9 +261,9 @@ spec:
           zh-Hant: Kubernetes 目前加上 taint 的節點還不到三個。
           zh-Hans: Kubernetes 目前加上污点的节点还不到三个。
     hints:
-    - en: Label the hall's six nodes, but not `admin-1`.
-      zh-Hant: 只替機房的六個節點加標籤，不包括 `admin-1`。
-      zh-Hans: 只替机房的六个节点加标签，不包括 `admin-1`。
+    - en: Label the hall's nodes, but not `master-1`.
+      zh-Hant: 只替機房的節點加標籤，不包括 `master-1`。
+      zh-Hans: 只替机房的节点加标签，不包括 `master-1`。
     - en: After about 50 seconds, one node is tainted every 10 seconds.
       zh-Hant: 大約 50 秒之後，每 10 秒會有一個節點被加上 taint。
       zh-Hans: 大约 50 秒之后，每 10 秒会有一个节点被加上污点。
@@ -304,8 +318,8 @@ spec:
     run:
     - answer 2
     - wait-goal 2m
-    - kubectl delete nodes -l hall/rack
-    detect: nodes().size() < 7
+    - kubectl delete nodes -l hall/rack=1
+    detect: nodes().size() < 5001
     because:
       en: >-
         Those nodes were serving customers. Their Pods are now deleted, and will be stopped when the link returns. Rewind
@@ -335,10 +349,7 @@ spec:
       | a whole zone | one every 10 s |
       | all zones completely | none |
 
-      **At full size:** `podlab play hall` opens all 5,000 servers. No node stands outside that hall, so the table's last
-      row applies:
-
-          dcim power off uplink
+      podlab's node controller marks 5,000 nodes at once. A real one limits its own requests, and needs minutes.
     zh-Hant: |
       **所有東西同時故障時，先懷疑連線**。確認使用者的流量，恢復連線，什麼都不要刪。
 
@@ -349,9 +360,7 @@ spec:
       | 整個 zone | 每 10 秒一個 |
       | 所有 zone 的全部節點 | 不加 |
 
-      **完整規模**：`podlab play hall` 會打開全部 5,000 台伺服器。那裡沒有機房以外的節點，所以適用表格的最後一列：
-
-          dcim power off uplink
+      podlab 的節點控制器會一口氣標記 5,000 個節點。真正的控制器會限制自己的請求速率，需要好幾分鐘。
     zh-Hans: |
       **所有东西同时故障时，先怀疑连接**。确认用户的流量，恢复连接，什么都不要删。
 
@@ -362,6 +371,4 @@ spec:
       | 整个 zone | 每 10 秒一个 |
       | 所有 zone 的全部节点 | 不加 |
 
-      **完整规模**：`podlab play hall` 会打开全部 5,000 台服务器。那里没有机房以外的节点，所以适用表格的最后一行：
-
-          dcim power off uplink
+      podlab 的节点控制器会一口气标记 5,000 个节点。真正的控制器会限制自己的请求速率，需要好几分钟。

@@ -16,15 +16,17 @@ spec:
   maps: [CKA/cluster-architecture]
   cluster:
     controlPlaneNodes: false
+    etcdQuota: 8Gi
     nodes: []
-    hall: {rows: 1, racksPerRow: 3, serversPerRack: 2, ageing: 0, faultyKernels: [6.8.0-50]}
+    hall: {ageing: 0, faultyKernels: [6.8.0-50]}
   settle: 8s
+  fastStart: true
   manifests:
   - apiVersion: apps/v1
     kind: Deployment
     metadata: {name: shop}
     spec:
-      replicas: 3
+      replicas: 30
       selector: {matchLabels: {app: shop}}
       template:
         metadata: {labels: {app: shop}}
@@ -55,36 +57,46 @@ spec:
   - apiVersion: policy/v1
     kind: PodDisruptionBudget
     metadata: {name: shop}
-    spec: {maxUnavailable: 1, selector: {matchLabels: {app: shop}}}
+    spec: {maxUnavailable: 10%, selector: {matchLabels: {app: shop}}}
   - apiVersion: policy/v1
     kind: PodDisruptionBudget
     metadata: {name: billing}
     spec: {minAvailable: 1, selector: {matchLabels: {app: billing}}}
+  small:
+    say:
+      en: In this small hall, each of the ten rows has one rack with one server.
+      zh-Hant: 在這個小機房裡，十排各有一個機櫃，每櫃一台伺服器。
+      zh-Hans: 在这个小机房里，十排各有一个机柜，每柜一台服务器。
+    set:
+      /fastStart: false
+      /cluster/hall: {racksPerRow: 1, serversPerRack: 1, racksPerPdu: 1, ageing: 0, faultyKernels: [6.8.0-50]}
+      /manifests/0/spec/replicas: 3
+      /steps/3/goal/parts/0/expr: nodes().filter(n, n.ready && n.status.nodeInfo.kernelVersion == '6.8.0-51').size() == 10
   steps:
   - say:
       en: |
-        Kernel `6.8.0-50` fixes a security hole. Three racks of 2 servers stand in for 200 racks of 25, and a reboot takes
-        only 15 to 20 seconds.
+        Kernel `6.8.0-50` fixes a security hole. All 200 racks of 25 servers need it. Here a reboot takes only 15 to
+        20 seconds.
 
         `dcim patch KERNEL rack-N` installs a kernel and reboots the rack at once. It doesn't move any Pods.
 
-            kubectl get nodes -L hall/rack
+            kubectl get nodes -l hall/rack=1
 
         **Your task:** try `6.8.0-50` on **rack 1** only. In this lesson, no server may go down while it has Pods.
       zh-Hant: |
-        核心 `6.8.0-50` 修正了一個安全漏洞。這一課用 3 個機櫃、每櫃 2 台，代表 200 個機櫃、每櫃 25 台；重新開機只要 15 到 20 秒。
+        核心 `6.8.0-50` 修正了一個安全漏洞。200 個機櫃、每櫃 25 台伺服器都要更新。在這裡，重新開機只要 15 到 20 秒。
 
         `dcim patch KERNEL rack-N` 會安裝核心，並立刻讓整櫃重新開機，但不會搬走任何 Pod。
 
-            kubectl get nodes -L hall/rack
+            kubectl get nodes -l hall/rack=1
 
         **任務**：只在 **1 號機櫃**試用 `6.8.0-50`。在這一課裡，伺服器上還有 Pod 時就不可以停機。
       zh-Hans: |
-        内核 `6.8.0-50` 修正了一个安全漏洞。这一课用 3 个机柜、每柜 2 台，代表 200 个机柜、每柜 25 台；重启只要 15 到 20 秒。
+        内核 `6.8.0-50` 修正了一个安全漏洞。200 个机柜、每柜 25 台服务器都要更新。在这里，重启只要 15 到 20 秒。
 
         `dcim patch KERNEL rack-N` 会安装内核，并立刻让整柜重启，但不会搬走任何 Pod。
 
-            kubectl get nodes -L hall/rack
+            kubectl get nodes -l hall/rack=1
 
         **任务**：只在 **1 号机柜**试用 `6.8.0-50`。在这一课里，服务器上还有 Pod 时就不可以停机。
     goal:
@@ -100,9 +112,9 @@ spec:
           zh-Hans: 1 号机柜之外也有服务器装了新内核。
       - expr: servers().all(s, s.rack != 1 || (s.kernel == '6.8.0-50' && s.state != 'rebooting'))
         unmet:
-          en: Not both servers of rack 1 have finished booting `6.8.0-50`.
-          zh-Hant: 1 號機櫃的兩台伺服器還沒有都用 `6.8.0-50` 開機完成。
-          zh-Hans: 1 号机柜的两台服务器还没有都用 `6.8.0-50` 开机完成。
+          en: Not all servers of rack 1 have finished booting `6.8.0-50`.
+          zh-Hant: 1 號機櫃的伺服器還沒有都用 `6.8.0-50` 開機完成。
+          zh-Hans: 1 号机柜的服务器还没有都用 `6.8.0-50` 开机完成。
     hints:
     - en: Move the Pods away before the reboot.
       zh-Hant: 重新開機之前，先把 Pod 搬走。
@@ -117,7 +129,7 @@ spec:
       en: |
         Check the canary rack before you go on:
 
-            dcim servers
+            dcim servers rack-1
 
         This kernel breaks the network driver. On all racks at once, it would have taken down every service. The vendor has
         now released `6.8.0-51`.
@@ -126,7 +138,7 @@ spec:
       zh-Hant: |
         繼續之前，先檢查這個金絲雀機櫃：
 
-            dcim servers
+            dcim servers rack-1
 
         這個核心弄壞了網路卡的驅動程式。如果同時裝到所有機櫃，每個服務都會中斷。廠商現在發布了 `6.8.0-51`。
 
@@ -134,7 +146,7 @@ spec:
       zh-Hans: |
         继续之前，先检查这个金丝雀机柜：
 
-            dcim servers
+            dcim servers rack-1
 
         这个内核弄坏了网卡的驱动程序。如果同时装到所有机柜，每个服务都会中断。厂商现在发布了 `6.8.0-51`。
 
@@ -164,9 +176,9 @@ spec:
       parts:
       - expr: nodes('hall/rack=1').all(n, n.ready && n.status.nodeInfo.kernelVersion == '6.8.0-51')
         unmet:
-          en: Not both nodes of rack 1 are Ready with `6.8.0-51`.
-          zh-Hant: 1 號機櫃的兩個節點還沒有都以 `6.8.0-51` 進入 Ready。
-          zh-Hans: 1 号机柜的两个节点还没有都以 `6.8.0-51` 进入 Ready。
+          en: Not all nodes of rack 1 are Ready with `6.8.0-51`.
+          zh-Hant: 1 號機櫃的節點還沒有都以 `6.8.0-51` 進入 Ready。
+          zh-Hans: 1 号机柜的节点还没有都以 `6.8.0-51` 进入 Ready。
       - expr: nodes('hall/rack=1').all(n, n.schedulable)
         unmet:
           en: Rack 1 is still cordoned.
@@ -236,16 +248,23 @@ spec:
       zh-Hans: 输入：`kubectl scale deployment billing --replicas=2`
   - say:
       en: |
-        **Your task:** bring racks 2 and 3 to `6.8.0-51`. Drain, patch, wait until the servers are back, and uncordon.
-        As before, no server may go down with Pods on it, and `billing` keeps a Pod.
+        **Your task:** bring the whole hall to `6.8.0-51`, in waves: drain, patch, wait until the servers are back, and
+        uncordon. As before, no server may go down with Pods on it, and `billing` keeps a Pod.
+
+        Nobody types that 200 times; write a loop. The hall has ten rows of 20 racks. Row 3 has the label `hall/row=3`, and
+        `dcim` reaches it as `pdu-3`.
 
         The hall view, `2`, can show the kernel versions (`tab` leads to them).
       zh-Hant: |
-        **任務**：把 2 號和 3 號機櫃更新到 `6.8.0-51`：drain、更新、等伺服器回來，再 uncordon。和之前一樣，伺服器上還有 Pod 時不能停機，`billing` 也要一直有 Pod。
+        **任務**：把整間機房分批更新到 `6.8.0-51`：drain、更新、等伺服器回來，再 uncordon。和之前一樣，伺服器上還有 Pod 時不能停機，`billing` 也要一直有 Pod。
+
+        沒有人會把這些打 200 次，寫個迴圈吧。機房有十排，每排 20 個機櫃。第 3 排的標籤是 `hall/row=3`，在 `dcim` 裡則是 `pdu-3`。
 
         機房畫面 `2` 可以顯示核心版本（按 `tab` 切換）。
       zh-Hans: |
-        **任务**：把 2 号和 3 号机柜更新到 `6.8.0-51`：drain、更新、等服务器回来，再 uncordon。和之前一样，服务器上还有 Pod 时不能停机，`billing` 也要一直有 Pod。
+        **任务**：把整间机房分批更新到 `6.8.0-51`：drain、更新、等服务器回来，再 uncordon。和之前一样，服务器上还有 Pod 时不能停机，`billing` 也要一直有 Pod。
+
+        没有人会把这些敲 200 次，写个循环吧。机房有十排，每排 20 个机柜。第 3 排的标签是 `hall/row=3`，在 `dcim` 里则是 `pdu-3`。
 
         机房画面 `2` 可以显示内核版本（按 `tab` 切换）。
     goal:
@@ -254,18 +273,18 @@ spec:
         zh-Hant: 所有節點都以 6.8.0-51 提供服務
         zh-Hans: 所有节点都以 6.8.0-51 提供服务
       parts:
-      - expr: nodes().filter(n, n.ready && n.status.nodeInfo.kernelVersion == '6.8.0-51').size() == 6
+      - expr: nodes().filter(n, n.ready && n.status.nodeInfo.kernelVersion == '6.8.0-51').size() == 5000
         unmet:
-          en: Not all six nodes are Ready with `6.8.0-51`.
-          zh-Hant: 六個節點還沒有都以 `6.8.0-51` 進入 Ready。
-          zh-Hans: 六个节点还没有都以 `6.8.0-51` 进入 Ready。
+          en: Not all nodes are Ready with `6.8.0-51`.
+          zh-Hant: 節點還沒有都以 `6.8.0-51` 進入 Ready。
+          zh-Hans: 节点还没有都以 `6.8.0-51` 进入 Ready。
       - expr: nodes().all(n, n.schedulable)
         unmet:
           en: A node is still cordoned.
           zh-Hant: 仍有節點處於 cordon 狀態。
           zh-Hans: 仍有节点处于 cordon 状态。
       always: >-
-        hall().down.all(name, !pods('default').exists(p, p.node == name && p.ready)) &&
+        [hall().down].all(down, !pods('default').exists(p, p.ready && p.node in down)) &&
         get('Deployment', 'default', 'billing').spec.replicas > 0
       broken:
         en: A server went down with Pods on it, or `billing` was scaled to zero. Rewind to before that.
@@ -275,12 +294,12 @@ spec:
     - en: After a good canary, a wave may be as large as your spare capacity allows.
       zh-Hant: 金絲雀沒問題之後，只要剩餘容量足夠，每一批可以更大。
       zh-Hans: 金丝雀没问题之后，只要剩余容量足够，每一批可以更大。
-    - en: Rack 1 has room for all five Pods.
-      zh-Hant: 1 號機櫃放得下全部五個 Pod。
-      zh-Hans: 1 号机柜放得下全部五个 Pod。
-    - en: "Type: `kubectl drain -l hall/rack!=1`, then `dcim patch 6.8.0-51 rack-2 rack-3`, then `kubectl uncordon -l hall/rack`"
-      zh-Hant: 輸入：`kubectl drain -l hall/rack!=1`，然後 `dcim patch 6.8.0-51 rack-2 rack-3`，然後 `kubectl uncordon -l hall/rack`
-      zh-Hans: 输入：`kubectl drain -l hall/rack!=1`，然后 `dcim patch 6.8.0-51 rack-2 rack-3`，然后 `kubectl uncordon -l hall/rack`
+    - en: Join the commands of a wave with `&&`, and leave the loop when one fails.
+      zh-Hant: 用 `&&` 串起一批的指令，只要有一個失敗就離開迴圈。
+      zh-Hans: 用 `&&` 串起一批的命令，只要有一个失败就退出循环。
+    - en: "Type: `for n in $(seq 10); do kubectl drain -l hall/row=$n >/dev/null && dcim patch 6.8.0-51 pdu-$n && sleep 25 && kubectl uncordon -l hall/row=$n >/dev/null || break; done`"
+      zh-Hant: "輸入：`for n in $(seq 10); do kubectl drain -l hall/row=$n >/dev/null && dcim patch 6.8.0-51 pdu-$n && sleep 25 && kubectl uncordon -l hall/row=$n >/dev/null || break; done`"
+      zh-Hans: "输入：`for n in $(seq 10); do kubectl drain -l hall/row=$n >/dev/null && dcim patch 6.8.0-51 pdu-$n && sleep 25 && kubectl uncordon -l hall/row=$n >/dev/null || break; done`"
   solutions:
   - name: growing-waves
     run:
@@ -293,10 +312,14 @@ spec:
     - wait-goal 1m
     - kubectl scale deployment billing --replicas=2
     - wait-goal 1m
-    - kubectl drain -l hall/rack!=1
-    - dcim patch 6.8.0-51 rack-2 rack-3
-    - kubectl uncordon -l hall/rack
-  - name: rack-by-rack
+    - kubectl drain -l 'hall/row in (1, 2, 3)'
+    - dcim patch 6.8.0-51 pdu-1 pdu-2 pdu-3
+    - wait 25s
+    - kubectl uncordon -l 'hall/row in (1, 2, 3)'
+    - kubectl drain -l 'hall/row notin (1, 2, 3)'
+    - dcim patch 6.8.0-51 pdu-4 pdu-5 pdu-6 pdu-7 pdu-8 pdu-9 pdu-10
+    - kubectl uncordon -l 'hall/row notin (1, 2, 3)'
+  - name: row-by-row
     run:
     - kubectl drain -l hall/rack=1
     - dcim patch 6.8.0-50 rack-1
@@ -307,18 +330,15 @@ spec:
     - wait-goal 1m
     - kubectl scale deployment billing --replicas=2
     - wait-goal 1m
-    - kubectl drain -l hall/rack=2
-    - dcim patch 6.8.0-51 rack-2
-    - wait 25s
-    - kubectl uncordon -l hall/rack=2
-    - kubectl drain -l hall/rack=3
-    - dcim patch 6.8.0-51 rack-3
-    - kubectl uncordon -l hall/rack=3
+    - for n in 1 2 3; do kubectl drain -l hall/row=$n >/dev/null && dcim patch 6.8.0-51 pdu-$n && sleep 25 && kubectl uncordon -l hall/row=$n >/dev/null || break; done
+    - for n in 4 5 6; do kubectl drain -l hall/row=$n >/dev/null && dcim patch 6.8.0-51 pdu-$n && sleep 25 && kubectl uncordon -l hall/row=$n >/dev/null || break; done
+    - for n in 7 8; do kubectl drain -l hall/row=$n >/dev/null && dcim patch 6.8.0-51 pdu-$n && sleep 25 && kubectl uncordon -l hall/row=$n >/dev/null || break; done
+    - for n in 9 10; do kubectl drain -l hall/row=$n >/dev/null && dcim patch 6.8.0-51 pdu-$n && sleep 25 && kubectl uncordon -l hall/row=$n >/dev/null || break; done
   wrong:
   - name: all-at-once
     run:
     - dcim patch 6.8.0-50 all
-    detect: hall().down.exists(name, pods('default').exists(p, p.node == name && p.ready))
+    detect: "[hall().down].exists(down, pods('default').exists(p, p.ready && p.node in down))"
     because:
       en: Servers went down with Pods on them. Budgets limit evictions, not reboots, so drain first. Rewind with `{` and `r`.
       zh-Hant: 伺服器帶著 Pod 停機了。預算只限制驅逐，管不到重新開機，所以要先 drain。用 `{` 和 `r` 倒轉。
@@ -347,12 +367,6 @@ spec:
       - Turn off unattended upgrades that run at the same time on every server.
       - Look for budgets that allow no disruption before the maintenance begins.
       - Treat DaemonSets the same way: one update means 5,000 image pulls, so keep `maxUnavailable` small.
-
-      **At full size:** `podlab play hall` opens all 5,000 servers. Try the faulty kernel on a rack of 25, or on `all` to
-      see what the canary prevents:
-
-          kubectl drain -l hall/rack=1
-          dcim patch 6.8.0-50 rack-1
     zh-Hant: |
       **同時套用到所有地方的變更，會讓任何冗餘都失效**。
 
@@ -360,11 +374,6 @@ spec:
       - 關掉在每台伺服器上同時進行的自動更新。
       - 維護開始之前，先找出不允許任何中斷的預算。
       - DaemonSet 也一樣：更新一次就要拉取 5,000 次映像檔，所以 `maxUnavailable` 要設小一點。
-
-      **完整規模**：`podlab play hall` 會打開全部 5,000 台伺服器。在一櫃 25 台上試用有問題的核心，或改用 `all`，看看金絲雀避免了什麼：
-
-          kubectl drain -l hall/rack=1
-          dcim patch 6.8.0-50 rack-1
     zh-Hans: |
       **同时应用到所有地方的变更，会让任何冗余都失效**。
 
@@ -372,8 +381,3 @@ spec:
       - 关掉在每台服务器上同时进行的自动更新。
       - 维护开始之前，先找出不允许任何中断的预算。
       - DaemonSet 也一样：更新一次就要拉取 5,000 次镜像，所以 `maxUnavailable` 要设小一点。
-
-      **完整规模**：`podlab play hall` 会打开全部 5,000 台服务器。在一柜 25 台上试用有问题的内核，或改用 `all`，看看金丝雀避免了什么：
-
-          kubectl drain -l hall/rack=1
-          dcim patch 6.8.0-50 rack-1

@@ -9,27 +9,33 @@ spec:
     zh-Hant: PDU 掛了
     zh-Hans: PDU 挂了
   summary:
-    en: A third of the servers lose power. Evictions are slow, and there is no room for the replacements.
-    zh-Hant: 三分之一的伺服器斷電。驅逐很慢，補上的 Pod 也沒有地方放。
-    zh-Hans: 三分之一的服务器断电。驱逐很慢，补上的 Pod 也没有地方放。
+    en: 500 servers lose power. Evictions are slow, and there is no room for the replacements.
+    zh-Hant: 500 台伺服器斷電。驅逐很慢，補上的 Pod 也沒有地方放。
+    zh-Hans: 500 台服务器断电。驱逐很慢，补上的 Pod 也没有地方放。
   minutes: 12
   maps: [CKA/troubleshooting]
   cluster:
     controlPlaneNodes: false
+    etcdQuota: 8Gi
     nodes: []
-    hall: {rows: 3, racksPerRow: 2, serversPerRack: 2, racksPerPdu: 2, ageing: 0}
+    hall: {ageing: 0}
   settle: 8s
+  fastStart: true
   manifests:
   - {apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: customer-facing}, value: 1000}
   - apiVersion: apps/v1
     kind: Deployment
     metadata: {name: checkout}
     spec:
-      replicas: 6
+      replicas: 40
       selector: {matchLabels: {app: checkout}}
       template:
         metadata: {labels: {app: checkout}}
         spec:
+          affinity:
+            nodeAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution:
+                nodeSelectorTerms: [{matchExpressions: [{key: hall/rack, operator: In, values: ["1", "21", "41"]}]}]
           topologySpreadConstraints:
           - maxSkew: 1
             topologyKey: hall/pdu
@@ -42,11 +48,15 @@ spec:
     kind: Deployment
     metadata: {name: reports}
     spec:
-      replicas: 6
+      replicas: 35
       selector: {matchLabels: {app: reports}}
       template:
         metadata: {labels: {app: reports}}
         spec:
+          affinity:
+            nodeAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution:
+                nodeSelectorTerms: [{matchExpressions: [{key: hall/rack, operator: In, values: ["1", "21", "41"]}]}]
           topologySpreadConstraints:
           - maxSkew: 1
             topologyKey: hall/pdu
@@ -57,31 +67,51 @@ spec:
           - {name: reports, image: "podlab/idle:1", resources: {requests: {cpu: "3"}}}
   timeline:
   - {at: 1s, fault: {kind: EquipmentDown, unit: pdu-2}}
+  small:
+    say:
+      en: In this small hall, the PDU supplies 4 of 12 servers. Kubernetes' timers are unchanged.
+      zh-Hant: 在這個小機房裡，這台 PDU 供電給 12 台中的 4 台。Kubernetes 的計時沒有縮短。
+      zh-Hans: 在这个小机房里，这台 PDU 供电给 12 台中的 4 台。Kubernetes 的计时没有缩短。
+    set:
+      /fastStart: false
+      /cluster/hall: {rows: 3, racksPerRow: 2, serversPerRack: 2, racksPerPdu: 2, ageing: 0}
+      /manifests/1/spec/replicas: 6
+      /manifests/1/spec/template/spec/affinity: {}
+      /manifests/2/spec/replicas: 6
+      /manifests/2/spec/template/spec/affinity: {}
+      /steps/1/goal/parts/1/expr: "!pods('default').exists(p, p.node in hall().down)"
+      /steps/2/goal/parts/1/expr: pods('default').all(p, p.node == '' || p.node.startsWith('r'))
+      /steps/2/goal/parts/2/expr: pods('default', 'app=checkout').filter(p, p.ready && !p.deleting).size() >= 6
+      /steps/2/goal/parts/4/expr: pods('default', 'app=reports').filter(p, p.ready && !p.deleting).size() >= 2
+      /solutions/1/run/4: kubectl scale deployment reports --replicas=2
+      /wrong/0/run/2: kubectl scale deployment checkout --replicas=8
+      /wrong/0/detect: >-
+        get('Deployment', 'default', 'checkout').replicas > 6 && get('Deployment', 'default', 'checkout').readyReplicas < 6
   steps:
   - say:
       en: |
-        A power distribution unit (PDU) has failed, and the repair will take six hours. In the full hall it supplies 500 of
-        5,000 servers. Here it supplies 4 of 12; Kubernetes' timers are unchanged.
+        A power distribution unit (PDU) has failed, and the repair will take six hours. It supplies 500 of the hall's
+        5,000 servers.
 
             dcim status
 
         Pods are evicted only from nodes with a `NoExecute` taint. Open the hall view (`2`), speed up time (`+`) and watch
         those taints being added, then come back (`1`).
       zh-Hant: |
-        一台配電單元（PDU）故障了，要六小時才能修好。在完整的機房裡，它供電給 5,000 台中的 500 台；這裡是 12 台中的 4 台，Kubernetes 的計時則沒有縮短。
+        一台配電單元（PDU）故障了，要六小時才能修好。它供電給機房 5,000 台伺服器中的 500 台。
 
             dcim status
 
         節點有了 `NoExecute` taint，上面的 Pod 才會被驅逐。打開機房畫面（`2`），加快時間（`+`），看這些 taint 怎麼加上去，再回到這裡（`1`）。
       zh-Hans: |
-        一台配电单元（PDU）故障了，要六小时才能修好。在完整的机房里，它供电给 5,000 台中的 500 台；这里是 12 台中的 4 台，Kubernetes 的计时则没有缩短。
+        一台配电单元（PDU）故障了，要六小时才能修好。它供电给机房 5,000 台服务器中的 500 台。
 
             dcim status
 
         节点有了 `NoExecute` 污点，上面的 Pod 才会被驱逐。打开机房画面（`2`），加快时间（`+`），看这些污点怎么加上去，再回到这里（`1`）。
     predict:
       ask:
-        en: How long would it take to taint 500 dead nodes?
+        en: How long will it take to taint 500 dead nodes?
         zh-Hant: 替 500 個斷電的節點加上 taint 要多久？
         zh-Hans: 替 500 个断电的节点加上污点要多久？
       options:
@@ -103,17 +133,17 @@ spec:
         zh-Hans: 节点控制器每 10 秒只处理一个节点（`--node-eviction-rate=0.1`），500 个就是 83 分钟。之后每个 Pod 还要再等五分钟。
     goal:
       title:
-        en: All four dead nodes have a NoExecute taint
-        zh-Hant: 四個斷電的節點都有 NoExecute taint
-        zh-Hans: 四个断电的节点都有 NoExecute 污点
+        en: The first four dead nodes have a NoExecute taint
+        zh-Hant: 前四個斷電的節點有了 NoExecute taint
+        zh-Hans: 前四个断电的节点有了 NoExecute 污点
       parts:
       - expr: >-
-          nodes('hall/pdu=2').all(n, has(n.spec.taints) && n.spec.taints.exists(t,
-          t.key == 'node.kubernetes.io/unreachable' && t.effect == 'NoExecute'))
+          nodes('hall/pdu=2').filter(n, has(n.spec.taints) && n.spec.taints.exists(t,
+          t.key == 'node.kubernetes.io/unreachable' && t.effect == 'NoExecute')).size() >= 4
         unmet:
-          en: Kubernetes has not tainted all four nodes yet. That takes about 90 seconds.
-          zh-Hant: Kubernetes 還沒有替四個節點都加上 taint。這大約需要 90 秒。
-          zh-Hans: Kubernetes 还没有替四个节点都加上污点。这大约需要 90 秒。
+          en: Kubernetes has not tainted four nodes yet. That takes about 90 seconds.
+          zh-Hant: Kubernetes 還沒有替四個節點加上 taint。這大約需要 90 秒。
+          zh-Hans: Kubernetes 还没有替四个节点加上污点。这大约需要 90 秒。
     hints:
     - en: There is nothing to fix yet.
       zh-Hant: 現在還不用修任何東西。
@@ -128,23 +158,23 @@ spec:
       en: |
         The rate limit protects you from false alarms, but this one is real:
 
-            dcim servers pdu-2
-            kubectl get nodes -L hall/pdu
+            dcim status
+            kubectl get nodes -l hall/pdu=2 | head
 
         **Your task:** give the dead nodes the taint `node.kubernetes.io/out-of-service:NoExecute`. Kubernetes then
         removes their Pods without waiting for the kubelets.
       zh-Hant: |
         這個速率限制是為了防止誤判，但這次是真的斷電：
 
-            dcim servers pdu-2
-            kubectl get nodes -L hall/pdu
+            dcim status
+            kubectl get nodes -l hall/pdu=2 | head
 
         **任務**：替斷電的節點加上 `node.kubernetes.io/out-of-service:NoExecute` taint，Kubernetes 就會直接移除上面的 Pod，不再等 kubelet。
       zh-Hans: |
         这个速率限制是为了防止误判，但这次是真的断电：
 
-            dcim servers pdu-2
-            kubectl get nodes -L hall/pdu
+            dcim status
+            kubectl get nodes -l hall/pdu=2 | head
 
         **任务**：给断电的节点加上 `node.kubernetes.io/out-of-service:NoExecute` 污点，Kubernetes 就会直接移除上面的 Pod，不再等 kubelet。
     goal:
@@ -159,7 +189,7 @@ spec:
           zh-Hant: 仍有斷電的節點沒有 `out-of-service` taint。
           zh-Hans: 仍有断电的节点没有 `out-of-service` 污点。
       - expr: >-
-          !pods('default').exists(p, p.node.startsWith('r3-') || p.node.startsWith('r4-'))
+          !pods('default').exists(p, p.node.startsWith('r21-'))
         unmet:
           en: Pods are still assigned to the dead nodes. Removing them can take half a minute.
           zh-Hant: 斷電的節點上仍有 Pod。移除它們可能需要半分鐘。
@@ -176,33 +206,33 @@ spec:
       zh-Hans: 输入：`kubectl taint nodes -l hall/pdu=2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`
   - say:
       en: |
-        The replacements are Pending. Each Pod needs a whole server, and there are eight servers for twelve Pods. Customers
-        depend on `checkout`; `reports` can wait.
+        The replacements are Pending. Each Pod needs a whole server in one of your team's racks, and a third of those are
+        gone. Customers depend on `checkout`; `reports` can wait.
 
             kubectl get deployments
             kubectl get priorityclasses
 
-        **Your task:** run all six `checkout` Pods without pdu-2 and without lowering their requests. Leave the other two
-        servers to `reports`.
+        **Your task:** run all `checkout` Pods in the racks that you have left, without lowering their requests. Leave the
+        other servers there to `reports`.
       zh-Hant: |
-        補上的 Pod 都是 Pending。每個 Pod 需要一整台伺服器，現在十二個 Pod 只有八台可用。顧客需要 `checkout`，`reports` 則可以等。
+        補上的 Pod 都是 Pending。每個 Pod 需要你們團隊機櫃裡的一整台伺服器，而其中三分之一已經斷電。顧客需要 `checkout`，`reports` 則可以等。
 
             kubectl get deployments
             kubectl get priorityclasses
 
-        **任務**：不靠 pdu-2，也不調低 requests，讓六個 `checkout` Pod 都跑起來。剩下的兩台留給 `reports`。
+        **任務**：只用你們剩下的機櫃，也不調低 requests，讓所有 `checkout` Pod 都跑起來。其餘的伺服器留給 `reports`。
       zh-Hans: |
-        补上的 Pod 都是 Pending。每个 Pod 需要一整台服务器，现在十二个 Pod 只有八台可用。顾客需要 `checkout`，`reports` 则可以等。
+        补上的 Pod 都是 Pending。每个 Pod 需要你们团队机柜里的一整台服务器，而其中三分之一已经断电。顾客需要 `checkout`，`reports` 则可以等。
 
             kubectl get deployments
             kubectl get priorityclasses
 
-        **任务**：不靠 pdu-2，也不调低 requests，让六个 `checkout` Pod 都跑起来。剩下的两台留给 `reports`。
+        **任务**：只用你们剩下的机柜，也不调低 requests，让所有 `checkout` Pod 都跑起来。其余的服务器留给 `reports`。
     goal:
       title:
-        en: checkout has six ready Pods, and reports has two
-        zh-Hant: checkout 有六個就緒的 Pod，reports 有兩個
-        zh-Hans: checkout 有六个就绪的 Pod，reports 有两个
+        en: All of checkout is ready, and reports has the rest
+        zh-Hant: checkout 全部就緒，其餘留給 reports
+        zh-Hans: checkout 全部就绪，其余留给 reports
       parts:
       - expr: >-
           'pdu-2' in hall().failed
@@ -210,21 +240,27 @@ spec:
           en: pdu-2 has been repaired, but you have to manage without it. Break it again (`x`).
           zh-Hant: pdu-2 被修好了，但你必須在沒有它的情況下完成。請再讓它故障（`x`）。
           zh-Hans: pdu-2 被修好了，但你必须在没有它的情况下完成。请再让它故障（`x`）。
-      - expr: pods('default', 'app=checkout').filter(p, p.ready && !p.deleting).size() >= 6
+      - expr: >-
+          pods('default').all(p, p.node == '' || p.node.startsWith('r1-') || p.node.startsWith('r41-'))
         unmet:
-          en: Fewer than six `checkout` Pods are ready.
-          zh-Hant: 就緒的 `checkout` Pod 不到六個。
-          zh-Hans: 就绪的 `checkout` Pod 不到六个。
-      - expr: pods('default', 'app=checkout').filter(p, p.ready && !p.deleting && p.requests.cpu >= 3000).size() >= 6
+          en: A Pod runs outside your team's racks. The others belong to other teams.
+          zh-Hant: 有 Pod 跑在你們團隊的機櫃之外。其他機櫃屬於別的團隊。
+          zh-Hans: 有 Pod 跑在你们团队的机柜之外。其他机柜属于别的团队。
+      - expr: pods('default', 'app=checkout').filter(p, p.ready && !p.deleting).size() >= 40
+        unmet:
+          en: Not all `checkout` Pods are ready.
+          zh-Hant: 還不是所有 `checkout` Pod 都已就緒。
+          zh-Hans: 还不是所有 `checkout` Pod 都已就绪。
+      - expr: pods('default', 'app=checkout').all(p, p.deleting || p.requests.cpu >= 3000)
         unmet:
           en: The CPU request of `checkout` has been lowered.
           zh-Hant: "`checkout` 的 CPU request 被調低了。"
           zh-Hans: "`checkout` 的 CPU request 被调低了。"
-      - expr: pods('default', 'app=reports').filter(p, p.ready && !p.deleting).size() >= 2
+      - expr: pods('default', 'app=reports').filter(p, p.ready && !p.deleting).size() >= 10
         unmet:
-          en: Fewer than two `reports` Pods are ready.
-          zh-Hant: 就緒的 `reports` Pod 不到兩個。
-          zh-Hans: 就绪的 `reports` Pod 不到两个。
+          en: Too few `reports` Pods are ready; some of your servers are idle.
+          zh-Hant: 就緒的 `reports` Pod 太少，你們還有伺服器閒著。
+          zh-Hans: 就绪的 `reports` Pod 太少，你们还有服务器闲着。
       hold: 3s
     hints:
     - en: At the moment, the scheduler considers all these Pods equally important.
@@ -252,15 +288,15 @@ spec:
     - wait-goal 2m
     - kubectl taint nodes -l hall/pdu=2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
     - wait-goal 1m
-    - kubectl scale deployment reports --replicas=2
+    - kubectl scale deployment reports --replicas=10
   wrong:
   - name: more-replicas
     run:
     - answer 3
     - wait-goal 2m
-    - kubectl scale deployment checkout --replicas=8
+    - kubectl scale deployment checkout --replicas=50
     detect: >-
-      get('Deployment', 'default', 'checkout').replicas > 6 && get('Deployment', 'default', 'checkout').readyReplicas < 6
+      get('Deployment', 'default', 'checkout').replicas > 40 && get('Deployment', 'default', 'checkout').readyReplicas < 40
     because:
       en: More replicas only add Pending Pods. Something else has to give up its servers.
       zh-Hant: 增加副本只會多出 Pending 的 Pod。必須有別的工作讓出伺服器。
@@ -275,11 +311,6 @@ spec:
 
       Not simulated here: replicated storage starts copying the lost servers' data, which can overload the rest. Delay and
       throttle that rebuild.
-
-      **At full size:** `podlab play hall` opens all 5,000 servers. Switch off 500 of them, and watch how slowly the
-      taints are added:
-
-          dcim power off pdu-2
     zh-Hant: |
       **防止誤判的速率限制，也會拖慢真正的復原**。
 
@@ -288,10 +319,6 @@ spec:
       - 優先權要在故障之前設好：修改它會換掉每一個 Pod。
 
       這裡沒有模擬的是：多副本的儲存系統會開始重建失去的資料，可能拖垮其他伺服器。重建應該延後並限速。
-
-      **完整規模**：`podlab play hall` 會打開全部 5,000 台伺服器。關掉其中 500 台，看 taint 加得有多慢：
-
-          dcim power off pdu-2
     zh-Hans: |
       **防止误判的速率限制，也会拖慢真正的恢复**。
 
@@ -300,7 +327,3 @@ spec:
       - 优先级要在故障之前设好：修改它会换掉每一个 Pod。
 
       这里没有模拟的是：多副本的存储系统会开始重建失去的数据，可能拖垮其他服务器。重建应该延后并限速。
-
-      **完整规模**：`podlab play hall` 会打开全部 5,000 台服务器。关掉其中 500 台，看污点加得有多慢：
-
-          dcim power off pdu-2

@@ -16,9 +16,11 @@ spec:
   maps: [CKA/troubleshooting]
   cluster:
     controlPlaneNodes: false
+    etcdQuota: 8Gi
     nodes: []
-    hall: {rows: 1, racksPerRow: 4, serversPerRack: 3, firstRack: 115, ageing: 0}
+    hall: {ageing: 0}
   settle: 10s
+  fastStart: true
   manifests:
   - apiVersion: v1
     kind: Service
@@ -28,7 +30,7 @@ spec:
     kind: Deployment
     metadata: {name: shop}
     spec:
-      replicas: 4
+      replicas: 200
       selector: {matchLabels: {app: shop}}
       template:
         metadata: {labels: {app: shop}}
@@ -53,6 +55,9 @@ spec:
         spec:
           affinity:
             nodeAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution:
+                nodeSelectorTerms:
+                - matchExpressions: [{key: hall/rack, operator: In, values: ["115", "116", "117", "118"]}]
               preferredDuringSchedulingIgnoredDuringExecution:
               - {weight: 100, preference: {matchExpressions: [{key: hall/rack, operator: In, values: ["117"]}]}}
           topologySpreadConstraints:
@@ -64,37 +69,48 @@ spec:
           containers:
           - {name: ledger, image: "podlab/idle:1", resources: {requests: {cpu: "1"}}}
   load:
-  - {name: customers, target: "http://shop", rate: 2, timeout: 1s, node: r115-1}
+  - {name: customers, target: "http://shop", rate: 200, timeout: 1s, node: r115-1}
   timeline:
   - {at: 0s, fault: {kind: LossySwitch, rack: 116, percent: 50}}
+  small:
+    say:
+      en: This small hall has only racks 115 to 118, with 3 servers each, so more requests are lost.
+      zh-Hant: 這個小機房只有 115 到 118 號機櫃，每櫃 3 台伺服器，所以失敗的請求比較多。
+      zh-Hans: 这个小机房只有 115 到 118 号机柜，每柜 3 台服务器，所以失败的请求比较多。
+    set:
+      /fastStart: false
+      /cluster/hall: {rows: 1, racksPerRow: 4, serversPerRack: 3, firstRack: 115, ageing: 0}
+      /manifests/1/spec/replicas: 4
+      /load/0/rate: 2
+      /steps/0/goal/parts/2/expr: get('Deployment', 'default', 'shop').readyReplicas >= 4
   steps:
   - say:
       en: |
-        These are 4 of the hall's 200 racks, with 3 servers each instead of 25. The servers of a rack share one switch.
-        The servers of rack 115 are `r115-1` to `r115-3`, with the label `hall/rack=115`; `dcim` calls the rack `rack-115`.
+        The hall has 200 racks, and the 25 servers of a rack share one switch. Those of rack 7 are `r7-1` to `r7-25`, with
+        the label `hall/rack=7`; `dcim` calls the rack `rack-7`.
 
-        Some requests to `shop` time out (`9`), although nothing is down.
+        `shop` has a Pod in every rack. One request in 400 times out (`9`), although nothing is down.
 
-            kubectl get nodes -L hall/rack
-            dcim racks
+            kubectl get deployment shop
+            dcim status
 
         **Your task:** find the faulty rack and take its nodes out of service. A new switch won't arrive until tomorrow.
       zh-Hant: |
-        這裡是機房 200 個機櫃中的 4 個，每櫃 3 台伺服器（原本是 25 台）。同一個機櫃的伺服器共用一台交換器。115 號機櫃的伺服器是 `r115-1` 到 `r115-3`，標籤是 `hall/rack=115`；`dcim` 則把這個機櫃叫做 `rack-115`。
+        機房有 200 個機櫃，每櫃的 25 台伺服器共用一台交換器。7 號機櫃的伺服器是 `r7-1` 到 `r7-25`，標籤是 `hall/rack=7`；`dcim` 則把這個機櫃叫做 `rack-7`。
 
-        沒有任何東西停擺，送往 `shop` 的請求卻有一部分逾時（`9`）。
+        `shop` 在每個機櫃都有一個 Pod。沒有任何東西停擺，每 400 個請求卻有一個逾時（`9`）。
 
-            kubectl get nodes -L hall/rack
-            dcim racks
+            kubectl get deployment shop
+            dcim status
 
         **任務**：找出有問題的機櫃，讓它的節點退出服務。新的交換器明天才會到。
       zh-Hans: |
-        这里是机房 200 个机柜中的 4 个，每柜 3 台服务器（原本是 25 台）。同一个机柜的服务器共用一台交换机。115 号机柜的服务器是 `r115-1` 到 `r115-3`，标签是 `hall/rack=115`；`dcim` 则把这个机柜叫做 `rack-115`。
+        机房有 200 个机柜，每柜的 25 台服务器共用一台交换机。7 号机柜的服务器是 `r7-1` 到 `r7-25`，标签是 `hall/rack=7`；`dcim` 则把这个机柜叫做 `rack-7`。
 
-        没有任何东西停摆，送往 `shop` 的请求却有一部分超时（`9`）。
+        `shop` 在每个机柜都有一个 Pod。没有任何东西停摆，每 400 个请求却有一个超时（`9`）。
 
-            kubectl get nodes -L hall/rack
-            dcim racks
+            kubectl get deployment shop
+            dcim status
 
         **任务**：找出有问题的机柜，让它的节点退出服务。新的交换机明天才会到。
     predict:
@@ -133,20 +149,20 @@ spec:
           en: A Pod still runs in the faulty rack.
           zh-Hant: 有問題的機櫃裡仍有 Pod。
           zh-Hans: 有问题的机柜里仍有 Pod。
-      - expr: get('Deployment', 'default', 'shop').readyReplicas >= 4
+      - expr: get('Deployment', 'default', 'shop').readyReplicas >= 200
         unmet:
-          en: "`shop` does not have its four ready Pods."
-          zh-Hant: "`shop` 就緒的 Pod 不到四個。"
-          zh-Hans: "`shop` 就绪的 Pod 不到四个。"
+          en: "`shop` has fewer ready Pods than before."
+          zh-Hant: "`shop` 就緒的 Pod 比原本少。"
+          zh-Hans: "`shop` 就绪的 Pod 比原来少。"
       - expr: load('customers').lostSince(5) == 0
         unmet:
           en: Requests were lost in the last 5 seconds.
           zh-Hant: 最近 5 秒內還有請求失敗。
           zh-Hans: 最近 5 秒内还有请求失败。
     hints:
-    - en: Compare the packet loss of the racks.
-      zh-Hant: 比較各機櫃的封包遺失率。
-      zh-Hans: 比较各机柜的丢包率。
+    - en: An average over 200 racks hides one bad rack. Compare their packet loss in `dcim racks`.
+      zh-Hant: 200 個機櫃的平均值會掩蓋一個壞掉的機櫃。用 `dcim racks` 比較各機櫃的封包遺失率。
+      zh-Hans: 200 个机柜的平均值会掩盖一个坏掉的机柜。用 `dcim racks` 比较各机柜的丢包率。
     - en: "`kubectl drain` accepts a label selector, `-l`."
       zh-Hant: "`kubectl drain` 可以用 `-l` 指定標籤。"
       zh-Hans: "`kubectl drain` 可以用 `-l` 指定标签。"
@@ -155,26 +171,26 @@ spec:
       zh-Hans: 输入：`kubectl drain -l hall/rack=116`
   - say:
       en: |
-        The switch of rack 117 comes from the same batch and must be replaced too. What runs there?
+        The switch of rack 117 comes from the same batch and must be replaced too. This runs there:
 
-            kubectl get pods -o wide
+            kubectl get pods -l app=ledger -o wide
 
         `ledger` stands in for a database that needs two of its three members. Its spread constraint puts them on different
         **servers**.
 
         **Your task:** change the StatefulSet so that its members are always placed in different racks.
       zh-Hant: |
-        117 號機櫃的交換器是同一批貨，也要更換。那裡跑著什麼？
+        117 號機櫃的交換器是同一批貨，也要更換。那裡跑著這個：
 
-            kubectl get pods -o wide
+            kubectl get pods -l app=ledger -o wide
 
         `ledger` 代表一個資料庫，三個成員裡至少要有兩個在。它的分散限制把成員放在不同的**伺服器**上。
 
         **任務**：修改 StatefulSet，讓成員一定會放在不同的機櫃。
       zh-Hans: |
-        117 号机柜的交换机是同一批货，也要更换。那里跑着什么？
+        117 号机柜的交换机是同一批货，也要更换。那里跑着这个：
 
-            kubectl get pods -o wide
+            kubectl get pods -l app=ledger -o wide
 
         `ledger` 代表一个数据库，三个成员里至少要有两个在。它的分布约束把成员放在不同的**服务器**上。
 
@@ -316,11 +332,6 @@ spec:
       - Kubernetes stops sending traffic to a dead rack within a minute. A rack that loses packets stays in service until you drain it.
 
       In podlab, packet loss spares the heartbeats. Real nodes may also flap between Ready and NotReady.
-
-      **At full size:** `podlab play hall` opens all 5,000 servers. Cut off a rack there, and 25 nodes become NotReady
-      within a minute:
-
-          dcim power off switch-117
     zh-Hant: |
       **機櫃是一個故障域**：裡面的伺服器共用交換器和電源。
 
@@ -329,10 +340,6 @@ spec:
       - 機櫃完全失聯時，Kubernetes 一分鐘內就不再送流量過去；只是封包遺失的機櫃，則會一直服務到你清空它。
 
       在 podlab 裡，封包遺失不影響心跳。真實的節點還可能在 Ready 和 NotReady 之間反覆變化。
-
-      **完整規模**：`podlab play hall` 會打開全部 5,000 台伺服器。在那裡切斷一個機櫃，一分鐘內就有 25 個節點變成 NotReady：
-
-          dcim power off switch-117
     zh-Hans: |
       **机柜是一个故障域**：里面的服务器共用交换机和电源。
 
@@ -341,7 +348,3 @@ spec:
       - 机柜完全失联时，Kubernetes 一分钟内就不再送流量过去；只是丢包的机柜，则会一直服务到你清空它。
 
       在 podlab 里，丢包不影响心跳。真实的节点还可能在 Ready 和 NotReady 之间反复变化。
-
-      **完整规模**：`podlab play hall` 会打开全部 5,000 台服务器。在那里切断一个机柜，一分钟内就有 25 个节点变成 NotReady：
-
-          dcim power off switch-117

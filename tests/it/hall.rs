@@ -1,11 +1,14 @@
 //! The hall: power, switches, heat and repairs, as `dcim` and kubectl show them.
 
+use std::sync::Arc;
+
 use podlab::cluster::{Cluster, ClusterSpec, Input};
-use podlab::scenario::catalog;
+use podlab::engine::SimDuration;
 use podlab::scenario::command::Command;
+use podlab::scenario::{Run, Size, catalog};
 use serde_json::{Value, json};
 
-use crate::harness::{booted, booted_with, kubectl};
+use crate::harness::{booted, booted_with, kubectl, needs};
 
 /// Two rows, each with one rack of one server and its own PDU and cooling.
 fn hall(mut fields: Value) -> Cluster {
@@ -144,4 +147,48 @@ fn the_full_hall_is_found_by_name() {
     let scenario = catalog::find("hall").unwrap().unwrap();
     let cluster = &scenario.spec().cluster;
     assert_eq!((cluster.check(), cluster.worker_count()), (Ok(()), 5_000));
+}
+
+/// The other tests play the hall's lessons in their small size.
+#[needs(gate)]
+#[test]
+fn a_lesson_is_solved_among_5000_servers() {
+    let scenario = catalog::find("pdu-gone").unwrap().unwrap();
+    let mut run = Run::open(Arc::clone(&scenario), 1).unwrap();
+    assert_eq!(run.cluster().nodes().len(), 5_000);
+
+    run.run_all(&scenario.spec().solutions[0].run).unwrap();
+    run.run_until_solved(SimDuration::from_secs(120));
+    assert!(run.lesson().is_solved());
+
+    let mut cluster = run.cluster().clone();
+    let nodes = kubectl(&mut cluster, "get nodes -l hall/pdu=2");
+    assert_eq!(nodes.matches("NotReady").count(), 500);
+}
+
+#[test]
+fn the_lessons_have_5000_servers_and_a_small_size() {
+    let lessons = catalog::all().unwrap();
+    let in_hall: Vec<_> = lessons.iter().filter(|it| it.spec().cluster.hall.is_some()).collect();
+    assert_eq!(in_hall.len(), 6);
+
+    for lesson in in_hall {
+        let small = lesson.in_size(Size::Small).unwrap();
+        assert_eq!(lesson.spec().cluster.worker_count(), 5_000, "{}", lesson.name());
+        assert!(small.spec().cluster.worker_count() <= 12, "{}", lesson.name());
+        assert!(catalog::has(lesson) && catalog::has(&small));
+    }
+}
+
+#[test]
+fn the_size_is_chosen_by_a_variable() {
+    let nodes = |size: &str| {
+        let mut command = std::process::Command::new(crate::harness::program());
+        command.args(["sh", "--in", "rack-117", "-c", "kubectl get nodes -o name | wc -l"]);
+        let output = command.env("PODLAB_SIZE", size).output().unwrap();
+        String::from_utf8([output.stdout, output.stderr].concat()).unwrap()
+    };
+
+    assert_eq!(nodes("small"), "12\n");
+    assert_eq!(nodes("tiny"), "error: PODLAB_SIZE is \"tiny\"; write small or full\n");
 }
