@@ -29,6 +29,8 @@ pub struct CustomKind(&'static CustomInfo);
 pub struct CustomInfo {
     /// Names and scope.
     pub info: KindInfo,
+    /// The kind of a list of its objects.
+    pub list_kind: String,
     /// The columns of `get`.
     pub columns: Vec<Column>,
     /// The source of each column except the first, which is the name.
@@ -71,6 +73,7 @@ static ANY: CustomInfo = CustomInfo {
         subresources: &[],
         storage: "",
     },
+    list_kind: String::new(),
     columns: Vec::new(),
     cells: Vec::new(),
     schema: None,
@@ -255,6 +258,7 @@ fn build_info(
             subresources: served,
             storage: leak_str(&format!("/registry/{group}/{}/", names.plural)),
         },
+        list_kind: names.list_kind.clone().unwrap_or_else(|| format!("{}List", names.kind)),
         columns,
         cells,
         schema: version.schema.as_ref().and_then(|schema| schema.open_api_v3_schema.clone()),

@@ -153,6 +153,15 @@ impl Kind {
         self.info().name
     }
 
+    /// The kind of a list of such objects: `PodList`.
+    #[must_use]
+    pub fn list_kind(self) -> String {
+        match self {
+            Self::Custom(custom) => custom.definition().list_kind.clone(),
+            _ => format!("{}List", self.name()),
+        }
+    }
+
     /// `pods`.
     #[must_use]
     pub fn plural(self) -> &'static str {

@@ -110,8 +110,7 @@ impl Rendering {
                     .iter()
                     .map(|object| without_type_meta(self.served_object(object)))
                     .collect();
-                let kind = format!("{}List", self.kind.name());
-                with_items(typed(&kind, &self.api_version(), meta), items)
+                with_items(typed(&self.kind.list_kind(), &self.api_version(), meta), items)
             }
             Representation::Metadata => {
                 let items: Vec<Value> = list.items.iter().map(metadata_only).collect();

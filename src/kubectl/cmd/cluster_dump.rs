@@ -106,7 +106,7 @@ impl Dump<'_> {
         let items: Vec<Value> = list.items.iter().map(|object| item(session, object)).collect();
         let value = json!({
             "apiVersion": kind.api_version(),
-            "kind": format!("{}List", kind.name()),
+            "kind": kind.list_kind(),
             "metadata": {"resourceVersion": list.revision.to_string()},
             "items": items,
         });

@@ -28,8 +28,8 @@ pub fn custom(resources: &[(Resource, Value)]) -> Document {
             &OpenApiVersion::V3.reference(&name),
             &object,
         );
-        roots.extend([name.clone(), format!("{name}List")]);
-        all.insert(format!("{name}List"), list);
+        roots.extend([name.clone(), definitions::list_name(resource, &name)]);
+        all.insert(definitions::list_name(resource, &name), list);
         all.insert(name.clone(), Value::Object(object));
         paths::add(resource, &name, true, &mut paths);
     }

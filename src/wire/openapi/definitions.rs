@@ -121,8 +121,14 @@ fn add_kind(openapi_version: OpenApiVersion, resource: &Resource, all: &mut Map<
 
     if resource.verbs.contains(&"list") {
         let list = list(openapi_version, resource, &openapi_version.reference(&name), schema);
-        all.insert(format!("{name}List"), list);
+        all.insert(list_name(resource, &name), list);
     }
+}
+
+/// The name of the definition of a list, given that of its items.
+pub(super) fn list_name(resource: &Resource, item_name: &str) -> String {
+    let package = item_name.strip_suffix(&resource.kind).expect("a name ends with its kind");
+    format!("{package}{}", resource.list_kind)
 }
 
 /// The type of a list of objects.
@@ -132,7 +138,7 @@ pub(super) fn list(
     item: &Value,
     schema: &Map<String, Value>,
 ) -> Value {
-    let kind = format!("{}List", resource.kind);
+    let kind = &resource.list_kind;
     let mut description = Map::new();
     description.insert("description".into(), "Standard list metadata.".into());
     let list_meta = openapi_version.reference(&meta("ListMeta"));
@@ -148,7 +154,7 @@ pub(super) fn list(
             "metadata": metadata,
             "items": {"description": format!("The {}.", resource.plural), "type": "array", "items": item},
         },
-        "x-kubernetes-group-version-kind": [gvk(&resource.group, &resource.version, &kind)],
+        "x-kubernetes-group-version-kind": [gvk(&resource.group, &resource.version, kind)],
     })
 }
 

@@ -163,7 +163,7 @@ pub(super) fn operation(target: Target<'_>, action: Action, scope: &str) -> Valu
     }
 
     let response_type = match action {
-        Action::List => Some(format!("{}List", target.type_)),
+        Action::List => Some(super::definitions::list_name(resource, target.type_)),
         Action::DeleteCollection | Action::Delete => Some(meta("Status")),
         Action::Connect => None,
         _ => target.type_name(),

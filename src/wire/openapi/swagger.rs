@@ -38,7 +38,7 @@ pub(super) fn value(custom_resources: &[(Resource, Value)]) -> Value {
             &object,
         );
         paths::add(resource, &name, true, &mut paths);
-        all.insert(format!("{name}List"), list);
+        all.insert(definitions::list_name(resource, &name), list);
         all.insert(name, Value::Object(object));
     }
 

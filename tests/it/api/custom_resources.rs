@@ -131,3 +131,19 @@ fn a_field_named_limits_need_not_hold_quantities() {
         "low"
     );
 }
+
+#[test]
+fn a_list_has_the_kind_that_the_definition_names() {
+    let cluster = &mut super::cluster_with(
+        "apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: sheep.example.com}
+spec:
+  group: example.com
+  scope: Cluster
+  names: {kind: Sheep, plural: sheep, listKind: Flock}
+  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]",
+    );
+    let list = "get --raw /apis/example.com/v1/sheep";
+    crate::harness::assert_output(cluster, list, &[r#""kind":"Flock""#]);
+}

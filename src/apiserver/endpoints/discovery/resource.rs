@@ -67,6 +67,8 @@ pub struct Resource {
     pub version: String,
     /// `Pod`.
     pub kind: String,
+    /// `PodList`.
+    pub list_kind: String,
     /// `pods`.
     pub plural: String,
     /// `pod`.
@@ -128,16 +130,17 @@ impl Resource {
 
     /// The resources of custom kinds.
     pub fn from_kinds(kinds: &[Kind]) -> Vec<Self> {
-        let infos = kinds.iter().map(|kind| kind.info());
-        let all = infos.map(|info| Self::from_kind_info(info, info.group, info.version));
-        let custom = all.map(|one| {
-            if one.group == metrics::GROUP {
-                one
-            } else {
-                Self { verbs: CUSTOM_VERBS.to_vec(), ..one }
-            }
-        });
-        custom.collect()
+        kinds.iter().copied().map(Self::from_custom_kind).collect()
+    }
+
+    fn from_custom_kind(kind: Kind) -> Self {
+        let info = kind.info();
+        let mut resource = Self::from_kind_info(info, info.group, info.version);
+        resource.list_kind = kind.list_kind();
+        if info.group != metrics::GROUP {
+            resource.verbs = CUSTOM_VERBS.to_vec();
+        }
+        resource
     }
 
     fn from_kind_info(info: &'static KindInfo, group: &str, version: &str) -> Self {
@@ -155,6 +158,7 @@ impl Resource {
             group: group.to_owned(),
             version: version.to_owned(),
             kind: info.name.to_owned(),
+            list_kind: format!("{}List", info.name),
             plural: info.plural.to_owned(),
             singular: info.singular.to_owned(),
             short_names: owned(info.short_names),
@@ -173,6 +177,7 @@ impl Resource {
             group: group.to_owned(),
             version: "v1".into(),
             kind: kind.to_owned(),
+            list_kind: format!("{kind}List"),
             plural: plural.to_owned(),
             singular: kind.to_ascii_lowercase(),
             short_names: short.into_iter().map(str::to_owned).collect(),
@@ -197,6 +202,7 @@ impl Resource {
             group: group.to_owned(),
             version: version.to_owned(),
             kind: kind.to_owned(),
+            list_kind: format!("{kind}List"),
             plural: plural.to_owned(),
             singular: kind.to_ascii_lowercase(),
             short_names: Vec::new(),
