@@ -3,7 +3,8 @@
 //! Source:
 //! `pkg/registry/certificates/certificates/strategy.go`, `pkg/apis/certificates/validation`.
 //!
-//! Not modelled: parsing of the request; only its PEM markers are checked.
+//! **Simplified:** only signatures by RSA and P-256 keys are checked, and the error about a request
+//! that cannot be parsed has fewer details.
 
 use serde_json::json;
 
@@ -15,6 +16,7 @@ use podlab_model::certificates::{
     CertificateSigningRequest, CertificateSigningRequestCondition, CertificateSigningRequestStatus,
 };
 use podlab_model::{Kind, Meta, names, time};
+use podlab_x509::{PublicKey, Request, pem};
 
 use super::{Strategy, metadata};
 
@@ -72,12 +74,8 @@ impl Strategy for CertificateSigningRequest {
 
     fn validate(&self, errors: &mut Errors) {
         let spec = &self.spec;
-        if !has_pem_block(&spec.request.0, "CERTIFICATE REQUEST") {
-            errors.invalid(
-                "spec.request",
-                json!(spec.request),
-                "PEM block type must be CERTIFICATE REQUEST",
-            );
+        if let Err(error) = check_request(&spec.request.0) {
+            errors.invalid("spec.request", json!(spec.request), error.to_string());
         }
 
         let usages = spec.usages.as_deref().unwrap_or_default();
@@ -145,10 +143,81 @@ fn first_bad_label(text: &str, rule: metadata::NameRule) -> Vec<String> {
     rule(label).iter().map(|message| format!("validating label {label:?}: {message}")).collect()
 }
 
-fn has_pem_block(bytes: &[u8], type_: &str) -> bool {
-    let text = String::from_utf8_lossy(bytes);
-    let inside = text.split_once(&format!("-----BEGIN {type_}-----")).map(|(_, rest)| rest);
-    inside.is_some_and(|rest| rest.contains(&format!("-----END {type_}-----")))
+/// Why `spec.request` is refused, in the words of Go's libraries.
+#[derive(Debug, thiserror::Error)]
+enum RequestError {
+    #[error("PEM block type must be CERTIFICATE REQUEST")]
+    NoBlock,
+    #[error("asn1: syntax error: sequence truncated")]
+    Empty,
+    #[error("asn1: syntax error: data truncated")]
+    Damaged,
+    #[error("crypto/rsa: verification error")]
+    RsaSignature,
+    #[error("x509: ECDSA verification failure")]
+    EcdsaSignature,
+}
+
+/// Source: `validateCSR`.
+fn check_request(file: &[u8]) -> Result<(), RequestError> {
+    let first = pem::decode(file).into_iter().next();
+    let block =
+        first.filter(|it| it.label == "CERTIFICATE REQUEST").ok_or(RequestError::NoBlock)?;
+    if block.der.is_empty() {
+        return Err(RequestError::Empty);
+    }
+
+    let request = Request::from_der(&block.der).ok_or(RequestError::Damaged)?;
+    if request.signed.digest().is_none() || request.is_authentic() {
+        return Ok(());
+    }
+    match request.key {
+        PublicKey::Rsa(_) => Err(RequestError::RsaSignature),
+        PublicKey::P256(_) => Err(RequestError::EcdsaSignature),
+        PublicKey::Other(_) => Ok(()),
+    }
+}
+
+/// A signer may add its certificate once, and may not decide. Source:
+/// `ValidateCertificateSigningRequestStatusUpdate`.
+pub(super) fn validate_status(
+    new: &CertificateSigningRequest,
+    old: &CertificateSigningRequest,
+    errors: &mut Errors,
+) {
+    const FIELD: &str = "status.certificate";
+    let is_changed = certificate_of(new) != certificate_of(old);
+    if is_changed && let Some(detail) = certificate_error(certificate_of(new)) {
+        errors.invalid(FIELD, "<certificate data>", detail);
+    }
+
+    validate_conditions(conditions_of(new), conditions_of(old), errors);
+    for type_ in ["Approved", "Denied"] {
+        if has_condition(conditions_of(new), type_) && !has_condition(conditions_of(old), type_) {
+            let detail = format!("updates may not add a condition of type {type_:?}");
+            errors.forbidden("status.conditions", &detail);
+        }
+    }
+
+    if is_changed && !certificate_of(old).is_empty() {
+        errors.forbidden(FIELD, "updates may not modify existing certificate content");
+    }
+}
+
+fn certificate_of(request: &CertificateSigningRequest) -> &[u8] {
+    let certificate = request.status.as_ref().and_then(|status| status.certificate.as_ref());
+    certificate.map_or(&[], |bytes| &bytes.0)
+}
+
+/// Source: `validateCertificate`.
+fn certificate_error(file: &[u8]) -> Option<String> {
+    let blocks = pem::decode(file);
+    if blocks.is_empty() && !file.is_empty() {
+        return Some("must contain at least one CERTIFICATE PEM block".to_owned());
+    }
+
+    let other = blocks.iter().find(|block| block.label != "CERTIFICATE")?;
+    Some(format!("only CERTIFICATE PEM blocks are allowed, found {:?}", other.label))
 }
 
 /// Overwrites the user fields of the spec with the authenticated user.

@@ -34,6 +34,9 @@ pub(super) fn validate(object: &Object, old: &Object, errors: &mut Errors) {
         (Object::ResourceClaim(new), Object::ResourceClaim(old)) => {
             devices::validate_status(new, old, errors)
         }
+        (Object::CertificateSigningRequest(new), Object::CertificateSigningRequest(old)) => {
+            super::certificate_signing_request::validate_status(new, old, errors)
+        }
         (Object::Namespace(new), _) => validate_namespace(new, errors),
         (Object::Service(new), _) => validate_service(new, errors),
         (Object::Node(new), _) => validate_node(new, errors),

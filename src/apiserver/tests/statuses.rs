@@ -8,7 +8,11 @@ use crate::standalone::Standalone;
 use crate::{PatchType, Subresource};
 use podlab_model::Kind;
 
-const REQUEST: &str = "LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0KLS0tLS1FTkQgQ0VSVElGSUNBVEUgUkVRVUVTVC0tLS0tCg==";
+const REQUEST: &str = include_str!("request.pem");
+
+fn encoded(text: &str) -> Value {
+    json!(podlab_model::ByteString(text.into()))
+}
 
 fn patch_status(cluster: &mut Standalone, kind: Kind, name: &str, status: Value) -> crate::Outcome {
     cluster.call(
@@ -50,7 +54,7 @@ fn pod_ip_overrides_conflicting_pod_ips() {
 fn a_request_for_a_certificate_is_decided_once() {
     let mut cluster = cluster();
     let manifest = json!({"apiVersion": "certificates.k8s.io/v1", "kind": "CertificateSigningRequest", "metadata": {"name": "ann"},
-        "spec": {"signerName": "example.com/own", "usages": ["client auth"], "request": REQUEST, "username": "someone else"}});
+        "spec": {"signerName": "example.com/own", "usages": ["client auth"], "request": encoded(REQUEST), "username": "someone else"}});
     let created = object(create(&mut cluster, manifest)).to_value();
     assert_ne!(created["spec"]["username"], "someone else");
     let mut decide = |types: &[&str]| {
@@ -71,4 +75,41 @@ fn a_request_for_a_certificate_is_decided_once() {
         "CertificateSigningRequest.certificates.k8s.io \"ann\" is invalid: status.conditions: Forbidden: updates may not remove a \
          condition of type \"Approved\""
     );
+}
+
+fn signing_request(request: &str) -> Value {
+    json!({"apiVersion": "certificates.k8s.io/v1", "kind": "CertificateSigningRequest", "metadata": {"name": "ann"},
+        "spec": {"signerName": "example.com/own", "usages": ["client auth"], "request": encoded(request)}})
+}
+
+#[test]
+fn a_damaged_request_for_a_certificate_is_refused() {
+    let third_line = REQUEST.split_inclusive('\n').nth(2).unwrap();
+    let cases = [
+        (REQUEST.replace(third_line, ""), "asn1: syntax error: data truncated"),
+        (REQUEST.replace("24FE", "25FE"), "x509: ECDSA verification failure"),
+        (REQUEST.replace(" REQUEST", ""), "PEM block type must be CERTIFICATE REQUEST"),
+    ];
+    for (request, detail) in cases {
+        let message = rejection(create(&mut cluster(), signing_request(&request)));
+        assert!(message.ends_with(detail), "{message}");
+    }
+}
+
+#[test]
+fn a_signer_adds_one_certificate_and_does_not_decide() {
+    let mut cluster = cluster();
+    create(&mut cluster, signing_request(REQUEST)).unwrap();
+    let mut report =
+        |status| patch_status(&mut cluster, Kind::CertificateSigningRequest, "ann", status);
+    let certificate = REQUEST.replace(" REQUEST", "");
+
+    let approval = report(json!({"conditions": [{"type": "Approved", "status": "True"}]}));
+    assert!(rejection(approval).ends_with("updates may not add a condition of type \"Approved\""));
+    let text = report(json!({"certificate": encoded("text")}));
+    assert!(rejection(text).ends_with("must contain at least one CERTIFICATE PEM block"));
+
+    report(json!({"certificate": encoded(&certificate)})).unwrap();
+    let second = report(json!({"certificate": encoded(&certificate.repeat(2))}));
+    assert!(rejection(second).ends_with("updates may not modify existing certificate content"));
 }
