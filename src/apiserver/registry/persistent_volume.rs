@@ -62,9 +62,7 @@ impl Strategy for PersistentVolume {
         let spec = self.spec.get_or_insert_default();
         spec.persistent_volume_reclaim_policy.get_or_insert_with(|| "Retain".into());
         spec.volume_mode.get_or_insert_with(|| "Filesystem".into());
-        if let Some(path) = &mut spec.host_path {
-            path.type_.get_or_insert_default();
-        }
+        volume::set_persistent_defaults(spec);
     }
 
     fn prepare_for_create(&mut self, now: SimTime) {

@@ -54,3 +54,16 @@ allowVolumeExpansion: true";
         "{events}"
     );
 }
+
+#[test]
+fn disks_of_other_vendors_get_their_defaults() {
+    let cluster = &mut crate::harness::booted(1, 1, 25);
+    let volume = "apiVersion: v1
+kind: PersistentVolume
+metadata: {name: ceph}
+spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], rbd: {image: a, monitors: ['10.0.0.1:6789']}}";
+    crate::harness::apply_ok(cluster, volume);
+
+    let line = "get pv ceph -o 'jsonpath={.spec.rbd.pool} {.spec.rbd.user} {.spec.rbd.keyring}'";
+    crate::harness::assert_output(cluster, line, &["rbd admin /etc/ceph/keyring"]);
+}

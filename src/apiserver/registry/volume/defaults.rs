@@ -1,12 +1,48 @@
 //! Defaulting of volume sources. Source: `pkg/apis/core/v1/defaults.go`.
 
 use crate::registry::pod_spec::default_pull_policy;
-use podlab_model::core::{DownwardAPIVolumeFile, EmptyDirVolumeSource, Volume};
+use podlab_model::core::{
+    DownwardAPIVolumeFile, EmptyDirVolumeSource, PersistentVolumeSpec, Volume,
+};
 
 /// Source: `SecretVolumeSourceDefaultMode` and its equivalents for other sources.
 const DEFAULT_MODE: i32 = 0o644;
 /// In seconds. Source: `SetDefaults_ServiceAccountTokenProjection`.
 pub(super) const DEFAULT_TOKEN_EXPIRATION: i64 = 60 * 60;
+
+/// Sets the defaults of the sources that a Pod's volume and a PersistentVolume both have, in types
+/// that differ only by name. Source: the `+default` markers in `k8s.io/api/core/v1/types.go`.
+macro_rules! default_disks {
+    ($holder:expr) => {
+        if let Some(rbd) = &mut $holder.rbd {
+            default_text(&mut rbd.pool, "rbd");
+            default_text(&mut rbd.user, "admin");
+            default_text(&mut rbd.keyring, "/etc/ceph/keyring");
+        }
+        if let Some(iscsi) = &mut $holder.iscsi {
+            default_text(&mut iscsi.iscsi_interface, "default");
+        }
+        if let Some(scale_io) = &mut $holder.scale_io {
+            default_text(&mut scale_io.storage_mode, "ThinProvisioned");
+            default_text(&mut scale_io.fs_type, "xfs");
+        }
+
+        // These are pointers in Go, so an empty text stays.
+        if let Some(disk) = &mut $holder.azure_disk {
+            disk.caching_mode.get_or_insert_with(|| "ReadWrite".into());
+            disk.fs_type.get_or_insert_with(|| "ext4".into());
+            disk.read_only.get_or_insert(false);
+            disk.kind.get_or_insert_with(|| "Shared".into());
+        }
+    };
+}
+
+pub(in crate::registry) fn set_persistent_defaults(spec: &mut PersistentVolumeSpec) {
+    if let Some(host_path) = &mut spec.host_path {
+        host_path.type_.get_or_insert_default();
+    }
+    default_disks!(spec);
+}
 
 pub(in crate::registry) fn set_defaults(volume: &mut Volume) {
     // A volume that has only a name is an `emptyDir`.
@@ -26,6 +62,7 @@ pub(in crate::registry) fn set_defaults(volume: &mut Volume) {
     if let Some(host_path) = &mut volume.host_path {
         host_path.type_.get_or_insert_default();
     }
+    default_disks!(volume);
 
     if let Some(downward) = &mut volume.downward_api {
         downward.default_mode.get_or_insert(DEFAULT_MODE);
@@ -48,5 +85,11 @@ pub(in crate::registry) fn set_defaults(volume: &mut Volume) {
 fn default_downward(files: &mut Option<Vec<DownwardAPIVolumeFile>>) {
     for field in files.iter_mut().flatten().filter_map(|file| file.field_ref.as_mut()) {
         field.api_version.get_or_insert_with(|| "v1".into());
+    }
+}
+
+fn default_text(field: &mut Option<String>, default: &str) {
+    if field.as_ref().is_none_or(String::is_empty) {
+        *field = Some(default.to_owned());
     }
 }

@@ -21,7 +21,7 @@ use super::pod_spec::{Owner, PULL_POLICIES};
 use super::text_rules::require;
 use super::{csi, metadata, persistent_volume_claim};
 
-pub(super) use defaults::set_defaults;
+pub(super) use defaults::{set_defaults, set_persistent_defaults};
 pub(super) use files::validate_token_lifetime;
 pub(super) use mounts::{validate_devices, validate_mounts};
 pub(super) use paths::{validate_descending_path, validate_no_backsteps};
