@@ -25,6 +25,7 @@ pub mod endpointslice;
 pub mod endpointslice_mirroring;
 pub mod ephemeral_volume;
 pub mod expectations;
+mod flow_schema_status;
 pub mod garbage_collector;
 pub mod horizontal_pod_autoscaler;
 pub mod job;
@@ -106,5 +107,6 @@ pub fn all(options: &Options) -> Vec<Box<dyn Controller>> {
         Box::new(volume_expand::ExpandController),
         Box::new(ephemeral_volume::EphemeralVolumeController),
         Box::new(service_cidr::ServiceCidrController),
+        Box::new(flow_schema_status::FlowSchemaStatus),
     ]
 }

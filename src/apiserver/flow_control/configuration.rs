@@ -43,6 +43,11 @@ fn default_object(document: yaml::Document) -> Object {
         .expect("the asset holds valid objects")
 }
 
+/// Whether a priority level exists without being stored.
+pub(super) fn is_default_level(name: &str) -> bool {
+    DEFAULTS.iter().any(|one| one.kind() == Kind::PriorityLevelConfiguration && one.name() == name)
+}
+
 pub(crate) fn is_configuration_key(key: &str) -> bool {
     [Kind::FlowSchema, Kind::PriorityLevelConfiguration]
         .into_iter()

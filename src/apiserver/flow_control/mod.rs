@@ -11,6 +11,7 @@
 //! Reading order: `configuration`, `work`, `level`, `retry_after`.
 
 mod configuration;
+pub mod dangling;
 mod level;
 mod retry_after;
 mod work;

@@ -5,8 +5,10 @@ use std::sync::Arc;
 
 use crate::admission;
 use crate::admission::cache::{AdmissionCache, AdmittedPod};
+use crate::admission::lookup;
 use crate::admission::resource_quota::{self, Charge};
 use crate::allocation::{self, AllocationChanges};
+use crate::flow_control::dangling;
 use crate::managed_fields::Ownership;
 use crate::pack_queue::KEYS_MIN;
 use crate::registry::warnings::unread;
@@ -15,6 +17,7 @@ use crate::status::Status;
 use crate::stored::{Record, Stored};
 use crate::{decode, registry, storage_key};
 use podlab_etcd::Txn;
+use podlab_model::flowcontrol::PriorityLevelConfiguration;
 use podlab_model::pod_event::{PodEvent, StoredPodEvent};
 use podlab_model::{Kind, Meta, Object};
 
@@ -148,6 +151,10 @@ fn admit(object: &mut Object, ctx: &mut WriteCtx<'_>) -> Result<Reservations, Bo
             Arc::make_mut(request),
             &ctx.inbound.request.user,
         );
+    }
+    if let Object::FlowSchema(schema) = object {
+        let level = lookup::<PriorityLevelConfiguration>(ctx.store, "", dangling::level_of(schema));
+        dangling::update(Arc::make_mut(schema), level.is_some(), ctx.now);
     }
 
     registry::validate(object, ctx.store)?;

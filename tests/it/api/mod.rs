@@ -4,6 +4,7 @@ mod agnhost_tools;
 mod custom_resources;
 mod daemon_ports;
 mod drain;
+mod flow_schemas;
 mod host_access;
 mod image_groups;
 mod image_volumes;
