@@ -73,10 +73,14 @@ fn pod_usage(pod: &Pod, usage: &mut Usage) {
 
 fn service_usage(service: &Service, usage: &mut Usage) {
     let Some(spec) = &service.spec else { return };
-    let ports = spec.ports.as_ref().map_or(0, Vec::len) as i64;
     let balancers = i64::from(spec.kind() == "LoadBalancer");
     usage.insert("services.loadbalancers".into(), Quantity::from_value(balancers));
-    let node_ports = if spec.needs_node_ports() { ports } else { 0 };
+
+    // A load balancer that gets no node ports allocated may still name some.
+    let ports = spec.ports.iter().flatten();
+    let node_ports = ports
+        .filter(|port| spec.needs_node_ports() || port.node_port.is_some_and(|number| number != 0))
+        .count() as i64;
     usage.insert("services.nodeports".into(), Quantity::from_value(node_ports));
 }
 

@@ -14,3 +14,15 @@ fn a_pod_that_gets_a_deadline_is_charged_to_the_quota_of_terminating_pods() {
     kubectl_ok(cluster, &format!("patch pod first {deadline}"));
     assert_output(cluster, &format!("patch pod second {deadline}"), &["exceeded quota: batch"]);
 }
+
+#[test]
+fn a_node_port_that_a_load_balancer_names_counts() {
+    let cluster = &mut super::cluster_with(
+        "{apiVersion: v1, kind: ResourceQuota, metadata: {name: q}, spec: {hard: {services.nodeports: 0}}}",
+    );
+    let service =
+        "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {type: LoadBalancer,
+        allocateLoadBalancerNodePorts: false, ports: [{port: 80, nodePort: 30123}]}}";
+    let output = crate::harness::kubectl_with_stdin(cluster, "apply -f -", Some(service));
+    assert!(output.contains("requested: services.nodeports=1"), "{output}");
+}
