@@ -23,6 +23,8 @@ pub struct Endpoint {
     /// Passes its readiness probe, although it may be terminating.
     pub is_serving: bool,
     pub is_terminating: bool,
+    /// Its slice is labelled as that of a headless Service, which kube-proxy does not watch.
+    pub is_headless: bool,
     /// Ports by the name that the Service gives them; empty for an unnamed port. All endpoints of a
     /// slice share them.
     pub ports: Arc<BTreeMap<Arc<str>, u16>>,
@@ -122,6 +124,7 @@ impl Endpoint {
     /// Missing conditions take the API's defaults: ready and serving, not terminating.
     pub fn from_slice(slice: &EndpointSlice) -> impl Iterator<Item = Self> + '_ {
         let ports = Arc::new(ports_of(slice));
+        let is_headless = slice.metadata.label(well_known::HEADLESS_LABEL).is_some();
         slice.endpoints.iter().flatten().filter_map(move |endpoint| {
             let ip = endpoint.addresses.first()?.parse().ok()?;
             let conditions = endpoint.conditions.clone().unwrap_or_default();
@@ -131,6 +134,7 @@ impl Endpoint {
                 is_ready,
                 is_serving: conditions.serving.unwrap_or(is_ready),
                 is_terminating: conditions.terminating.unwrap_or(false),
+                is_headless,
                 ports: Arc::clone(&ports),
                 node: endpoint.node_name.as_deref().unwrap_or_default().into(),
                 hostname: endpoint.hostname.as_deref().map(Arc::from),

@@ -416,10 +416,10 @@ pub(super) fn usable_endpoints<'a>(
     port: &ServicePort,
 ) -> Vec<EndpointWithPort<'a>> {
     let name = port.name.as_deref().unwrap_or_default();
-    let usable = version
-        .endpoints
-        .iter()
-        .filter(|endpoint| endpoint.is_ready || (endpoint.is_serving && endpoint.is_terminating));
+    let usable =
+        version.endpoints.iter().filter(|endpoint| !endpoint.is_headless).filter(|endpoint| {
+            endpoint.is_ready || (endpoint.is_serving && endpoint.is_terminating)
+        });
     usable.filter_map(|endpoint| Some((endpoint, target_port(endpoint, port, name)?))).collect()
 }
 

@@ -1,6 +1,6 @@
 //! Components let go of what an object assigns to somebody else.
 
-use crate::harness::{assert_output, booted, booted_with, kubectl_ok, wait};
+use crate::harness::{apply_ok, assert_output, booted, booted_with, kubectl, kubectl_ok, wait};
 
 #[test]
 fn a_scheduler_that_has_lost_its_lease_schedules_nothing() {
@@ -45,4 +45,28 @@ fn kube_proxy_leaves_a_service_to_the_proxy_that_it_names() {
     kubectl_ok(&mut cluster, &format!("{label}-"));
     wait(&mut cluster, 5);
     assert_output(&mut cluster, request, &["Welcome to nginx"]);
+}
+
+#[test]
+fn kube_proxy_leaves_out_a_slice_that_is_labelled_headless() {
+    let mut cluster = booted(1, 1, 30);
+    kubectl_ok(&mut cluster, "run web --image=nginx");
+    kubectl_ok(&mut cluster, "create service clusterip front --tcp=80");
+    wait(&mut cluster, 20);
+    let address = kubectl(&mut cluster, "get pod web -o jsonpath={.status.podIP}");
+    let slice = format!(
+        "{{apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, addressType: IPv4,
+          metadata: {{name: own, labels: {{kubernetes.io/service-name: front}}}},
+          ports: [{{name: '80', port: 80}}], endpoints: [{{addresses: [{}]}}]}}",
+        address.trim()
+    );
+    let request = "exec web -- curl -sS -m 2 front.default";
+
+    apply_ok(&mut cluster, &slice);
+    wait(&mut cluster, 5);
+    assert_output(&mut cluster, request, &["Welcome to nginx"]);
+
+    kubectl_ok(&mut cluster, "label endpointslice own service.kubernetes.io/headless=");
+    wait(&mut cluster, 5);
+    assert_output(&mut cluster, request, &["curl: (7)"]);
 }
