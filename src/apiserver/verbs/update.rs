@@ -157,6 +157,7 @@ fn admit_and_store(
             store(ctx, entry, old, object, Change::new("add ephemeral containers", ownership))
         }
         Subresource::Resize => {
+            ctx.warnings.extend(unread::for_resize(&object, old));
             let object = registry::pod_subresources::resized(&object, old)?;
             admission::validate(&object, Some(old), &mut ctx.admission_ctx())?;
             admission::validate_resize(&object, old, &mut ctx.admission_ctx())?;

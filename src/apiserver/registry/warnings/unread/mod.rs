@@ -90,6 +90,13 @@ pub(crate) fn for_request(
     first_of_each_row(found).iter().map(|field| format!("podlab: {field}").into()).collect()
 }
 
+/// The warning about a resize of the Pod as a whole, which the server drops.
+pub(crate) fn for_resize(sent: &Object, old: &Object) -> Option<Arc<str>> {
+    let (Object::Pod(sent), Object::Pod(old)) = (sent, old) else { return None };
+    let text = "podlab: resizing spec.resources is not modelled: the Pod keeps its amounts";
+    (sent.spec.resources != old.spec.resources).then(|| text.into())
+}
+
 fn first_of_each_row(found: Vec<UnreadField>) -> Vec<UnreadField> {
     let mut first: Vec<UnreadField> = Vec::new();
     for field in found {

@@ -1,5 +1,6 @@
 //! The table `assets/api/unread-fields.txt`, whose head describes its format.
 
+use std::net::IpAddr;
 use std::sync::LazyLock;
 
 use serde_json::Value;
@@ -37,6 +38,7 @@ pub(super) enum Condition {
     Is(&'static str),
     Not(Vec<&'static str>),
     Without(&'static str),
+    Named,
 }
 
 impl Row {
@@ -48,6 +50,7 @@ impl Row {
             ["is", value] => Condition::Is(value),
             ["not", values] => Condition::Not(values.split('|').collect()),
             ["without", value] => Condition::Without(value),
+            ["named"] => Condition::Named,
             _ => unreachable!("unknown condition in {line:?}"),
         };
 
@@ -77,6 +80,9 @@ impl Condition {
                 map.keys().any(|key| !known.contains(&key.as_str()))
             }
             (Self::Not(known), _) => is_set(value) && known.iter().all(|one| value != one),
+            (Self::Named, _) => value.as_str().is_some_and(|host| {
+                !["", "localhost"].contains(&host) && host.parse::<IpAddr>().is_err()
+            }),
             (Self::Without(wanted), _) => {
                 value.as_array().is_some_and(|items| items.iter().all(|item| item != wanted))
             }

@@ -112,6 +112,7 @@ fn the_page_on_fidelity_lists_the_warnings() {
             Condition::Set => quoted(&row.fields),
             Condition::Is(value) => format!("{}, if `{value}`", quoted(&row.fields)),
             Condition::Not(values) => format!("{}, except {}", quoted(&row.fields), quoted(values)),
+            Condition::Named => format!("{} with a name", quoted(&row.fields)),
             Condition::Without(value) => format!("{} without `{value}`", quoted(&row.fields)),
         };
         table += &format!("| {} | {fields} | {} |\n", row.types.join(", "), row.text);
