@@ -58,6 +58,24 @@ pub fn container<'a>(pod: &'a Pod, name: &str) -> Option<&'a Container> {
     pod.spec.containers.iter().chain(inits).find(|container| container.name == name)
 }
 
+/// What stands in for the limits that a container lacks: those of the Pod, or else the node's
+/// allocatable amounts. Source: `defaultPodLimitsForDownwardAPI`.
+#[must_use]
+pub fn default_limits(
+    pod: &Pod,
+    mut allocatable: BTreeMap<String, String>,
+) -> BTreeMap<String, String> {
+    let limits = pod.spec.resources.iter().filter_map(|resources| resources.limits.as_ref());
+    for (name, amount) in limits.flatten().filter(|(_, amount)| !is_zero(&amount.0)) {
+        allocatable.insert(name.clone(), amount.0.clone());
+    }
+    allocatable
+}
+
+fn is_zero(quantity: &str) -> bool {
+    Quantity::parse(quantity).is_ok_and(|amount| amount.milli_value() == 0)
+}
+
 /// Resolves a `resourceFieldRef` (`limits.cpu`) in units of `divisor`, rounded up. An unset limit
 /// defaults to the node's allocatable amount.
 ///
@@ -81,6 +99,7 @@ pub fn resource(
     };
 
     let given = map.and_then(|map| map.get(name)).map(|quantity| &quantity.0);
+    let given = given.filter(|text| fallback.is_none() || !is_zero(text));
     let text = given.or(fallback).map_or("0", String::as_str);
     let amount = Quantity::parse(text).map_err(|error| error.to_string())?;
 

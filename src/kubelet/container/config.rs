@@ -7,7 +7,7 @@ use std::net::IpAddr;
 use std::sync::Arc;
 
 use podlab_machine::{Cgroup, ContainerConfig};
-use podlab_model::core::ResourceRequirements;
+use podlab_model::core::{Container, ResourceRequirements};
 use podlab_model::{Meta, Pod, Quantity};
 
 use crate::container::environment::{self, Environment, Variables};
@@ -44,11 +44,16 @@ pub(crate) fn limit_of(list: Option<&ResourceRequirements>, name: &str) -> Optio
 }
 
 /// The limits and requests of a container as its cgroup gets them.
-pub(crate) fn cgroup(resources: Option<&ResourceRequirements>) -> Cgroup {
+
+/// A container without a limit of its own has that of the Pod. Source: `getCPULimit`,
+/// `getMemoryLimit`.
+pub(crate) fn cgroup(container: &Container, pod: &Pod) -> Cgroup {
+    let own = container.resources.as_ref();
+    let of_pod = pod.spec.resources.as_ref();
     Cgroup {
-        memory_limit: memory_limit(resources),
-        cpu_limit_milli: limit_of(resources, "cpu").map(millicores),
-        cpu_request_milli: request_of(resources, "cpu").map_or(0, millicores),
+        memory_limit: memory_limit(own).or_else(|| memory_limit(of_pod)),
+        cpu_limit_milli: limit_of(own, "cpu").or_else(|| limit_of(of_pod, "cpu")).map(millicores),
+        cpu_request_milli: request_of(own, "cpu").map_or(0, millicores),
     }
 }
 
@@ -98,7 +103,7 @@ impl ConfigBuilder<'_> {
         let mounts = mounter.mounts(scope)?;
 
         let groups = security.groups(user, scope.machine);
-        let cgroup = cgroup(spec.resources.as_ref());
+        let cgroup = cgroup(spec, pod);
         let image = spec.image.as_deref().unwrap_or_default();
         let is_stand_in =
             matches!(scope.machine.image_status(image), Ok(Some(info)) if info.is_stand_in);

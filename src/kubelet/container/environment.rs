@@ -25,6 +25,16 @@ pub struct Variables {
 }
 
 impl Variables {
+    /// The values as they stand in the spec; one that comes from elsewhere is empty. Source:
+    /// `ExpandContainerCommandOnlyStatic`.
+    pub(crate) fn written_in(container: &Container) -> Self {
+        let mut variables = Self { own: Vec::new(), services: ServiceVariables::default() };
+        for variable in container.env.iter().flatten() {
+            variables.set(variable.name.clone(), variable.value.clone().unwrap_or_default());
+        }
+        variables
+    }
+
     #[must_use]
     pub fn get(&self, name: &str) -> Option<&str> {
         let own = self.own.iter().find(|(known, _)| known == name).map(|(_, value)| value);
@@ -163,8 +173,8 @@ impl Environment<'_> {
         }
 
         if let Some(resource) = &source.resource_field_ref {
-            // A limit that is not set reads as what the node can allocate.
-            let allocatable = &scope.shared.config.allocatable;
+            let allocatable = scope.shared.config.allocatable.clone();
+            let allocatable = &downward::default_limits(self.pod, allocatable);
             let container = resource
                 .container_name
                 .as_deref()

@@ -5,6 +5,7 @@
 use podlab_machine::{Machine, VolumeCleanup};
 use podlab_model::Quantity;
 use podlab_model::core::{Container, PodSpec};
+use podlab_model::resources::pod_limits;
 
 use super::manager;
 use super::ranking::disk_of;
@@ -58,9 +59,8 @@ fn empty_dir(worker: &PodWorker, machine: &Machine) -> Option<String> {
 }
 
 fn whole_pod(worker: &PodWorker, machine: &Machine) -> Option<String> {
-    let limits = worker.pod.spec.containers.iter().filter_map(storage_limit);
-    let limit =
-        limits.reduce(|all, one| Quantity::from_bytes(all.value().saturating_add(one.value())))?;
+    let bytes = Some(pod_limits(&worker.pod.spec).ephemeral_storage).filter(|bytes| *bytes > 0)?;
+    let limit = Quantity::from_bytes(bytes);
 
     exceeds(disk_of(worker, machine), limit.value()).then(|| {
         format!("Pod ephemeral local storage usage exceeds the total limit of containers {limit}. ")

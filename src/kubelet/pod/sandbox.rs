@@ -2,7 +2,7 @@
 //!
 //! Models `pkg/kubelet/kuberuntime/kuberuntime_sandbox.go`.
 
-use std::net::{IpAddr, SocketAddr};
+use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::sync::Arc;
 
 use podlab_machine::cri::{HttpRequest, Outgoing, SocketId};
@@ -14,6 +14,9 @@ use podlab_model::{Meta, Pod};
 use crate::pod::dns;
 use crate::shared::{PodNumber, Scope};
 use crate::trace_path::TracePath;
+
+/// No server can listen on it.
+const CLOSED_PORT: u16 = 0;
 
 /// The highest length of a host name. Source: `pkg/kubelet/util/util_linux.go` and
 /// `kubelet_pods.go`.
@@ -36,7 +39,7 @@ pub struct PodSandbox {
 
 impl PodSandbox {
     /// Connects to the `host` of a probe or hook, and sends the request if there is one.
-    /// **Simplified:** names and loopback addresses mean the Pod.
+    /// **Simplified:** names other than `localhost` mean the Pod.
     pub(crate) fn connect(
         self,
         host: Option<&str>,
@@ -47,9 +50,19 @@ impl PodSandbox {
         let now = scope.now();
         let cause = scope.cause();
 
-        let other = host
-            .and_then(|host| host.parse::<IpAddr>().ok())
-            .filter(|ip| !ip.is_loopback() && *ip != self.ip);
+        let address = match host {
+            Some("localhost") => Some(Ipv4Addr::LOCALHOST.into()),
+            _ => host.and_then(|host| host.parse::<IpAddr>().ok()),
+        };
+
+        // The kubelet's loopback address is that of the node, which only a Pod in the node's
+        // network shares. For any other Pod nothing listens there.
+        if let Some(loopback) = address.filter(IpAddr::is_loopback) {
+            let port = if self.owns_ip { CLOSED_PORT } else { port };
+            return self.connect_locally(loopback, port, request, scope);
+        }
+
+        let other = address.filter(|ip| *ip != self.ip);
 
         // Another address is reached through the network, and the Pod's own directly.
         match (other.map(|ip| SocketAddr::new(ip, port)), request) {
@@ -59,6 +72,26 @@ impl PodSandbox {
             (Some(to), None) => scope.machine.dial(now, self.id, Outgoing::Tcp { to }, cause),
             (None, Some(request)) => scope.machine.http_request(now, self.id, request, cause),
             (None, None) => scope.machine.tcp_connect(now, self.id, port, cause),
+        }
+    }
+
+    /// Also reaches a server that listens only on the loopback address.
+    fn connect_locally(
+        self,
+        loopback: IpAddr,
+        port: u16,
+        request: Option<HttpRequest>,
+        scope: &mut Scope<'_, '_>,
+    ) -> SocketId {
+        let now = scope.now();
+        let cause = scope.cause();
+
+        match request {
+            Some(request) => {
+                let request = HttpRequest { from: Some(loopback), port, ..request };
+                scope.machine.http_request(now, self.id, request, cause)
+            }
+            None => scope.machine.local_connect(now, self.id, port, cause),
         }
     }
 }

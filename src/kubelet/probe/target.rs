@@ -12,6 +12,7 @@ use podlab_model::metav1::IntOrString;
 
 use super::redirect::Redirect;
 use super::{Attempt, ProbeKind, seconds};
+use crate::container::environment::{self, Variables};
 use crate::container::hook::{http_request, port_number};
 use crate::pod::sandbox::PodSandbox;
 use crate::shared::Scope;
@@ -53,7 +54,9 @@ impl<'a> Target<'a> {
         let now = scope.now();
         let cause = scope.cause();
         if let Some(action) = &self.probe.exec {
-            let argv = action.command.clone().unwrap_or_default();
+            let variables = Variables::written_in(self.container);
+            let words = action.command.iter().flatten();
+            let argv = words.map(|word| environment::expand(word, &variables)).collect();
             let config =
                 ExecConfig { argv, timeout: Some(self.timeout()), ..ExecConfig::default() };
             return Ok(Some(Attempt::Exec(scope.machine.exec(now, instance, config, cause))));

@@ -298,7 +298,7 @@ impl Resizer<'_> {
                 continue;
             };
 
-            let cgroup = cgroup(slot.spec(self.pod).resources.as_ref());
+            let cgroup = cgroup(slot.spec(self.pod), self.pod);
             // A container that has just ended gets the allocated resources when it starts.
             _ = scope.machine.update_container(now, id, cgroup);
             scope.ctx.record("resize container", slot.trace_path(self.pod), "without a restart");

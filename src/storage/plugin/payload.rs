@@ -294,6 +294,7 @@ fn downward_api(
                         .flatten()
                         .map(|(name, amount)| (name.clone(), amount.0.clone()))
                         .collect();
+                    let allocatable = downward::default_limits(request.pod, allocatable);
                     downward::resource(
                         container,
                         &resource.resource,

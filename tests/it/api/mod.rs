@@ -12,6 +12,7 @@ mod in_cluster;
 mod kubectl_verbs;
 mod nodes;
 mod ownership_by_others;
+mod probes;
 mod quota_scopes;
 mod requests;
 mod revisions;
