@@ -43,6 +43,7 @@ impl VolumePlugins for VolumeBackend {
     ) -> Result<MountedVolume, VolumeError> {
         let volume = request.volume;
         if let Some(source) = &volume.empty_dir {
+            empty_dir::check_medium(request, source)?;
             return Ok(empty_dir::set_up(request, source, machine));
         }
         if let Some(source) = &volume.host_path {

@@ -17,7 +17,7 @@ use podlab_model::node_selector::NodeTerms;
 use podlab_model::{Kind, Meta};
 
 use super::removed::RemovedType;
-use super::{host_path, remote};
+use super::{fs_group, host_path, remote};
 
 /// Sets a claim's volume up.
 ///
@@ -32,14 +32,30 @@ pub fn set_up(
     machine: &mut Machine,
 ) -> Result<MountedVolume, VolumeError> {
     let (_, volume) = resolve(request, name, objects)?;
+    check_mode(request, &volume.spec)?;
     check_node_affinity(&volume.name, &volume.spec, request.node)?;
     let mut mounted = mount(&volume, request, objects, disks, machine)?;
-    mounted.read_only |= request
-        .volume
-        .persistent_volume_claim
-        .as_ref()
-        .is_some_and(|source| source.read_only == Some(true));
+    mounted.read_only |= is_read_only(request);
     Ok(mounted)
+}
+
+fn is_read_only(request: &VolumeRequest<'_>) -> bool {
+    let source = request.volume.persistent_volume_claim.as_ref();
+    source.is_some_and(|source| source.read_only == Some(true))
+}
+
+/// A block device has no files to mount. Source: `createVolumeSpec` of the populator.
+fn check_mode(request: &VolumeRequest<'_>, spec: &PersistentVolumeSpec) -> Result<(), VolumeError> {
+    let name = &request.volume.name;
+    let pod = &request.pod.spec;
+    let containers = pod.init_containers.iter().flatten().chain(&pod.containers);
+    let mut mounts = containers.flat_map(|container| container.volume_mounts.iter().flatten());
+
+    if spec.volume_mode.as_deref() == Some("Block") && mounts.any(|mount| mount.name == *name) {
+        let text = format!("volume {name} has volumeMode Block, but is specified in volumeMounts");
+        return Err(VolumeError::Process(text));
+    }
+    Ok(())
 }
 
 /// Reads a claim and the volume that it is bound to.
@@ -130,6 +146,10 @@ fn mount(
             let text = format!("path \"{}\" does not exist", source.path);
             return Err(operation_error("MountVolume.NewMounter initialization", name, text));
         }
+        if !is_read_only(request) {
+            fs_group::apply_to_host_path(request, &parts, machine);
+        }
+
         let source = MountSource::HostPath(source.path.clone());
         return Ok(MountedVolume {
             source,

@@ -4,9 +4,11 @@
 //! by the file system.
 
 use podlab_machine::{
-    Machine, MountSource, MountedVolume, VolumeCleanup, VolumeHandle, VolumeOptions, VolumeRequest,
+    Machine, MountSource, MountedVolume, VolumeCleanup, VolumeError, VolumeHandle, VolumeOptions,
+    VolumeRequest,
 };
 use podlab_model::core::EmptyDirVolumeSource;
+use podlab_model::resources::{pod_memory_limit, pod_requests};
 use podlab_model::{Meta, Quantity};
 
 use super::fs_group;
@@ -17,6 +19,28 @@ pub fn handle(request: &VolumeRequest<'_>) -> VolumeHandle {
     VolumeHandle::new(&[request.pod.metadata.uid(), &request.volume.name].join("/"))
 }
 
+/// The API server takes any text as the medium, so a typo shows only here.
+pub(crate) fn check_medium(
+    request: &VolumeRequest<'_>,
+    source: &EmptyDirVolumeSource,
+) -> Result<(), VolumeError> {
+    let text = match source.medium.as_deref().unwrap_or_default() {
+        "" | "Memory" => return Ok(()),
+        medium if medium == "HugePages" || medium.starts_with("HugePages-") => {
+            let requests = pod_requests(&request.pod.spec);
+            if requests.iter().any(|(name, _)| name.starts_with("hugepages-")) {
+                return Ok(());
+            }
+            format!(
+                "medium {medium}: hugePages storage requested, but there is no resource request \
+                 for huge pages"
+            )
+        }
+        medium => format!("unknown storage medium {medium:?}"),
+    };
+    Err(VolumeError::Operation("MountVolume.SetUp", request.volume.name.clone(), text))
+}
+
 pub fn set_up(
     request: &VolumeRequest<'_>,
     source: &EmptyDirVolumeSource,
@@ -24,10 +48,11 @@ pub fn set_up(
 ) -> MountedVolume {
     let in_memory = source.medium.as_deref() == Some("Memory");
     let limit = source.size_limit.as_ref().and_then(|limit| Quantity::parse(&limit.0).ok());
-    let size_limit = limit
-        .filter(|_| in_memory)
-        .map(|limit| limit.value().max(0) as u64)
-        .filter(|limit| *limit > 0);
+    let own_limit = limit.map(|limit| limit.value().max(0) as u64).filter(|limit| *limit > 0);
+
+    // Source: `calculateEmptyDirMemorySize`.
+    let limits = own_limit.into_iter().chain(pod_memory_limit(&request.pod.spec));
+    let size_limit = limits.min().filter(|_| in_memory);
 
     let handle = handle(request);
     machine.create_volume(handle.clone(), VolumeOptions { size_limit, in_memory });

@@ -3,7 +3,7 @@
 //!
 //! Models `pkg/volume/volume_linux.go`, `SetVolumeOwnership`.
 
-use podlab_machine::fs::Directory;
+use podlab_machine::fs::{Directory, Node};
 use podlab_machine::{Machine, VolumeHandle, VolumeRequest};
 
 /// Mode bits to add. Directories also get execute and setgid, so that new files inherit the group.
@@ -38,18 +38,30 @@ pub fn apply_to_volume(request: &VolumeRequest<'_>, handle: &VolumeHandle, machi
 /// Like `apply_to_volume`, but `fsGroupChangePolicy: OnRootMismatch` skips a disk whose root
 /// directory is already right.
 pub fn apply_to_disk(request: &VolumeRequest<'_>, handle: &VolumeHandle, machine: &mut Machine) {
-    let policy = request
-        .pod
-        .spec
-        .security_context
-        .as_ref()
-        .and_then(|context| context.fs_group_change_policy.as_deref());
-
-    let root = machine.volume(handle).map(|volume| &volume.directory.meta);
-    let bits = READ_WRITE | DIRECTORY_BITS;
-    let root_matches =
-        root.is_some_and(|root| Some(root.group) == group_of(request) && root.mode & bits == bits);
-    if policy != Some("OnRootMismatch") || !root_matches {
+    if machine.volume(handle).is_some_and(|volume| needs_change(request, &volume.directory)) {
         apply_to_volume(request, handle, machine);
     }
+}
+
+/// Like `apply_to_disk`, for the directory of a `local` volume.
+pub(super) fn apply_to_host_path(
+    request: &VolumeRequest<'_>,
+    parts: &[String],
+    machine: &mut Machine,
+) {
+    if group_of(request).is_some()
+        && let Some(Node::Directory(directory)) = machine.host_files_mut().get_mut(parts)
+        && needs_change(request, directory)
+    {
+        apply(request, directory, false);
+    }
+}
+
+fn needs_change(request: &VolumeRequest<'_>, root: &Directory) -> bool {
+    let context = request.pod.spec.security_context.as_ref();
+    let policy = context.and_then(|context| context.fs_group_change_policy.as_deref());
+
+    let bits = READ_WRITE | DIRECTORY_BITS;
+    let root_matches = Some(root.meta.group) == group_of(request) && root.meta.mode & bits == bits;
+    policy != Some("OnRootMismatch") || !root_matches
 }

@@ -16,14 +16,15 @@ pub(super) fn contents(
     size: u64,
     scope: &Scope<'_, '_>,
 ) -> Result<Option<Directory>, String> {
-    let source = claim.data_source.as_ref().map(|source| (&source.kind, &source.name));
-    let source =
-        source.or(claim.data_source_ref.as_ref().map(|source| (&source.kind, &source.name)));
-    let Some((kind, name)) = source else { return Ok(None) };
+    let (group, kind, name) = match (&claim.data_source, &claim.data_source_ref) {
+        (Some(source), _) => (&source.api_group, &source.kind, &source.name),
+        (None, Some(source)) => (&source.api_group, &source.kind, &source.name),
+        (None, None) => return Ok(None),
+    };
 
-    let contents = match kind.as_str() {
-        SNAPSHOT => of_snapshot(name, size, scope),
-        "PersistentVolumeClaim" => of_claim(name, size, scope),
+    let contents = match (group.as_deref().unwrap_or_default(), kind.as_str()) {
+        (GROUP, SNAPSHOT) => of_snapshot(name, size, scope),
+        ("", "PersistentVolumeClaim") => of_claim(name, size, volume_mode(claim), scope),
         _ => Err("podlab: volume populators are not modelled".to_owned()),
     };
     contents.map(Some).map_err(|error| {
@@ -52,11 +53,22 @@ fn of_snapshot(name: &str, size: u64, scope: &Scope<'_, '_>) -> Result<Directory
     }
 }
 
-fn of_claim(name: &str, size: u64, scope: &Scope<'_, '_>) -> Result<Directory, String> {
+fn volume_mode(claim: &PersistentVolumeClaimSpec) -> &str {
+    claim.volume_mode.as_deref().unwrap_or("Filesystem")
+}
+
+fn of_claim(name: &str, size: u64, mode: &str, scope: &Scope<'_, '_>) -> Result<Directory, String> {
     let namespace = &scope.key.namespace;
     let claim = scope.caches.get::<PersistentVolumeClaim>(namespace, name).ok_or_else(|| {
         format!("error getting PVC {name} (namespace \"{namespace}\") from api server: persistentvolumeclaim \"{name}\" not found")
     })?;
+
+    if let Some(own_mode) = claim.spec.as_ref().map(volume_mode).filter(|own| *own != mode) {
+        return Err(format!(
+            "the source PVC and destination PVCs must have the same volume mode for cloning.  \
+             Source is {own_mode}, but new PVC requested {mode}"
+        ));
+    }
 
     let volume = claim
         .spec

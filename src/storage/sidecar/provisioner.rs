@@ -114,10 +114,11 @@ fn choose_zone<'a>(
     scope: &Scope<'a, '_>,
 ) -> Result<Option<&'a str>, String> {
     let error = |text: &str| format!("error generating accessibility requirements: {text}");
+    let is_restricted = class.allowed_topologies.as_ref().is_some_and(|terms| !terms.is_empty());
     match node {
         Some(node) if scope.is_registered_on(node) => return Ok(scope.zone_of(node)),
         Some(node) => return Err(error(&format!("no topology key found on CSINode {node}"))),
-        None if scope.driver == Driver::BuiltIn => return Ok(None),
+        None if scope.driver == Driver::BuiltIn && !is_restricted => return Ok(None),
         None => {}
     }
 
@@ -156,6 +157,10 @@ fn create_volume(
 ) -> Result<PersistentVolume, String> {
     let driver = scope.driver;
     let spec = claim.spec.clone().unwrap_or_default();
+    if spec.selector.is_some() {
+        return Err("claim Selector is not supported".to_owned());
+    }
+
     let is_block = spec.volume_mode.as_deref() == Some("Block");
     if let Some(error) =
         spec.access_modes.iter().flatten().find_map(|mode| driver.access_mode_error(mode, is_block))
@@ -187,6 +192,7 @@ fn create_volume(
             class.reclaim_policy.clone().unwrap_or_else(|| "Delete".to_owned()),
         ),
         storage_class_name: class.metadata.name.clone(),
+        volume_attributes_class_name: spec.volume_attributes_class_name,
         volume_mode: spec.volume_mode,
         ..source
     });

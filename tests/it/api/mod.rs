@@ -1,6 +1,7 @@
 //! Tests of API behaviour in a whole cluster, written as transcripts.
 
 mod agnhost_tools;
+mod claims;
 mod custom_resources;
 mod daemon_ports;
 mod drain;
