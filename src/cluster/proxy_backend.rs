@@ -7,6 +7,7 @@ use podlab_apiserver::endpoints::path::ResourcePath;
 use podlab_apiserver::{Credentials, Reason, Status};
 use podlab_model::core::{ContainerPort, Service, ServicePort};
 use podlab_model::metav1::IntOrString;
+use podlab_model::resources::is_sidecar;
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Selector};
 
 use crate::nodes::kubelet_port::KUBELET_PORT;
@@ -143,7 +144,12 @@ fn backend_of_service(
 }
 
 fn container_ports(pod: &Pod) -> impl Iterator<Item = &ContainerPort> {
-    pod.spec.containers.iter().flat_map(|container| container.ports.iter().flatten())
+    let sidecars = pod.spec.init_containers.iter().flatten().filter(|one| is_sidecar(one));
+    pod.spec
+        .containers
+        .iter()
+        .chain(sidecars)
+        .flat_map(|container| container.ports.iter().flatten())
 }
 
 /// `None` until the Pod has an address.

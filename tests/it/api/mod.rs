@@ -13,6 +13,7 @@ mod in_cluster;
 mod kubectl_verbs;
 mod nodes;
 mod ownership_by_others;
+mod pod_resources;
 mod probes;
 mod quota_scopes;
 mod requests;
