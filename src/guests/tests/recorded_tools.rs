@@ -169,6 +169,20 @@ fn sudo_and_su_change_the_variables_the_directory_and_the_user() {
 }
 
 #[test]
+fn plain_ps_lists_only_the_processes_of_its_user_at_its_terminal() {
+    let script = "echo 'ann:x:1000:0::/tmp:/bin/sh' >> /etc/passwd; sudo -u ann sleep 99 & sleep 1
+        for options in '' x a ax -e; do ps $options | grep -c 'pts/0.*sleep'; done";
+    assert_eq!(run_at_terminal(script).replace('\r', ""), "0\n0\n1\n1\n1\n");
+}
+
+#[test]
+fn cp_cannot_copy_what_its_user_cannot_read() {
+    let script = "echo 'ann:x:1000:0::/tmp:/bin/sh' >> /etc/passwd; echo a > key; chmod 600 key
+        sudo -u ann cp key /tmp/key";
+    assert_eq!(run(script), "cp: cannot open 'key' for reading: Permission denied\n");
+}
+
+#[test]
 fn a_missing_tool_is_explained_and_a_typo_corrected() {
     let script =
         "for name in kustomize gerp xyzzy; do /usr/lib/command-not-found -- $name; echo $?; done

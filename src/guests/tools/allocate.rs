@@ -65,8 +65,7 @@ pub fn fallocate(context: &mut Context<'_, '_>) -> i32 {
     status
 }
 
-/// `dd if=/dev/zero of=file bs=1M count=10`: only zeros are modelled, which is what filling a disk
-/// needs.
+/// `dd if=/dev/zero of=file bs=1M count=10`: fills a disk with zeros that are not stored.
 pub fn dd(context: &mut Context<'_, '_>) -> i32 {
     let argv = context.argv;
     let size = dd_operand(argv, "bs").map_or(Some(512), parse_size);
@@ -97,7 +96,9 @@ pub fn dd(context: &mut Context<'_, '_>) -> i32 {
     let out = written / size.max(1);
     let read = out + u64::from(error == Some(Errno::NoSpace));
     let records = format!("{read}+0 records in\n{out}+0 records out\n");
-    context.err.extend_from_slice(records.as_bytes());
+    if dd_operand(argv, "status") != Some("none") {
+        context.err.extend_from_slice(records.as_bytes());
+    }
     i32::from(error.is_some())
 }
 

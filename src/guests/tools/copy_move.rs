@@ -3,7 +3,7 @@
 use super::files::destination;
 use crate::usage::{CommandLine, fail_usage};
 use podlab_machine::fs::view::NodeRef;
-use podlab_machine::fs::{Errno, Node, View, path};
+use podlab_machine::fs::{Errno, Meta, Node, View, path};
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
 
@@ -115,8 +115,19 @@ fn transfer(
         return if given.key == "-n" { Ok(None) } else { Err(refusal) };
     }
 
+    if !is_move && context.view().is_ok_and(|view| view.read(&from) == Err(Errno::Denied)) {
+        let action = if is_gnu {
+            format!("cannot open '{source}' for reading")
+        } else {
+            format!("can't open '{source}'")
+        };
+        return Err(format!("{action}: {}", Errno::Denied));
+    }
+
+    let preserved =
+        if line.has("-a") || line.has("-p") { Preserved::All } else { Preserved::Nothing };
     let placed = context.view().and_then(|mut view| {
-        if is_move { view.put_node(&to, node) } else { copy(&mut view, &to, node) }
+        if is_move { view.put_node(&to, node) } else { copy(&mut view, &to, node, preserved) }
     });
     let moved = placed
         .and_then(|()| if is_move { context.view()?.remove(&from).map(drop) } else { Ok(()) });
@@ -128,15 +139,57 @@ fn transfer(
     })
 }
 
+/// What a copy takes over of the owner, mode and time of its source.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Preserved {
+    Nothing,
+    All,
+}
+
 /// Merges into the target directory if it already exists.
-fn copy(view: &mut View<'_>, to: &str, node: Node) -> Result<(), Errno> {
+fn copy(view: &mut View<'_>, to: &str, node: Node, preserved: Preserved) -> Result<(), Errno> {
+    let present = match view.find(to) {
+        Ok(NodeRef::File(file)) => Some(file.meta),
+        Ok(NodeRef::Directory(directory)) => Some(directory.meta),
+        _ => None,
+    };
+
     match node {
-        Node::Directory(directory) if matches!(view.find(to), Ok(NodeRef::Directory(_))) => {
-            directory
-                .iter()
-                .try_for_each(|(name, node)| copy(view, &path::absolute(to, name), node.clone()))
+        Node::File(mut file) => {
+            file.meta = meta_of_copy(file.meta, present, preserved, view);
+            view.put_node(to, Node::File(file))
         }
-        node => view.put_node(to, node),
+        Node::Directory(directory) => {
+            let meta = meta_of_copy(directory.meta, present, preserved, view);
+            if present.is_none() {
+                // Its owner must be able to fill it, whatever mode it has in the end.
+                view.make_directory(to, meta.mode | 0o700)?;
+            }
+            for (name, node) in directory.iter() {
+                copy(view, &path::absolute(to, name), node.clone(), preserved)?;
+            }
+            if present.is_none() { view.set_meta(to, |own| *own = meta) } else { Ok(()) }
+        }
+        link @ Node::Link(_) => view.put_node(to, link),
+    }
+}
+
+/// `present` is that of the file that the copy replaces.
+fn meta_of_copy(
+    source: Meta,
+    present: Option<Meta>,
+    preserved: Preserved,
+    view: &View<'_>,
+) -> Meta {
+    let mode = source.mode & 0o777 & !view.umask;
+    let fresh = Meta { mode, owner: view.user, group: view.group, modified: view.now };
+    let own = Meta { modified: view.now, ..present.unwrap_or(fresh) };
+
+    match preserved {
+        Preserved::Nothing => own,
+        // Only root may give a file away; for others cp leaves the owner without a message.
+        Preserved::All if view.user == 0 => source,
+        Preserved::All => Meta { owner: own.owner, group: own.group, ..source },
     }
 }
 

@@ -29,6 +29,7 @@ mod perl_regex;
 pub mod permissions;
 mod posix_regex;
 pub mod ps;
+mod ps_selection;
 pub mod readlink;
 pub mod run;
 pub mod sed_in_place;

@@ -1,5 +1,6 @@
 //! `ps`, `pidof`, `pgrep` and `pkill`: the processes of the namespace.
 
+use crate::ps_selection::{Selection, Session};
 use crate::usage::CommandLine;
 use podlab_engine::Sort;
 use podlab_guest_common::users::user_names;
@@ -19,6 +20,8 @@ pub(super) struct ProcessRow {
     pub(super) pid: u32,
     pub(super) parent: u32,
     pub(super) user: String,
+    /// `pts/0`; `None` for a process without a terminal.
+    pub(super) terminal: Option<String>,
     pub(super) name: String,
     /// The command line, or the name in brackets for a zombie.
     pub(super) command: String,
@@ -64,6 +67,7 @@ pub(super) fn process_rows(host: HostPid, kernel: &mut Kernel<'_>) -> Vec<Proces
                 } else {
                     format!("[{name}]")
                 },
+                terminal: None,
                 name,
                 state,
                 cpu_milli,
@@ -76,6 +80,11 @@ pub(super) fn process_rows(host: HostPid, kernel: &mut Kernel<'_>) -> Vec<Proces
     };
 
     add(kernel.sandbox, &mut rows, &|process| process.namespace == namespace);
+    for row in &mut rows {
+        let terminal = kernel.controlling_terminal(row.host);
+        let number = kernel.sandbox.terminals.keys().position(|one| Some(*one) == terminal);
+        row.terminal = number.map(|number| format!("pts/{number}"));
+    }
 
     for other in &kernel.shared.other_sandboxes {
         let first = rows.len();
@@ -100,6 +109,7 @@ fn daemon_row(daemon: Daemon) -> ProcessRow {
         pid: daemon.pid,
         parent: 1,
         user: "root".to_owned(),
+        terminal: None,
         name: daemon.name.to_owned(),
         command: daemon.command,
         state: 'S',
@@ -110,14 +120,16 @@ fn daemon_row(daemon: Daemon) -> ProcessRow {
     }
 }
 
-/// `ps`: every process of the namespace, as busybox shows them, or as procps does with `-ef`, `aux`
+/// `ps`: the processes of the namespace, as busybox shows them, or as procps does with `-ef`, `aux`
 /// and `-o`.
 pub fn ps(context: &mut Context<'_, '_>) -> i32 {
     let line = CommandLine::of(context);
     let mut rows = process_rows(context.host, context.kernel);
-    rows.retain(|row| is_selected(row, &line));
-
     let arguments = Arguments::parse(&context.argv[1..], "opC");
+    let selection = Selection::of(&line, &arguments.operands, context.flavour);
+    let own = rows.iter().find(|row| row.host == context.host).map(Session::of);
+    rows.retain(|row| selection.includes(row, own.as_ref()));
+
     let columns: Vec<String> = arguments
         .values
         .iter()
@@ -158,13 +170,8 @@ pub fn ps(context: &mut Context<'_, '_>) -> i32 {
     i32::from(rows.is_empty())
 }
 
-/// `-p` and `-C`
-fn is_selected(row: &ProcessRow, line: &CommandLine) -> bool {
-    let pids = line.values("-p").join(",");
-    let names = line.values("-C").join(",");
-    (pids.is_empty() && names.is_empty())
-        || pids.split([',', ' ']).any(|pid| pid.parse() == Ok(row.pid))
-        || names.split([',', ' ']).any(|name| name == row.name)
+fn terminal_name(row: &ProcessRow) -> &str {
+    row.terminal.as_deref().unwrap_or("?")
 }
 
 /// Marks zombies as procps does.
@@ -186,10 +193,11 @@ fn format_start_time(seconds: i64) -> String {
 fn full_format_line(row: &ProcessRow) -> String {
     let percent = row.cpu_milli / 10;
     let start = format_start_time(row.started_at);
+    let terminal = terminal_name(row);
     let time = format_cpu_time(row.cpu_micros);
     let command = mark_defunct(row, &row.command);
     format!(
-        "{:<8} {:>7} {:>7} {percent:>2} {start} ?        {time} {command}\n",
+        "{:<8} {:>7} {:>7} {percent:>2} {start} {terminal:<8} {time} {command}\n",
         short_user(row),
         row.pid,
         row.parent
@@ -202,11 +210,12 @@ fn long_format_line(row: &ProcessRow) -> String {
     let percent = row.cpu_milli / 10;
     let pages = row.memory / 4_096;
     let start = format_start_time(row.started_at);
+    let terminal = terminal_name(row);
     let time = format_cpu_time(row.cpu_micros);
     let command = mark_defunct(row, &row.command);
 
     format!(
-        "4 {state} {user:<8} {pid:>7} {parent:>7} {percent:>2}  80   0 - {pages:>5} -      {start} ?        {time} {command}\n"
+        "4 {state} {user:<8} {pid:>7} {parent:>7} {percent:>2}  80   0 - {pages:>5} -      {start} {terminal:<8} {time} {command}\n"
     )
 }
 
@@ -220,9 +229,10 @@ fn user_format_line(row: &ProcessRow, total: u64) -> String {
     let memory = format_percent(row.memory * 1_000 / total);
     let kib = row.memory / 1_024;
     let seconds = row.cpu_micros / 1_000_000;
+    let terminal = terminal_name(row);
 
     format!(
-        "{:<8} {:>7} {cpu:>4} {memory:>4} {kib:>6} {kib:>5} ?        {:<4} {} {:>3}:{:02} {}\n",
+        "{:<8} {:>7} {cpu:>4} {memory:>4} {kib:>6} {kib:>5} {terminal:<8} {:<4} {} {:>3}:{:02} {}\n",
         short_user(row),
         row.pid,
         row.state,
@@ -400,7 +410,7 @@ pub fn pgrep(context: &mut Context<'_, '_>) -> i32 {
 
 fn default_line(row: &ProcessRow) -> String {
     let time = format_cpu_time(row.cpu_micros);
-    format!("{:>7} ?        {time} {}\n", row.pid, mark_defunct(row, &row.name))
+    format!("{:>7} {:<8} {time} {}\n", row.pid, terminal_name(row), mark_defunct(row, &row.name))
 }
 
 fn busybox_line(row: &ProcessRow) -> String {

@@ -1,12 +1,16 @@
-//! `dd` from an endless device to `/dev/null` or to standard output.
-//!
-//! Filling a file is the job of [`allocate::dd`].
+//! `dd`. Filling a file from an endless device is the job of [`allocate::dd`], which stores no
+//! zeros.
 
 use crate::allocate::{self, dd_operand, parse_size};
 use crate::endless::{self, BURN_MICROS, ZEROS_READ_SIZE};
 use crate::run::{Completed, standard_input};
+use crate::whole_input::write_file;
+use podlab_machine::fs::Errno;
 use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Step};
+use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::descriptor::{OpenId, OpenKind, OpenMode, ReadOutcome};
+use podlab_machine::kernel::process::WaitReason;
+use podlab_model::limits::TOOL_INPUT_BYTES;
 
 /// How many bytes `dd` copies to `/dev/null` in a microsecond. podlab's own figure.
 const DISCARDED_PER_MICRO: u64 = 10_000;
@@ -19,13 +23,19 @@ pub(crate) fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, Com
     if let Some(copy) = DeviceCopy::new(context) {
         return Ok(Box::new(copy));
     }
-    let code = allocate::dd(context);
-    Ok(Completed::boxed(context, code))
+    if matches!(dd_operand(context.argv, "if"), Some("/dev/zero" | "/dev/urandom")) {
+        let code = allocate::dd(context);
+        return Ok(Completed::boxed(context, code));
+    }
+    Ok(Box::new(BlockCopy::new(context).map_err(|text| (1, text))?))
 }
 
 fn check_operand(operand: &str) -> Result<(), String> {
     match operand.split_once('=') {
         Some(("bs" | "count", size)) if parse_size(size).is_none() => {
+            Err(format!("invalid number: '{size}'"))
+        }
+        Some(("bs", size)) if parse_size(size) == Some(0) => {
             Err(format!("invalid number: '{size}'"))
         }
         Some(("if" | "of" | "bs" | "count" | "status", _)) => Ok(()),
@@ -117,5 +127,112 @@ impl Guest for DeviceCopy {
                 Step::Again
             }
         }
+    }
+}
+
+/// Copies a file or standard input. Each read is a record, which is partial if it is short.
+#[derive(Clone, Debug)]
+struct BlockCopy {
+    input: OpenId,
+    /// `None` for standard output.
+    target: Option<String>,
+    block_size: u64,
+    /// `None` without `count`.
+    records_max: Option<u64>,
+    whole_records: u64,
+    partial_records: u64,
+    is_quiet: bool,
+}
+
+impl BlockCopy {
+    /// The error is the message to print.
+    fn new(context: &mut Context<'_, '_>) -> Result<Self, String> {
+        let Context { host, argv, flavour, .. } = *context;
+        let failure = |name: &str, error: Errno| match flavour {
+            Flavour::Gnu => format!("failed to open '{name}': {error}"),
+            Flavour::Busybox => format!("can't open '{name}': {error}"),
+        };
+
+        let input = match dd_operand(argv, "if") {
+            None => {
+                standard_input(host, context.kernel).map_err(|it| failure("standard input", it))?
+            }
+            Some(name) => {
+                let path = context.path(name);
+                let open = context.kernel.open_path(host, &path, OpenMode::Read);
+                let open = open.map_err(|error| failure(name, error))?;
+                context.kernel.install_descriptor(host, open);
+                open
+            }
+        };
+
+        let target = dd_operand(argv, "of");
+        if let Some(name) = target {
+            let ctx = &mut GuestContext::new(host, context.kernel);
+            write_file(name, OpenMode::Write, &[], ctx).map_err(|error| failure(name, error))?;
+        }
+
+        Ok(Self {
+            input,
+            target: target.map(str::to_owned),
+            block_size: dd_operand(argv, "bs").and_then(parse_size).unwrap_or(512),
+            records_max: dd_operand(argv, "count").and_then(parse_size),
+            whole_records: 0,
+            partial_records: 0,
+            is_quiet: dd_operand(argv, "status") == Some("none"),
+        })
+    }
+
+    /// Reads records until the batch is full, and returns the step that follows it.
+    fn read_batch(&mut self, batch: &mut Vec<u8>, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let wanted = self.block_size.min(TOOL_INPUT_BYTES) as usize;
+        while batch.len() < ZEROS_READ_SIZE {
+            if self.records_max == Some(self.whole_records + self.partial_records) {
+                return Step::exit(0);
+            }
+
+            let bytes = match ctx.kernel.read(self.input, wanted) {
+                Ok(ReadOutcome::Bytes(bytes)) if !bytes.is_empty() => bytes,
+                Ok(ReadOutcome::WouldBlock(pipe)) => {
+                    return Step::Wait(WaitReason::Pipe(pipe), None);
+                }
+                Ok(_) => return Step::exit(0),
+                Err(error) => {
+                    ctx.out.eprint(&format!("dd: error reading: {error}\n"));
+                    return Step::exit(1);
+                }
+            };
+
+            if bytes.len() as u64 == self.block_size {
+                self.whole_records += 1;
+            } else {
+                self.partial_records += 1;
+            }
+            batch.extend(bytes);
+        }
+        Step::Again
+    }
+}
+
+impl Guest for BlockCopy {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let mut batch = Vec::new();
+        let mut step = self.read_batch(&mut batch, ctx);
+
+        match &self.target {
+            None => ctx.out.stdout.extend(batch),
+            Some(name) => {
+                if let Err(error) = write_file(name, OpenMode::Append, &batch, ctx) {
+                    ctx.out.eprint(&format!("dd: error writing '{name}': {error}\n"));
+                    step = Step::exit(1);
+                }
+            }
+        }
+
+        if matches!(step, Step::Exit(_)) && !self.is_quiet {
+            let records = format!("{}+{}", self.whole_records, self.partial_records);
+            ctx.out.eprint(&format!("{records} records in\n{records} records out\n"));
+        }
+        step
     }
 }
