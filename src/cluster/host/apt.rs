@@ -26,6 +26,17 @@ const OPTIONS: &str = "-a -s --all-versions --allow-change-held-packages --allow
     --only-upgrade --option --purge --quiet --reinstall --simulate --upgradable --yes";
 /// Letters of the second sort, which may be run together, as in `-yqq`.
 const LETTERS: &str = "fmqy";
+/// The other options of the real programs. Source: apt-get(8), apt-cache(8) and apt-mark(8) of
+/// Debian 12, and `apt list`.
+const OTHER_OPTIONS: &str = "all-names allow-insecure-repositories allow-remove-essential \
+    arch-only assume-no breaks build build-profiles compile config-file conflicts default-release \
+    depends diff-only download download-only dsc-only enhances error-on file force-yes format full \
+    generate help host-architecture ignore-hold ignore-missing implicit important indep-only \
+    install-recommends install-suggests just-print list-cleanup manual-installed mark-auto \
+    names-only no-act only-source pkg-cache pre-depends print-uris recommends recon recurse remove \
+    replaces show-progress show-upgraded src-cache suggests tar-only target-release trivial-only \
+    upgrade upgradeable verbose verbose-versions version with-new-pkgs with-source";
+const OTHER_LETTERS: &str = "PVabcdeghinpstuv";
 const USAGE: &str = "apt-get update|install|upgrade|remove|purge|autoremove|clean, apt list, \
     apt-cache madison|policy, apt-mark hold|unhold|showhold";
 /// Source: apt-get(8), "DIAGNOSTICS".
@@ -51,6 +62,36 @@ enum AptError {
     Held,
     #[error("podlab does not model the command line option {0}")]
     OtherOption(String),
+    #[error("Command line option {0} is not understood in combination with the other options")]
+    UnknownOption(String),
+    #[error(
+        "Command line option '{letter}' [from {option}] is not understood in combination with the \
+         other options."
+    )]
+    UnknownLetter { letter: char, option: String },
+}
+
+impl AptError {
+    /// For an option that podlab does not read.
+    fn of_option(option: &str) -> Self {
+        let name = option.split_once('=').map_or(option, |(name, _)| name);
+
+        if let Some(long) = name.strip_prefix("--") {
+            // Every switch can be negated.
+            let switch = long.strip_prefix("no-").unwrap_or(long);
+            let mut real = OTHER_OPTIONS.split(' ').chain(OPTIONS.split(' '));
+            if !real.any(|one| [long, switch].contains(&one.trim_start_matches('-'))) {
+                return Self::UnknownOption(option.to_owned());
+            }
+        } else if let Some(letter) = name[1..]
+            .chars()
+            .find(|letter| !LETTERS.contains(*letter) && !OTHER_LETTERS.contains(*letter))
+        {
+            return Self::UnknownLetter { letter, option: option.to_owned() };
+        }
+
+        Self::OtherOption(option.to_owned())
+    }
 }
 
 struct Arguments<'a> {
@@ -150,9 +191,7 @@ impl Packages {
         let other = options.iter().find(|option| !is_known(option));
 
         let result = match (tool, &words[..]) {
-            (_, [_, ..]) if let Some(option) = other => {
-                Err(AptError::OtherOption((*option).into()))
-            }
+            (_, [_, ..]) if let Some(option) = other => Err(AptError::of_option(option)),
             ("apt" | "apt-get", ["update" | "autoremove"]) => Ok(READING.to_owned()),
             ("apt" | "apt-get", ["clean" | "autoclean"]) => Ok(String::new()),
             ("apt" | "apt-get", ["install", requests @ ..]) => {

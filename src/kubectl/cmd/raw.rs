@@ -157,6 +157,7 @@ fn call(
     query: Query,
     body: &[u8],
 ) -> Result<String, Failure> {
+    query.validate_timeout(Some(&target)).map_err(Failure::Server)?;
     let kind = kind_at(session, &target)?;
     let subresource = path::subresource(&target.subresource).ok_or_else(not_found)?;
 

@@ -154,6 +154,7 @@ pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
         return Ok(());
     };
     if first == "help" {
+        Flags::from_words("help", &GlobalFlags::specs(), &rest)?;
         session.out(&help::for_path(&path[1..].join(" ")));
         return Ok(());
     }

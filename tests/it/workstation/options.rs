@@ -70,3 +70,26 @@ fn options_that_change_the_answer_are_read() {
         nc -l 8080 & sleep 1; netstat -tl | grep -c 8080; netstat -ul | grep -c 8080; kill %1";
     assert_eq!(sh(&mut cluster(), script), "/usr\n1\n0\n");
 }
+
+#[test]
+fn apt_tells_its_own_options_from_those_that_do_not_exist() {
+    let script =
+        "ssh node-1 'for option in --print-uris --bad -yZ; do apt-get $option update; done'";
+    insta::assert_snapshot!(sh(&mut cluster(), script), @r"
+    E: podlab does not model the command line option --print-uris
+    E: Command line option --bad is not understood in combination with the other options
+    E: Command line option 'Z' [from -yZ] is not understood in combination with the other options.
+    [exit 100]
+    ");
+}
+
+#[test]
+fn kubectl_refuses_a_bad_flag_of_help_and_a_bad_timeout_in_a_path() {
+    let script = "kubectl help --bad; kubectl get --raw '/api/v1/pods?timeout=zz'";
+    insta::assert_snapshot!(sh(&mut cluster(), script), @r#"
+    error: unknown flag: --bad
+    See 'kubectl help --help' for usage.
+    Error from server (BadRequest): invalid timeout specified in the request URL - time: invalid duration "zz"
+    [exit 1]
+    "#);
+}
