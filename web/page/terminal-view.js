@@ -36,6 +36,15 @@ HTMLSpanElement.prototype.setAttribute = function (name, value) {
   else Element.prototype.setAttribute.call(this, name, value);
 };
 
+// xterm.js rebuilds every row between two that have changed, such as the prompt and the clock. A row that comes out the same is
+// kept, which spares the browser its layout and paint.
+HTMLDivElement.prototype.replaceChildren = function (...children) {
+  const old = this.childNodes;
+  const isRow = this.parentElement?.classList.contains("xterm-rows");
+  const isSame = isRow && old.length === children.length && children.every((child, index) => child.isEqualNode(old[index]));
+  if (!isSame) Element.prototype.replaceChildren.apply(this, children);
+};
+
 export class TerminalView {
   element = document.querySelector("#terminal");
   #terminal = new Terminal({ allowProposedApi: true, scrollback: 0, fontFamily: variable("monospace"), fontSize: FONT_PIXELS });
