@@ -250,7 +250,7 @@ impl Cluster {
 
     /// Ends the container of a scheduler or controller manager whose Lease another has taken, so
     /// that the kubelet restarts it. **Simplified:** one that could not reach the API is restarted
-    /// in its container.
+    /// in its container. The kubelet's back-off would leave saved attempts unsolved that were solved.
     pub(crate) fn on_lease_lost(&mut self, component: ComponentName, host: ControlPlaneIndex) {
         let entry = &self.control_plane[host];
         let (is_replaced, caller, text) = match component {

@@ -29,8 +29,8 @@ pub(super) const ROWS: &[Row] = &[
         "CertificateSigningRequest",
         "asking, approval, denial",
         Simplified,
-        "Approved, denied and signed as in Kubernetes. A request with a damaged body fails when \
-         it is approved, not when it is created. Only a kubelet's is approved automatically, and \
+        "Approved, denied and signed as in Kubernetes. Only signatures by RSA and P-256 keys are \
+         checked. Only a kubelet's request is approved automatically, and \
          none is deleted.",
     ),
     row(

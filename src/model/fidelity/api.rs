@@ -125,7 +125,7 @@ pub(super) const ROWS: &[Row] = &[
         "FlowSchema",
         "all fields",
         Simplified,
-        "Resource rules apply; non-resource rules do not. No status is written.",
+        "Resource rules apply; non-resource rules do not. Responses do not name the FlowSchema.",
     ),
     row(
         "PriorityLevelConfiguration",
@@ -155,7 +155,9 @@ pub(super) const ROWS: &[Row] = &[
         "Lease",
         "all fields",
         Modelled,
-        "Held by the scheduler, the controller manager and every kubelet.",
+        "Held by the scheduler, the controller manager and every kubelet. A leader whose Lease is \
+         taken exits. One that cannot reach the API starts again inside its container, so its \
+         Pod shows no restart.",
     ),
     row(
         "CustomResourceDefinition",

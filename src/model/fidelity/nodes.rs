@@ -116,6 +116,20 @@ pub(super) const ROWS: &[Row] = &[
     ),
     row(
         "Pod",
+        "lifecycle.stopSignal",
+        Modelled,
+        "It has its effect, as with the feature gate ContainerStopSignals. That gate is off in a \
+         real v1.36, which drops the field.",
+    ),
+    row(
+        "Pod",
+        "Pod-level resources",
+        Simplified,
+        "Requests count for scheduling, quotas and the QoS class. A limit holds for each container \
+         that has none of its own, but not for their sum.",
+    ),
+    row(
+        "Pod",
         "exec, attach, cp, port-forward",
         Simplified,
         "Over WebSockets and SPDY. Terminals have no raw mode. On a forwarded port the client \
