@@ -44,7 +44,7 @@ pub(crate) fn limit_of(list: Option<&ResourceRequirements>, name: &str) -> Optio
 }
 
 /// The limits and requests of a container as its cgroup gets them.
-
+///
 /// A container without a limit of its own has that of the Pod. Source: `getCPULimit`,
 /// `getMemoryLimit`.
 pub(crate) fn cgroup(container: &Container, pod: &Pod) -> Cgroup {
