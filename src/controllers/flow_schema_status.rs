@@ -1,7 +1,7 @@
-//! Keeps the condition `Dangling` of FlowSchemas true while priority levels come and go.
+//! Updates the condition `Dangling` of FlowSchemas when priority levels are created or deleted.
 //!
-//! Models a part of `apiserver/pkg/util/flowcontrol/apf_controller.go`, which
-//! upstream runs inside kube-apiserver.
+//! Models a part of `apiserver/pkg/util/flowcontrol/apf_controller.go`, which upstream runs inside
+//! kube-apiserver.
 
 use podlab_client::{Caches, Controller, Ctx, Delta, Enqueue, Plan, Recorder, dangling};
 use podlab_model::flowcontrol::{FlowSchema, PriorityLevelConfiguration};
