@@ -171,7 +171,8 @@ pub(super) const ROWS: &[Row] = &[
         "schema",
         Simplified,
         "Types, required, enum, pattern, bounds, set and map lists, and compositions are \
-         validated. The only format that is checked is date-time.",
+         validated. So are the formats date-time, date, email, hostname, ipv4, ipv6, cidr, mac, \
+         uuid, uri and byte.",
     ),
     row(
         "CustomResourceDefinition",
