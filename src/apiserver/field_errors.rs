@@ -2,6 +2,7 @@
 //! `apimachinery/pkg/util/validation/field/errors.go`.
 
 use std::fmt::Display;
+use std::sync::Arc;
 
 use serde_json::Value;
 
@@ -14,6 +15,8 @@ use super::status::{Details, FieldCause, Reason, Status, aggregate, group_kind};
 #[derive(Clone, Debug, Default)]
 pub(super) struct Errors {
     causes: Vec<FieldCause>,
+    /// Errors that do not fail the request, because the stored object has them too.
+    tolerated: Vec<Arc<str>>,
 }
 
 impl Errors {
@@ -84,7 +87,7 @@ impl Errors {
     pub(super) fn append_under(&mut self, field: &str, nested: Self) {
         for cause in nested.causes {
             let path = match cause.field.as_str() {
-                "" => field.to_owned(),
+                "" | "<nil>" => field.to_owned(),
                 inner => format!("{field}.{inner}"),
             };
             self.add(&cause.reason, &path, cause.message);
@@ -95,6 +98,15 @@ impl Errors {
         for cause in other.causes {
             self.add(&cause.reason, &cause.field, cause.message);
         }
+    }
+
+    /// Turns errors into warnings.
+    pub(super) fn tolerate(&mut self, other: Self) {
+        self.tolerated.extend(other.into_message().err().map(Arc::from));
+    }
+
+    pub(super) fn take_tolerated(&mut self) -> Vec<Arc<str>> {
+        std::mem::take(&mut self.tolerated)
     }
 
     /// Orders the errors by their text.
@@ -233,19 +245,21 @@ impl Errors {
 
     /// `data: Too long: may not be more than 1048576 bytes`.
     pub(super) fn too_long(&mut self, field: impl Display, bytes_max: usize) {
+        let bytes = if bytes_max == 1 { "byte" } else { "bytes" };
         self.add(
             "FieldValueTooLong",
             &field,
-            format!("Too long: may not be more than {bytes_max} bytes"),
+            format!("Too long: may not be more than {bytes_max} {bytes}"),
         );
     }
 
     /// `spec.list: Too many: 5: must have at most 3 items`.
     pub(super) fn too_many(&mut self, field: impl Display, count: i64, max: i64) {
+        let items = if max == 1 { "item" } else { "items" };
         self.add(
             "FieldValueTooMany",
             &field,
-            format!("Too many: {count}: must have at most {max} items"),
+            format!("Too many: {count}: must have at most {max} {items}"),
         );
     }
 

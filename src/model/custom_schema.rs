@@ -39,33 +39,46 @@ pub fn child_path(path: &str, name: &str) -> String {
 
 /// Removes fields that `schema` does not know, and adds their paths to `unknown`.
 pub fn prune(value: &mut Value, schema: &JSONSchemaProps, path: &str, unknown: &mut Vec<String>) {
+    prune_unless(false, value, schema, path, unknown);
+}
+
+/// `is_preserved` says that the value is an element of a list that preserves unknown fields.
+fn prune_unless(
+    is_preserved: bool,
+    value: &mut Value,
+    schema: &JSONSchemaProps,
+    path: &str,
+    unknown: &mut Vec<String>,
+) {
+    let is_preserved = is_preserved || schema.x_kubernetes_preserve_unknown_fields == Some(true);
     match value {
         Value::Array(elements) => {
             let Some(schema) = items(schema) else { return };
             for (index, element) in elements.iter_mut().enumerate() {
-                prune(element, schema, &format!("{path}[{index}]"), unknown);
+                prune_unless(is_preserved, element, schema, &format!("{path}[{index}]"), unknown);
             }
         }
         Value::Object(fields) => {
-            let keeps_all = schema.x_kubernetes_preserve_unknown_fields == Some(true)
-                || matches!(schema.additional_properties, Some(JSONSchemaPropsOrBool::Bool(true)));
             let is_embedded = schema.x_kubernetes_embedded_resource == Some(true);
             let is_object = path.is_empty() || is_embedded;
 
-            fields.retain(|name, value| match field(schema, name) {
-                _ if is_embedded && name == "metadata" => {
-                    prune_metadata(value, &child_path(path, name), unknown);
-                    true
+            fields.retain(|name, value| {
+                let path = child_path(path, name);
+                match field(schema, name) {
+                    _ if is_embedded && name == "metadata" => prune_metadata(value, &path, unknown),
+                    _ if is_object && OBJECT_FIELDS.contains(&name.as_str()) => {}
+                    Some(schema) => prune(value, schema, &path, unknown),
+                    // `additionalProperties: true` keeps any key, and declares nothing below it.
+                    None if schema.additional_properties.is_some() => {
+                        prune(value, &JSONSchemaProps::default(), &path, unknown)
+                    }
+                    None if is_preserved => {}
+                    None => {
+                        unknown.push(path);
+                        return false;
+                    }
                 }
-                Some(schema) => {
-                    prune(value, schema, &child_path(path, name), unknown);
-                    true
-                }
-                None if keeps_all || is_object && OBJECT_FIELDS.contains(&name.as_str()) => true,
-                None => {
-                    unknown.push(child_path(path, name));
-                    false
-                }
+                true
             });
         }
         _ => {}
@@ -87,36 +100,42 @@ fn prune_metadata(metadata: &mut Value, path: &str, unknown: &mut Vec<String>) {
     });
 }
 
-/// Fills in the `default` of every property that is unset, at any depth.
+/// Fills in the `default` of every property that is unset, at any depth. A null counts as unset
+/// unless the schema allows null; a field that is left with one is removed.
 pub fn apply_defaults(value: &mut Value, schema: &JSONSchemaProps) {
+    if is_unset(value, schema)
+        && let Some(default) = &schema.default
+    {
+        value.clone_from(&default.0);
+    }
+
     match value {
         Value::Array(elements) => {
-            if let Some(schema) = items(schema) {
-                for element in elements {
-                    apply_defaults(element, schema);
-                }
+            let Some(schema) = items(schema) else { return };
+            for element in elements {
+                apply_defaults(element, schema);
             }
         }
         Value::Object(fields) => {
             for (name, schema) in schema.properties.iter().flatten() {
-                let Some(default) = &schema.default else { continue };
-                // An explicit null counts as unset, unless the schema allows null.
-                let is_null =
-                    fields.get(name).is_some_and(Value::is_null) && schema.nullable != Some(true);
-                if is_null || !fields.contains_key(name) {
-                    fields.insert(name.clone(), default.0.clone());
+                if let Some(default) = &schema.default {
+                    fields.entry(name).or_insert_with(|| default.0.clone());
                 }
             }
 
             // Defaults are themselves defaulted, so descend only after they were inserted.
-            for (name, value) in fields.iter_mut() {
-                if let Some(schema) = field(schema, name) {
-                    apply_defaults(value, schema);
-                }
-            }
+            fields.retain(|name, value| {
+                let Some(schema) = field(schema, name) else { return true };
+                apply_defaults(value, schema);
+                !is_unset(value, schema)
+            });
         }
         _ => {}
     }
+}
+
+fn is_unset(value: &Value, schema: &JSONSchemaProps) -> bool {
+    value.is_null() && schema.nullable != Some(true)
 }
 
 #[cfg(test)]

@@ -63,10 +63,8 @@ pub(super) mod certificate_signing_request;
 mod config;
 mod cron_job;
 mod csi;
-mod custom_format;
 mod custom_resource;
 mod custom_resource_definition;
-mod custom_rules;
 mod daemon_set;
 mod deployment;
 mod devices;
@@ -106,7 +104,6 @@ mod resource_quota;
 mod resources;
 mod rule_cost;
 mod runtime_class;
-mod schema_validation;
 mod service;
 mod service_account;
 mod simple_kinds;
@@ -297,7 +294,11 @@ pub(super) fn validate(object: &Object, store: &Store<Stored>) -> Result<(), Box
 }
 
 /// Validates an update; fails with 422.
-pub(super) fn validate_update(object: &Object, old: &Object) -> Result<(), Box<Status>> {
+pub(super) fn validate_update(
+    object: &Object,
+    old: &Object,
+    warnings: &mut Vec<Arc<str>>,
+) -> Result<(), Box<Status>> {
     fn check<S: Strategy>(typed: &Arc<S>, old: &Object, errors: &mut Errors) {
         let old = S::of(old);
         if !S::VALIDATES_UPDATE_FIRST {
@@ -315,14 +316,22 @@ pub(super) fn validate_update(object: &Object, old: &Object) -> Result<(), Box<S
     metadata::validate_update(object.meta(), old.meta(), &mut errors);
     metadata::validate_finalizer_domains(object, &mut errors);
     each!(object, typed => check(typed, old, &mut errors));
+
+    warnings.extend(errors.take_tolerated());
     into_result(errors, object)
 }
 
 /// Validates a status update; fails with 422.
-pub(super) fn validate_status_update(object: &Object, old: &Object) -> Result<(), Box<Status>> {
+pub(super) fn validate_status_update(
+    object: &Object,
+    old: &Object,
+    warnings: &mut Vec<Arc<str>>,
+) -> Result<(), Box<Status>> {
     let mut errors = Errors::default();
     metadata::validate_update(object.meta(), old.meta(), &mut errors);
     status_validation::validate(object, old, &mut errors);
+
+    warnings.extend(errors.take_tolerated());
     into_result(errors, object)
 }
 

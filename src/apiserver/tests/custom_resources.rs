@@ -95,8 +95,10 @@ fn schema_violations_are_rejected_with_upstream_messages() {
     );
     assert_eq!(
         rejection(put(&mut cluster, kind, "a", json!({"replicas": "two"}))),
-        "CronTab.stable.example.com \"a\" is invalid: [spec.cronSpec: Required value, spec.replicas: Invalid value: \"string\": \
-         spec.replicas in body must be of type integer: \"string\", <nil>: Invalid value: null: some validation rules were not checked because the object was invalid; correct the existing errors \
+        "CronTab.stable.example.com \"a\" is invalid: [spec.replicas: Invalid value: \"string\": \
+         spec.replicas in body must be of type integer: \"string\", spec.cronSpec: Required value, \
+         .spec.replicas: Invalid value: 0: .spec.replicas accessor error: two is of the type string, expected int64, \
+         <nil>: Invalid value: null: some validation rules were not checked because the object was invalid; correct the existing errors \
          to complete validation]"
     );
     assert_eq!(

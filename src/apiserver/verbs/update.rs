@@ -124,7 +124,7 @@ fn admit_and_store(
             registry::keep_only_status(&mut object, old);
             copy_system_fields(&mut object, old);
             admission::admit_subresource(&mut object, old, &mut ctx.admission_ctx())?;
-            registry::validate_status_update(&object, old)?;
+            registry::validate_status_update(&object, old, ctx.warnings)?;
 
             let verb = if request.verb == Verb::Patch { "patch status" } else { "update status" };
             store(ctx, entry, old, object, Change::new(verb, ownership))
@@ -170,7 +170,7 @@ fn admit_and_store(
             registry::prepare_for_update(&mut object, old);
             admission::mutate(&mut object, Some(old), &mut ctx.admission_ctx())?;
             ctx.check_escalation(&object, Some(old))?;
-            registry::validate_update(&object, old)?;
+            registry::validate_update(&object, old, ctx.warnings)?;
             ctx.warnings.extend(registry::warnings::for_object(&object, Some(old)));
             ctx.warnings.extend(unread::for_request(request, &object, Some(old)));
             admission::validate(&object, Some(old), &mut ctx.admission_ctx())?;

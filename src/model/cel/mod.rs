@@ -64,6 +64,12 @@ impl Scope {
         self.with_value(name, Box::new(CelOptional::of(schema_value::convert(value, schema))))
     }
 
+    /// Adds a CEL optional that has no value.
+    #[must_use]
+    pub fn with_empty_optional(self, name: &str) -> Self {
+        self.with_value(name, Box::new(CelOptional::none()))
+    }
+
     fn with_value(mut self, name: &str, value: value::Any) -> Self {
         self.variables.push((name.to_owned(), Arc::from(value)));
         self

@@ -170,9 +170,8 @@ pub(super) const ROWS: &[Row] = &[
         "CustomResourceDefinition",
         "schema",
         Simplified,
-        "Types, required, enum, pattern, bounds, set and map lists, and compositions are \
-         validated. So are the formats date-time, date, email, hostname, ipv4, ipv6, cidr, mac, \
-         uuid, uri and byte.",
+        "Validated in full, with ratcheting. If no alternative of anyOf or oneOf matches, the \
+         errors are those of the first one, not of the closest.",
     ),
     row(
         "CustomResourceDefinition",

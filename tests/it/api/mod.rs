@@ -16,6 +16,7 @@ mod ownership_by_others;
 mod pod_resources;
 mod probes;
 mod quota_scopes;
+mod recorded;
 mod requests;
 mod revisions;
 mod server_paths;

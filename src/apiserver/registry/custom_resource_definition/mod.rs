@@ -19,8 +19,8 @@ use podlab_model::apiextensions::{
 };
 use podlab_model::time;
 
-use super::Strategy;
 use super::admission_webhook::DEFAULT_SERVICE_PORT;
+use super::{Strategy, custom_resource};
 
 impl Strategy for CustomResourceDefinition {
     has_generation!();
@@ -108,6 +108,25 @@ impl Strategy for CustomResourceDefinition {
             errors.invalid("spec.names.kind", new.names.kind.as_str(), IMMUTABLE);
         }
     }
+}
+
+/// The formats in the schemas of a definition that Kubernetes ignores.
+pub(super) fn unrecognized_formats(definition: &CustomResourceDefinition) -> Vec<String> {
+    let versions = definition.spec.versions.iter();
+    let roots = versions.filter_map(|version| version.schema.as_ref()?.open_api_v3_schema.as_ref());
+
+    let mut formats = Vec::new();
+    for root in roots {
+        schema::for_each_schema(root, "", &mut |schema, _| {
+            if let Some(format) = &schema.format
+                && custom_resource::format::recognized(schema).is_none()
+                && !formats.contains(format)
+            {
+                formats.push(format.clone());
+            }
+        });
+    }
+    formats
 }
 
 /// A condition that became true at `now`.

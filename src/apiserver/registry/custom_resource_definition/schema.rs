@@ -5,8 +5,8 @@
 //! `pkg/apiserver/schema/defaulting`. Not modelled: the rules in CEL are not run on defaults.
 
 use crate::field_errors::Errors;
+use crate::registry::custom_resource;
 use crate::registry::rule_cost::map_values;
-use crate::registry::schema_validation;
 use podlab_model::apiextensions::{JSONSchemaProps, JSONSchemaPropsOrArray, JSONSchemaPropsOrBool};
 use podlab_model::custom_schema::{self, items};
 
@@ -278,9 +278,7 @@ fn validate_defaults(schema: &JSONSchemaProps, field: &str, errors: &mut Errors)
             errors.invalid(&field, default.clone(), "must not have unknown fields");
         }
 
-        let mut found = Errors::default();
-        schema_validation::check(default, schema, &mut found);
-        errors.append_under(&field, found);
+        errors.append_under(&field, custom_resource::validate_default(default, schema));
     }
 
     // Upstream does not look into maps, and has other rules for the metadata of embedded objects.

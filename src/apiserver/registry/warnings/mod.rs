@@ -9,11 +9,13 @@ pub(crate) mod unread;
 
 use std::sync::Arc;
 
+use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::core::{PersistentVolume, Service};
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::{Kind, Meta, Object, names, well_known};
 
 use super::Template;
+use super::custom_resource_definition::unrecognized_formats;
 
 /// The warnings about a new object, or (with `old`) about a change.
 #[must_use]
@@ -31,6 +33,7 @@ pub(crate) fn for_object(object: &Object, old: Option<&Object>) -> Vec<Arc<str>>
     let is_unchanged = old.is_some_and(|old| old.meta().generation == object.meta().generation);
     match object {
         Object::Pod(pod) => pod::collect("", pod.metadata.expanded(), &pod.spec, &mut warnings),
+        Object::CustomResourceDefinition(one) => warn_formats(one, old, &mut warnings),
         Object::Service(one) => warn_service(one, &mut warnings),
         Object::PersistentVolume(one) => warn_volume(one, &mut warnings),
         Object::Ingress(one) if old.is_none() => warn_ingress(&one.metadata, &mut warnings),
@@ -55,6 +58,21 @@ fn warn_finalizers(object: &Object, old: Option<&Object>, warnings: &mut Vec<Str
                 "metadata.finalizers: {finalizer:?}: prefer a domain-qualified finalizer name{path} \
                  to avoid accidental conflicts with other finalizer writers"
             ));
+        }
+    }
+}
+
+/// Only formats that the change introduces get a warning.
+fn warn_formats(
+    definition: &CustomResourceDefinition,
+    old: Option<&Object>,
+    warnings: &mut Vec<String>,
+) {
+    let old = old.and_then(|old| old.get::<CustomResourceDefinition>());
+    let known = old.map(|old| unrecognized_formats(old)).unwrap_or_default();
+    for format in unrecognized_formats(definition) {
+        if !known.contains(&format) {
+            warnings.push(format!("unrecognized format {format:?}"));
         }
     }
 }

@@ -3,15 +3,28 @@
 //! Source:
 //! `apiextensions-apiserver/pkg/registry/customresource/{strategy,status_strategy,validator}.go`.
 
+mod embedded;
+mod field;
+pub(super) mod format;
+mod list_type;
+mod number;
+mod rules;
+mod scale;
+mod schema;
+
 use serde_json::{Map, Value};
 
 use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::apiextensions::JSONSchemaProps;
-use podlab_model::custom_schema::{self, field};
+use podlab_model::custom_schema;
 use podlab_model::{CustomObject, Resource};
 
-use super::{Strategy, custom_rules, schema_validation};
+use super::Strategy;
+use field::Field;
+
+/// How Go prints the path of an error that belongs to no field.
+const NIL_PATH: &str = "<nil>";
 
 /// Reported when schema errors prevent the evaluation of CEL rules.
 const NOT_CHECKED: &str = "some validation rules were not checked because the object was invalid; \
@@ -50,20 +63,12 @@ impl Strategy for CustomObject {
         };
     }
 
-    fn validate(&self, errors: &mut Errors) {
-        let Some(schema) = &self.kind.definition().schema else { return };
-        let root = Value::Object(self.fields.clone());
-        schema_validation::check(&root, schema, errors);
-        if can_evaluate_rules(schema, errors) {
-            custom_rules::check(&self.to_value(), schema, errors);
-        }
+    fn validate_create(&self, errors: &mut Errors) {
+        validate(self, None, errors);
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
-        let Some(schema) = &self.kind.definition().schema else { return };
-        if !errors.has_blocking_error() {
-            custom_rules::check_transition(&self.to_value(), &old.to_value(), schema, errors);
-        }
+        validate(self, Some(old), errors);
     }
 
     fn spec_differs(&self, old: &Self) -> bool {
@@ -81,30 +86,62 @@ fn generation_fields(object: &CustomObject) -> Map<String, Value> {
     fields
 }
 
-pub(super) fn validate_status(object: &CustomObject, old: &CustomObject, errors: &mut Errors) {
+fn validate(object: &CustomObject, old: Option<&CustomObject>, errors: &mut Errors) {
     let Some(schema) = &object.kind.definition().schema else { return };
-    let (Some(status), Some(inner)) = (object.fields.get("status"), field(schema, "status")) else {
-        return;
-    };
+    let value = object.to_value();
+    let old = old.map(CustomObject::to_value);
+    let root = Field::root(&value, old.as_ref(), schema);
 
-    // The status is validated on its own, so paths inside the messages are relative to it.
-    let mut found = Errors::default();
-    schema_validation::check(status, inner, &mut found);
-    errors.append_under("status", found);
-
-    if can_evaluate_rules(schema, errors) {
-        custom_rules::check(&object.to_value(), schema, errors);
-        custom_rules::check_transition(&object.to_value(), &old.to_value(), schema, errors);
-    }
+    schema::check(&root, errors);
+    scale::check_spec(object, errors);
+    scale::check_status(object, errors);
+    embedded::check(&root, errors);
+    check_lists_and_rules(&root, errors);
 }
 
-/// Whether the errors so far allow CEL rules to be evaluated. Adds an error if rules are skipped.
-fn can_evaluate_rules(schema: &JSONSchemaProps, errors: &mut Errors) -> bool {
-    if !errors.has_blocking_error() {
-        return true;
+pub(super) fn validate_status(object: &CustomObject, old: &CustomObject, errors: &mut Errors) {
+    let Some(schema) = &object.kind.definition().schema else { return };
+    let value = object.to_value();
+    let old = old.to_value();
+
+    // The status is validated on its own, so paths inside the messages are relative to it.
+    if let (Some(status), Some(inner)) =
+        (value.get("status"), custom_schema::field(schema, "status"))
+    {
+        let mut found = Errors::default();
+        schema::check(&Field::root(status, old.get("status"), inner), &mut found);
+        errors.append_under("status", found);
     }
-    if custom_rules::has_rules(schema) {
-        errors.invalid("<nil>", Value::Null, NOT_CHECKED);
+
+    scale::check_status(object, errors);
+    check_lists_and_rules(&Field::root(&value, Some(&old), schema), errors);
+}
+
+/// The errors of the `default` of a schema.
+pub(super) fn validate_default(default: &Value, schema: &JSONSchemaProps) -> Errors {
+    let field = Field::root(default, None, schema);
+    let mut errors = Errors::default();
+    schema::check(&field, &mut errors);
+    list_type::check(&field, &mut errors);
+    errors
+}
+
+fn check_lists_and_rules(root: &Field<'_>, errors: &mut Errors) {
+    // An object that is stored with duplicates may keep them, and get more.
+    let mut old_duplicates = Errors::default();
+    if let Some(old) = root.old {
+        list_type::check(&Field::root(old, None, root.schema), &mut old_duplicates);
     }
-    false
+    if old_duplicates.is_empty() {
+        list_type::check(root, errors);
+    }
+
+    if !rules::has_rules(root.schema) {
+        return;
+    }
+    if errors.has_blocking_error() {
+        errors.invalid(NIL_PATH, Value::Null, NOT_CHECKED);
+    } else {
+        rules::check(root, errors);
+    }
 }
