@@ -56,12 +56,12 @@ pub(super) fn is_needed(object: &Object, kind: Kind) -> bool {
     !std::ptr::eq(object.kind.definition(), kind.definition())
 }
 
-/// The strategy `None`: the fields stay, and the defaults that the schema has now are added.
+/// The strategy `None`: the fields that the schema of `kind` knows stay, and its defaults are added.
 pub(super) fn relabel(object: &mut Object, kind: Kind) {
     if is_needed(object, kind)
         && let (Object::Custom(custom), Kind::Custom(kind)) = (&mut *object, kind)
     {
-        Arc::make_mut(custom).kind = kind;
+        Arc::make_mut(custom).relabel(kind);
         registry::apply_defaults(object);
     }
 }
@@ -122,10 +122,10 @@ impl Converter<'_> {
     /// Converts an object that is about to be written. If the storage version is not served, it
     /// stays in its own.
     pub(super) fn convert_for_storage(&mut self, object: &mut Object) -> Result<(), Box<Status>> {
-        let kind = match object.kind() {
-            Kind::Custom(kind) if kind.definition().conversion.is_some() => kind,
-            _ => return Ok(()),
-        };
+        let Kind::Custom(kind) = object.kind() else { return Ok(()) };
+        if kind.definition().info.also.is_empty() {
+            return Ok(());
+        }
 
         let stored = lookup::<CustomResourceDefinition>(self.store, "", &kind.definition_name())
             .and_then(|definition| {

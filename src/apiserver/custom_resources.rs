@@ -68,5 +68,5 @@ pub(super) fn find_served_kind(
     let definitions = lookup_all::<CustomResourceDefinition>(store, "");
     let served = definitions.iter().filter(|definition| is_established(definition));
     let mut kinds = served.flat_map(|definition| kinds_of(definition));
-    kinds.find(|one| one.info().matches_gvk(api_version, kind))
+    kinds.find(|one| one.decodes(api_version, kind))
 }

@@ -267,10 +267,7 @@ fn parse_manifest(
     // Custom kinds are discovered only when they are needed, since that takes requests.
     let known = match Kind::from_gvk(&version, &kind).or(beta.map(|(kind, _)| kind)) {
         Some(known) => Some(known),
-        None => session
-            .custom_kinds()?
-            .into_iter()
-            .find(|custom| custom.info().matches_gvk(&version, &kind)),
+        None => session.custom_kinds()?.into_iter().find(|custom| custom.decodes(&version, &kind)),
     };
     let known = known.ok_or_else(|| {
         Failure::client(format!(

@@ -81,10 +81,24 @@ pub fn builtin_kind(word: &str) -> Result<Kind, Failure> {
 /// Resolves a resource name to a built-in or custom kind.
 pub fn resolve_kind(session: &mut Session<'_>, word: &str) -> Result<Kind, Failure> {
     // Built-in kinds come first, because discovering the custom ones takes requests.
-    builtin_kind(word).or_else(|missing| {
-        let custom = session.custom_kinds()?;
-        custom.into_iter().find(|kind| kind.info().matches_resource_arg(word)).ok_or(missing)
-    })
+    let kind = builtin_kind(word).or_else(|missing| {
+        let custom = session.custom_kinds()?.into_iter();
+        let mut matching = custom.filter(|kind| kind.info().matches_resource_arg(word));
+        matching.find(|kind| !names_other_version(word, *kind)).ok_or(missing)
+    })?;
+
+    if names_other_version(word, kind) {
+        let shown = kind.api_version();
+        session.warn(&format!("podlab's kubectl reads and changes {word} only as {shown}"));
+    }
+    Ok(kind)
+}
+
+/// Whether `word` is `resource.version.group`, with another version than that of `kind`.
+fn names_other_version(word: &str, kind: Kind) -> bool {
+    let word = word.to_ascii_lowercase();
+    let suffix = word.split_once('.').map_or("", |(_, suffix)| suffix);
+    kind.info().also.iter().any(|(group, version)| suffix == format!("{version}.{group}"))
 }
 
 /// Like [`resolve_kind`], for commands that have their own words for a name that is unknown.

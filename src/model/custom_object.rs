@@ -52,16 +52,24 @@ impl CustomObject {
         unknown.extend(unknown_in_metadata.into_iter().map(|path| format!("metadata.{path}")));
 
         // Pruning comes after the metadata was taken out: the schema does not describe it.
-        if let Some(schema) = &kind.definition().schema {
-            let mut whole = Value::Object(fields);
-            prune(&mut whole, schema, "", unknown);
-            fields = match whole {
-                Value::Object(fields) => fields,
-                _ => Map::new(),
-            };
-        }
+        let mut object = Self { kind, metadata, fields };
+        object.prune(unknown);
+        Ok(object)
+    }
 
-        Ok(Self { kind, metadata, fields })
+    /// Moves the object to another version of its kind, and drops the fields unknown there.
+    pub fn relabel(&mut self, kind: CustomKind) {
+        self.kind = kind;
+        self.prune(&mut Vec::new());
+    }
+
+    fn prune(&mut self, unknown: &mut Vec<String>) {
+        let Some(schema) = &self.kind.definition().schema else { return };
+        let mut whole = Value::Object(std::mem::take(&mut self.fields));
+        prune(&mut whole, schema, "", unknown);
+        if let Value::Object(fields) = whole {
+            self.fields = fields;
+        }
     }
 
     /// The object as JSON, with `apiVersion` and `kind`.

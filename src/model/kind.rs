@@ -196,6 +196,16 @@ impl Kind {
         self.info().scope == Scope::Namespaced
     }
 
+    /// Whether a manifest with this `apiVersion` and `kind` is decoded as this kind. Each version of
+    /// a custom resource is a kind of its own, with its own schema.
+    #[must_use]
+    pub fn decodes(self, api_version: &str, kind: &str) -> bool {
+        match self {
+            Self::Custom(_) => self.name() == kind && self.api_version() == api_version,
+            _ => self.info().matches_gvk(api_version, kind),
+        }
+    }
+
     /// The built-in kind that `apiVersion` and `kind` of a manifest name.
     #[must_use]
     pub fn from_gvk(api_version: &str, kind: &str) -> Option<Self> {

@@ -193,7 +193,7 @@ fn as_patch(cluster: &Cluster, text: &str) -> Option<(ObjectKey, Vec<String>)> {
     let version = edited["apiVersion"].as_str()?;
     let name = edited["kind"].as_str()?;
     let custom = podlab_cluster::discovery::custom_kinds(cluster);
-    let kind = Kind::all().chain(custom).find(|kind| kind.info().matches_gvk(version, name))?;
+    let kind = Kind::all().chain(custom).find(|kind| kind.decodes(version, name))?;
 
     let meta = &edited["metadata"];
     let key = ObjectKey::new(

@@ -116,11 +116,7 @@ impl Discovery {
     }
 
     fn kind(&self, api_version: &str, name: &str) -> Option<Kind> {
-        let custom = self
-            .custom_kinds
-            .iter()
-            .copied()
-            .find(|kind| kind.info().matches_gvk(api_version, name));
+        let custom = self.custom_kinds.iter().copied().find(|kind| kind.decodes(api_version, name));
         let outdated = || {
             podlab_model::removed_api::still_served(api_version, name, self.version)
                 .map(|(kind, _)| kind)
