@@ -3,11 +3,13 @@
 //!
 //! Source: `apiextensions-apiserver/pkg/apiserver/customresource_handler.go`.
 
+use std::sync::Arc;
+
+use podlab_engine::SimTime;
 use podlab_etcd::Store;
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::custom_kind::{is_established, kinds_of};
-use podlab_model::metrics;
-use podlab_model::{Kind, Meta};
+use podlab_model::{Kind, Meta, Object, custom_names, metrics};
 
 use super::admission::{lookup, lookup_all};
 use super::conversion;
@@ -58,6 +60,16 @@ pub(super) fn resolve_kind(
         conversion::relabel(object, request.kind);
     }
     Ok(())
+}
+
+/// Gives a definition that is being written those of its names that are free.
+///
+/// **Simplified:** upstream, controllers do this in further writes.
+pub(super) fn accept_names(object: &mut Object, store: &Store<Stored>, now: SimTime) {
+    let Object::CustomResourceDefinition(definition) = object else { return };
+    let stored = lookup_all::<CustomResourceDefinition>(store, "");
+    let stored: Vec<_> = stored.iter().map(Arc::as_ref).collect();
+    custom_names::accept(Arc::make_mut(definition), &stored, now);
 }
 
 pub(super) fn find_served_kind(

@@ -16,6 +16,7 @@ pub mod controller_history;
 pub mod controller_ref;
 pub mod cron_job;
 pub mod custom_resource_finalizer;
+mod custom_resource_naming;
 pub mod daemon_set;
 pub mod deployment;
 pub mod disruption_budget;
@@ -108,5 +109,6 @@ pub fn all(options: &Options) -> Vec<Box<dyn Controller>> {
         Box::new(ephemeral_volume::EphemeralVolumeController),
         Box::new(service_cidr::ServiceCidrController),
         Box::new(flow_schema_status::FlowSchemaStatus),
+        Box::new(custom_resource_naming::CustomResourceNaming),
     ]
 }

@@ -17,6 +17,7 @@ use super::apiextensions::{
     CustomResourceSubresourceStatus, CustomResourceSubresources, JSONSchemaProps,
     WebhookConversion,
 };
+use super::custom_names;
 use super::jsonpath::Template;
 use super::kind::{Column, Kind, KindInfo, Scope};
 
@@ -173,7 +174,15 @@ impl fmt::Debug for CustomKind {
 /// first.
 #[must_use]
 pub fn kinds_of(definition: &CustomResourceDefinition) -> Vec<Kind> {
-    kinds_of_spec(&definition.spec)
+    // A name that another definition has is not served.
+    let accepted = custom_names::accepted(definition).filter(|_| is_established(definition));
+    match accepted.filter(|names| **names != definition.spec.names) {
+        Some(names) => kinds_of_spec(&CustomResourceDefinitionSpec {
+            names: names.clone(),
+            ..definition.spec.clone()
+        }),
+        None => kinds_of_spec(&definition.spec),
+    }
 }
 
 /// Like [`kinds_of`], given only the spec.

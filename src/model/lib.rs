@@ -9,7 +9,7 @@
 //!
 //! Reading order: [`kind`], [`object`], [`pod`], [`pod_status`], [`node`], [`meta`], [`lazy_meta`],
 //! [`well_known`], [`key`], [`time`], [`mod@decode`], [`value_reader`], [`custom_kind`],
-//! [`custom_object`], [`custom_schema`], [`gateway`], [`conversion`], [`cron`]; then values and
+//! [`custom_names`], [`custom_object`], [`custom_schema`], [`gateway`], [`conversion`], [`cron`]; then values and
 //! formats: [`quantity`], [`selector`], [`field_selector`], [`names`], [`age`], [`text`], [`yaml`],
 //! [`json_read`], [`json_text`], [`patch`], [`fields`], [`jsonpath`], [`suggest`],
 //! [`unified_diff`], [`ustar`], [`go_dump`], [`mod@cel`], [`api_types`], [`schema`], [`fidelity`],
@@ -25,6 +25,7 @@ pub mod conversion;
 pub mod cron;
 pub mod csi_migration;
 pub mod custom_kind;
+pub mod custom_names;
 pub mod custom_object;
 pub mod custom_schema;
 pub mod decode;

@@ -15,7 +15,7 @@ use crate::registry::warnings::unread;
 use crate::request::{Body, Payload};
 use crate::status::Status;
 use crate::stored::{Record, Stored};
-use crate::{decode, registry, storage_key};
+use crate::{custom_resources, decode, registry, storage_key};
 use podlab_etcd::Txn;
 use podlab_model::flowcontrol::PriorityLevelConfiguration;
 use podlab_model::pod_event::{PodEvent, StoredPodEvent};
@@ -146,6 +146,7 @@ fn admit(object: &mut Object, ctx: &mut WriteCtx<'_>) -> Result<Reservations, Bo
     registry::fill_for_create(object.meta_mut(), ctx.now, ctx.random);
     registry::apply_feature_gates(object, None, ctx.gates);
     registry::prepare_for_create(object, ctx.now);
+    custom_resources::accept_names(object, ctx.store, ctx.now);
     if let Object::CertificateSigningRequest(request) = object {
         registry::certificate_signing_request::set_requester(
             Arc::make_mut(request),

@@ -10,7 +10,7 @@ use crate::registry::warnings::unread;
 use crate::request::{Body, Payload, Request, Subresource, Verb};
 use crate::status::Status;
 use crate::stored::{Record, Stored};
-use crate::{decode, registry, storage_key};
+use crate::{custom_resources, decode, registry, storage_key};
 use podlab_etcd::{KeyValue, Txn};
 use podlab_model::{Kind, Meta, Object};
 
@@ -168,6 +168,7 @@ fn admit_and_store(
         _ => {
             registry::apply_feature_gates(&mut object, Some(old), ctx.gates);
             registry::prepare_for_update(&mut object, old);
+            custom_resources::accept_names(&mut object, ctx.store, ctx.now);
             admission::mutate(&mut object, Some(old), &mut ctx.admission_ctx())?;
             ctx.check_escalation(&object, Some(old))?;
             registry::validate_update(&object, old, ctx.warnings)?;

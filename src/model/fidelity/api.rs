@@ -163,8 +163,8 @@ pub(super) const ROWS: &[Row] = &[
         "CustomResourceDefinition",
         "names, versions, pruning, defaults, printer columns, status, scale",
         Simplified,
-        "A definition is established as soon as it is created. A conversion webhook is called \
-         for each object on each read, without a cache.",
+        "A definition whose names are free is established as soon as it is created. A conversion \
+         webhook is called for each object on each read, without a cache.",
     ),
     row(
         "CustomResourceDefinition",

@@ -1,9 +1,5 @@
 //! CustomResourceDefinitions. Source:
-//! `apiextensions-apiserver/pkg/{registry/customresourcedefinition,apis/apiextensions}`,
-//! `pkg/controller/{status,establish}`.
-//!
-//! Simplified: a CRD is accepted and established in the write that creates it; upstream, two
-//! controllers do so asynchronously. Name conflicts are rejected in that write too.
+//! `apiextensions-apiserver/pkg/{registry/customresourcedefinition,apis/apiextensions}`.
 
 mod json_path;
 mod rules;
@@ -14,10 +10,9 @@ mod validation;
 use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::apiextensions::{
-    CustomResourceConversion, CustomResourceDefinition, CustomResourceDefinitionCondition,
-    CustomResourceDefinitionStatus,
+    CustomResourceConversion, CustomResourceDefinition, CustomResourceDefinitionStatus,
 };
-use podlab_model::time;
+use podlab_model::custom_kind::is_established;
 
 use super::admission_webhook::DEFAULT_SERVICE_PORT;
 use super::{Strategy, custom_resource};
@@ -50,19 +45,9 @@ impl Strategy for CustomResourceDefinition {
         }
     }
 
-    fn prepare_for_create(&mut self, now: SimTime) {
+    fn prepare_for_create(&mut self, _now: SimTime) {
         let stored = self.spec.versions.iter().find(|version| version.storage);
         self.status = Some(CustomResourceDefinitionStatus {
-            accepted_names: Some(self.spec.names.clone()),
-            conditions: Some(vec![
-                condition("NamesAccepted", "NoConflicts", "no conflicts found", now),
-                condition(
-                    "Established",
-                    "InitialNamesAccepted",
-                    "the initial names have been accepted",
-                    now,
-                ),
-            ]),
             stored_versions: Some(stored.iter().map(|version| version.name.clone()).collect()),
             ..CustomResourceDefinitionStatus::default()
         });
@@ -71,7 +56,6 @@ impl Strategy for CustomResourceDefinition {
     fn prepare_for_update(&mut self, old: &Self) {
         self.status.clone_from(&old.status);
         if let Some(status) = &mut self.status {
-            status.accepted_names = Some(self.spec.names.clone());
             // Objects stay in etcd in the version they were written in, so this list only grows.
             let stored = status.stored_versions.get_or_insert_default();
             // Validation rejects more than one storage version.
@@ -92,6 +76,7 @@ impl Strategy for CustomResourceDefinition {
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
         const IMMUTABLE: &str = "field is immutable";
+        let is_served = is_established(old);
         let new = &self.spec;
         let old = &old.spec;
 
@@ -101,10 +86,10 @@ impl Strategy for CustomResourceDefinition {
         if new.names.plural != old.names.plural {
             errors.invalid("spec.names.plural", new.names.plural.as_str(), IMMUTABLE);
         }
-        if new.scope != old.scope {
+        if is_served && new.scope != old.scope {
             errors.invalid("spec.scope", new.scope.as_str(), IMMUTABLE);
         }
-        if new.names.kind != old.names.kind {
+        if is_served && new.names.kind != old.names.kind {
             errors.invalid("spec.names.kind", new.names.kind.as_str(), IMMUTABLE);
         }
     }
@@ -127,21 +112,4 @@ pub(super) fn unrecognized_formats(definition: &CustomResourceDefinition) -> Vec
         });
     }
     formats
-}
-
-/// A condition that became true at `now`.
-fn condition(
-    type_: &str,
-    reason: &str,
-    message: &str,
-    now: SimTime,
-) -> CustomResourceDefinitionCondition {
-    CustomResourceDefinitionCondition {
-        type_: type_.into(),
-        status: "True".into(),
-        reason: Some(reason.into()),
-        message: Some(message.into()),
-        last_transition_time: Some(time::time(now)),
-        ..CustomResourceDefinitionCondition::default()
-    }
 }
