@@ -1,9 +1,12 @@
 //! Cron schedules for CronJobs: five fields, month and weekday names, steps, and descriptors such
-//! as `@daily`.
+//! as `@daily` and `@every 90m`.
 //!
 //! Models `ParseStandard` of `robfig/cron/v3`, including its error messages.
 
+use podlab_engine::{SimDuration, go_parse};
 use thiserror::Error;
+
+const NANOS_PER_SECOND: i64 = 1_000_000_000;
 
 /// An invalid schedule, with the Go parser's message.
 #[derive(Clone, Debug, Error, PartialEq, Eq)]
@@ -62,6 +65,8 @@ pub struct Schedule {
     days: BitSet,
     months: BitSet,
     weekdays: BitSet,
+    /// With `@every`, the fields above match nothing.
+    interval: Option<SimDuration>,
 }
 
 impl Schedule {
@@ -69,6 +74,12 @@ impl Schedule {
     pub fn parse(text: &str) -> Result<Self, CronError> {
         if text.is_empty() {
             return Err(CronError("empty spec string".into()));
+        }
+
+        if let Some(duration) = text.strip_prefix("@every ") {
+            let nanos = go_parse::duration(duration)
+                .map_err(|error| CronError(format!("failed to parse duration {text}: {error}")))?;
+            return Ok(Self::every(nanos));
         }
 
         if text.starts_with('@') {
@@ -93,7 +104,28 @@ impl Schedule {
             days: parse_field(days, &DAYS)?,
             months: parse_field(months, &MONTHS)?,
             weekdays: parse_field(weekdays, &WEEKDAYS)?,
+            interval: None,
         })
+    }
+
+    /// The interval has whole seconds, and at least one. Source: `Every`.
+    fn every(nanos: i64) -> Self {
+        let seconds = (nanos / NANOS_PER_SECOND).max(1).unsigned_abs();
+        let never = BitSet { bits: 0, is_star: false };
+        Self {
+            minutes: never,
+            hours: never,
+            days: never,
+            months: never,
+            weekdays: never,
+            interval: Some(SimDuration::from_secs(seconds)),
+        }
+    }
+
+    /// The time between two runs of an `@every` schedule, which ignores the calendar.
+    #[must_use]
+    pub fn interval(&self) -> Option<SimDuration> {
+        self.interval
     }
 
     /// Whether anything is due on a day; `weekday` counts from Sunday, which is 0.

@@ -328,8 +328,8 @@ impl Sync {
         };
 
         let schedule = ZonedSchedule { schedule: &schedule, zone };
-        self.requeue_after =
-            times::next(&schedule, ctx.now).map(|next| next.since(ctx.now) + NEXT_SCHEDULE_DELTA);
+        self.requeue_after = times::upcoming(&schedule, &cron, ctx.now)
+            .map(|next| next.since(ctx.now) + NEXT_SCHEDULE_DELTA);
 
         // However many times were missed, only the most recent one gets a Job.
         let deadline = spec

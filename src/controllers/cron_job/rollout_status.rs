@@ -16,5 +16,6 @@ pub fn rollout_status(cron: &CronJob, now: SimTime) -> Option<RolloutStatus> {
     }
     let schedule = Schedule::parse(&cron.spec.schedule).ok()?;
     let zone = cron.spec.time_zone.as_deref().map_or(Some(TimeZone::UTC), time::zone)?;
-    times::next(&ZonedSchedule { schedule: &schedule, zone }, now).map(RolloutStatus::SleepsUntil)
+    times::upcoming(&ZonedSchedule { schedule: &schedule, zone }, cron, now)
+        .map(RolloutStatus::SleepsUntil)
 }

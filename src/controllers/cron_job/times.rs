@@ -25,7 +25,11 @@ pub struct ZonedSchedule<'a> {
 /// The first scheduled time after `after`.
 #[must_use]
 pub fn next(schedule: &ZonedSchedule<'_>, after: SimTime) -> Option<SimTime> {
-    // Schedules have a resolution of one minute.
+    if let Some(interval) = schedule.schedule.interval() {
+        return Some(SimTime::from_secs(after.as_secs()) + interval);
+    }
+
+    // Other schedules have a resolution of one minute.
     let mut at = (after.as_secs() / MINUTE + 1) * MINUTE;
     let end = at + DAYS_MAX * DAY;
     while at < end {
@@ -44,6 +48,17 @@ pub fn next(schedule: &ZonedSchedule<'_>, after: SimTime) -> Option<SimTime> {
         at += MINUTE;
     }
     None
+}
+
+/// The first time after `now` at which a CronJob is due.
+#[must_use]
+pub fn upcoming(schedule: &ZonedSchedule<'_>, cron: &CronJob, now: SimTime) -> Option<SimTime> {
+    let Some(interval) = schedule.schedule.interval() else { return next(schedule, now) };
+
+    // Intervals count from the last run, or from the creation.
+    let begin = earliest(cron, &cron.status.clone().unwrap_or_default(), None, now).as_secs();
+    let since_last = now.as_secs().saturating_sub(begin) % interval.as_secs();
+    Some(SimTime::from_secs(now.as_secs() - since_last) + interval)
 }
 
 /// The scheduled times after `earliest` and up to `now`, oldest first. Only the newest ones are

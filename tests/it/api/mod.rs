@@ -19,6 +19,7 @@ mod quota_scopes;
 mod recorded;
 mod requests;
 mod revisions;
+mod schedules;
 mod server_paths;
 mod service_ranges;
 mod transition_rules;

@@ -85,7 +85,7 @@ fn times_around(cron: &CronJob, now: SimTime) -> Option<(Option<SimTime>, SimTim
 
     let earliest = times::earliest(cron, &cron.status.clone().unwrap_or_default(), None, now);
     let missed = times::missed(&schedule, earliest, now.saturating_sub(START_TIME));
-    Some((missed.last().copied(), times::next(&schedule, now)?))
+    Some((missed.last().copied(), times::upcoming(&schedule, cron, now)?))
 }
 
 fn key_of(job: &Arc<Job>) -> ObjectKey {
