@@ -345,7 +345,8 @@ fn expected(budget: &PodDisruptionBudget, pods: usize, owners: &Owners) -> (i32,
             let expected = owners.scale();
             (expected, scaled(Some(share), expected, true))
         }
-        None => (to_i32(pods), 0),
+        // No Pod is expected, and so no disruption is allowed.
+        None => (0, 0),
     }
 }
 

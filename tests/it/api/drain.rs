@@ -3,6 +3,7 @@
 use podlab::cluster::Cluster;
 
 use crate::harness::{assert_output, booted, kubectl, kubectl_ok, wait};
+use crate::workstation::sh;
 
 fn with_web() -> Cluster {
     let mut cluster = booted(1, 1, 30);
@@ -34,4 +35,16 @@ fn the_wait_for_a_pod_ends_when_it_is_overdue() {
     assert_output(&mut cluster.clone(), drain, &["context deadline exceeded"]);
     let line = format!("{drain} --skip-wait-for-delete-timeout=10");
     assert_output(&mut cluster, &line, &["node/node-1 drained"]);
+}
+
+#[test]
+fn a_budget_without_a_number_allows_no_disruption() {
+    let script = r#"
+        kubectl create deployment web --image=nginx --replicas=2 >/dev/null
+        echo '{"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "web"},
+          "spec": {"selector": {"matchLabels": {"app": "web"}}}}' | kubectl create -f - >/dev/null
+        sleep 30
+        kubectl get pdb web -o 'jsonpath={.status.currentHealthy} {.status.disruptionsAllowed}'"#;
+
+    assert_eq!(sh(&mut booted(1, 1, 25), script), "2 0");
 }
