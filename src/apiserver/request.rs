@@ -261,6 +261,9 @@ pub struct Options {
     /// The duplicate keys of a YAML body: `line 9: key "foo" already set in map`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub yaml_errors: Vec<Arc<str>>,
+    /// The `apiVersion` in the URL, if it is not that of the request's kind.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub api_version: Option<Arc<str>>,
 }
 
 /// The `resourceVersionMatch` parameter of a list or watch.

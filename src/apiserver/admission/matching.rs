@@ -18,7 +18,7 @@ use podlab_model::core::Namespace;
 use podlab_model::metav1::LabelSelector;
 use podlab_model::{Kind, Meta, Selector};
 
-use super::attributes::Attributes;
+use super::attributes::{Attributes, GroupVersion};
 use super::lookup;
 
 /// A common view of `RuleWithOperations` and `NamedRuleWithOperations`.
@@ -58,14 +58,10 @@ impl<'a> From<&'a NamedRuleWithOperations> for Rule<'a> {
 }
 
 impl Rule<'_> {
-    fn matches(&self, attrs: &Attributes<'_>, is_exact: bool) -> bool {
+    fn matches(&self, attrs: &Attributes<'_>, version: GroupVersion) -> bool {
         let info = attrs.request.kind.info();
-        // With `matchPolicy: Equivalent`, any version that serves the kind will do.
-        let is_version = if is_exact {
-            self.covers_version(info.group, info.version)
-        } else {
-            info.served().any(|(group, version)| self.covers_version(group, version))
-        };
+        let is_version =
+            covers(self.groups, version.group) && covers(self.versions, version.version);
 
         let is_resource = self.resources.iter().any(|wanted| {
             let (resource, subresource) = wanted.split_once('/').unwrap_or((wanted, ""));
@@ -84,10 +80,6 @@ impl Rule<'_> {
 
         is_scope && is_operation && is_version && is_resource && is_name
     }
-
-    fn covers_version(&self, group: &str, version: &str) -> bool {
-        covers(self.groups, group) && covers(self.versions, version)
-    }
 }
 
 /// Whether `list` has `value` or the wildcard.
@@ -95,30 +87,50 @@ fn covers(list: &[String], value: &str) -> bool {
     list.iter().any(|entry| entry == "*" || entry == value)
 }
 
-pub(super) fn matches_rules(
-    rules: &[RuleWithOperations],
-    policy: Option<&str>,
+/// The version in which rules match a request. With `matchPolicy: Equivalent`, any version that
+/// serves the kind will do; the requested one comes first.
+fn version_of_match<'r>(
+    rules: impl Iterator<Item = Rule<'r>> + Clone,
+    match_policy: Option<&str>,
     attrs: &Attributes<'_>,
-) -> bool {
-    rules.iter().any(|rule| Rule::from(rule).matches(attrs, policy == Some("Exact")))
+) -> Option<GroupVersion> {
+    let is_equivalent = match_policy != Some("Exact");
+    let equivalent = GroupVersion::all_of(attrs.request.kind).filter(|_| is_equivalent);
+
+    let mut versions = std::iter::once(attrs.requested_version()).chain(equivalent);
+    versions.find(|version| rules.clone().any(|rule| rule.matches(attrs, *version)))
 }
 
-pub(super) fn matches_resources(
+/// The version in which the rules of a webhook match a request, if they do.
+pub(super) fn match_rules(
+    rules: &[RuleWithOperations],
+    match_policy: Option<&str>,
+    attrs: &Attributes<'_>,
+) -> Option<GroupVersion> {
+    version_of_match(rules.iter().map(Rule::from), match_policy, attrs)
+}
+
+/// The version in which a policy or a binding matches a request, if it does.
+pub(super) fn match_resources(
     wanted: &MatchResources,
     attrs: &Attributes<'_>,
     store: &Store<Stored>,
-) -> bool {
-    let is_exact = wanted.match_policy.as_deref() == Some("Exact");
-    let any = |rules: &Option<Vec<NamedRuleWithOperations>>| {
-        rules.iter().flatten().any(|rule| Rule::from(rule).matches(attrs, is_exact))
+) -> Option<GroupVersion> {
+    let version_of = |rules: &[NamedRuleWithOperations]| {
+        version_of_match(rules.iter().map(Rule::from), wanted.match_policy.as_deref(), attrs)
     };
-    // A binding without rules does not narrow down what its policy matches.
-    let is_included =
-        wanted.resource_rules.as_ref().is_none_or(Vec::is_empty) || any(&wanted.resource_rules);
-    is_included
-        && !any(&wanted.exclude_resource_rules)
+
+    let version = match wanted.resource_rules.as_deref().unwrap_or_default() {
+        // A binding without rules does not narrow down what its policy matches.
+        [] => attrs.requested_version(),
+        rules => version_of(rules)?,
+    };
+
+    let is_excluded = wanted.exclude_resource_rules.as_deref().and_then(version_of).is_some();
+    let is_selected = !is_excluded
         && matches_namespace_selector(wanted.namespace_selector.as_ref(), attrs, store)
-        && matches_object_selector(wanted.object_selector.as_ref(), attrs)
+        && matches_object_selector(wanted.object_selector.as_ref(), attrs);
+    is_selected.then_some(version)
 }
 
 fn labels_of(value: &Value) -> BTreeMap<String, String> {

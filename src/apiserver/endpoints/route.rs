@@ -105,7 +105,10 @@ impl Route {
         if let (Verb::Create, Body::Manifest(value)) = (verb, &mut body) {
             self.fill_namespace(kind, value);
         }
-        self.apply_version(kind, &mut body);
+        options.api_version = self.other_version(kind).map(Arc::from);
+        if let Some(api_version) = &options.api_version {
+            apply_version(api_version, kind, &mut body);
+        }
 
         Ok(Request {
             user: Arc::clone(&self.credentials.user),
@@ -122,16 +125,11 @@ impl Route {
         })
     }
 
-    /// A body without `apiVersion` is in the version of the URL, which matters for the kinds that
-    /// have two.
-    fn apply_version(&self, kind: Kind, body: &mut Body) {
-        let (Body::Manifest(value) | Body::Patch(_, value)) = body else { return };
+    /// The `apiVersion` of the URL, unless `kind` is stored in it.
+    fn other_version(&self, kind: Kind) -> Option<String> {
         let ResourcePath { group, version, .. } = &self.target;
         let is_stored_version = kind.info().group == *group && kind.info().version == *version;
-        if !is_stored_version && value.is_object() && value.get("apiVersion").is_none() {
-            value["apiVersion"] = format!("{group}/{version}").into();
-            podlab_model::conversion::to_stored(kind, value);
-        }
+        (!is_stored_version).then(|| format!("{group}/{version}"))
     }
 
     /// Defaults `metadata.namespace` to the namespace in the URL.
@@ -142,6 +140,16 @@ impl Route {
         if let Some(meta) = value.get_mut("metadata").and_then(serde_json::Value::as_object_mut) {
             meta.entry("namespace").or_insert_with(|| self.target.namespace.as_str().into());
         }
+    }
+}
+
+/// A body without `apiVersion` is in the version of the URL, which matters for the kinds that have
+/// two.
+fn apply_version(api_version: &str, kind: Kind, body: &mut Body) {
+    let (Body::Manifest(value) | Body::Patch(_, value)) = body else { return };
+    if value.is_object() && value.get("apiVersion").is_none() {
+        value["apiVersion"] = api_version.into();
+        podlab_model::conversion::to_stored(kind, value);
     }
 }
 

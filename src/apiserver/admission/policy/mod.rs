@@ -52,21 +52,20 @@ pub(super) fn validate(
 
     // A denial does not end the loop, because later bindings may still add warnings.
     let bindings = lookup_all::<ValidatingAdmissionPolicyBinding>(ctx.store, "");
+    let store = ctx.store;
     let mut first_rejection = None;
     for policy in &policies {
         let spec = policy.spec.clone().unwrap_or_default();
-        let constraints = spec.match_constraints.as_ref();
-        if !constraints.is_some_and(|wanted| matching::matches_resources(wanted, attrs, ctx.store))
-        {
-            continue;
-        }
+        let version_of = |wanted| matching::match_resources(wanted, attrs, store);
+        let Some(version) = spec.match_constraints.as_ref().and_then(version_of) else { continue };
+        let attrs = &attrs.in_version(version);
 
         let name = policy.metadata.name();
         // A policy without a binding has no effect.
         for binding in bindings.iter().filter(|binding| binding.spec.policy_name == name) {
             let wanted = binding.spec.match_resources.as_ref();
             // A binding can only narrow what its policy matches.
-            if !wanted.is_none_or(|wanted| matching::matches_resources(wanted, attrs, ctx.store)) {
+            if wanted.is_some_and(|wanted| version_of(wanted).is_none()) {
                 continue;
             }
 

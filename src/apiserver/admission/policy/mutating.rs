@@ -18,7 +18,7 @@ use podlab_model::fields::{MergeSchema, merge};
 use podlab_model::{Meta, Object, patch};
 
 use super::{params, policy_scope, with_authorization, with_variables};
-use crate::admission::attributes::Attributes;
+use crate::admission::attributes::{Attributes, GroupVersion};
 use crate::admission::{AdmissionCtx, lookup_all, matching};
 
 /// Selects the policies to run.
@@ -77,17 +77,16 @@ pub(in crate::admission) fn mutate(
         }
 
         let attrs = Attributes::new(ctx.request, Some(object), old);
-        let is_match =
-            |wanted: &MatchResources| matching::matches_resources(wanted, &attrs, ctx.store);
-        if !spec.match_constraints.as_ref().is_some_and(is_match) {
-            continue;
-        }
+        let version_of =
+            |wanted: &MatchResources| matching::match_resources(wanted, &attrs, ctx.store);
+        let Some(version) = spec.match_constraints.as_ref().and_then(version_of) else { continue };
 
         let name = policy.metadata.name();
         for binding in &bindings {
             let binding_spec = binding.spec.clone().unwrap_or_default();
+            let wanted = binding_spec.match_resources.as_ref();
             if binding_spec.policy_name.as_deref() != Some(name)
-                || !binding_spec.match_resources.as_ref().is_none_or(is_match)
+                || wanted.is_some_and(|wanted| version_of(wanted).is_none())
             {
                 continue;
             }
@@ -95,7 +94,7 @@ pub(in crate::admission) fn mutate(
             // An authorization check makes the policy run again, so each run starts from a copy.
             let (new, found) = with_authorization(ctx, |authorizer| {
                 let mut new = object.clone();
-                let errors = invoke(&spec, binding, &mut new, old, ctx, authorizer);
+                let errors = invoke(&spec, binding, version, &mut new, old, ctx, authorizer);
                 (new, errors)
             });
             *object = new;
@@ -121,6 +120,7 @@ pub(in crate::admission) fn mutate(
 fn invoke(
     spec: &MutatingAdmissionPolicySpec,
     binding: &MutatingAdmissionPolicyBinding,
+    version: GroupVersion,
     object: &mut Object,
     old: Option<&Object>,
     ctx: &AdmissionCtx<'_>,
@@ -139,6 +139,7 @@ fn invoke(
     let mut errors = Vec::new();
     for param in params {
         let attrs = Attributes::new(ctx.request, Some(object), old);
+        let attrs = attrs.in_version(version);
         let scope = policy_scope(&attrs, &param, ctx, authorizer);
         let conditions = spec.match_conditions.as_deref().unwrap_or_default();
         match matching::matches_conditions(conditions, &scope) {
@@ -153,9 +154,10 @@ fn invoke(
         for mutation in spec.mutations.iter().flatten() {
             // Each mutation sees the result of the one before.
             let attrs = Attributes::new(ctx.request, Some(object), old);
+            let attrs = attrs.in_version(version);
             let scope = policy_scope(&attrs, &param, ctx, authorizer);
             let (scope, _) = with_variables(spec.variables.as_deref().unwrap_or_default(), scope);
-            match apply_mutation(mutation, object, &attrs.object, &scope) {
+            match apply_mutation(mutation, object, &attrs, &scope) {
                 Ok(Some(new)) => *object = new,
                 Ok(None) => {}
                 Err(error) => {
@@ -171,9 +173,10 @@ fn invoke(
 fn apply_mutation(
     mutation: &Mutation,
     object: &Object,
-    current: &Value,
+    attrs: &Attributes<'_>,
     scope: &Scope,
 ) -> Result<Option<Object>, MutationError> {
+    let current = &attrs.object;
     let value = if mutation.patch_type == "JSONPatch" {
         let source = mutation.json_patch.as_ref().and_then(|patch| patch.expression.as_deref());
         match apply_json_patch(current, &construct(source, scope)?)? {
@@ -189,7 +192,7 @@ fn apply_mutation(
     };
 
     // The patch may have added fields that have defaults of their own.
-    let (mut new, _) = decode::patched(object.kind(), value)
+    let (mut new, _) = decode::patched(object.kind(), attrs.with_changes(object, value))
         .map_err(|error| MutationError::Undecodable(error.to_string()))?;
     registry::apply_defaults(&mut new);
     Ok(Some(new))
@@ -220,7 +223,7 @@ fn apply_configuration(
     mut configuration: Value,
 ) -> Result<Value, MutationError> {
     let kind = object.kind();
-    configuration["apiVersion"] = json!(kind.api_version());
+    configuration["apiVersion"] = current["apiVersion"].clone();
     configuration["kind"] = json!(kind.name());
 
     // Decoding finds the fields that the kind does not have.

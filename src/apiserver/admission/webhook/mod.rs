@@ -12,6 +12,7 @@ mod hook;
 pub(crate) mod response;
 mod target;
 
+use std::borrow::Cow;
 use std::sync::Arc;
 
 use podlab_engine::Sort;
@@ -90,18 +91,19 @@ fn call_mutating_hook(
     ctx: &mut AdmissionCtx<'_>,
 ) -> Result<Option<bool>, Box<Status>> {
     let attributes = Attributes::new(ctx.request, Some(object), old);
+    let Some(attributes) = hook.select(&attributes, ctx.store)? else { return Ok(None) };
     let patch = match ask_mutating_hook(&attributes, old, hook, round, ctx)? {
         Answer::NotCalled => return Ok(None),
         Answer::Allowed => return Ok(Some(false)),
         Answer::Patched(patch) => patch,
     };
 
-    let before = attributes.object;
-    let after = response::apply_patch(hook, &before, &patch)?;
-    if after == before {
+    let after = response::apply_patch(hook, &attributes.object, &patch)?;
+    if after == attributes.object {
         return Ok(Some(false));
     }
 
+    let after = attributes.with_changes(object, after);
     let (mut changed, _) = decode::patched(object.kind(), after).map_err(|error| {
         Box::new(Status::internal(&crate::go_json::unmarshal_error(object.kind(), &error)))
     })?;
@@ -117,7 +119,8 @@ pub(super) fn consult_mutating(
     ctx: &mut AdmissionCtx<'_>,
 ) -> Result<(), Box<Status>> {
     for hook in &mutating_hooks(ctx) {
-        let Answer::Patched(patch) = ask_mutating_hook(attributes, old, hook, 0, ctx)? else {
+        let Some(attributes) = hook.select(attributes, ctx.store)? else { continue };
+        let Answer::Patched(patch) = ask_mutating_hook(&attributes, old, hook, 0, ctx)? else {
             continue;
         };
         let patched = response::apply_patch(hook, &attributes.object, &patch);
@@ -134,7 +137,7 @@ pub(super) fn consult_mutating(
 
 /// The outcome of a mutating webhook that does not deny the request.
 enum Answer {
-    /// The webhook does not match the request.
+    /// A preview calls no webhook.
     NotCalled,
     Allowed,
     /// With a base64-encoded JSON patch.
@@ -148,9 +151,7 @@ fn ask_mutating_hook(
     round: u8,
     ctx: &mut AdmissionCtx<'_>,
 ) -> Result<Answer, Box<Status>> {
-    if !hook.should_call(attributes, ctx.store)?
-        || hook.is_only_previewed(Kind::MutatingWebhookConfiguration, ctx)
-    {
+    if hook.is_only_previewed(Kind::MutatingWebhookConfiguration, ctx) {
         return Ok(Answer::NotCalled);
     }
 
@@ -177,14 +178,13 @@ pub(super) fn validate(
     let mut pending = None;
     let hooks = validating_hooks(ctx);
     for hook in &hooks {
-        if !hook.should_call(attributes, ctx.store)?
-            || hook.is_only_previewed(Kind::ValidatingWebhookConfiguration, ctx)
-        {
+        let Some(attributes) = hook.select(attributes, ctx.store)? else { continue };
+        if hook.is_only_previewed(Kind::ValidatingWebhookConfiguration, ctx) {
             continue;
         }
         let key = CallKey::new(hook, false, 0, old);
         if ctx.calls.result_for(&key).is_none() {
-            pending = Some(ctx.calls.enqueue(key, hook, attributes, ctx.store, ctx.random));
+            pending = Some(ctx.calls.enqueue(key, hook, &attributes, ctx.store, ctx.random));
         } else {
             completed.push((ctx.calls.arrival_order(&key), key, hook));
         }
@@ -233,25 +233,31 @@ impl Hook {
         true
     }
 
+    /// The request in the version that the webhook wants; `None` if it does not want the request.
     /// Fails if a match condition cannot be evaluated and the webhook fails closed.
-    fn should_call(
+    fn select<'s, 'r>(
         &self,
-        attrs: &Attributes<'_>,
+        attrs: &'s Attributes<'r>,
         store: &Store<Stored>,
-    ) -> Result<bool, Box<Status>> {
+    ) -> Result<Option<Cow<'s, Attributes<'r>>>, Box<Status>> {
+        let Some(version) = matching::match_rules(&self.rules, self.match_policy.as_deref(), attrs)
+        else {
+            return Ok(None);
+        };
         if attrs.is_exempt()
-            || !matching::matches_rules(&self.rules, self.match_policy.as_deref(), attrs)
             || !matching::matches_namespace_selector(self.namespace_selector.as_ref(), attrs, store)
             || !matching::matches_object_selector(self.object_selector.as_ref(), attrs)
         {
-            return Ok(false);
+            return Ok(None);
         }
+
+        let attrs = attrs.in_version(version);
         if self.conditions.is_empty() {
-            return Ok(true);
+            return Ok(Some(attrs));
         }
-        match matching::matches_conditions(&self.conditions, &matching::cel_scope(attrs)) {
-            Ok(holds) => Ok(holds),
-            Err(_) if self.ignores_failures => Ok(false),
+        match matching::matches_conditions(&self.conditions, &matching::cel_scope(&attrs)) {
+            Ok(holds) => Ok(holds.then_some(attrs)),
+            Err(_) if self.ignores_failures => Ok(None),
             Err(reason) => {
                 Err(Box::new(Status::forbidden(attrs.request.kind, attrs.display_name(), &reason)))
             }
