@@ -319,6 +319,13 @@ pub(super) fn has_webhooks_or_policies(store: &Store<Stored>) -> bool {
         .any(|kind| store.iter(&storage_key::range(*kind, "")).next().is_some())
 }
 
+/// Whether a validating policy or webhook has a rule for a request to a subresource.
+pub(super) fn has_validating_rule(request: &Request, store: &Store<Stored>) -> bool {
+    let attrs =
+        Attributes::for_subresource(request, serde_json::json!({}), serde_json::Value::Null);
+    policy::has_rule_for(&attrs, store) || webhook::has_validating_rule_for(&attrs, store)
+}
+
 /// Whether a change to this etcd key can affect `has_webhooks_or_policies`.
 pub(super) fn is_webhook_or_policy_key(key: &str) -> bool {
     DYNAMIC_ADMISSION_KINDS.iter().any(|kind| key.starts_with(storage_key::prefix(*kind)))
@@ -359,7 +366,7 @@ impl AdmissionCtx<'_> {
 }
 
 /// Runs validating policies and webhooks for a subresource with its own body type: binding,
-/// eviction, scale or a connection.
+/// eviction, scale, token or a connection.
 pub(super) fn validate_subresource(
     new_and_old: impl FnOnce() -> (serde_json::Value, serde_json::Value),
     old: Option<&Object>,

@@ -428,7 +428,10 @@ impl ApiServer {
                 self.handle_review(inbound, ctx);
                 Ok(())
             }
-            (Verb::Create, Subresource::Token) => {
+            // Only the write path can wait for webhooks, but it costs a read from etcd.
+            (Verb::Create, Subresource::Token)
+                if !admission::has_validating_rule(request, ctx.store) =>
+            {
                 let token = self.tokens.issue(request, ctx.store, ctx.now, &mut self.random)?;
                 self.respond(
                     Pending::new(inbound, ctx.now),

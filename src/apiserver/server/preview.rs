@@ -117,6 +117,7 @@ impl ApiServer {
                 gates: self.gates,
                 tainted_nodes: self.tainted_nodes,
                 authorizer: &self.authorizer,
+                tokens: &self.tokens,
                 encryption: &self.encryption,
                 annotations: None,
                 has_dynamic_admission: admission::has_webhooks_or_policies(store),

@@ -122,6 +122,7 @@ impl ApiServer {
             gates: self.gates,
             tainted_nodes: self.tainted_nodes,
             authorizer: &self.authorizer,
+            tokens: &self.tokens,
             encryption: &self.encryption,
             annotations,
             has_dynamic_admission,
@@ -311,6 +312,7 @@ pub(super) fn run_verb(
     let request = &write_ctx.inbound.request;
     match (request.verb, request.subresource) {
         (_, part) if part.is_upgraded() => verbs::proxy::attempt(write_ctx),
+        (Verb::Create, Subresource::Token) => verbs::token::attempt(write_ctx),
         (Verb::Create, Subresource::Binding) => verbs::binding::attempt(write_ctx, current),
         (Verb::Create, Subresource::Eviction) => verbs::eviction::attempt(write_ctx, current),
         (verb, subresource) if verbs::scale::is_write(verb, subresource) => {

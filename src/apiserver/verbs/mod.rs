@@ -18,6 +18,7 @@ pub(super) mod proxy;
 pub(super) mod review;
 pub(super) mod scale;
 mod summary;
+pub(super) mod token;
 pub(super) mod update;
 
 use std::cell::RefCell;
@@ -33,6 +34,7 @@ use super::admission::resource_quota::Charge;
 use super::admission::webhook::calls::Calls;
 use super::admission::{AdmissionCtx, TaintedNodes};
 use super::audit::Annotations;
+use super::authentication::Tokens;
 use super::authorization::Authorizer;
 use super::conversion::{self, Converter};
 use super::effect::Inbound;
@@ -66,6 +68,7 @@ pub(super) struct WriteCtx<'a> {
     pub(super) gates: FeatureGates,
     pub(super) tainted_nodes: TaintedNodes,
     pub(super) authorizer: &'a Authorizer,
+    pub(super) tokens: &'a Tokens,
     pub(super) encryption: &'a Encryption,
     /// Those of the request's audit event, if it has one.
     pub(super) annotations: Option<&'a mut Annotations>,

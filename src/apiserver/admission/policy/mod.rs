@@ -12,6 +12,8 @@ use crate::authentication::service_account;
 use crate::authorization::{self, Decision};
 use crate::preview::Objection;
 use crate::status::{FieldCause, Reason, Status};
+use crate::stored::Stored;
+use podlab_etcd::Store;
 use podlab_model::Meta;
 use podlab_model::admissionregistration::{
     ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding, ValidatingAdmissionPolicySpec,
@@ -80,6 +82,13 @@ pub(super) fn validate(
     }
 
     first_rejection.map_or(Ok(()), Err)
+}
+
+pub(super) fn has_rule_for(attrs: &Attributes<'_>, store: &Store<Stored>) -> bool {
+    let policies = lookup_all::<ValidatingAdmissionPolicy>(store, "");
+    let mut constraints =
+        policies.iter().filter_map(|policy| policy.spec.as_ref()?.match_constraints.as_ref());
+    constraints.any(|wanted| matching::match_resources(wanted, attrs, store).is_some())
 }
 
 /// Returns a rejection if the binding's actions include `Deny`.

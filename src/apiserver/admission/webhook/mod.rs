@@ -207,6 +207,14 @@ pub(super) fn validate(
     rejection.map_or(Ok(()), Err)
 }
 
+pub(super) fn has_validating_rule_for(attributes: &Attributes<'_>, store: &Store<Stored>) -> bool {
+    let all = lookup_all::<ValidatingWebhookConfiguration>(store, "");
+    let mut hooks = all.iter().flat_map(|one| hook::validating_hooks(one));
+    hooks.any(|hook| {
+        matching::match_rules(&hook.rules, hook.match_policy.as_deref(), attributes).is_some()
+    })
+}
+
 fn mutating_hooks(ctx: &AdmissionCtx<'_>) -> Vec<Hook> {
     if !ctx.has(super::Plugin::MutatingAdmissionWebhook) {
         return Vec::new();

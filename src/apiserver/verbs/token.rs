@@ -1,0 +1,22 @@
+//! The `token` subresource of a ServiceAccount, when a policy or a webhook has a say in it.
+//!
+//! Source: `pkg/registry/core/serviceaccount/storage/token.go`.
+
+use serde_json::{Value, json};
+
+use crate::admission;
+use crate::request::Payload;
+use crate::status::Status;
+
+use super::{Step, WriteCtx};
+
+pub(crate) fn attempt(ctx: &mut WriteCtx<'_>) -> Result<Step, Box<Status>> {
+    let issued = ctx.tokens.issue(&ctx.inbound.request, ctx.store, ctx.now, ctx.random)?;
+
+    // Admission sees the request with its defaults, but never the token.
+    let mut object = json!(issued);
+    object["status"] = json!({});
+    admission::validate_subresource(|| (object, Value::Null), None, &mut ctx.admission_ctx())?;
+
+    Ok(Payload::Token(Box::new(issued)).into())
+}
