@@ -18,6 +18,7 @@ mod deny_service_external_ips;
 mod extended_resource_toleration;
 mod limit_ranger;
 mod matching;
+pub(super) mod mountable_secrets;
 mod namespace_lifecycle;
 mod node_restriction;
 mod persistent_volume_claim_resize;
@@ -243,6 +244,14 @@ pub(super) fn validate(
     };
     if limit_ranges_apply && ctx.has(Plugin::LimitRanger) {
         limit_ranger::validate(object, ctx)?;
+    }
+
+    let adds_containers =
+        old.is_none() || ctx.request.subresource == Subresource::EphemeralContainers;
+    if let Some(pod) =
+        object.get::<Pod>().filter(|_| adds_containers && ctx.has(Plugin::ServiceAccount))
+    {
+        mountable_secrets::validate(pod, ctx)?;
     }
 
     if let Some(pod) = pod.filter(|_| ctx.has(Plugin::AlwaysPullImages))

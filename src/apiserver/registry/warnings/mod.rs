@@ -14,6 +14,8 @@ use podlab_model::core::{PersistentVolume, Service};
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::{Kind, Meta, Object, names, well_known};
 
+use crate::admission::mountable_secrets;
+
 use super::Template;
 use super::custom_resource_definition::unrecognized_formats;
 
@@ -34,6 +36,7 @@ pub(crate) fn for_object(object: &Object, old: Option<&Object>) -> Vec<Arc<str>>
     match object {
         Object::Pod(pod) => pod::collect("", pod.metadata.expanded(), &pod.spec, &mut warnings),
         Object::CustomResourceDefinition(one) => warn_formats(one, old, &mut warnings),
+        Object::ServiceAccount(_) => warn_service_account(object, old, &mut warnings),
         Object::Service(one) => warn_service(one, &mut warnings),
         Object::PersistentVolume(one) => warn_volume(one, &mut warnings),
         Object::Ingress(one) if old.is_none() => warn_ingress(&one.metadata, &mut warnings),
@@ -74,6 +77,17 @@ fn warn_formats(
         if !known.contains(&format) {
             warnings.push(format!("unrecognized format {format:?}"));
         }
+    }
+}
+
+fn warn_service_account(object: &Object, old: Option<&Object>, warnings: &mut Vec<String>) {
+    let key = mountable_secrets::ANNOTATION;
+    let is_annotated = |account: &Object| account.meta().annotation(key).is_some();
+    if is_annotated(object) && !old.is_some_and(is_annotated) {
+        warnings.push(format!(
+            "metadata.annotations[{key}]: deprecated in v1.32+; prefer separate namespaces to \
+             isolate access to mounted secrets"
+        ));
     }
 }
 

@@ -17,7 +17,7 @@ macro_rules! recorded {
     )+};
 }
 
-recorded!(custom_formats, custom_schema, custom_updates, custom_versions);
+recorded!(admission, custom_formats, custom_schema, custom_updates, custom_versions);
 
 #[track_caller]
 fn assert_prints(script: &str, recorded: &str) {
