@@ -8,7 +8,7 @@ use std::sync::Arc;
 use podlab_client::{Ctx, Delta, Incoming, Informer};
 use podlab_engine::VecMap;
 use podlab_machine::Lookup;
-use podlab_model::{Kind, ObjectKey};
+use podlab_model::{Kind, Object, ObjectKey};
 
 use crate::shared::PodNumber;
 
@@ -26,6 +26,9 @@ pub struct ObjectCache {
 struct WatchedObject {
     informer: Informer,
     pods: BTreeSet<PodNumber>,
+    /// An object that was read while it was immutable. The node keeps it for as long as a Pod there
+    /// refers to it, even if it is deleted and created again.
+    immutable: Option<Object>,
 }
 
 impl ObjectCache {
@@ -60,8 +63,10 @@ impl ObjectCache {
 
         let mut pods = BTreeSet::new();
         pods.insert(pod);
-        self.watched
-            .insert(ObjectKey::new(kind, namespace, name), WatchedObject { informer, pods });
+        self.watched.insert(
+            ObjectKey::new(kind, namespace, name),
+            WatchedObject { informer, pods, immutable: None },
+        );
         Lookup::Unknown
     }
 
@@ -102,11 +107,24 @@ impl ObjectCache {
 }
 
 impl WatchedObject {
-    fn lookup(&self, namespace: &str, name: &str) -> Lookup {
-        match self.informer.store().get(namespace, name) {
+    fn lookup(&mut self, namespace: &str, name: &str) -> Lookup {
+        let latest = self.informer.store().get(namespace, name);
+        if self.immutable.is_none() {
+            self.immutable = latest.filter(|object| is_immutable(object)).cloned();
+        }
+
+        match self.immutable.as_ref().or(latest) {
             Some(object) => Lookup::Found(object.clone()),
             None if self.informer.has_synced() => Lookup::Missing,
             None => Lookup::Unknown,
         }
+    }
+}
+
+fn is_immutable(object: &Object) -> bool {
+    match object {
+        Object::ConfigMap(map) => map.immutable == Some(true),
+        Object::Secret(secret) => secret.immutable == Some(true),
+        _ => false,
     }
 }

@@ -1,6 +1,8 @@
 //! Claims and volumes after they were bound.
 
 use super::{assert_transcript, cluster_with};
+use crate::harness::booted;
+use crate::workstation::sh;
 
 const CLAIM: &str = "
 ---
@@ -66,4 +68,29 @@ spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], rbd: {image: a, m
 
     let line = "get pv ceph -o 'jsonpath={.spec.rbd.pool} {.spec.rbd.user} {.spec.rbd.keyring}'";
     crate::harness::assert_output(cluster, line, &["rbd admin /etc/ceph/keyring"]);
+}
+
+#[test]
+fn a_node_keeps_an_immutable_config_map_while_a_pod_refers_to_it() {
+    let script = r#"
+        pod() {
+          kubectl run p --image=nginx --override-type=strategic --overrides='{"spec": {
+            "containers": [{"name": "p", "volumeMounts": [{"name": "m", "mountPath": "/m"}]}],
+            "volumes": [{"name": "m", "configMap": {"name": "m"}}]}}'
+          sleep 30
+        }
+        {
+          kubectl create configmap m --from-literal=a=old
+          kubectl patch configmap m -p '{"immutable": true}'
+          pod
+          kubectl delete configmap m
+          kubectl create configmap m --from-literal=a=new
+          sleep 70
+        } >/dev/null
+        kubectl exec p -- cat /m/a
+
+        { kubectl delete pod p; sleep 5; pod; } >/dev/null
+        kubectl exec p -- cat /m/a"#;
+
+    assert_eq!(sh(&mut booted(1, 1, 25), script), "oldnew");
 }
