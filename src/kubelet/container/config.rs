@@ -50,11 +50,17 @@ pub(crate) fn limit_of(list: Option<&ResourceRequirements>, name: &str) -> Optio
 pub(crate) fn cgroup(container: &Container, pod: &Pod) -> Cgroup {
     let own = container.resources.as_ref();
     let of_pod = pod.spec.resources.as_ref();
+    let cpu_limit = |resources| limit_of(resources, "cpu").map(millicores);
     Cgroup {
-        memory_limit: memory_limit(own).or_else(|| memory_limit(of_pod)),
-        cpu_limit_milli: limit_of(own, "cpu").or_else(|| limit_of(of_pod, "cpu")).map(millicores),
+        memory_limit: first_limit([memory_limit(own), memory_limit(of_pod)]),
+        cpu_limit_milli: first_limit([cpu_limit(own), cpu_limit(of_pod)]),
         cpu_request_milli: request_of(own, "cpu").map_or(0, millicores),
     }
+}
+
+/// A limit of 0 is none.
+fn first_limit(limits: [Option<u64>; 2]) -> Option<u64> {
+    limits.into_iter().flatten().find(|limit| *limit > 0)
 }
 
 /// In bytes.

@@ -1,7 +1,10 @@
 //! Resources of a Pod as a whole.
 
+use podlab::cluster::Cluster;
+
 use super::cluster_with;
-use crate::harness::{assert_output, wait};
+use crate::harness::{assert_output, booted, kubectl_with_stdin, wait};
+use crate::workstation::sh;
 
 const POD: &str = "apiVersion: v1
 kind: Pod
@@ -12,9 +15,21 @@ spec:
   - {name: free, image: busybox, command: [sleep, '999']}
   - {name: limited, image: busybox, command: [sleep, '999'], resources: {limits: {memory: 20Mi}}}";
 
+/// A cluster with the Pod `app`, whose limit gets a warning.
+fn cluster_with_limited(pod: &str) -> Cluster {
+    let mut cluster = booted(1, 1, 25);
+    assert_eq!(
+        kubectl_with_stdin(&mut cluster, "apply -f -", Some(pod)),
+        "Warning: podlab: spec.resources is not modelled: a limit holds for each container that \
+         has none of its own, and not for their sum\npod/app created\n"
+    );
+    wait(&mut cluster, 20);
+    cluster
+}
+
 #[test]
 fn a_container_without_a_limit_has_that_of_the_pod() {
-    let cluster = &mut cluster_with(POD);
+    let cluster = &mut cluster_with_limited(POD);
     let limits = "cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/cpu.max";
 
     assert_output(cluster, &format!("exec app -c free -- {limits}"), &["52428800", "50000 100000"]);
@@ -29,12 +44,16 @@ fn a_container_without_a_limit_has_that_of_the_pod() {
 fn their_resize_is_named_as_not_modelled() {
     let patch = r#"'{"spec":{"resources":{"limits":{"memory":"80Mi"}}}}'"#;
     let line = format!("patch pod app --subresource resize -p {patch}");
-    assert_output(&mut cluster_with(POD), &line, &["resizing spec.resources is not modelled"]);
+    assert_output(
+        &mut cluster_with_limited(POD),
+        &line,
+        &["resizing spec.resources is not modelled"],
+    );
 }
 
 #[test]
 fn the_limit_of_the_pod_shows_in_variables_and_bounds_a_volume_in_memory() {
-    let cluster = &mut cluster_with(
+    let cluster = &mut cluster_with_limited(
         "apiVersion: v1
 kind: Pod
 metadata: {name: app}
@@ -80,4 +99,15 @@ spec: {selector: {app: app}, ports: [{port: 80, targetPort: http}]}",
     let line = "kubectl get --raw /api/v1/namespaces/default/services/app:80/proxy/passwd";
     let output = crate::workstation::sh(cluster, line);
     assert!(output.starts_with("root:"), "{output}");
+}
+
+#[test]
+fn a_container_with_a_limit_of_zero_has_that_of_its_pod() {
+    let script = r#"
+        kubectl run p --image=nginx --overrides='{"spec": {"resources": {"limits": {"memory": "64Mi"}},
+          "containers": [{"name": "p", "image": "nginx", "resources": {"limits": {"memory": "0"}}}]}}' >/dev/null 2>&1
+        sleep 30
+        kubectl exec p -- cat /sys/fs/cgroup/memory.max"#;
+
+    assert_eq!(sh(&mut booted(1, 1, 25), script), "67108864\n");
 }
