@@ -148,43 +148,45 @@ enum Preserved {
 
 /// Merges into the target directory if it already exists.
 fn copy(view: &mut View<'_>, to: &str, node: Node, preserved: Preserved) -> Result<(), Errno> {
-    let present = match view.find(to) {
-        Ok(NodeRef::File(file)) => Some(file.meta),
-        Ok(NodeRef::Directory(directory)) => Some(directory.meta),
-        _ => None,
-    };
-
+    let present = meta_at(view, to);
     match node {
         Node::File(mut file) => {
-            file.meta = meta_of_copy(file.meta, present, preserved, view);
+            let mode = file.meta.mode & 0o777 & !view.umask;
+            let group = view.group_for_new_file(to);
+            let fresh = Meta { mode, owner: view.user, group, modified: view.now };
+            file.meta = meta_of_copy(file.meta, present.unwrap_or(fresh), preserved, view);
             view.put_node(to, Node::File(file))
         }
         Node::Directory(directory) => {
-            let meta = meta_of_copy(directory.meta, present, preserved, view);
             if present.is_none() {
                 // Its owner must be able to fill it, whatever mode it has in the end.
-                view.make_directory(to, meta.mode | 0o700)?;
+                view.make_directory(to, directory.meta.mode & 0o777 | 0o700)?;
             }
             for (name, node) in directory.iter() {
                 copy(view, &path::absolute(to, name), node.clone(), preserved)?;
             }
-            if present.is_none() { view.set_meta(to, |own| *own = meta) } else { Ok(()) }
+
+            // Like the real one, it changes nothing about a directory that is right as it is.
+            let Some(made) = meta_at(view, to).filter(|_| present.is_none()) else { return Ok(()) };
+            let mode = made.mode & (directory.meta.mode | !0o700);
+            let meta = meta_of_copy(directory.meta, Meta { mode, ..made }, preserved, view);
+            if meta == made { Ok(()) } else { view.set_meta(to, |own| *own = meta) }
         }
         link @ Node::Link(_) => view.put_node(to, link),
     }
 }
 
-/// `present` is that of the file that the copy replaces.
-fn meta_of_copy(
-    source: Meta,
-    present: Option<Meta>,
-    preserved: Preserved,
-    view: &View<'_>,
-) -> Meta {
-    let mode = source.mode & 0o777 & !view.umask;
-    let fresh = Meta { mode, owner: view.user, group: view.group, modified: view.now };
-    let own = Meta { modified: view.now, ..present.unwrap_or(fresh) };
+fn meta_at(view: &View<'_>, path: &str) -> Option<Meta> {
+    match view.find(path) {
+        Ok(NodeRef::File(file)) => Some(file.meta),
+        Ok(NodeRef::Directory(directory)) => Some(directory.meta),
+        _ => None,
+    }
+}
 
+/// `target` is that of the file that the copy replaces, or of a new one.
+fn meta_of_copy(source: Meta, target: Meta, preserved: Preserved, view: &View<'_>) -> Meta {
+    let own = Meta { modified: view.now, ..target };
     match preserved {
         Preserved::Nothing => own,
         // Only root may give a file away; for others cp leaves the owner without a message.

@@ -48,6 +48,12 @@ impl View<'_> {
         Ok(place)
     }
 
+    /// The group that a new file at `path` would get.
+    #[must_use]
+    pub fn group_for_new_file(&self, path: &str) -> u32 {
+        self.resolve(path).map_or(self.group, |place| self.group_for_new_entry(&place).0)
+    }
+
     /// The group of a new entry at `place`, and whether it is inherited from a setgid parent
     /// directory.
     pub(super) fn group_for_new_entry(&self, place: &ResolvedPath) -> (u32, bool) {

@@ -63,3 +63,12 @@ fn killing_everything_spares_the_shell_that_does_it() {
     let script = "sleep 100 & sleep 1; { kill -9 -1; wait $!; } 2> /dev/null; echo $?";
     assert_eq!(sh(&mut cluster(), script), "137\n");
 }
+
+#[test]
+fn a_copy_gets_the_group_of_a_setgid_directory() {
+    let script = "sudo sh -c 'mkdir /tmp/shared /tmp/d; touch /tmp/d/f; chown 0:2000 /tmp/shared
+        chmod 2755 /tmp/shared; cp -r /tmp/d /tmp/shared'
+        stat -c '%a %g' /tmp/shared/d /tmp/shared/d/f";
+
+    assert_eq!(sh(&mut cluster(), script), "2755 2000\n644 2000\n");
+}
