@@ -74,7 +74,8 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &PatchFlags) -> Result<(), F
 
         let operation =
             if value == printed::value(&item.object) { "patched (no change)" } else { "patched" };
-        output::print_changed(session, &format, item.object.kind(), &value, operation, dry_run)
+        // The real `patch` overwrites the message that would mention a dry run.
+        output::print_changed(session, &format, item.object.kind(), &value, operation, DryRun::None)
     })?;
     Failure::aggregate(failures)
 }
