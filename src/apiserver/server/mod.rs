@@ -5,9 +5,9 @@
 //! object has changed, it is retried on the live state (upstream's `GuaranteedUpdate` with its
 //! cached first try).
 //!
-//! Reading order: this file, `access`, `pending`, `read`, `write`, `limits`, `webhooks`,
-//! `conversions`, `delete_collection`, `event_lease`, `namespace_provision`, `auditing`,
-//! `decryption`, `metrics`, `timers`, `preview`.
+//! Reading order: this file, `access`, `routes`, `pending`, `read`, `write`, `limits`,
+//! `webhooks`, `conversions`, `delete_collection`, `event_lease`, `namespace_provision`,
+//! `auditing`, `decryption`, `metrics`, `timers`, `preview`.
 
 mod access;
 mod auditing;
@@ -21,6 +21,7 @@ mod namespace_provision;
 mod pending;
 mod preview;
 mod read;
+mod routes;
 mod timers;
 mod webhooks;
 mod write;
@@ -37,7 +38,7 @@ use super::admission::{self, TaintedNodes};
 use super::aggregation;
 use super::audit::Auditor;
 use super::authentication::Tokens;
-use super::authorization::{self, Authorizer};
+use super::authorization::Authorizer;
 use super::custom_resources;
 use super::effect::{Ctx, Effect, Inbound};
 use super::encryption::Encryption;
@@ -411,7 +412,7 @@ impl ApiServer {
             return Ok(());
         }
 
-        check_served(&inbound)?;
+        routes::check_served(&inbound)?;
 
         // The namespace of a request for a cluster-scoped kind is ignored.
         let request = &mut inbound.request;
@@ -459,33 +460,6 @@ impl ApiServer {
             }
         }
     }
-}
-
-/// Fails with 404 or 405 if there is no route for the verb, subresource, namespace and name.
-fn check_served(inbound: &Inbound) -> Result<(), Box<Status>> {
-    let request = &inbound.request;
-    let subresource = authorization::subresource_name(request.subresource);
-    let info = request.kind.info();
-    if !subresource.is_empty() && !info.subresources.contains(&subresource) {
-        return Err(Box::new(Status::no_route()));
-    }
-
-    let lacks_namespace =
-        request.kind.is_namespaced() && request.namespace.is_empty() && !request.name.is_empty();
-    if lacks_namespace && request.verb != Verb::Create {
-        return Err(Box::new(Status::no_route()));
-    }
-
-    let needs_name =
-        !matches!(request.verb, Verb::Create | Verb::List | Verb::Watch | Verb::DeleteCollection)
-            || (request.verb == Verb::Create && request.subresource != Subresource::None);
-    let needs_namespace =
-        request.kind.is_namespaced() && (needs_name || request.verb == Verb::Create);
-    if (needs_name && request.name.is_empty()) || (needs_namespace && request.namespace.is_empty())
-    {
-        return Err(Box::new(Status::method_not_allowed()));
-    }
-    Ok(())
 }
 
 /// An error of etcd, passed on unchanged.

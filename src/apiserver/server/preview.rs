@@ -6,7 +6,7 @@ use std::sync::Arc;
 use podlab_engine::{CauseId, Seed, SimTime, Trace};
 use podlab_etcd::Store;
 
-use super::{ApiServer, check_served, write};
+use super::{ApiServer, routes, write};
 use crate::admission::Plugin;
 use crate::admission::webhook::calls::Calls;
 use crate::authentication::ISSUER;
@@ -67,7 +67,7 @@ impl ApiServer {
             cause: CauseId::NONE,
             request,
         };
-        check_served(&inbound)?;
+        routes::check_served(&inbound)?;
         self.preview_write(&inbound, store, now, preview)
     }
 
