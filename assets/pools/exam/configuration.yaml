@@ -558,9 +558,9 @@
         zh-Hans: "`worker` 没有两个以新的值启动且就绪的 Pod。"
     hold: 3s
   cause:
-    en: The data of an immutable ConfigMap cannot be edited, and `immutable` cannot be turned off. Delete it and create it again, which `kubectl replace --force` does in one step. A container reads its variables only when it starts, so the Pods need a restart.
-    zh-Hant: 不可變的 ConfigMap 不能修改資料，`immutable` 也不能關閉。必須刪除後重建，`kubectl replace --force` 可以一步完成。容器只在啟動時讀取環境變數，所以 Pod 需要重啟。
-    zh-Hans: 不可变的 ConfigMap 不能修改数据，`immutable` 也不能关闭。必须删除后重建，`kubectl replace --force` 可以一步完成。容器只在启动时读取环境变量，所以 Pod 需要重启。
+    en: The data of an immutable ConfigMap cannot be edited, and `immutable` cannot be turned off. Delete it and create it again, which `kubectl replace --force` does in one step. A container reads its variables only when it starts, and a node keeps the old data for as long as a Pod there uses it. So all old Pods must be gone before the new ones start; scale to 0 and back.
+    zh-Hant: 不可變的 ConfigMap 不能修改資料，`immutable` 也不能關閉。必須刪除後重建，`kubectl replace --force` 可以一步完成。容器只在啟動時讀取環境變數，而且只要節點上還有 Pod 在使用，節點就會保留舊資料。所以舊的 Pod 必須全部消失，新的才能啟動：先縮到 0，再擴回來。
+    zh-Hans: 不可变的 ConfigMap 不能修改数据，`immutable` 也不能关闭。必须删除后重建，`kubectl replace --force` 可以一步完成。容器只在启动时读取环境变量，而且只要节点上还有 Pod 在使用，节点就会保留旧数据。所以旧的 Pod 必须全部消失，新的才能启动：先缩到 0，再扩回来。
   manifests:
   - {apiVersion: v1, kind: Namespace, metadata: {name: sequoia}}
   - apiVersion: v1
@@ -588,12 +588,15 @@
     kubectl -n sequoia get configmap ${config} -o yaml |
       sed 's/POOL_SIZE: .*/POOL_SIZE: "${size}"/' |
       kubectl replace --force -f -
-  - kubectl -n sequoia rollout restart deployment worker
+  - kubectl -n sequoia scale deployment worker --replicas=0
+  - kubectl -n sequoia wait --for=delete pods -l app=worker
+  - kubectl -n sequoia scale deployment worker --replicas=2
   alternative:
   - kubectl -n sequoia delete configmap ${config}
   - kubectl -n sequoia create configmap ${config} --from-literal=POOL_SIZE=${size} --from-literal=QUEUE=${queue} --from-literal=LOG_LEVEL=info
   - kubectl -n sequoia patch configmap ${config} -p '{"immutable":true}'
-  - kubectl -n sequoia delete pods -l app=worker
+  - kubectl -n sequoia patch deployment worker -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'
+  - kubectl -n sequoia rollout restart deployment worker
   wrong:
   - kubectl -n sequoia get configmap ${config} -o json | jq '.data.POOL_SIZE = "${size}"' | kubectl replace --force -f -
 
