@@ -15,11 +15,12 @@ use podlab_engine::SimTime;
 use podlab_model::certificates::{
     CertificateSigningRequest, CertificateSigningRequestCondition, CertificateSigningRequestStatus,
 };
-use podlab_model::{Kind, Meta, names, time};
+use podlab_model::{Kind, Meta, Object, names, time};
 use podlab_x509::{PublicKey, Request, pem};
 
 use super::{Strategy, metadata};
 
+const SIGNER_ACCOUNT: &str = "system:serviceaccount:kube-system:certificate-controller";
 /// Source: `validateCertificateSigningRequest`.
 const EXPIRATION_SECONDS_MIN: i32 = 600;
 /// Room for a domain, a namespace and the name of an object.
@@ -202,6 +203,20 @@ pub(super) fn validate_status(
     if is_changed && !certificate_of(old).is_empty() {
         errors.forbidden(FIELD, "updates may not modify existing certificate content");
     }
+}
+
+/// What a status update by `user` is validated against, if not the stored object. The signer of
+/// `podlab serve` may replace the controller's certificate, which real TLS would refuse. It has the
+/// controller's name, but unlike the controller it is a superuser.
+pub(crate) fn unsigned_for(user: &User, old: &Object) -> Option<Object> {
+    let Object::CertificateSigningRequest(old) = old else { return None };
+    if &*user.name != SIGNER_ACCOUNT || !user.is_in(User::MASTERS) {
+        return None;
+    }
+
+    let mut unsigned = CertificateSigningRequest::clone(old);
+    unsigned.status.as_mut()?.certificate = None;
+    Some(unsigned.into())
 }
 
 fn certificate_of(request: &CertificateSigningRequest) -> &[u8] {

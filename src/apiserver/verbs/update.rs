@@ -124,7 +124,12 @@ fn admit_and_store(
             registry::keep_only_status(&mut object, old);
             copy_system_fields(&mut object, old);
             admission::admit_subresource(&mut object, old, &mut ctx.admission_ctx())?;
-            registry::validate_status_update(&object, old, ctx.warnings)?;
+            let unsigned = registry::certificate_signing_request::unsigned_for(&request.user, old);
+            registry::validate_status_update(
+                &object,
+                unsigned.as_ref().unwrap_or(old),
+                ctx.warnings,
+            )?;
 
             let verb = if request.verb == Verb::Patch { "patch status" } else { "update status" };
             store(ctx, entry, old, object, Change::new(verb, ownership))
