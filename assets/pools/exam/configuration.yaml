@@ -595,8 +595,9 @@
   - kubectl -n sequoia delete configmap ${config}
   - kubectl -n sequoia create configmap ${config} --from-literal=POOL_SIZE=${size} --from-literal=QUEUE=${queue} --from-literal=LOG_LEVEL=info
   - kubectl -n sequoia patch configmap ${config} -p '{"immutable":true}'
-  - kubectl -n sequoia patch deployment worker -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'
-  - kubectl -n sequoia rollout restart deployment worker
+  - kubectl -n sequoia get deployment worker -o yaml > worker.yaml
+  - kubectl -n sequoia delete deployment worker --cascade=foreground
+  - kubectl create -f worker.yaml
   wrong:
   - kubectl -n sequoia get configmap ${config} -o json | jq '.data.POOL_SIZE = "${size}"' | kubectl replace --force -f -
 
