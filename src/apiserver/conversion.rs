@@ -56,7 +56,7 @@ pub(super) fn is_needed(object: &Object, kind: Kind) -> bool {
     !std::ptr::eq(object.kind.definition(), kind.definition())
 }
 
-/// The strategy `None`: the fields that the schema of `kind` knows stay, and its defaults are added.
+/// The strategy `None`: prunes and defaults the object by the schema of `kind`.
 pub(super) fn relabel(object: &mut Object, kind: Kind) {
     if is_needed(object, kind)
         && let (Object::Custom(custom), Kind::Custom(kind)) = (&mut *object, kind)

@@ -166,7 +166,7 @@ fn copy(view: &mut View<'_>, to: &str, node: Node, preserved: Preserved) -> Resu
                 copy(view, &path::absolute(to, name), node.clone(), preserved)?;
             }
 
-            // Like the real one, it changes nothing about a directory that is right as it is.
+            // A seccomp profile may forbid chmod, so it is called only if something differs.
             let Some(made) = meta_at(view, to).filter(|_| present.is_none()) else { return Ok(()) };
             let mode = made.mode & (directory.meta.mode | !0o700);
             let meta = meta_of_copy(directory.meta, Meta { mode, ..made }, preserved, view);
