@@ -196,8 +196,8 @@ impl Kind {
         self.info().scope == Scope::Namespaced
     }
 
-    /// Whether a manifest with this `apiVersion` and `kind` is decoded as this kind. Each version of
-    /// a custom resource is a kind of its own, with its own schema.
+    /// Whether a manifest with this `apiVersion` and `kind` is decoded as this kind. Each version
+    /// of a custom resource is a kind of its own, with its own schema.
     #[must_use]
     pub fn decodes(self, api_version: &str, kind: &str) -> bool {
         match self {

@@ -9,11 +9,11 @@
 //!
 //! Reading order: [`kind`], [`object`], [`pod`], [`pod_status`], [`node`], [`meta`], [`lazy_meta`],
 //! [`well_known`], [`key`], [`time`], [`mod@decode`], [`value_reader`], [`custom_kind`],
-//! [`custom_names`], [`custom_object`], [`custom_schema`], [`gateway`], [`conversion`], [`cron`]; then values and
-//! formats: [`quantity`], [`selector`], [`field_selector`], [`names`], [`age`], [`text`], [`yaml`],
-//! [`json_read`], [`json_text`], [`patch`], [`fields`], [`jsonpath`], [`suggest`],
-//! [`unified_diff`], [`ustar`], [`go_dump`], [`mod@cel`], [`api_types`], [`schema`], [`fidelity`],
-//! [`packed`], [`pod_event`], [`klog`].
+//! [`custom_names`], [`custom_object`], [`custom_schema`], [`gateway`], [`conversion`], [`cron`];
+//! then values and formats: [`quantity`], [`selector`], [`field_selector`], [`names`], [`age`],
+//! [`text`], [`yaml`], [`json_read`], [`json_text`], [`patch`], [`fields`], [`jsonpath`],
+//! [`suggest`], [`unified_diff`], [`ustar`], [`go_dump`], [`mod@cel`], [`api_types`], [`schema`],
+//! [`fidelity`], [`packed`], [`pod_event`], [`klog`].
 
 pub mod age;
 pub mod api_types;
