@@ -61,6 +61,21 @@ pub(super) fn canonical_cidr(text: &str) -> Vec<String> {
     }
 }
 
+/// An address with the length of its network's prefix.
+pub(super) fn interface_address(text: &str) -> Vec<String> {
+    let Ok(range) = without_leading_zeros(text).parse::<IpNet>() else {
+        let message = "must be a valid address in CIDR form, (e.g. 10.9.8.7/24 or 2001:db8::1/64)";
+        return vec![message.into()];
+    };
+
+    // `::ffff:10.0.0.1/120` is `10.0.0.1/24`.
+    let length = match range.prefix_len() {
+        length @ 96.. if is_mapped(range.addr()) => length - 96,
+        length => length,
+    };
+    spelling(text, &format!("{}/{length}", range.addr().to_canonical()))
+}
+
 /// Whether a valid address or range is of IPv6.
 pub(super) fn is_v6(text: &str) -> bool {
     text.contains(':')

@@ -94,9 +94,16 @@ pub(super) fn validate(object: &Object, old: &Object, errors: &mut Errors) {
     }
 }
 
-/// Source: `ValidateConditions` in `apimachinery/pkg/apis/meta/v1/validation`.
 fn validate_conditions(conditions: &[Condition], errors: &mut Errors) {
-    let list = Path::new("status.conditions");
+    validate_conditions_at(conditions, Path::new("status.conditions"), errors);
+}
+
+/// Source: `ValidateConditions` in `apimachinery/pkg/apis/meta/v1/validation`.
+pub(super) fn validate_conditions_at(
+    conditions: &[Condition],
+    list: Path<'_>,
+    errors: &mut Errors,
+) {
     for (index, condition) in conditions.iter().enumerate() {
         let field = list.index(index);
         let type_ = condition.type_.as_str();

@@ -229,7 +229,6 @@ fn validate_reference(name: &str, spec: &ResourceClaimSpec, field: Path<'_>, err
     }
 }
 
-/// Not modelled: the rules for what drivers report in `status.devices`.
 pub(in crate::registry) fn validate_status(
     claim: &ResourceClaim,
     old: &ResourceClaim,
@@ -247,6 +246,8 @@ pub(in crate::registry) fn validate_status(
         }
     }
     validate_unique(consumers.clone().map(|(index, one)| (index, &one.uid)), list, errors);
+
+    super::reported::validate(status, errors);
 
     let before = old.reserved_for.unwrap_or_default();
     let has_new = consumers.clone().any(|(_, one)| !before.contains(one));
@@ -281,6 +282,9 @@ fn validate_allocation(
         parts::validate_driver(&one.driver, field.child("driver"), errors);
         parts::validate_pool(&one.pool, field.child("pool"), errors);
         errors.all_invalid(field.child("device"), &one.device, names::dns1123_label(&one.device));
+        if let Some(share) = &one.share_id {
+            parts::validate_uid(share, field.child("shareID"), errors);
+        }
 
         let ready = one.binding_conditions.as_deref();
         let failed = one.binding_failure_conditions.as_deref();

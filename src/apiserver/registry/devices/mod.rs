@@ -7,6 +7,7 @@
 mod capacity;
 mod claim;
 mod parts;
+mod reported;
 mod slice;
 
 use serde_json::json;
@@ -47,7 +48,19 @@ impl Strategy for DeviceClass {
 }
 
 impl Strategy for ResourceClaim {
-    has_status!();
+    fn prepare_for_create(&mut self, _now: SimTime) {
+        self.status = None;
+    }
+
+    fn prepare_for_update(&mut self, old: &Self) {
+        self.status.clone_from(&old.status);
+    }
+
+    fn take_status(&mut self, from: &Self) {
+        let old = self.status.take();
+        let new = from.status.as_ref();
+        self.status = new.map(|new| reported::without_deallocated(new, old.as_ref()));
+    }
 
     fn set_defaults(&mut self) {
         claim::set_defaults(&mut self.spec);

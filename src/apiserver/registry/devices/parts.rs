@@ -77,13 +77,38 @@ pub(super) fn validate_opaque(
     let Some(opaque) = opaque else { return errors.required(field, "") };
     validate_driver(&opaque.driver, field.child("driver"), errors);
 
-    let field = field.child("parameters");
-    match &opaque.parameters.0 {
+    validate_json_object(&opaque.parameters.0, field.child("parameters"), errors);
+}
+
+pub(super) fn validate_json_object(value: &Value, field: Path<'_>, errors: &mut Errors) {
+    match value {
         Value::Null => errors.required(field, ""),
         value if value.to_string().len() > TEXT_MAX => errors.too_long(field, TEXT_MAX),
         Value::Object(_) => {}
         _ => errors.invalid(field, "<value omitted>", "must be a valid JSON object"),
     }
+}
+
+/// Source: `validateUID`, and `Validate` of github.com/google/uuid.
+pub(super) fn validate_uid(uid: &str, field: Path<'_>, errors: &mut Errors) {
+    let is_hex = |text: &str| text.bytes().all(|byte| byte.is_ascii_hexdigit());
+    let bare = uid.strip_prefix("urn:uuid:");
+    let bare = bare.or_else(|| uid.strip_prefix('{')?.strip_suffix('}')).unwrap_or(uid);
+    let has_groups =
+        bare.split('-').map(str::len).eq([8, 4, 4, 4, 12]) && bare.split('-').all(is_hex);
+
+    let detail = if !matches!(uid.len(), 32 | 36 | 38 | 45) {
+        format!("error validating uid: invalid UUID length: {}", uid.len())
+    } else if !has_groups && !(uid.len() == 32 && is_hex(uid)) {
+        "error validating uid: invalid UUID format".to_owned()
+    } else if uid.len() != 36 || uid != uid.to_lowercase() {
+        "uid must be in RFC 4122 normalized form, `xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx` with \
+         lowercase hexadecimal characters"
+            .to_owned()
+    } else {
+        return;
+    };
+    errors.invalid(field, uid, detail);
 }
 
 pub(super) fn validate_driver(name: &str, field: Path<'_>, errors: &mut Errors) {

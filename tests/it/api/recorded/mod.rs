@@ -17,7 +17,14 @@ macro_rules! recorded {
     )+};
 }
 
-recorded!(admission, custom_formats, custom_schema, custom_updates, custom_versions);
+recorded!(
+    admission,
+    custom_formats,
+    custom_schema,
+    custom_updates,
+    custom_versions,
+    device_status
+);
 
 #[track_caller]
 fn assert_prints(script: &str, recorded: &str) {
