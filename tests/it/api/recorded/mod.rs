@@ -23,7 +23,8 @@ recorded!(
     custom_schema,
     custom_updates,
     custom_versions,
-    device_status
+    device_status,
+    signing_requests
 );
 
 #[track_caller]
