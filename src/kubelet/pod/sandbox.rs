@@ -55,11 +55,14 @@ impl PodSandbox {
             _ => host.and_then(|host| host.parse::<IpAddr>().ok()),
         };
 
-        // The kubelet's loopback address is that of the node, which only a Pod in the node's
-        // network shares. For any other Pod nothing listens there.
+        // The kubelet's loopback address is that of the node.
         if let Some(loopback) = address.filter(IpAddr::is_loopback) {
-            let port = if self.owns_ip { CLOSED_PORT } else { port };
-            return self.connect_locally(loopback, port, request, scope);
+            let (sandbox, port) = if self.owns_ip {
+                server_on_node(port, scope.machine).unwrap_or((self.id, CLOSED_PORT))
+            } else {
+                (self.id, port)
+            };
+            return connect_locally(sandbox, loopback, port, request, scope);
         }
 
         let other = address.filter(|ip| *ip != self.ip);
@@ -74,25 +77,38 @@ impl PodSandbox {
             (None, None) => scope.machine.tcp_connect(now, self.id, port, cause),
         }
     }
+}
 
-    /// Also reaches a server that listens only on the loopback address.
-    fn connect_locally(
-        self,
-        loopback: IpAddr,
-        port: u16,
-        request: Option<HttpRequest>,
-        scope: &mut Scope<'_, '_>,
-    ) -> SocketId {
-        let now = scope.now();
-        let cause = scope.cause();
-
-        match request {
-            Some(request) => {
-                let request = HttpRequest { from: Some(loopback), port, ..request };
-                scope.machine.http_request(now, self.id, request, cause)
-            }
-            None => scope.machine.local_connect(now, self.id, port, cause),
+/// Where a port of the node leads: to a Pod in the node's network, or to one with that `hostPort`.
+fn server_on_node(port: u16, machine: &Machine) -> Option<(SandboxId, u16)> {
+    machine.sandboxes().filter(|sandbox| sandbox.is_ready).find_map(|sandbox| {
+        if sandbox.config.host_network {
+            return sandbox.listeners.contains_key(&port).then_some((sandbox.id, port));
         }
+
+        let mut mappings = sandbox.config.port_mappings.iter();
+        let mapping = mappings.find(|one| one.host_port == port && one.protocol == "TCP")?;
+        Some((sandbox.id, mapping.container_port))
+    })
+}
+
+/// Also reaches a server that listens only on the loopback address.
+fn connect_locally(
+    sandbox: SandboxId,
+    loopback: IpAddr,
+    port: u16,
+    request: Option<HttpRequest>,
+    scope: &mut Scope<'_, '_>,
+) -> SocketId {
+    let now = scope.now();
+    let cause = scope.cause();
+
+    match request {
+        Some(request) => {
+            let request = HttpRequest { from: Some(loopback), port, ..request };
+            scope.machine.http_request(now, sandbox, request, cause)
+        }
+        None => scope.machine.local_connect(now, sandbox, port, cause),
     }
 }
 

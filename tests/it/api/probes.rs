@@ -1,6 +1,6 @@
 //! What probes run, and where they connect.
 
-use super::cluster_with;
+use super::{apply, cluster_with};
 use crate::harness::{assert_output, booted, kubectl_with_stdin};
 
 const READY: &str = "get pod app -o jsonpath=ready={..containerStatuses[0].ready}";
@@ -40,6 +40,11 @@ fn the_loopback_address_is_that_of_the_node() {
         let ordinary = &mut cluster_with(&server("8080", probe, false));
         assert_output(ordinary, READY, &["ready=false"]);
         assert_output(ordinary, "describe pod app", &[":8080: connect: connection refused"]);
+
+        // Another Pod's server on the node answers for it.
+        let other = server("127.0.0.1:8080", probe, true).replace("{name: app}", "{name: other}");
+        apply(ordinary, &other);
+        assert_output(ordinary, READY, &["ready=true"]);
     }
 }
 
