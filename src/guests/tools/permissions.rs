@@ -30,6 +30,26 @@ pub fn chmod(context: &mut Context<'_, '_>) -> i32 {
 
 /// `chown [-R] user[:group] path…`, by number or by name.
 pub fn chown(context: &mut Context<'_, '_>) -> i32 {
+    change_owner(context, "ownership", parse_owner)
+}
+
+/// `chgrp [-R] group path…`
+pub(crate) fn chgrp(context: &mut Context<'_, '_>) -> i32 {
+    change_owner(context, "group", |context, group| {
+        let found = parse_owner(context, &format!(":{group}"));
+        found.map_err(|text| text.replacen("':", "'", 1))
+    })
+}
+
+/// A UID and a GID; `None` for the one that stays.
+pub(crate) type Owner = (Option<u32>, Option<u32>);
+
+/// `what` is the word for the change in error messages.
+fn change_owner(
+    context: &mut Context<'_, '_>,
+    what: &str,
+    parse: fn(&mut Context<'_, '_>, &str) -> Result<Owner, String>,
+) -> i32 {
     let line = CommandLine::of(context);
     let [owner, files @ ..] = &line.operands[..] else {
         return fail_usage("missing operand", context);
@@ -38,24 +58,21 @@ pub fn chown(context: &mut Context<'_, '_>) -> i32 {
         return fail_usage(&format!("missing operand after '{owner}'"), context);
     }
 
-    let (user, group) = match parse_owner(context, owner) {
+    let (user, group) = match parse(context, owner) {
         Ok(found) => found,
         Err(text) => {
             context.print_error(&text);
             return 1;
         }
     };
-    change_each(context, files, line.has("-R"), "ownership", &|view, file| {
+    change_each(context, files, line.has("-R"), what, &|view, file| {
         view.set_owner(file, user, group)
     })
 }
 
 /// Resolves `user:group` to a UID and GID in this container; `user:` selects the user's primary
 /// group.
-pub(crate) fn parse_owner(
-    context: &mut Context<'_, '_>,
-    owner: &str,
-) -> Result<(Option<u32>, Option<u32>), String> {
+pub(crate) fn parse_owner(context: &mut Context<'_, '_>, owner: &str) -> Result<Owner, String> {
     let users = read_or_empty(context, "/etc/passwd");
     let groups = read_or_empty(context, "/etc/group");
 

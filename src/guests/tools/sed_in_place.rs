@@ -1,5 +1,6 @@
 //! `sed -i`: files changed in place.
 
+use crate::escaped_bytes;
 use crate::filters::sed::{self, Sed};
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::Context;
@@ -61,11 +62,11 @@ fn edit_file(
     let path = context.path(file);
     let mut view = context.view()?;
     let before = view.read(&path)?;
-    let text = String::from_utf8_lossy(&before);
+    let text = escaped_bytes::decode(&before);
 
     let mut out = Vec::new();
     let mut rounds = 0;
-    for line in text.lines() {
+    for line in text.split_terminator('\n') {
         let wants_more = sed.feed_line(line.to_owned(), &mut out);
         finish_cycle(&mut sed, &mut rounds, &mut out);
         if !wants_more || sed.is_busy() {

@@ -23,6 +23,7 @@ pub(crate) const TOOLS: &[Command] = &[
     Command::guest("base64", Everywhere, filter::<filters::base64::Base64>),
     Command::immediate("basename", Everywhere, basics::basename),
     Command::guest("cat", Everywhere, filters::cat::start),
+    Command::immediate("chgrp", Everywhere, permissions::chgrp),
     Command::immediate("chmod", Everywhere, permissions::chmod),
     Command::immediate("chown", Everywhere, permissions::chown),
     Command::guest("chroot", Everywhere, exec::chroot),

@@ -52,3 +52,25 @@ fn sed_reads_the_escapes_in_its_texts() {
     assert!(printed.starts_with("q\r\nx\n\ty\n"), "{printed:?}");
     assert!(printed.contains("podlab does not model the command `r'"), "{printed:?}");
 }
+
+#[test]
+fn filters_keep_bytes_that_are_not_utf8() {
+    let cluster = &mut cluster();
+    for filter in
+        ["sed s/a/c/", "grep -a a", "awk 1", "tr a c", "head -1", "tail -1", "sort", "uniq", "rev"]
+    {
+        let script = format!(r"printf 'x\351ya\n' | {filter} | tr -d ac | od -An -tx1");
+        let expected = if filter == "rev" { " 79 e9 78 0a\n" } else { " 78 e9 79 0a\n" };
+        assert_eq!(sh(cluster, &script), expected, "{filter}");
+    }
+
+    let in_place = r"printf 'a\351\r\n' > f; sed -i s/a/b/ f; od -An -tx1 f";
+    assert_eq!(sh(cluster, in_place), " 62 e9 0d 0a\n");
+    assert_eq!(sh(cluster, r"sed -i 's/\r$//' f; od -An -tx1 f"), " 62 e9 0a\n");
+}
+
+#[test]
+fn chgrp_changes_the_group() {
+    let script = "touch f; sudo chgrp root f; stat -c %G f; chgrp nosuch f; true";
+    assert_eq!(sh(&mut cluster(), script), "root\nchgrp: invalid group: 'nosuch'\n");
+}

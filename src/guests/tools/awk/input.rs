@@ -9,6 +9,7 @@ use super::record::FieldSeparator;
 use super::regex_cache::compile_bytes_regex;
 use super::streams::{Reader, RecordSeparator, open};
 use super::value::Value;
+use crate::escaped_bytes;
 use podlab_machine::fs::Errno;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::Kernel;
@@ -69,7 +70,7 @@ impl Awk {
         loop {
             if let Some(input) = &mut self.input {
                 if let Some(bytes) = input.read_record(&record_separator, kernel)? {
-                    return Ok(Some(String::from_utf8_lossy(&bytes).into()));
+                    return Ok(Some(escaped_bytes::decode(&bytes).into()));
                 }
                 self.input = None;
             }

@@ -7,6 +7,7 @@ use super::bytecode::slot;
 use super::interpreter::{Awk, Interrupt};
 use super::text::{FormatError, format_into};
 use super::value::Value;
+use crate::escaped_bytes;
 use podlab_guest_common::format::too_wide;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::Kernel;
@@ -54,15 +55,18 @@ impl Awk {
         };
         self.charge_string(&text)?;
 
+        let mut bytes = Vec::new();
+        escaped_bytes::encode(text.as_bytes(), &mut bytes);
+
         match name {
-            None => self.stdout_buffer.extend_from_slice(text.as_bytes()),
+            None => self.stdout_buffer.extend(bytes),
             Some((_, name)) if &*name == "/dev/stdout" || &*name == "-" => {
-                self.stdout_buffer.extend_from_slice(text.as_bytes())
+                self.stdout_buffer.extend(bytes)
             }
             Some((redirection, name)) => {
                 let env = Arc::clone(&self.env);
                 if let Err(error) =
-                    self.streams.write(redirection, &name, text.as_bytes(), &env, host, kernel)
+                    self.streams.write(redirection, &name, &bytes, &env, host, kernel)
                 {
                     return Err(Interrupt::RuntimeError(match self.flavour {
                         Flavour::Gnu => format!("cannot open \"{name}\" for output"),

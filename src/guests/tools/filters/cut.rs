@@ -3,6 +3,7 @@
 
 use super::invocation::Invocation;
 use super::{Demand, Filter};
+use crate::escaped_bytes;
 use podlab_machine::image::executable::Flavour;
 
 #[derive(Clone, Debug)]
@@ -58,7 +59,7 @@ impl Cut {
         let selected = numbered.filter(|(position, _)| self.is_selected(*position));
         let fields: Vec<&str> = selected.map(|(_, field)| field).collect();
         let delimiter = self.output_delimiter.clone().unwrap_or_else(|| self.delimiter.into());
-        out.extend_from_slice(fields.join(&delimiter).as_bytes());
+        escaped_bytes::encode(fields.join(&delimiter).as_bytes(), out);
     }
 }
 
@@ -98,7 +99,7 @@ impl Filter for Cut {
     }
 
     fn on_input(&mut self, line: &[u8], out: &mut Vec<u8>) -> Demand {
-        let text = String::from_utf8_lossy(line);
+        let text = escaped_bytes::decode(line);
         match self.unit {
             Unit::Bytes => self.cut_bytes(line, out),
             Unit::Fields if text.contains(self.delimiter) => self.cut_fields(&text, out),

@@ -8,6 +8,7 @@ use super::invocation::{Invocation, plain_open_error, values_of};
 use super::matcher::Matcher;
 use super::selection::FileSelection;
 use super::{Demand, Filter, print_line};
+use crate::escaped_bytes;
 use crate::perl_regex::LimitExceeded;
 use crate::run::Completed;
 use crate::terminal::wants_colour;
@@ -358,7 +359,7 @@ impl Filter for Grep {
     }
 
     fn on_input(&mut self, line: &[u8], out: &mut Vec<u8>) -> Demand {
-        let wants_more = self.search(&String::from_utf8_lossy(line), out);
+        let wants_more = self.search(&escaped_bytes::decode(line), out);
         if wants_more.is_err() {
             self.has_given_up = true;
             self.error = Some(format!("{}: exceeded PCRE's backtracking limit", self.file));

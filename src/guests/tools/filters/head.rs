@@ -5,6 +5,7 @@ use std::collections::VecDeque;
 use super::invocation::{Invocation, usual_open_error};
 use super::{Demand, Filter, LINE_OVERHEAD, Profile, Zeros, print_line};
 use crate::allocate::parse_size;
+use crate::escaped_bytes;
 use crate::usage::Given;
 use podlab_machine::fs::Errno;
 use podlab_machine::image::executable::Flavour;
@@ -66,7 +67,7 @@ impl Filter for Head {
                 Demand::more_if(*left > 0)
             }
             Self::AllButLastLines { count, held } => {
-                held.push_back(String::from_utf8_lossy(input).into_owned());
+                held.push_back(escaped_bytes::decode(input).into_owned());
                 if held.len() > *count
                     && let Some(line) = held.pop_front()
                 {

@@ -38,6 +38,7 @@ use std::fmt::Debug;
 use self::follow::Follow;
 use self::invocation::{Inputs, Invocation};
 pub(crate) use self::stream::Stream;
+use crate::escaped_bytes;
 use podlab_machine::guest::{CommandError, Context, Guest};
 
 /// What a stored line takes of podlab's own memory, besides its text.
@@ -201,8 +202,8 @@ fn start_with(parse: Parser, context: &Context<'_, '_>) -> Result<Box<dyn Guest>
     Ok(Box::new(Stream::new(filter, invocation)))
 }
 
-/// Prints a line and its newline. Bytes that are not UTF-8 become replacement characters.
+/// Prints a line and its newline.
 fn print_line(line: impl AsRef<[u8]>, out: &mut Vec<u8>) {
-    out.extend_from_slice(String::from_utf8_lossy(line.as_ref()).as_bytes());
+    escaped_bytes::encode(line.as_ref(), out);
     out.push(b'\n');
 }

@@ -3,6 +3,7 @@
 use super::invocation::Invocation;
 use super::lines::{LineBuffer, lines};
 use super::{Demand, Filter, Profile};
+use crate::escaped_bytes;
 use podlab_machine::fs::Errno;
 use podlab_machine::image::executable::Flavour;
 
@@ -46,8 +47,8 @@ impl Filter for Rev {
 
 fn reverse(bytes: &[u8], out: &mut Vec<u8>) {
     for line in lines(bytes) {
-        let reversed: String = String::from_utf8_lossy(line.text).chars().rev().collect();
-        out.extend_from_slice(reversed.as_bytes());
+        let reversed: String = escaped_bytes::decode(line.text).chars().rev().collect();
+        escaped_bytes::encode(reversed.as_bytes(), out);
         out.extend_from_slice(line.end);
     }
 }

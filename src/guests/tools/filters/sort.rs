@@ -4,6 +4,7 @@ use std::cmp::Ordering;
 
 use super::invocation::{Invocation, values_of};
 use super::{Demand, Filter, Profile, print_line};
+use crate::escaped_bytes;
 use podlab_engine::Sort as _;
 use podlab_machine::fs::Errno;
 use podlab_machine::image::executable::Flavour;
@@ -180,7 +181,7 @@ impl Filter for Sort {
     }
 
     fn on_input(&mut self, line: &[u8], _out: &mut Vec<u8>) -> Demand {
-        self.lines.push(String::from_utf8_lossy(line).into_owned());
+        self.lines.push(escaped_bytes::decode(line).into_owned());
         Demand::More
     }
 

@@ -2,6 +2,7 @@
 
 use super::invocation::Invocation;
 use super::{Demand, Filter, Profile};
+use crate::escaped_bytes;
 use podlab_guest_common::escape::unescape;
 
 #[derive(Clone, Debug)]
@@ -74,9 +75,9 @@ impl Filter for Tr {
     }
 
     fn on_input(&mut self, bytes: &[u8], out: &mut Vec<u8>) -> Demand {
-        let text = String::from_utf8_lossy(bytes);
+        let text = escaped_bytes::decode(bytes);
         let translated: String = text.chars().filter_map(|c| self.translate(c)).collect();
-        out.extend_from_slice(translated.as_bytes());
+        escaped_bytes::encode(translated.as_bytes(), out);
         Demand::More
     }
 }

@@ -2,6 +2,7 @@
 
 use super::invocation::Invocation;
 use super::{Demand, Filter, print_line};
+use crate::escaped_bytes;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Uniq {
@@ -54,7 +55,7 @@ impl Filter for Uniq {
     }
 
     fn on_input(&mut self, line: &[u8], out: &mut Vec<u8>) -> Demand {
-        let line = String::from_utf8_lossy(line);
+        let line = escaped_bytes::decode(line);
         let is_repeat = self.last.as_deref().is_some_and(|last| {
             last == line || (self.ignores_case && last.eq_ignore_ascii_case(&line))
         });

@@ -11,6 +11,7 @@ pub use run::Sed;
 
 use super::invocation::{Invocation, values_of};
 use super::{Demand, Filter};
+use crate::escaped_bytes;
 use crate::run::Completed;
 use crate::sed_in_place::edit_in_place;
 use crate::usage::{CommandLine, with_arguments};
@@ -48,7 +49,7 @@ impl Filter for Sed {
     }
 
     fn on_input(&mut self, line: &[u8], out: &mut Vec<u8>) -> Demand {
-        Demand::more_if(self.feed_line(String::from_utf8_lossy(line).into_owned(), out))
+        Demand::more_if(self.feed_line(escaped_bytes::decode(line).into_owned(), out))
     }
 
     fn on_end(&mut self, out: &mut Vec<u8>) -> i32 {

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use super::command::{Action, Address, Command, RangeEnd};
 use super::replace::substitute;
 use super::script::parse_script;
+use crate::escaped_bytes;
 use podlab_machine::image::executable::Flavour;
 
 /// Execution yields after this many commands, because a script may loop forever.
@@ -335,6 +336,6 @@ fn translate(c: char, pairs: &[(char, char)]) -> char {
 }
 
 fn print_line(text: &str, out: &mut Vec<u8>) {
-    out.extend_from_slice(text.as_bytes());
+    escaped_bytes::encode(text.as_bytes(), out);
     out.push(b'\n');
 }
