@@ -10,7 +10,7 @@ use std::sync::Arc;
 use serde_json::{Value, json};
 use thiserror::Error;
 
-use podlab_engine::{SimDuration, Stream};
+use podlab_engine::{SimDuration, Stream, fnv};
 use podlab_etcd::Store;
 use podlab_model::admissionregistration::{ServiceReference, WebhookClientConfig};
 use podlab_model::apiextensions::{CustomResourceDefinition, WebhookConversion};
@@ -85,6 +85,7 @@ impl Converter<'_> {
             let key = CallKey::Conversion {
                 object: object.key(),
                 revision: object.revision(),
+                content: content_hash(object),
                 to_version: kind.info().version,
             };
             let Some(result) = self.calls.result_for(&key) else {
@@ -134,6 +135,13 @@ impl Converter<'_> {
             });
         stored.map_or(Ok(()), |stored| self.convert(object, stored))
     }
+}
+
+/// Leaves out the metadata that a later attempt of the same write may set anew, such as times.
+fn content_hash(object: &Object) -> u64 {
+    let mut value = object.to_value();
+    value["metadata"] = json!([object.meta().labels, object.meta().annotations]);
+    fnv::hash_64a(value.to_string().as_bytes())
 }
 
 fn review(webhook: &WebhookConversion, object: &Object, to: Kind) -> Value {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
+use serde_json::{Map, Value, json};
 
 use podlab_model::pod_event::PodEvent;
 use podlab_model::{Kind, Object, ObjectKey};
@@ -308,6 +308,47 @@ pub struct DeleteOptions {
     pub resource_version: Option<u64>,
 }
 
+impl DeleteOptions {
+    pub(crate) fn from_value(value: &Value) -> Self {
+        // `orphanDependents` is the deprecated form of `propagationPolicy`.
+        let orphans = value["orphanDependents"].as_bool();
+        let orphans = orphans.map(|orphan| if orphan { "Orphan" } else { "Background" });
+        let conditions = &value["preconditions"];
+
+        Self {
+            grace_period_seconds: value["gracePeriodSeconds"].as_i64(),
+            propagation: value["propagationPolicy"]
+                .as_str()
+                .or(orphans)
+                .and_then(Propagation::from_name),
+            uid: conditions["uid"].as_str().map(Arc::from),
+            resource_version: conditions["resourceVersion"]
+                .as_str()
+                .and_then(|text| text.parse().ok()),
+        }
+    }
+
+    /// The fields that are set, as JSON has them.
+    pub(crate) fn fields(&self) -> Map<String, Value> {
+        let mut value = json!({});
+        if let Some(seconds) = self.grace_period_seconds {
+            value["gracePeriodSeconds"] = seconds.into();
+        }
+        if let Some(propagation) = self.propagation {
+            value["propagationPolicy"] = format!("{propagation:?}").into();
+        }
+        if let Some(uid) = &self.uid {
+            value["preconditions"]["uid"] = json!(uid);
+        }
+        if let Some(revision) = self.resource_version {
+            value["preconditions"]["resourceVersion"] = revision.to_string().into();
+        }
+
+        let Value::Object(fields) = value else { unreachable!("it was made as an object") };
+        fields
+    }
+}
+
 /// What happens to the dependents of a deleted object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Propagation {
@@ -317,6 +358,17 @@ pub enum Propagation {
     Foreground,
     /// Dependents remain and lose their owner reference.
     Orphan,
+}
+
+impl Propagation {
+    pub(crate) fn from_name(name: &str) -> Option<Self> {
+        match name {
+            "Background" => Some(Self::Background),
+            "Foreground" => Some(Self::Foreground),
+            "Orphan" => Some(Self::Orphan),
+            _ => None,
+        }
+    }
 }
 
 /// `PodLogOptions`.

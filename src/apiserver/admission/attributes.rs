@@ -4,24 +4,35 @@
 //! Source: `apiserver/pkg/admission/attributes.go`, `plugin/webhook/request/admissionreview.go`,
 //! `plugin/cel/condition.go`.
 
-use std::borrow::Cow;
-
 use serde_json::{Map, Value, json};
 
 use crate::authorization::subresource_name;
 use crate::request::{Body, Request, Subresource, Verb};
-use podlab_model::{Kind, Object, conversion, patch};
+use crate::{decode, registry};
+use podlab_model::{DecodeError, Kind, Object, conversion};
 
 #[derive(Clone)]
 pub(super) struct Attributes<'a> {
     pub(super) request: &'a Request,
     pub(super) operation: &'static str,
     /// The version that the objects are in.
-    version: GroupVersion,
+    pub(super) version: GroupVersion,
+    pub(super) form: Form,
     /// Null for a deletion.
     pub(super) object: Value,
     /// Null for a creation.
     pub(super) old: Value,
+}
+
+/// What the objects of a request are.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Form {
+    /// Objects of this kind, in its version.
+    Typed(Kind),
+    /// Objects of the request's kind in another version, for which podlab has no type.
+    Converted,
+    /// The body of a subresource that has a kind of its own, such as a Scale.
+    OwnBody,
 }
 
 /// One of the versions in which a kind is served.
@@ -38,11 +49,11 @@ impl GroupVersion {
     }
 
     /// The one that the objects of `kind` are in.
-    fn of(kind: Kind) -> Self {
+    pub(super) fn of(kind: Kind) -> Self {
         Self { group: kind.info().group, version: kind.info().version }
     }
 
-    fn api_version(self) -> String {
+    pub(super) fn api_version(self) -> String {
         let Self { group, version } = self;
         if group.is_empty() { version.to_owned() } else { format!("{group}/{version}") }
     }
@@ -60,6 +71,7 @@ impl<'a> Attributes<'a> {
             request,
             operation,
             version: GroupVersion::of(request.kind),
+            form: Form::Typed(request.kind),
             object: object.map_or(Value::Null, Object::to_value),
             old: old.map_or(Value::Null, Object::to_value),
         }
@@ -73,7 +85,8 @@ impl<'a> Attributes<'a> {
             subresource if subresource.is_upgraded() => "CONNECT",
             _ => "CREATE",
         };
-        Self { request, operation, version: GroupVersion::of(request.kind), object, old }
+        let version = GroupVersion::of(request.kind);
+        Self { request, operation, version, form: Form::OwnBody, object, old }
     }
 
     /// The version that the client used.
@@ -90,49 +103,34 @@ impl<'a> Attributes<'a> {
         served.unwrap_or_else(|| GroupVersion::of(kind))
     }
 
-    /// The request as a rule for `version` sees it.
-    ///
-    /// **Simplified:** no conversion webhook is called.
-    pub(super) fn in_version(&self, version: GroupVersion) -> Cow<'_, Self> {
-        if version == self.version {
-            return Cow::Borrowed(self);
-        }
-
-        let mut converted = Self { version, ..self.clone() };
-        if !self.has_own_body() {
-            for object in [&mut converted.object, &mut converted.old] {
-                conversion::to_served(self.request.kind, &version.api_version(), object);
+    /// Replaces the object with what a webhook or policy has made of it. The change may have added
+    /// fields that have defaults of their own.
+    pub(super) fn set_object(&mut self, changed: Value) -> Result<(), DecodeError> {
+        self.object = match self.form {
+            Form::Typed(kind) => {
+                let (mut object, _) = decode::patched(kind, changed)?;
+                registry::apply_defaults(&mut object);
+                object.to_value()
             }
-        }
-        Cow::Owned(converted)
-    }
-
-    /// `object` with the changes that a webhook or policy has made to `self.object`.
-    pub(super) fn with_changes(&self, object: &Object, mut changed: Value) -> Value {
-        let kind = self.request.kind;
-        if self.version == GroupVersion::of(kind) {
-            return changed;
-        }
-
-        // Only the difference is taken over, because another version may lack some fields.
-        let mut before = self.object.clone();
-        conversion::to_stored(kind, &mut before);
-        conversion::to_stored(kind, &mut changed);
-        patch::apply_merge(&object.to_value(), &patch::merge_two_way(&before, &changed))
+            // Its defaults are set when it is converted back.
+            Form::Converted => {
+                let mut stored = changed.clone();
+                conversion::to_stored(self.request.kind, &mut stored);
+                decode::patched(self.request.kind, stored)?;
+                changed
+            }
+            Form::OwnBody => changed,
+        };
+        Ok(())
     }
 
     pub(super) fn subresource(&self) -> &'static str {
         subresource_name(self.request.subresource)
     }
 
-    /// Whether the body is of another kind than the resource, as a Scale is.
-    fn has_own_body(&self) -> bool {
-        self.object["kind"].as_str().is_some_and(|kind| kind != self.request.kind.name())
-    }
-
     /// The group, version and kind of the request body, if the resource is in `version`.
     fn kind(&self, version: GroupVersion) -> Value {
-        if !self.has_own_body() {
+        if !matches!(self.form, Form::OwnBody) {
             let kind = self.request.kind.name();
             return json!({"group": version.group, "version": version.version, "kind": kind});
         }
@@ -231,12 +229,7 @@ impl<'a> Attributes<'a> {
         }
 
         if let Body::Delete(delete) = &self.request.body {
-            if let Some(seconds) = delete.grace_period_seconds {
-                fields.insert("gracePeriodSeconds".into(), seconds.into());
-            }
-            if let Some(propagation) = delete.propagation {
-                fields.insert("propagationPolicy".into(), format!("{propagation:?}").into());
-            }
+            fields.extend(delete.fields());
         }
 
         Value::Object(fields)

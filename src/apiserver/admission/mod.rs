@@ -15,6 +15,7 @@ mod default_ingress_class;
 mod default_storage_class;
 mod default_toleration_seconds;
 mod deny_service_external_ips;
+mod dynamic;
 mod extended_resource_toleration;
 mod limit_ranger;
 mod matching;
@@ -36,6 +37,7 @@ mod runtime_class;
 mod service_account;
 mod storage_object_in_use;
 mod taint_nodes_by_condition;
+mod versions;
 pub(super) mod webhook;
 
 use std::cell::RefCell;
@@ -57,10 +59,12 @@ use super::status::Status;
 use super::storage_key;
 use super::stored::Stored;
 use attributes::Attributes;
-use policy::mutating::Round;
 use webhook::calls::Calls;
 
 pub(super) use always_deny::denial;
+pub(super) use dynamic::{
+    has_rule_for, has_webhooks_or_policies, is_webhook_or_policy_key, mutate_subresource,
+};
 pub(super) use plugins::{Plugin, Plugins};
 pub(super) use pod_topology_labels::copy_topology_labels;
 pub(super) use service_account::is_default_missing;
@@ -111,27 +115,8 @@ pub(super) fn mutate(
     if let Some(preview) = ctx.preview {
         preview.borrow_mut().object = Some(object.clone());
     }
-    if !ctx.has_dynamic_admission() {
-        return Ok(());
-    }
 
-    mutate_by_policies(object, old, ctx, built_in)?;
-    webhook::mutate(object, old, ctx, built_in)
-}
-
-/// Policies run before webhooks. If one changes the object, the built-in plug-ins and the policies
-/// that request reinvocation run again.
-fn mutate_by_policies(
-    object: &mut Object,
-    old: Option<&Object>,
-    ctx: &mut AdmissionCtx<'_>,
-    reinvoke_built_in: impl FnOnce(&mut Object, &mut AdmissionCtx<'_>) -> Result<(), Box<Status>>,
-) -> Result<(), Box<Status>> {
-    if policy::mutating::mutate(object, old, Round::First, ctx)? {
-        reinvoke_built_in(object, ctx)?;
-        policy::mutating::mutate(object, old, Round::Reinvocation, ctx)?;
-    }
-    Ok(())
+    dynamic::mutate_object(object, old, ctx, &built_in)
 }
 
 fn mutate_built_in(
@@ -289,7 +274,7 @@ pub(super) fn validate(
         return Ok(());
     }
     let attrs = Attributes::new(ctx.request, Some(object), old);
-    validate_dynamic(&attrs, old, ctx)
+    dynamic::validate(&attrs, old, ctx)
 }
 
 /// NamespaceExists, which matters only where NamespaceLifecycle is off. Source:
@@ -303,41 +288,6 @@ fn check_namespace_exists(ctx: &AdmissionCtx<'_>) -> Result<(), Box<Status>> {
         return Err(Box::new(Status::not_found(Kind::Namespace, name)));
     }
     Ok(())
-}
-
-/// Runs validating policies, then validating webhooks.
-fn validate_dynamic(
-    attrs: &Attributes<'_>,
-    old: Option<&Object>,
-    ctx: &mut AdmissionCtx<'_>,
-) -> Result<(), Box<Status>> {
-    policy::validate(attrs, ctx)?;
-    webhook::validate(attrs, old, ctx)
-}
-
-const DYNAMIC_ADMISSION_KINDS: [Kind; 4] = [
-    Kind::MutatingWebhookConfiguration,
-    Kind::ValidatingWebhookConfiguration,
-    Kind::ValidatingAdmissionPolicy,
-    Kind::MutatingAdmissionPolicy,
-];
-
-pub(super) fn has_webhooks_or_policies(store: &Store<Stored>) -> bool {
-    DYNAMIC_ADMISSION_KINDS
-        .iter()
-        .any(|kind| store.iter(&storage_key::range(*kind, "")).next().is_some())
-}
-
-/// Whether a validating policy or webhook has a rule for a request to a subresource.
-pub(super) fn has_validating_rule(request: &Request, store: &Store<Stored>) -> bool {
-    let attrs =
-        Attributes::for_subresource(request, serde_json::json!({}), serde_json::Value::Null);
-    policy::has_rule_for(&attrs, store) || webhook::has_validating_rule_for(&attrs, store)
-}
-
-/// Whether a change to this etcd key can affect `has_webhooks_or_policies`.
-pub(super) fn is_webhook_or_policy_key(key: &str) -> bool {
-    DYNAMIC_ADMISSION_KINDS.iter().any(|kind| key.starts_with(storage_key::prefix(*kind)))
 }
 
 impl AdmissionCtx<'_> {
@@ -392,7 +342,7 @@ pub(super) fn validate_subresource(
     if ctx.request.subresource.is_upgraded() {
         webhook::consult_mutating(&attrs, old, ctx)?;
     }
-    validate_dynamic(&attrs, old, ctx)
+    dynamic::validate(&attrs, old, ctx)
 }
 
 /// Validates an in-place Pod resize.
@@ -438,7 +388,7 @@ pub(super) fn validate_delete(old: &Object, ctx: &mut AdmissionCtx<'_>) -> Resul
     }
     let attrs = Attributes::new(ctx.request, None, Some(old));
     webhook::consult_mutating(&attrs, Some(old), ctx)?;
-    validate_dynamic(&attrs, Some(old), ctx)
+    dynamic::validate(&attrs, Some(old), ctx)
 }
 
 /// Runs policies and webhooks for a subresource that is stored in the object, such as `status`.
@@ -451,10 +401,10 @@ pub(super) fn admit_subresource(
     if !ctx.has_dynamic_admission() {
         return Ok(());
     }
-    mutate_by_policies(object, Some(old), ctx, |_, _| Ok(()))?;
-    webhook::mutate(object, Some(old), ctx, |_, _| Ok(()))?;
+
+    dynamic::mutate_object(object, Some(old), ctx, &|_, _| Ok(()))?;
     let attrs = Attributes::new(ctx.request, Some(object), Some(old));
-    validate_dynamic(&attrs, Some(old), ctx)
+    dynamic::validate(&attrs, Some(old), ctx)
 }
 
 pub(super) fn lookup<R: Resource>(

@@ -121,7 +121,11 @@ pub(super) fn body(request: &Request) -> Option<Value> {
     Some(match &request.body {
         Body::Patch(_, patch) => patch.clone(),
         Body::StatusOf(object) => json!({"status": object.to_value()["status"]}),
-        Body::Manifest(value) if request.subresource == Subresource::Token => value.clone(),
+        Body::Manifest(value)
+            if matches!(request.subresource, Subresource::Binding | Subresource::Token) =>
+        {
+            value.clone()
+        }
         Body::Object(_) | Body::Manifest(_) | Body::PodEvent(_) => {
             let mut object = decode::object(request, &mut Vec::new()).ok()?;
             registry::apply_defaults(&mut object);
@@ -142,15 +146,8 @@ pub(super) fn body(request: &Request) -> Option<Value> {
 }
 
 fn delete_options(options: &DeleteOptions) -> Value {
-    let mut value = json!({"kind": "DeleteOptions", "apiVersion": "meta.k8s.io/__internal"});
-    if let Some(seconds) = options.grace_period_seconds {
-        value["gracePeriodSeconds"] = seconds.into();
-    }
-    if let Some(uid) = &options.uid {
-        value["preconditions"] = json!({"uid": uid});
-    }
-    if let Some(propagation) = options.propagation {
-        value["propagationPolicy"] = format!("{propagation:?}").into();
-    }
+    let mut value = Value::Object(options.fields());
+    value["kind"] = "DeleteOptions".into();
+    value["apiVersion"] = "meta.k8s.io/__internal".into();
     value
 }

@@ -8,7 +8,7 @@ mod bootstrap_token;
 pub(super) mod impersonation;
 pub(super) mod service_account;
 pub(super) mod token_file;
-mod tokens;
+pub(super) mod tokens;
 
 #[cfg(test)]
 mod tests;

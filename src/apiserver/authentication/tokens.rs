@@ -58,18 +58,19 @@ impl Tokens {
         Self { key }
     }
 
-    /// Handles a TokenRequest.
+    /// Signs the token that `request` asks for. Admission may have changed `token_request` since
+    /// [`decode_request`].
     ///
     /// # Errors
     /// 404 if the account does not exist; 400, 409 or 422 for an invalid request.
     pub(crate) fn issue(
         &self,
         request: &Request,
+        mut token_request: TokenRequest,
         store: &Store<Stored>,
         now: SimTime,
         random: &mut Stream,
     ) -> Result<TokenRequest, Box<Status>> {
-        let mut token_request = decode_request(request)?;
         let spec = token_request.spec.get_or_insert_default();
         let ttl = *spec.expiration_seconds.get_or_insert(DEFAULT_TTL_SECONDS);
         validate_ttl(ttl)?;
@@ -170,11 +171,19 @@ impl Tokens {
     }
 }
 
-fn decode_request(request: &Request) -> Result<TokenRequest, Box<Status>> {
-    let value = match &request.body {
-        Body::Manifest(value) => value.clone(),
-        _ => json!({}),
+/// The body of a request for a token, with its default lifetime.
+pub(crate) fn decode_request(request: &Request) -> Result<TokenRequest, Box<Status>> {
+    let mut token_request = match &request.body {
+        Body::Manifest(value) => decode(value.clone())?,
+        _ => TokenRequest::default(),
     };
+
+    let spec = token_request.spec.get_or_insert_default();
+    spec.expiration_seconds.get_or_insert(DEFAULT_TTL_SECONDS);
+    Ok(token_request)
+}
+
+pub(crate) fn decode(value: Value) -> Result<TokenRequest, Box<Status>> {
     podlab_model::from_value(value).map_err(|error| {
         Box::new(Status::bad_request(format!(
             "TokenRequest in version \"v1\" cannot be handled as a TokenRequest: {}",

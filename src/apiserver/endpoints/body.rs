@@ -13,7 +13,7 @@ use crate::{
 use podlab_model::json_read::{self, Parsed};
 use podlab_model::{json_error, yaml};
 
-use super::query::{Query, propagation};
+use super::query::Query;
 
 /// The request body limit. Source: the default of `--max-request-body-bytes`, 3 MiB.
 pub const BYTES_MAX: usize = 3 * 1024 * 1024;
@@ -47,11 +47,19 @@ pub fn read(
         (Verb::Create, Subresource::Binding) => binding(&parse_value(content_type, bytes)?),
         (Verb::Create, Subresource::Eviction) => {
             let value = parse_value(content_type, bytes)?;
-            Body::Delete(value.get("deleteOptions").map(delete_options).unwrap_or_default())
+            Body::Delete(
+                value.get("deleteOptions").map(DeleteOptions::from_value).unwrap_or_default(),
+            )
         }
         _ => Body::Manifest(parse_document(content_type, bytes, options)?),
     };
     Ok(body)
+}
+
+/// `metadata.name` of the object in a body. Fails like [`read`].
+pub fn object_name(content_type: &str, bytes: &[u8]) -> Result<String, Box<Status>> {
+    let value = parse_value(content_type, bytes)?;
+    Ok(value["metadata"]["name"].as_str().unwrap_or_default().to_owned())
 }
 
 fn parse_value(content_type: &str, bytes: &[u8]) -> Result<Value, Box<Status>> {
@@ -191,22 +199,7 @@ fn delete_body(query: &Query, content_type: &str, bytes: &[u8]) -> Result<Body, 
     };
     options.check(Verb::Delete)?;
 
-    Ok(Body::Delete(delete_options(&value)))
-}
-
-/// `metav1.DeleteOptions`.
-fn delete_options(value: &Value) -> DeleteOptions {
-    // `orphanDependents` is the deprecated form of `propagationPolicy`.
-    let orphans = value["orphanDependents"]
-        .as_bool()
-        .map(|orphan| if orphan { "Orphan" } else { "Background" });
-    let conditions = &value["preconditions"];
-    DeleteOptions {
-        grace_period_seconds: value["gracePeriodSeconds"].as_i64(),
-        propagation: value["propagationPolicy"].as_str().or(orphans).and_then(propagation),
-        uid: conditions["uid"].as_str().map(Arc::from),
-        resource_version: conditions["resourceVersion"].as_str().and_then(|text| text.parse().ok()),
-    }
+    Ok(Body::Delete(DeleteOptions::from_value(&value)))
 }
 
 /// Whether the body of a deletion asks for a dry run; `None` without a body.
@@ -237,5 +230,14 @@ fn scale(value: &Value) -> Result<Body, Box<Status>> {
 }
 
 fn binding(value: &Value) -> Body {
+    // Most bindings say no more than the node.
+    let metadata = &value["metadata"];
+    let says_more = ["annotations", "labels", "resourceVersion", "uid"]
+        .iter()
+        .any(|key| !metadata[key].is_null());
+
+    if says_more {
+        return Body::Manifest(value.clone());
+    }
     Body::Binding(value["target"]["name"].as_str().unwrap_or_default().into())
 }

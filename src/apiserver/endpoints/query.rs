@@ -195,12 +195,7 @@ fn form_decode(text: &str) -> String {
 
 #[must_use]
 pub fn propagation(name: &str) -> Option<Propagation> {
-    match name {
-        "Background" => Some(Propagation::Background),
-        "Foreground" => Some(Propagation::Foreground),
-        "Orphan" => Some(Propagation::Orphan),
-        _ => None,
-    }
+    Propagation::from_name(name)
 }
 
 #[cfg(test)]

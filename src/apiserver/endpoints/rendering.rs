@@ -60,7 +60,12 @@ impl Rendering {
                 self.scale_table(scale, now)
             }
             Payload::Scale(scale) => scale.to_value(),
-            Payload::Token(token) => json!(token),
+            Payload::Token(token) => {
+                let mut value = json!(token);
+                // Go's type lacks `omitempty` here.
+                value["spec"]["boundObjectRef"] = value["spec"]["boundObjectRef"].take();
+                value
+            }
             Payload::Watching
             | Payload::Proxy(_)
             | Payload::Aggregated { .. }

@@ -37,7 +37,7 @@ use super::admission::cache::{self, AdmissionCache};
 use super::admission::{self, TaintedNodes};
 use super::aggregation;
 use super::audit::Auditor;
-use super::authentication::Tokens;
+use super::authentication::{Tokens, tokens};
 use super::authorization::Authorizer;
 use super::custom_resources;
 use super::effect::{Ctx, Effect, Inbound};
@@ -430,10 +430,10 @@ impl ApiServer {
                 Ok(())
             }
             // Only the write path can wait for webhooks, but it costs a read from etcd.
-            (Verb::Create, Subresource::Token)
-                if !admission::has_validating_rule(request, ctx.store) =>
-            {
-                let token = self.tokens.issue(request, ctx.store, ctx.now, &mut self.random)?;
+            (Verb::Create, Subresource::Token) if !admission::has_rule_for(request, ctx.store) => {
+                let wanted = tokens::decode_request(request)?;
+                let token =
+                    self.tokens.issue(request, wanted, ctx.store, ctx.now, &mut self.random)?;
                 self.respond(
                     Pending::new(inbound, ctx.now),
                     Ok(Payload::Token(Box::new(token))),

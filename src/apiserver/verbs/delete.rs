@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use crate::allocation::AllocationChanges;
-use crate::request::{Body, DeleteOptions, Payload, Propagation, Subresource};
+use crate::request::{Body, DeleteOptions, Payload, Propagation, Request, Subresource};
 use crate::status::{Details, Reason, Status, group_kind};
 use crate::stored::{Record, Stored};
 use crate::{admission, storage_key};
@@ -28,12 +28,23 @@ const CRD_CLEANUP_FINALIZER: &str = "customresourcecleanup.apiextensions.k8s.io"
 
 /// Removes an object, or marks it as terminating if it has a grace period or finalizers.
 pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<Step, Box<Status>> {
-    let defaults = DeleteOptions::default();
-    let options = match &ctx.inbound.request.body {
-        Body::Delete(options) => options,
-        _ => &defaults,
-    };
+    let options = options_of(&ctx.inbound.request);
+    attempt_with(ctx, current, &options)
+}
 
+pub(super) fn options_of(request: &Request) -> DeleteOptions {
+    match &request.body {
+        Body::Delete(options) => options.clone(),
+        _ => DeleteOptions::default(),
+    }
+}
+
+/// Like [`attempt`], with other options than those of the request.
+pub(super) fn attempt_with(
+    ctx: &mut WriteCtx<'_>,
+    current: &CurrentEntry,
+    options: &DeleteOptions,
+) -> Result<Step, Box<Status>> {
     admission::admit_delete(&mut ctx.admission_ctx())?;
     let (Some(entry), Some(old)) = (current.as_deref(), object_of(current)) else {
         return Err(ctx.not_found());

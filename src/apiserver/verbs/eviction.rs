@@ -7,6 +7,7 @@ use std::sync::Arc;
 use serde_json::{Value, json};
 
 use crate::admission;
+use crate::request::DeleteOptions;
 use crate::status::{Details, FieldCause, Reason, Status};
 use crate::storage_key;
 use crate::stored::{Record, Stored};
@@ -30,15 +31,20 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     let old = object_of(current);
     let Some(pod) = old.as_ref().and_then(Pod::of) else { return Err(ctx.not_found()) };
 
-    admission::validate_subresource(
-        || (eviction_json(pod), Value::Null),
-        old.as_ref(),
-        &mut ctx.admission_ctx(),
-    )?;
+    let sent = delete::options_of(&ctx.inbound.request);
+    let bodies = || (eviction_json(pod, &sent), Value::Null);
+    let changed = admission::mutate_subresource(&bodies, old.as_ref(), &mut ctx.admission_ctx())?;
+    let options = match &changed {
+        Some(eviction) => DeleteOptions::from_value(&eviction["deleteOptions"]),
+        None => sent.clone(),
+    };
+
+    let bodies = || changed.map_or_else(bodies, |eviction| (eviction, Value::Null));
+    admission::validate_subresource(bodies, old.as_ref(), &mut ctx.admission_ctx())?;
 
     let budgets = if can_ignore_budget(pod) { Vec::new() } else { matching_budgets(ctx, pod) };
     let (entry, budget) = match &budgets[..] {
-        [] => return delete::attempt(ctx, current),
+        [] => return delete::attempt_with(ctx, current, &options),
         [only] => only,
         _ => {
             let message = "This pod has more than one PodDisruptionBudget, which the eviction \
@@ -48,11 +54,11 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     };
 
     if !pod.is_ready() && allows_unhealthy_eviction(budget) {
-        return delete::attempt(ctx, current);
+        return delete::attempt_with(ctx, current, &options);
     }
 
     let charged = charge(budget, pod, ctx)?;
-    let mut step = delete::attempt(ctx, current)?;
+    let mut step = delete::attempt_with(ctx, current, &options)?;
 
     // One transaction, so that two evictions cannot both use the last allowed disruption.
     if let Step::Write(write) = &mut step {
@@ -70,8 +76,13 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
 }
 
 /// The Eviction as webhooks and policies see it.
-fn eviction_json(pod: &Pod) -> Value {
-    json!({"apiVersion": "policy/v1", "kind": "Eviction", "metadata": subresource_metadata(pod)})
+fn eviction_json(pod: &Pod, options: &DeleteOptions) -> Value {
+    json!({
+        "apiVersion": "policy/v1",
+        "kind": "Eviction",
+        "metadata": subresource_metadata(pod),
+        "deleteOptions": options.fields(),
+    })
 }
 
 /// The `metadata` of a Binding or Eviction for this Pod.

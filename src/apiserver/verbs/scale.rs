@@ -29,7 +29,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     }
 
     let mut applied = None;
-    let desired = match &ctx.inbound.request.body {
+    let mut desired = match &ctx.inbound.request.body {
         Body::Scale(replicas) => *replicas,
         Body::Patch(PatchType::Apply, configuration) => {
             let (replicas, ownership) = apply(ctx, entry, &old, configuration)?;
@@ -50,6 +50,17 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         _ => return Err(Box::new(Status::bad_request("the request has no scale in its body"))),
     };
 
+    let scales = |replicas| {
+        let scale = from_object(&old);
+        let new = scale.clone().map(|scale| Scale { spec_replicas: replicas, ..scale });
+        (scale_json(new), scale_json(scale))
+    };
+    let changed =
+        admission::mutate_subresource(&|| scales(desired), Some(&old), &mut ctx.admission_ctx())?;
+    if let Some(changed) = changed {
+        desired = replicas_in(&changed)?;
+    }
+
     if desired < 0 {
         let mut errors = crate::field_errors::Errors::default();
         errors.invalid("spec.replicas", desired, "must be greater than or equal to 0");
@@ -59,11 +70,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     let mut object = old.clone();
     set_replicas(&mut object, desired).ok_or_else(|| ctx.not_found())?;
 
-    admission::validate_subresource(
-        || (scale_json(&object), scale_json(&old)),
-        Some(&old),
-        &mut ctx.admission_ctx(),
-    )?;
+    admission::validate_subresource(|| scales(desired), Some(&old), &mut ctx.admission_ctx())?;
 
     // This path skips the strategy, which would otherwise raise the generation.
     if object != old
@@ -89,8 +96,8 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
 }
 
 /// The Scale as webhooks and policies see it.
-fn scale_json(object: &Object) -> Value {
-    from_object(object).map_or(Value::Null, |scale| scale.to_value())
+fn scale_json(scale: Option<Scale>) -> Value {
+    scale.map_or(Value::Null, |scale| scale.to_value())
 }
 
 /// `None` for kinds that cannot be scaled.

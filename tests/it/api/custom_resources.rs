@@ -78,6 +78,48 @@ fn a_webhook_converts_for_every_verb() {
 }
 
 #[test]
+fn policies_see_and_change_an_object_in_the_version_that_they_ask_for() {
+    let (mut server, v1, _) = server_with(&[DEFINITION, WEBHOOK].concat());
+    let rules = "matchConstraints:
+    resourceRules: [{apiGroups: [example.com], apiVersions: [v2], resources: [sites], operations: ['*']}]";
+    let mutating = format!(
+        "metadata: {{name: p}}
+spec:
+  {rules}
+  reinvocationPolicy: Never
+  mutations:
+  - patchType: ApplyConfiguration
+    applyConfiguration: {{expression: \"Object{{host: object.host + '!'}}\"}}"
+    );
+    let validating = format!(
+        "metadata: {{name: p}}
+spec:
+  {rules}
+  validations: [{{expression: \"oldObject == null || object.host > oldObject.host\"}}]"
+    );
+    let binding = "metadata: {name: p}\nspec:\n  policyName: p\n";
+    for (kind, manifest) in [
+        (Kind::MutatingAdmissionPolicy, mutating),
+        (Kind::MutatingAdmissionPolicyBinding, binding.to_owned()),
+        (Kind::ValidatingAdmissionPolicy, validating),
+        (Kind::ValidatingAdmissionPolicyBinding, format!("{binding}  validationActions: [Deny]")),
+    ] {
+        let created = create(&mut server, kind, &manifest);
+        assert!(created.is_object(), "{created}");
+    }
+
+    assert_eq!(create(&mut server, v1, "metadata: {name: a}\naddress: m")["address"], "m!");
+
+    let mut change = |address| {
+        let patch = Body::Patch(PatchType::Merge, json!({"address": address}));
+        send(&mut server, request(Verb::Patch, v1, "a").body(patch))
+    };
+    assert_eq!(change("n")["address"], "n!");
+    let refusal = change("b").to_string();
+    assert!(refusal.contains("failed expression: oldObject == null"), "{refusal}");
+}
+
+#[test]
 fn without_its_webhook_only_the_storage_version_works() {
     let (mut server, v1, v2) = server_with(&[DEFINITION, WEBHOOK].concat());
     server.set_webhook(|_| WebhookCallResult::Refused);

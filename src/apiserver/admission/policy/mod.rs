@@ -16,15 +16,15 @@ use crate::stored::Stored;
 use podlab_etcd::Store;
 use podlab_model::Meta;
 use podlab_model::admissionregistration::{
-    ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding, ValidatingAdmissionPolicySpec,
-    Validation, Variable,
+    MutatingAdmissionPolicy, ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding,
+    ValidatingAdmissionPolicySpec, Validation, Variable,
 };
 use podlab_model::cel::{self, CelAuthorizer, Scope};
 use podlab_model::core::Namespace;
 use podlab_model::{Kind, Object, ObjectKey};
 
 use super::attributes::Attributes;
-use super::{AdmissionCtx, lookup, lookup_all, matching};
+use super::{AdmissionCtx, lookup, lookup_all, matching, versions};
 
 /// The maximum size of a `messageExpression` result. Source:
 /// `MaxEvaluatedMessageExpressionSizeBytes`.
@@ -60,7 +60,7 @@ pub(super) fn validate(
         let spec = policy.spec.clone().unwrap_or_default();
         let version_of = |wanted| matching::match_resources(wanted, attrs, store);
         let Some(version) = spec.match_constraints.as_ref().and_then(version_of) else { continue };
-        let attrs = &attrs.in_version(version);
+        let attrs = &versions::convert(attrs, version, ctx)?;
 
         let name = policy.metadata.name();
         // A policy without a binding has no effect.
@@ -85,10 +85,15 @@ pub(super) fn validate(
 }
 
 pub(super) fn has_rule_for(attrs: &Attributes<'_>, store: &Store<Stored>) -> bool {
-    let policies = lookup_all::<ValidatingAdmissionPolicy>(store, "");
-    let mut constraints =
-        policies.iter().filter_map(|policy| policy.spec.as_ref()?.match_constraints.as_ref());
-    constraints.any(|wanted| matching::match_resources(wanted, attrs, store).is_some())
+    let mutating = lookup_all::<MutatingAdmissionPolicy>(store, "");
+    let validating = lookup_all::<ValidatingAdmissionPolicy>(store, "");
+
+    let mutating = mutating.iter().filter_map(|one| one.spec.as_ref()?.match_constraints.as_ref());
+    let validating =
+        validating.iter().filter_map(|one| one.spec.as_ref()?.match_constraints.as_ref());
+    mutating
+        .chain(validating)
+        .any(|wanted| matching::match_resources(wanted, attrs, store).is_some())
 }
 
 /// Returns a rejection if the binding's actions include `Deny`.

@@ -4,22 +4,21 @@
 //! Source:
 //! `apiserver/pkg/admission/plugin/policy/{generic/policy_dispatcher.go,mutating/{dispatcher.go,patch}}`.
 
-use serde_json::{Value, json};
+use serde_json::Value;
 use thiserror::Error;
 
+use crate::decode;
 use crate::status::{FieldCause, Reason, Status};
-use crate::{decode, registry};
 use podlab_model::admissionregistration::{
-    MatchResources, MutatingAdmissionPolicy, MutatingAdmissionPolicyBinding,
-    MutatingAdmissionPolicySpec, Mutation,
+    MutatingAdmissionPolicy, MutatingAdmissionPolicyBinding, MutatingAdmissionPolicySpec, Mutation,
 };
 use podlab_model::cel::{self, CelAuthorizer, Constructed, Scope};
 use podlab_model::fields::{MergeSchema, merge};
-use podlab_model::{Meta, Object, patch};
+use podlab_model::{Kind, Meta, patch};
 
 use super::{params, policy_scope, with_authorization, with_variables};
-use crate::admission::attributes::{Attributes, GroupVersion};
-use crate::admission::{AdmissionCtx, lookup_all, matching};
+use crate::admission::attributes::{Attributes, Form};
+use crate::admission::{AdmissionCtx, lookup_all, matching, versions};
 
 /// Selects the policies to run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,10 +56,9 @@ enum MutationError {
 /// # Errors
 /// If a policy that fails closed has an error.
 pub(in crate::admission) fn mutate(
-    object: &mut Object,
-    old: Option<&Object>,
+    attrs: &mut Attributes<'_>,
     round: Round,
-    ctx: &AdmissionCtx<'_>,
+    ctx: &mut AdmissionCtx<'_>,
 ) -> Result<bool, Box<Status>> {
     let policies = lookup_all::<MutatingAdmissionPolicy>(ctx.store, "");
     if policies.is_empty() || !ctx.has(crate::admission::Plugin::MutatingAdmissionPolicy) {
@@ -68,7 +66,8 @@ pub(in crate::admission) fn mutate(
     }
 
     let bindings = lookup_all::<MutatingAdmissionPolicyBinding>(ctx.store, "");
-    let before = object.clone();
+    let store = ctx.store;
+    let before = attrs.object.clone();
     let mut errors = Vec::new();
     for policy in &policies {
         let spec = policy.spec.clone().unwrap_or_default();
@@ -76,28 +75,34 @@ pub(in crate::admission) fn mutate(
             continue;
         }
 
-        let attrs = Attributes::new(ctx.request, Some(object), old);
-        let version_of =
-            |wanted: &MatchResources| matching::match_resources(wanted, &attrs, ctx.store);
-        let Some(version) = spec.match_constraints.as_ref().and_then(version_of) else { continue };
+        let constraints = spec.match_constraints.as_ref();
+        let Some(version) =
+            constraints.and_then(|wanted| matching::match_resources(wanted, attrs, store))
+        else {
+            continue;
+        };
 
         let name = policy.metadata.name();
         for binding in &bindings {
             let binding_spec = binding.spec.clone().unwrap_or_default();
             let wanted = binding_spec.match_resources.as_ref();
             if binding_spec.policy_name.as_deref() != Some(name)
-                || wanted.is_some_and(|wanted| version_of(wanted).is_none())
+                || wanted
+                    .is_some_and(|wanted| matching::match_resources(wanted, attrs, store).is_none())
             {
                 continue;
             }
 
             // An authorization check makes the policy run again, so each run starts from a copy.
-            let (new, found) = with_authorization(ctx, |authorizer| {
-                let mut new = object.clone();
-                let errors = invoke(&spec, binding, version, &mut new, old, ctx, authorizer);
-                (new, errors)
+            let seen = versions::convert(attrs, version, ctx)?.into_owned();
+            let (changed, found) = with_authorization(ctx, |authorizer| {
+                let mut copy = seen.clone();
+                let errors = invoke(&spec, binding, &mut copy, ctx, authorizer);
+                (copy.object, errors)
             });
-            *object = new;
+            if changed != seen.object {
+                versions::take_changes(attrs, &seen, changed, ctx)?;
+            }
 
             if spec.failure_policy.as_deref() == Some("Ignore") {
                 continue;
@@ -113,22 +118,19 @@ pub(in crate::admission) fn mutate(
         }
     }
 
-    if errors.is_empty() { Ok(*object != before) } else { Err(denial_status(errors, object, ctx)) }
+    if errors.is_empty() { Ok(attrs.object != before) } else { Err(denial_status(errors, attrs)) }
 }
 
 /// Applies one policy under one binding, once for each parameter object.
 fn invoke(
     spec: &MutatingAdmissionPolicySpec,
     binding: &MutatingAdmissionPolicyBinding,
-    version: GroupVersion,
-    object: &mut Object,
-    old: Option<&Object>,
+    attrs: &mut Attributes<'_>,
     ctx: &AdmissionCtx<'_>,
     authorizer: &CelAuthorizer,
 ) -> Vec<PolicyError> {
-    let attrs = Attributes::new(ctx.request, Some(object), old);
     let reference = binding.spec.as_ref().and_then(|spec| spec.param_ref.as_ref());
-    let params = match params::collect(spec.param_kind.as_ref(), reference, &attrs, ctx.store) {
+    let params = match params::collect(spec.param_kind.as_ref(), reference, attrs, ctx.store) {
         Ok(params) => params,
         Err(detail) => {
             let message = format!("failed to configure binding: {detail}");
@@ -138,9 +140,7 @@ fn invoke(
 
     let mut errors = Vec::new();
     for param in params {
-        let attrs = Attributes::new(ctx.request, Some(object), old);
-        let attrs = attrs.in_version(version);
-        let scope = policy_scope(&attrs, &param, ctx, authorizer);
+        let scope = policy_scope(attrs, &param, ctx, authorizer);
         let conditions = spec.match_conditions.as_deref().unwrap_or_default();
         match matching::matches_conditions(conditions, &scope) {
             Ok(true) => {}
@@ -153,56 +153,43 @@ fn invoke(
 
         for mutation in spec.mutations.iter().flatten() {
             // Each mutation sees the result of the one before.
-            let attrs = Attributes::new(ctx.request, Some(object), old);
-            let attrs = attrs.in_version(version);
-            let scope = policy_scope(&attrs, &param, ctx, authorizer);
+            let scope = policy_scope(attrs, &param, ctx, authorizer);
             let (scope, _) = with_variables(spec.variables.as_deref().unwrap_or_default(), scope);
-            match apply_mutation(mutation, object, &attrs, &scope) {
-                Ok(Some(new)) => *object = new,
-                Ok(None) => {}
-                Err(error) => {
-                    errors.push(PolicyError { message: error.to_string(), reason: Reason::Invalid })
-                }
+            if let Err(error) = apply_mutation(mutation, attrs, &scope) {
+                errors.push(PolicyError { message: error.to_string(), reason: Reason::Invalid });
             }
         }
     }
     errors
 }
 
-/// The mutated object; `None` if a JSON patch `test` operation fails.
 fn apply_mutation(
     mutation: &Mutation,
-    object: &Object,
-    attrs: &Attributes<'_>,
+    attrs: &mut Attributes<'_>,
     scope: &Scope,
-) -> Result<Option<Object>, MutationError> {
-    let current = &attrs.object;
-    let value = if mutation.patch_type == "JSONPatch" {
+) -> Result<(), MutationError> {
+    let changed = if mutation.patch_type == "JSONPatch" {
         let source = mutation.json_patch.as_ref().and_then(|patch| patch.expression.as_deref());
-        match apply_json_patch(current, &construct(source, scope)?)? {
-            Some(value) => value,
-            None => return Ok(None),
+        match apply_json_patch(&attrs.object, &construct(source, scope)?)? {
+            Some(changed) => changed,
+            None => return Ok(()),
         }
     } else {
         let source =
             mutation.apply_configuration.as_ref().and_then(|one| one.expression.as_deref());
         let configuration =
             construct(source, scope)?.object("Object").map_err(MutationError::TypeMismatch)?;
-        apply_configuration(object, current, configuration)?
+        apply_configuration(attrs, configuration)?
     };
 
-    // The patch may have added fields that have defaults of their own.
-    let (mut new, _) = decode::patched(object.kind(), attrs.with_changes(object, value))
-        .map_err(|error| MutationError::Undecodable(error.to_string()))?;
-    registry::apply_defaults(&mut new);
-    Ok(Some(new))
+    attrs.set_object(changed).map_err(|error| MutationError::Undecodable(error.to_string()))
 }
 
 fn construct(source: Option<&str>, scope: &Scope) -> Result<Constructed, MutationError> {
     cel::construct(source.unwrap_or_default(), scope).map_err(MutationError::Evaluation)
 }
 
-/// Source: `(*jsonPatcher).Patch`.
+/// `None` if a `test` operation fails. Source: `(*jsonPatcher).Patch`.
 fn apply_json_patch(
     current: &Value,
     operations: &Constructed,
@@ -218,22 +205,31 @@ fn apply_json_patch(
 
 /// Source: `ApplyStructuredMergeDiff`.
 fn apply_configuration(
-    object: &Object,
-    current: &Value,
+    attrs: &Attributes<'_>,
     mut configuration: Value,
 ) -> Result<Value, MutationError> {
-    let kind = object.kind();
+    let current = &attrs.object;
     configuration["apiVersion"] = current["apiVersion"].clone();
-    configuration["kind"] = json!(kind.name());
+    configuration["kind"] = current["kind"].clone();
 
-    // Decoding finds the fields that the kind does not have.
-    let (_, unknown) = decode::patched(kind, configuration.clone())
-        .map_err(|error| MutationError::Conversion(error.to_string()))?;
-    if let Some(path) = unknown.first() {
-        return Err(MutationError::Conversion(format!(".{path}: field not declared in schema")));
-    }
+    let shape = match attrs.form {
+        Form::Typed(kind) => declared_shape(kind, &configuration)?,
+        Form::Converted => declared_shape(attrs.request.kind, &configuration)?,
+        Form::OwnBody => {
+            let text = |field: &str| current[field].as_str().unwrap_or_default();
+            let version = text("apiVersion");
+            let kind = text("kind");
 
-    let shape = MergeSchema::for_kind(kind);
+            // Upstream looks for the type in the OpenAPI document of its own group, which has it
+            // only if the resource is in that group too.
+            if version != attrs.request.kind.api_version() {
+                let detail = format!("no corresponding type for {version}, Kind={kind}");
+                return Err(MutationError::Conversion(detail));
+            }
+            MergeSchema::for_gvk(version, kind)
+        }
+    };
+
     let mut atomic = Vec::new();
     find_atomic(&configuration, shape, "", &mut atomic);
     if !atomic.is_empty() {
@@ -241,6 +237,22 @@ fn apply_configuration(
     }
 
     Ok(merge(current, &configuration, shape))
+}
+
+/// Fails if the configuration has a field that the kind does not have.
+fn declared_shape(
+    kind: Kind,
+    configuration: &Value,
+) -> Result<MergeSchema<'static>, MutationError> {
+    let (_, unknown) = decode::patched(kind, configuration.clone())
+        .map_err(|error| MutationError::Conversion(error.to_string()))?;
+
+    match unknown.first() {
+        Some(path) => {
+            Err(MutationError::Conversion(format!(".{path}: field not declared in schema")))
+        }
+        None => Ok(MergeSchema::for_kind(kind)),
+    }
 }
 
 /// Collects the paths of atomic maps and lists, which may not be mutated. Source: `findAtomics`.
@@ -268,8 +280,7 @@ fn find_atomic(value: &Value, shape: MergeSchema<'_>, path: &str, found: &mut Ve
 
 /// The first error supplies the message; all are listed as causes. Source:
 /// `(*policyDispatcher).Dispatch`.
-fn denial_status(errors: Vec<PolicyError>, object: &Object, ctx: &AdmissionCtx<'_>) -> Box<Status> {
-    let attrs = Attributes::new(ctx.request, Some(object), None);
+fn denial_status(errors: Vec<PolicyError>, attrs: &Attributes<'_>) -> Box<Status> {
     let mut status = Status::forbidden(attrs.request.kind, attrs.display_name(), "");
     if let Some(first) = errors.first() {
         status.message.clone_from(&first.message);

@@ -23,17 +23,14 @@ pub(crate) const CALL_FAILED: &str = "failed to call webhook: ";
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum CallKey {
     /// `revision` is that of the stored object; 0 for a create.
-    Admission {
-        hook: HookName,
-        is_mutating: bool,
-        round: u8,
-        revision: u64,
-    },
+    Admission { hook: HookName, is_mutating: bool, round: u8, revision: u64 },
     /// The JSON of a SubjectAccessReview's `spec`.
     Authorization(String),
     Conversion {
         object: ObjectKey,
         revision: u64,
+        /// A hash of what the webhook may change, which admission changes within one revision.
+        content: u64,
         to_version: &'static str,
     },
 }

@@ -21,15 +21,15 @@ use serde_json::Value;
 use crate::preview::WebhookName;
 use crate::status::Status;
 use crate::stored::Stored;
-use crate::{decode, registry};
 use podlab_etcd::Store;
 use podlab_model::admissionregistration::{
     MutatingWebhookConfiguration, ValidatingWebhookConfiguration,
 };
 use podlab_model::{Kind, Object, ObjectKey};
 
-use super::attributes::{Attributes, is_exempt};
-use super::{AdmissionCtx, lookup_all, matching};
+use super::attributes::Attributes;
+use super::dynamic::BuiltIn;
+use super::{AdmissionCtx, lookup_all, matching, versions};
 use calls::CallKey;
 use hook::Hook;
 use response::Admitted;
@@ -40,22 +40,19 @@ use response::Admitted;
 /// # Errors
 /// A webhook's rejection, or a placeholder while a call is queued.
 pub(super) fn mutate(
-    object: &mut Object,
+    attrs: &mut Attributes<'_>,
     old: Option<&Object>,
     ctx: &mut AdmissionCtx<'_>,
-    reinvoke_built_in: impl FnOnce(&mut Object, &mut AdmissionCtx<'_>) -> Result<(), Box<Status>>,
+    reinvoke_built_in: BuiltIn<'_>,
 ) -> Result<(), Box<Status>> {
     let hooks = mutating_hooks(ctx);
-    if hooks.is_empty() || is_exempt(ctx.request.kind) {
-        return Ok(());
-    }
 
     // A reinvocable webhook runs again only if the object changed after it was called.
     let mut reinvocable = Vec::new();
     let mut to_reinvoke = Vec::new();
     let mut is_changed = false;
     for (index, hook) in hooks.iter().enumerate() {
-        let Some(has_changed) = call_mutating_hook(object, old, hook, 0, ctx)? else { continue };
+        let Some(has_changed) = call_mutating_hook(attrs, old, hook, 0, ctx)? else { continue };
         if has_changed {
             is_changed = true;
             to_reinvoke = reinvocable.clone();
@@ -70,45 +67,40 @@ pub(super) fn mutate(
     }
 
     // The built-in plug-ins see what the webhooks have added, such as a sidecar without a token.
-    let before = object.clone();
-    reinvoke_built_in(object, ctx)?;
-    if *object != before {
+    let before = attrs.object.clone();
+    reinvoke_built_in(attrs, ctx)?;
+    if attrs.object != before {
         to_reinvoke = reinvocable;
     }
 
     for index in to_reinvoke {
-        call_mutating_hook(object, old, &hooks[index], 1, ctx)?;
+        call_mutating_hook(attrs, old, &hooks[index], 1, ctx)?;
     }
     Ok(())
 }
 
 /// Returns whether the webhook changed the object; `None` if it does not match the request.
 fn call_mutating_hook(
-    object: &mut Object,
+    attrs: &mut Attributes<'_>,
     old: Option<&Object>,
     hook: &Hook,
     round: u8,
     ctx: &mut AdmissionCtx<'_>,
 ) -> Result<Option<bool>, Box<Status>> {
-    let attributes = Attributes::new(ctx.request, Some(object), old);
-    let Some(attributes) = hook.select(&attributes, ctx.store)? else { return Ok(None) };
-    let patch = match ask_mutating_hook(&attributes, old, hook, round, ctx)? {
+    let Some(seen) = hook.select(attrs, ctx)? else { return Ok(None) };
+    let patch = match ask_mutating_hook(&seen, old, hook, round, ctx)? {
         Answer::NotCalled => return Ok(None),
         Answer::Allowed => return Ok(Some(false)),
         Answer::Patched(patch) => patch,
     };
 
-    let after = response::apply_patch(hook, &attributes.object, &patch)?;
-    if after == attributes.object {
+    let changed = response::apply_patch(hook, &seen.object, &patch)?;
+    if changed == seen.object {
         return Ok(Some(false));
     }
 
-    let after = attributes.with_changes(object, after);
-    let (mut changed, _) = decode::patched(object.kind(), after).map_err(|error| {
-        Box::new(Status::internal(&crate::go_json::unmarshal_error(object.kind(), &error)))
-    })?;
-    registry::apply_defaults(&mut changed);
-    *object = changed;
+    let seen = seen.into_owned();
+    versions::take_changes(attrs, &seen, changed, ctx)?;
     Ok(Some(true))
 }
 
@@ -119,7 +111,7 @@ pub(super) fn consult_mutating(
     ctx: &mut AdmissionCtx<'_>,
 ) -> Result<(), Box<Status>> {
     for hook in &mutating_hooks(ctx) {
-        let Some(attributes) = hook.select(attributes, ctx.store)? else { continue };
+        let Some(attributes) = hook.select(attributes, ctx)? else { continue };
         let Answer::Patched(patch) = ask_mutating_hook(&attributes, old, hook, 0, ctx)? else {
             continue;
         };
@@ -178,7 +170,7 @@ pub(super) fn validate(
     let mut pending = None;
     let hooks = validating_hooks(ctx);
     for hook in &hooks {
-        let Some(attributes) = hook.select(attributes, ctx.store)? else { continue };
+        let Some(attributes) = hook.select(attributes, ctx)? else { continue };
         if hook.is_only_previewed(Kind::ValidatingWebhookConfiguration, ctx) {
             continue;
         }
@@ -207,10 +199,13 @@ pub(super) fn validate(
     rejection.map_or(Ok(()), Err)
 }
 
-pub(super) fn has_validating_rule_for(attributes: &Attributes<'_>, store: &Store<Stored>) -> bool {
-    let all = lookup_all::<ValidatingWebhookConfiguration>(store, "");
-    let mut hooks = all.iter().flat_map(|one| hook::validating_hooks(one));
-    hooks.any(|hook| {
+pub(super) fn has_rule_for(attributes: &Attributes<'_>, store: &Store<Stored>) -> bool {
+    let mutating = lookup_all::<MutatingWebhookConfiguration>(store, "");
+    let validating = lookup_all::<ValidatingWebhookConfiguration>(store, "");
+
+    let mutating = mutating.iter().flat_map(|one| hook::mutating_hooks(one));
+    let validating = validating.iter().flat_map(|one| hook::validating_hooks(one));
+    mutating.chain(validating).any(|hook| {
         matching::match_rules(&hook.rules, hook.match_policy.as_deref(), attributes).is_some()
     })
 }
@@ -246,8 +241,9 @@ impl Hook {
     fn select<'s, 'r>(
         &self,
         attrs: &'s Attributes<'r>,
-        store: &Store<Stored>,
+        ctx: &mut AdmissionCtx<'_>,
     ) -> Result<Option<Cow<'s, Attributes<'r>>>, Box<Status>> {
+        let store = ctx.store;
         let Some(version) = matching::match_rules(&self.rules, self.match_policy.as_deref(), attrs)
         else {
             return Ok(None);
@@ -259,7 +255,7 @@ impl Hook {
             return Ok(None);
         }
 
-        let attrs = attrs.in_version(version);
+        let attrs = versions::convert(attrs, version, ctx)?;
         if self.conditions.is_empty() {
             return Ok(Some(attrs));
         }

@@ -24,7 +24,8 @@ recorded!(
     custom_updates,
     custom_versions,
     device_status,
-    signing_requests
+    signing_requests,
+    subresources
 );
 
 #[track_caller]
