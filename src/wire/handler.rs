@@ -5,7 +5,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::body::{Body, Bytes, to_bytes};
-use axum::http::{HeaderMap, Request as HttpRequest, Response};
+use axum::http::{HeaderMap, Method, Request as HttpRequest, Response};
+use futures_util::future::join;
 use tokio::time::timeout;
 
 use podlab_apiserver::authorization::Attributes;
@@ -24,8 +25,8 @@ use super::query::Query;
 use super::reply::{self, ResponseOptions};
 use super::session_channel::{Call, SessionSender};
 use super::{
-    aggregator, body, client_clock, component_status, documents, health, node_proxy, path, proxy,
-    signer, upgrade, users,
+    aggregator, body, client_clock, component_status, documents, flow_headers, health, node_proxy,
+    path, proxy, signer, upgrade, users,
 };
 
 /// Source: `--request-timeout`, 60 s.
@@ -53,16 +54,35 @@ pub async fn handle(
         &Query::parse(request.uri().query()),
         header_value(request.headers(), "user-agent"),
     );
-    Ok(route(&state, request).await.unwrap_or_else(|rejection| reply::status(&rejection, encoding)))
+
+    let peer = request.extensions().get::<Peer>().cloned().unwrap_or(Peer(None));
+    let credentials = match users::authenticate(request.headers(), peer.0.as_ref(), &state.token) {
+        Ok(credentials) => credentials,
+        Err(rejection) => return Ok(reply::status(&rejection, encoding)),
+    };
+
+    let caller = credentials.clone();
+    let method = request.method().clone();
+    let uri = request.uri().clone();
+    let classification = state
+        .sender
+        .read(move |session| flow_headers::classify(session.cluster(), caller, &method, &uri));
+
+    // Together, so that the session answers both in one turn.
+    let (classification, response) =
+        join(classification, route(&state, credentials, request)).await;
+    let mut response = response.unwrap_or_else(|rejection| reply::status(&rejection, encoding));
+    if let Some(classification) = classification.flatten() {
+        flow_headers::add(&mut response, &classification);
+    }
+    Ok(response)
 }
 
 async fn route(
     state: &ServerState,
+    credentials: Credentials,
     request: HttpRequest<Body>,
 ) -> Result<Response<Body>, Box<Status>> {
-    let peer = request.extensions().get::<Peer>().cloned().unwrap_or(Peer(None));
-    let credentials = users::authenticate(request.headers(), peer.0.as_ref(), &state.token)?;
-
     let path = request.uri().path().to_owned();
     let query = Query::parse(request.uri().query());
     let target = path::parse(&path);
@@ -169,7 +189,9 @@ struct ResourceRequest<'e> {
 }
 
 impl ResourceRequest<'_> {
-    async fn handle(self, request: HttpRequest<Body>) -> Result<Response<Body>, Box<Status>> {
+    async fn handle(mut self, request: HttpRequest<Body>) -> Result<Response<Body>, Box<Status>> {
+        let request = self.redirect_binding(request).await?;
+
         // These three are not stored, so they are answered here instead of by the simulated server.
         if component_status::matches_path(&self.route.target) {
             let accept = Accept::parse(header_value(request.headers(), "accept"));
@@ -267,6 +289,25 @@ impl ResourceRequest<'_> {
         }
 
         respond(first_reply, call, response_options)
+    }
+
+    /// Turns a request for `bindings` into one for `pods/NAME/binding`, which does the same.
+    async fn redirect_binding(
+        &mut self,
+        request: HttpRequest<Body>,
+    ) -> Result<HttpRequest<Body>, Box<Status>> {
+        let target = &mut self.route.target;
+        let is_bindings = target.group.is_empty() && target.resource == "bindings";
+        if !is_bindings || !target.name.is_empty() || request.method() != Method::POST {
+            return Ok(request);
+        }
+
+        let (parts, body) = request.into_parts();
+        let bytes = read_body(body).await?;
+        target.name = body::object_name(header_value(&parts.headers, "content-type"), &bytes)?;
+        target.resource = "pods".to_owned();
+        target.subresource = "binding".to_owned();
+        Ok(HttpRequest::from_parts(parts, bytes.into()))
     }
 
     /// Handles exec, attach, port-forward, and a log that is requested over a WebSocket.

@@ -22,6 +22,7 @@ mod client_clock;
 mod compat;
 pub mod component_status;
 pub mod documents;
+mod flow_headers;
 pub mod framing;
 pub mod handler;
 pub mod health;

@@ -2,13 +2,13 @@
 
 use std::sync::{Arc, LazyLock};
 
-use podlab_engine::{Sort, SortedMap};
+use podlab_engine::{Sort, SortedMap, fnv};
 use podlab_etcd::Store;
 use podlab_model::flowcontrol::{
-    FlowSchema, FlowSchemaSpec, LimitedPriorityLevelConfiguration, PolicyRulesWithSubjects,
-    PriorityLevelConfiguration, ResourcePolicyRule, Subject,
+    FlowSchema, FlowSchemaSpec, LimitedPriorityLevelConfiguration, NonResourcePolicyRule,
+    PolicyRulesWithSubjects, PriorityLevelConfiguration, ResourcePolicyRule, Subject,
 };
-use podlab_model::{Kind, Object, Resource, yaml};
+use podlab_model::{Kind, Meta, Object, Resource, yaml};
 
 use super::Limits;
 use super::level::Capacity;
@@ -46,6 +46,15 @@ fn default_object(document: yaml::Document) -> Object {
 /// Whether a priority level exists without being stored.
 pub(super) fn is_default_level(name: &str) -> bool {
     DEFAULTS.iter().any(|one| one.kind() == Kind::PriorityLevelConfiguration && one.name() == name)
+}
+
+/// The UID of a FlowSchema or a level. That of a default that is not stored is made of its name.
+pub(super) fn uid(kind: Kind, name: &str, store: &Store<Stored>) -> String {
+    let key = storage_key::text(kind, "", name);
+    match store.get(&key).and_then(|entry| Stored::read(entry)) {
+        Some(object) => object.uid().to_owned(),
+        None => format!("00000000-0000-4000-8000-0000{:08x}", fnv::hash_32a(key.as_bytes())),
+    }
 }
 
 pub(crate) fn is_configuration_key(key: &str) -> bool {
@@ -117,18 +126,16 @@ impl Configuration {
 
     /// `None` if the request is exempt.
     pub(super) fn classify(&self, request: &Attributes<'_>) -> Option<Flow> {
-        let Some(schemas) = &self.schemas else {
+        if self.schemas.is_none() {
             let level =
                 self.limited_level(if request.is_read_only() { READ_ONLY } else { MUTATING })?;
             // The plain limits spare watches, and administrators, who must be able to end an
             // overload.
             let is_limited = request.verb != "watch" && !request.user.is_in(User::MASTERS);
             return is_limited.then(|| Flow { schema: Arc::default(), level, id: String::new() });
-        };
+        }
 
-        let (name, spec) = schemas
-            .iter()
-            .find(|(_, spec)| spec.rules.iter().flatten().any(|rule| matches(rule, request)))?;
+        let (name, spec) = self.schema_for(request)?;
         let distinguisher =
             match spec.distinguisher_method.as_ref().map(|method| method.type_.as_str()) {
                 Some("ByUser") => &*request.user.name,
@@ -141,6 +148,15 @@ impl Configuration {
             schema: Arc::clone(name),
             id: format!("{name}/{distinguisher}"),
         })
+    }
+
+    /// The first FlowSchema that matches, with its name; `None` without fairness.
+    pub(super) fn schema_for(
+        &self,
+        request: &Attributes<'_>,
+    ) -> Option<(&Arc<str>, &FlowSchemaSpec)> {
+        let mut schemas = self.schemas.iter().flatten().map(|(name, spec)| (name, spec));
+        schemas.find(|(_, spec)| spec.rules.iter().flatten().any(|rule| matches(rule, request)))
     }
 
     fn limited_level(&self, name: &str) -> Option<Arc<str>> {
@@ -183,8 +199,15 @@ fn capacity(
 }
 
 fn matches(rule: &PolicyRulesWithSubjects, request: &Attributes<'_>) -> bool {
-    rule.subjects.iter().any(|subject| is_subject(subject, request.user))
-        && rule.resource_rules.iter().flatten().any(|rule| covers(rule, request))
+    if !rule.subjects.iter().any(|subject| is_subject(subject, request.user)) {
+        return false;
+    }
+
+    if request.is_resource() {
+        rule.resource_rules.iter().flatten().any(|rule| covers(rule, request))
+    } else {
+        rule.non_resource_rules.iter().flatten().any(|rule| covers_path(rule, request))
+    }
 }
 
 fn is_subject(subject: &Subject, user: &User) -> bool {
@@ -225,4 +248,14 @@ fn covers(rule: &ResourcePolicyRule, request: &Attributes<'_>) -> bool {
         && has(&rule.verbs, request.verb)
         && has(&rule.api_groups, request.group)
         && is_resource
+}
+
+/// `/healthz` and `/healthz/*` both cover `/healthz/etcd`. Source: `matchPolicyRuleNonResourceURL`.
+fn covers_path(rule: &NonResourcePolicyRule, request: &Attributes<'_>) -> bool {
+    let is_path = rule.non_resource_urls.iter().any(|pattern| {
+        let folder = pattern.trim_end_matches('*').trim_end_matches('/');
+        let rest = request.path.strip_prefix(folder);
+        is_match(pattern, request.path) || rest.is_some_and(|rest| rest.starts_with('/'))
+    });
+    is_path && has(&rule.verbs, request.verb)
 }

@@ -21,6 +21,7 @@ use std::sync::Arc;
 
 use podlab_engine::{SimDuration, SimTime};
 use podlab_etcd::Store;
+use podlab_model::Kind;
 
 use crate::authorization::Attributes;
 use crate::effect::Inbound;
@@ -79,6 +80,14 @@ pub struct Usage {
     pub seat_time: SimDuration,
     /// How many objects the last list had to read.
     pub last_list: u64,
+}
+
+/// The UIDs of the objects that a request was assigned to, as its response names them. They are
+/// UIDs because the client may not be allowed to know the names.
+#[derive(Clone, Debug)]
+pub struct Classification {
+    pub schema_uid: String,
+    pub level_uid: String,
 }
 
 /// The priority levels of one server, with the requests that they hold.
@@ -147,6 +156,26 @@ impl FlowControl {
         }
         usage.rejected += 1;
         Err(too_many_requests(level, self.limits, now))
+    }
+
+    /// `None` while flow control is off.
+    pub(crate) fn classify(
+        &self,
+        request: &Attributes<'_>,
+        store: &Store<Stored>,
+    ) -> Option<Classification> {
+        let configuration = if self.is_current {
+            self.configuration.clone()?
+        } else {
+            Arc::new(Configuration::load(store, self.limits)?)
+        };
+
+        let (name, spec) = configuration.schema_for(request)?;
+        let level = &spec.priority_level_configuration.name;
+        Some(Classification {
+            schema_uid: configuration::uid(Kind::FlowSchema, name, store),
+            level_uid: configuration::uid(Kind::PriorityLevelConfiguration, level, store),
+        })
     }
 
     pub(crate) fn next_wake(&self) -> Option<SimTime> {

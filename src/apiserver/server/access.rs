@@ -17,6 +17,7 @@ use crate::authentication::{authenticate, impersonation::impersonate};
 use crate::authorization::{Attributes, Decision, Opinion};
 use crate::custom_resources;
 use crate::effect::Ctx;
+use crate::flow_control::Classification;
 use crate::request::{Credentials, Request, User, Verb};
 use crate::status::Status;
 use crate::storage_key;
@@ -62,6 +63,19 @@ impl ApiServer {
     ) -> Result<(), Box<Status>> {
         let user = self.identify(credentials, attrs, store, now)?;
         self.authorizer.authorize(&Attributes { user: &user, ..*attrs }, store)
+    }
+
+    /// The FlowSchema and priority level of a request. The user in `attrs` is ignored.
+    #[must_use]
+    pub fn classify(
+        &self,
+        credentials: &Credentials,
+        attrs: &Attributes<'_>,
+        store: &Store<Stored>,
+        now: SimTime,
+    ) -> Option<Classification> {
+        let user = self.identify(credentials, attrs, store, now).ok()?;
+        self.flow_control.classify(&Attributes { user: &user, ..*attrs }, store)
     }
 
     /// What the modes say, up to the one that decides. No mode is asked about `system:masters`.

@@ -45,6 +45,7 @@ use std::ops::{Index, IndexMut};
 use std::sync::Arc;
 
 use podlab_apiserver::authorization::Attributes;
+use podlab_apiserver::flow_control::Classification;
 use podlab_apiserver::{Credentials, Status, Stored, User};
 use podlab_engine::SimTime;
 use podlab_etcd::{Member, RequestId, Store};
@@ -146,6 +147,16 @@ impl ControlPlane {
     ) -> Option<Result<(), Box<Status>>> {
         let host = self.nodes.iter().find(|host| host.is_server_running())?;
         Some(host.server.authorize(credentials, attributes, host.etcd.store(), now))
+    }
+
+    pub(crate) fn classify(
+        &self,
+        credentials: &Credentials,
+        attributes: &Attributes<'_>,
+        now: SimTime,
+    ) -> Option<Classification> {
+        let host = self.nodes.iter().find(|host| host.is_server_running())?;
+        host.server.classify(credentials, attributes, host.etcd.store(), now)
     }
 
     /// `None` if the credentials are refused, or no API server runs.

@@ -5,6 +5,7 @@
 pub mod streams;
 
 use podlab_apiserver::authorization::Attributes;
+use podlab_apiserver::flow_control::Classification;
 use podlab_apiserver::server::CauseDetail;
 use podlab_apiserver::{
     CallId, Credentials, Outcome, Request, Status, StreamChunk, Verb, WatchEvent,
@@ -147,6 +148,16 @@ impl Cluster {
         attributes: &Attributes<'_>,
     ) -> Option<Result<(), Box<Status>>> {
         self.control_plane.authorize(credentials, attributes, self.now)
+    }
+
+    /// The FlowSchema and priority level that a request is assigned to.
+    #[must_use]
+    pub fn classify_request(
+        &self,
+        credentials: &Credentials,
+        attributes: &Attributes<'_>,
+    ) -> Option<Classification> {
+        self.control_plane.classify(credentials, attributes, self.now)
     }
 
     pub fn take_external_messages(&mut self) -> Vec<ExternalMessage> {

@@ -122,10 +122,18 @@ pub(super) const ROWS: &[Row] = &[
         "Only clients outside the cluster are forwarded, without TLS, user headers or watches.",
     ),
     row(
+        "Binding",
+        "all fields",
+        Simplified,
+        "Only clients of `podlab serve` can use the resource bindings. It counts as pods/binding, \
+         for RBAC and admission too.",
+    ),
+    row(
         "FlowSchema",
         "all fields",
         Simplified,
-        "Resource rules apply; non-resource rules do not. Responses do not name the FlowSchema.",
+        "Requests for paths such as /metrics are classified, but take no seats. Only responses of \
+         `podlab serve` name the FlowSchema.",
     ),
     row(
         "PriorityLevelConfiguration",

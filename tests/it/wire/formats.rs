@@ -141,3 +141,20 @@ fn kubectl_computes_ages_in_a_cluster_that_is_ahead_of_its_clock() {
         );
     }
 }
+
+#[test]
+fn a_binding_may_name_its_pod_in_the_body() {
+    let served = ServedCluster::start("kubectl".into());
+    let post = |plural, body: &str| {
+        let path = format!("/api/v1/namespaces/default/{plural}");
+        Socket::open(&served).request(&served, "POST", &path, "application/json", body.as_bytes())
+    };
+
+    let pod = r#"{"metadata": {"name": "a"},
+        "spec": {"schedulerName": "mine", "containers": [{"name": "a", "image": "nginx"}]}}"#;
+    assert_eq!(post("pods", pod).code, 201);
+
+    let bound = post("bindings", r#"{"metadata": {"name": "a"}, "target": {"name": "node-2"}}"#);
+    assert_eq!(bound.code, 201, "{}", bound.text());
+    assert_eq!(served.run_builtin("get pod a -o jsonpath={.spec.nodeName}").out, "node-2");
+}

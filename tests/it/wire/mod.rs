@@ -10,6 +10,7 @@ mod aggregation;
 mod bad_requests;
 mod certificates;
 mod commands;
+mod flow_headers;
 mod formats;
 mod helm;
 mod kube_rs;
