@@ -160,3 +160,28 @@ fn a_policy_without_a_log_logs_nothing() {
     let policy = format!("{HEAD}rules: [{{level: Metadata}}]");
     assert!(!cluster_with("--audit-policy-file=/p", &policy).server().is_auditing());
 }
+
+#[test]
+fn a_policy_with_the_action_audit_annotates_the_event() {
+    let mut cluster = audited("omitStages: [RequestReceived]\nrules: [{level: Metadata}]");
+    let version = "admissionregistration.k8s.io/v1";
+    let rule = json!({"apiGroups": [""], "apiVersions": ["v1"], "resources": ["configmaps"],
+        "operations": ["CREATE"]});
+    let policy = json!({"apiVersion": version, "kind": "ValidatingAdmissionPolicy",
+        "metadata": {"name": "p"}, "spec": {"matchConstraints": {"resourceRules": [rule]},
+        "validations": [{"expression": "false", "message": "no"}]}});
+    let binding = json!({"apiVersion": version, "kind": "ValidatingAdmissionPolicyBinding",
+        "metadata": {"name": "b"}, "spec": {"policyName": "p", "validationActions": ["Audit"]}});
+    let map = json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "c"}});
+    for manifest in [policy, binding, map] {
+        create(&mut cluster, manifest).unwrap();
+    }
+
+    let event = events(&mut cluster).pop().unwrap();
+    let text = &event["annotations"]["validation.policy.admission.k8s.io/validation_failure"];
+    assert_eq!(
+        serde_json::from_str::<Value>(text.as_str().unwrap()).unwrap(),
+        json!([{"message": "no", "policy": "p", "binding": "b", "expressionIndex": 0,
+            "validationActions": ["Audit"]}])
+    );
+}

@@ -126,3 +126,13 @@ fn explain_describes_the_possible_values() {
     let output = kubectl(&mut cluster_with(CONFIG_MAPS), "explain service.spec.type");
     assert!(output.contains(r#" - `"ExternalName"` is a DNS alias"#), "{output}");
 }
+
+#[test]
+fn another_version_of_a_resource_is_named_as_not_modelled() {
+    assert_transcript(
+        &mut cluster_with(CONFIG_MAPS),
+        "$ get hpa.v1.autoscaling
+        Warning: podlab's kubectl reads and changes hpa.v1.autoscaling only as autoscaling/v2
+        No resources found in default namespace.",
+    );
+}
