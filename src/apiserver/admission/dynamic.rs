@@ -20,8 +20,8 @@ const VALIDATING_KINDS: [Kind; 2] =
     [Kind::ValidatingAdmissionPolicy, Kind::ValidatingWebhookConfiguration];
 
 /// Runs the built-in mutating plug-ins again, after a policy or a webhook has changed the object.
-pub(super) type BuiltIn<'a> =
-    &'a dyn Fn(&mut Attributes<'_>, &mut AdmissionCtx<'_>) -> Result<(), Box<Status>>;
+pub(super) type BuiltIn<'a, T> =
+    &'a dyn Fn(&mut T, &mut AdmissionCtx<'_>) -> Result<(), Box<Status>>;
 
 pub(crate) fn has_webhooks_or_policies(store: &Store<Stored>) -> bool {
     is_any_stored(MUTATING_KINDS, store) || is_any_stored(VALIDATING_KINDS, store)
@@ -52,7 +52,7 @@ pub(super) fn mutate_object(
     object: &mut Object,
     old: Option<&Object>,
     ctx: &mut AdmissionCtx<'_>,
-    built_in: &dyn Fn(&mut Object, &mut AdmissionCtx<'_>) -> Result<(), Box<Status>>,
+    built_in: BuiltIn<'_, Object>,
 ) -> Result<(), Box<Status>> {
     if !may_mutate(ctx) {
         return Ok(());
@@ -97,11 +97,11 @@ pub(crate) fn mutate_subresource(
 }
 
 /// After a change by a policy, the built-in plug-ins and the policies that ask for it run again.
-fn mutate(
-    attrs: &mut Attributes<'_>,
+fn mutate<'r>(
+    attrs: &mut Attributes<'r>,
     old: Option<&Object>,
     ctx: &mut AdmissionCtx<'_>,
-    built_in: BuiltIn<'_>,
+    built_in: BuiltIn<'_, Attributes<'r>>,
 ) -> Result<(), Box<Status>> {
     if policy::mutating::mutate(attrs, Round::First, ctx)? {
         built_in(attrs, ctx)?;

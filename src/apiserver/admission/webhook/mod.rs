@@ -39,11 +39,11 @@ use response::Admitted;
 ///
 /// # Errors
 /// A webhook's rejection, or a placeholder while a call is queued.
-pub(super) fn mutate(
-    attrs: &mut Attributes<'_>,
+pub(super) fn mutate<'r>(
+    attrs: &mut Attributes<'r>,
     old: Option<&Object>,
     ctx: &mut AdmissionCtx<'_>,
-    reinvoke_built_in: BuiltIn<'_>,
+    reinvoke_built_in: BuiltIn<'_, Attributes<'r>>,
 ) -> Result<(), Box<Status>> {
     let hooks = mutating_hooks(ctx);
 

@@ -96,10 +96,11 @@ pub(super) fn validate_uid(uid: &str, field: Path<'_>, errors: &mut Errors) {
     let bare = bare.or_else(|| uid.strip_prefix('{')?.strip_suffix('}')).unwrap_or(uid);
     let has_groups =
         bare.split('-').map(str::len).eq([8, 4, 4, 4, 12]) && bare.split('-').all(is_hex);
+    let is_plain_hex = uid.len() == 32 && is_hex(uid);
 
     let detail = if !matches!(uid.len(), 32 | 36 | 38 | 45) {
         format!("error validating uid: invalid UUID length: {}", uid.len())
-    } else if !has_groups && !(uid.len() == 32 && is_hex(uid)) {
+    } else if !has_groups && !is_plain_hex {
         "error validating uid: invalid UUID format".to_owned()
     } else if uid.len() != 36 || uid != uid.to_lowercase() {
         "uid must be in RFC 4122 normalized form, `xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx` with \
