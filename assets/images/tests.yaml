@@ -49,7 +49,10 @@
           after: 10ms
           routes:
           - {path: /healthz, body: ok, failsAfter: 10s}
-          - {path: /redirect, status: "302", headers: {Location: "${query:loc}"}}
+          - path: /redirect
+            status: "302"
+            headers: {Location: "${query:loc}"}
+            body: "<a href=\"${query:loc}\">Found</a>.\n\n"
           - {path: "*", body: "ok"}
         memory: {start: 8Mi}
       test-webserver:

@@ -85,3 +85,11 @@ fn a_probe_follows_a_redirect_to_its_own_host_only() {
         assert_output(&mut with_pod("", &container), "describe pod a", &[event]);
     }
 }
+
+#[test]
+fn the_warning_about_a_redirect_quotes_the_response() {
+    let container = "image: 'registry.k8s.io/e2e-test-images/agnhost:2.63.0', args: [liveness], \
+        readinessProbe: {httpGet: {port: 8080, path: '/redirect?loc=http%3A%2F%2F0.0.0.0%2F'}}";
+    let warning = r#"Response body: <a href="http://0.0.0.0/">Found</a>."#;
+    assert_output(&mut with_pod("", container), "describe pod a", &[warning]);
+}
