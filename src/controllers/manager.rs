@@ -2,7 +2,7 @@
 //! among several instances.
 //!
 //! Models `cmd/kube-controller-manager/app/controllermanager.go`. **Not modelled:** the client-side
-//! limit of requests per second (`--kube-api-qps`).
+//! limit of requests per second (`--kube-api-qps`), except for Endpoints.
 
 use podlab_client::{
     Caches, CallId, Component, Controller, Ctx, Delta, Election, Incoming, Informer, LeaderElector,

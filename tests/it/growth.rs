@@ -6,6 +6,9 @@ use podlab::model::{Kind, Pod};
 use podlab::session::bench::Bench;
 use serde_json::Value;
 
+use crate::harness::booted;
+use crate::workstation::sh;
+
 const COUNTERS: [&str; 3] = ["signals", "writes", "objects evaluated for lists and watches"];
 
 fn inject_everywhere(cluster: &mut Cluster, fault: fn(String) -> Fault, seconds: u64) {
@@ -95,4 +98,19 @@ fn bench_refuses_pods_that_cannot_fit() {
         let (code, errors) = bench(flags);
         assert!(code == 2 && errors.contains("ask for at most 200000"), "{code}: {errors}");
     }
+}
+
+#[test]
+fn many_changes_of_pods_go_into_one_write_of_their_endpoints() {
+    let script = "kubectl create service clusterip web --tcp=80 >/dev/null
+        kubectl create deployment web --image=registry.k8s.io/pause:3.10 --replicas=200 >/dev/null
+        kubectl rollout status deployment web >/dev/null; sleep 2
+        kubectl get endpoints web -w -o name > writes 2>/dev/null &
+        kubectl delete pods -l app=web --wait=false >/dev/null; sleep 1; wc -l < writes
+        sleep 20; kubectl get endpoints web -o 'jsonpath={..ip}' 2>/dev/null | wc -w; kill %1";
+    let printed = sh(&mut booted(1, 4, 25), script);
+
+    // A burst of 30, and 20 a second after it; without the limit there is one for each Pod.
+    let counts: Vec<u32> = printed.lines().map(|line| line.parse().expect(&printed)).collect();
+    assert!((31..100).contains(&counts[0]) && counts[1] == 200, "{printed}");
 }

@@ -5,6 +5,7 @@
 //!
 //! Reading order: [`subsets`], then this file.
 
+mod rate_limit;
 pub mod subsets;
 
 use std::collections::BTreeMap;
@@ -22,6 +23,7 @@ use podlab_model::{Kind, Meta, ObjectKey, Selector, well_known};
 use super::endpointslice::{endpoint, trigger};
 use super::rejection::is_namespace_terminating;
 use super::selected_pods::{PodChange, SelectedPods};
+use rate_limit::RateLimit;
 use subsets::Addresses;
 
 /// Source: `LabelManagedBy`, `ControllerName`.
@@ -42,6 +44,7 @@ pub struct EndpointsController {
     /// The metadata of the writes in flight. If their bodies were kept, the API server would have
     /// to copy them.
     sent: SortedMap<ObjectKey, ObjectMeta>,
+    rate_limits: SortedMap<ObjectKey, RateLimit>,
 }
 
 /// What the last sync of a Service computed, and from what.
@@ -96,6 +99,7 @@ impl Controller for EndpointsController {
         let Some(service) = caches.get::<Service>(&key.namespace, &key.name) else {
             self.selected.forget(key);
             self.replaced.remove(key);
+            self.rate_limits.remove(key);
 
             // Endpoints have no owner reference, so the garbage collector would not delete them.
             return match present {
@@ -106,6 +110,10 @@ impl Controller for EndpointsController {
 
         // Without a selector the Endpoints belong to the user.
         let Some(selector) = super::endpointslice::selector(service) else { return Plan::none() };
+
+        if let Some(delay) = self.rate_limits.get(key).and_then(|limit| limit.delay(ctx.now)) {
+            return Plan::after(delay);
+        }
 
         // The cache still has the object that the last write replaced: try again later.
         let replaced = self.replaced.get(key).copied();
@@ -156,6 +164,7 @@ impl Controller for EndpointsController {
             annotations.remove(OVER_CAPACITY);
         }
 
+        self.rate_limits.entry(key.clone()).or_default().take(ctx.now);
         self.sent.insert(key.clone(), endpoints.metadata.clone());
         let verb = if present.is_some() { Verb::Update } else { Verb::Create };
         Plan::call(ctx.request_with(verb, endpoints))
