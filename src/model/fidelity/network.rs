@@ -48,8 +48,8 @@ pub(super) const ROWS: &[Row] = &[
         "Endpoints",
         "all fields",
         Simplified,
-        "IPv4 only. Written for Services with a selector; those written by hand are mirrored \
-         into EndpointSlices.",
+        "IPv4 only. Written for Services with a selector, at most 20 times a second for each; those \
+         written by hand are mirrored into EndpointSlices.",
     ),
     row(
         "EndpointSlice",
