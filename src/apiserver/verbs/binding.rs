@@ -22,7 +22,7 @@ use super::{CurrentEntry, Reply, Step, WriteCtx, object_of};
 /// What a Binding asks for.
 struct Binding {
     node: Arc<str>,
-    /// The whole object, unless it has no more than the node, as those of the scheduler.
+    /// The whole object; `None` if it names only the node, as the scheduler's do.
     manifest: Option<Box<Manifest>>,
 }
 

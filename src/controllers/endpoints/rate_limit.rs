@@ -1,8 +1,8 @@
 //! How often the Endpoints of one Service are written. In a large rollout the changes of many Pods
 //! then go into one write.
 //!
-//! Source: the defaults of `--kube-api-qps` and `--kube-api-burst`. **Simplified:** upstream's limit
-//! is for all Services together.
+//! Source: the defaults of `--kube-api-qps` and `--kube-api-burst`. **Simplified:** upstream's
+//! limit is for all Services together.
 
 use podlab_engine::{SimDuration, SimTime};
 
