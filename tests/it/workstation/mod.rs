@@ -71,6 +71,6 @@ fn filters_keep_bytes_that_are_not_utf8() {
 
 #[test]
 fn chgrp_changes_the_group() {
-    let script = "touch f; sudo chgrp root f; stat -c %G f; chgrp nosuch f; true";
-    assert_eq!(sh(&mut cluster(), script), "root\nchgrp: invalid group: 'nosuch'\n");
+    let script = "touch f; chgrp 1234 f; stat -c %g f; chgrp nosuch f; true";
+    assert_eq!(sh(&mut cluster(), script), "1234\nchgrp: invalid group: 'nosuch'\n");
 }
