@@ -6,11 +6,12 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 
-use crate::admission;
 use crate::request::{Body, Payload};
 use crate::status::{Reason, Status};
+use crate::{admission, go_json};
 use podlab_engine::SimTime;
 use podlab_model::core::{PodCondition, PodStatus};
+use podlab_model::decode::DecodeError;
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::{Kind, Meta, Object, Pod, Resource, patch, time};
 
@@ -42,7 +43,9 @@ impl Binding {
 
     fn from_value(value: Value) -> Result<Self, Box<Status>> {
         let metadata = podlab_model::from_value(value["metadata"].clone()).map_err(|error| {
-            let reason = error.message;
+            // The metadata of a Pod has the same Go types.
+            let error = DecodeError { path: format!("metadata.{}", error.path), ..error };
+            let reason = go_json::unmarshal_error(Kind::Pod, &error);
             let message =
                 format!("Binding in version \"v1\" cannot be handled as a Binding: {reason}");
             Status::bad_request(message)

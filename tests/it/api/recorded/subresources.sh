@@ -57,6 +57,7 @@ bind() {
 bind a ',"labels":{"run":"bound","rack":"7"},"annotations":{"by":"hand"}'
 bind b ',"uid":"other"'
 bind c ',"resourceVersion":"1"'
+bind wrong ',"labels":{"rack":7}'
 patch pods/binding /metadata/annotations "{'node': object.target.name}"
 bind d
 patch pods/binding /target/name "'there'"
