@@ -201,6 +201,7 @@ impl Kubelet {
                 });
             }
             MachineEventKind::ContainerStarted { .. }
+            | MachineEventKind::SocketData { .. }
             | MachineEventKind::Outgoing { .. }
             | MachineEventKind::ChannelMessage { .. }
             | MachineEventKind::ChannelClosed { .. }

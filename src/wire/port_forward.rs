@@ -40,6 +40,15 @@ struct Connection {
     is_raw: bool,
     /// The server has answered the opening of the connection, and is to be told of its end too.
     reports_end: bool,
+    /// How many bytes of the awaited response the client has already.
+    sent_ahead: usize,
+}
+
+impl Connection {
+    /// The part of the body that was not sent ahead.
+    fn take_unsent<'r>(&mut self, response: &'r HttpResponse) -> &'r [u8] {
+        &response.body[std::mem::take(&mut self.sent_ahead)..]
+    }
 }
 
 enum State {
@@ -133,6 +142,7 @@ impl Tunnel {
             is_ended,
             is_raw: false,
             reports_end: false,
+            sent_ahead: 0,
         };
         self.connections.insert(stream, connection);
 
@@ -206,17 +216,26 @@ impl Tunnel {
                 connection.state = State::Idle;
                 self.send_next_request(stream);
             }
+            ForwardOutcome::Part(bytes) => {
+                // The body of an HTTP response has to wait for its head.
+                if connection.is_raw || matches!(connection.state, State::Connecting) {
+                    connection.sent_ahead += bytes.len();
+                    self.framing.encode(stream, &bytes, false, &mut self.out);
+                }
+            }
             ForwardOutcome::Response(greeting) if matches!(connection.state, State::Connecting) => {
                 connection.state = State::Idle;
                 connection.is_raw = true;
                 connection.reports_end = true;
-                self.write(stream, &greeting.body, ends_raw_connection(&greeting));
+                let rest = connection.take_unsent(&greeting);
+                self.write(stream, rest, ends_raw_connection(&greeting));
             }
             ForwardOutcome::Response(response) => {
                 let State::AwaitingResponse { is_head, closes } = connection.state else { return };
                 connection.state = State::Idle;
                 if connection.is_raw {
-                    self.write(stream, &response.body, ends_raw_connection(&response));
+                    let rest = connection.take_unsent(&response);
+                    self.write(stream, rest, ends_raw_connection(&response));
                 } else {
                     self.write(stream, &http1::write(&response, is_head, closes), closes);
                 }

@@ -103,6 +103,7 @@ pub(super) async fn send(
             CallAnswer::Forwarded { outcome: ForwardOutcome::Connected, .. } => {
                 submit(call, backend, Some(request.take()?))
             }
+            CallAnswer::Forwarded { outcome: ForwardOutcome::Part(_), .. } => {}
             CallAnswer::Forwarded { outcome, .. } => return Some(outcome),
             CallAnswer::Watch(_) | CallAnswer::WatchClosed(_) => return None,
         }

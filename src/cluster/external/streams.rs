@@ -1,6 +1,7 @@
 //! Streams from external clients to a kubelet: stdin of exec and attach, and port forwarding.
 
 use std::net::{IpAddr, Ipv4Addr};
+use std::sync::Arc;
 
 use podlab_engine::{CauseId, SimTime};
 use podlab_kubelet::{StreamId, StreamInput};
@@ -27,6 +28,8 @@ pub(crate) struct StreamTarget {
 #[derive(Clone, Debug)]
 pub enum ForwardOutcome {
     Connected,
+    /// The next bytes of the body of the coming [`Self::Response`], which repeats them.
+    Part(Arc<[u8]>),
     Response(HttpResponse),
     /// Carries the container runtime's error message.
     Refused(String),
@@ -35,6 +38,21 @@ pub enum ForwardOutcome {
 }
 
 impl ExternalClients {
+    /// Passes on what a server has written so far, if an external client has forwarded the port.
+    pub(crate) fn on_forwarded_part(
+        &mut self,
+        call: u64,
+        connection: u32,
+        bytes: Arc<[u8]>,
+        now: SimTime,
+    ) {
+        if self.stream_target(call).is_some() {
+            let outcome = ForwardOutcome::Part(bytes);
+            let response = ExternalResponse::Forwarded { connection, outcome };
+            self.outbox.push(ExternalMessage { call, at: now, response });
+        }
+    }
+
     /// Tells the client how a connection through its forwarded port has ended.
     pub(crate) fn on_forwarded(
         &mut self,

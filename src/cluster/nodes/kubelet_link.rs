@@ -11,6 +11,7 @@ use super::Placement;
 use crate::channels::{MachineId, Peer};
 use crate::index::NodeIndex;
 use crate::monitoring::{heapster, metrics_server, prometheus};
+use crate::networking::hop::Origin;
 use crate::networking::outgoing::Requester;
 use crate::networking::{addons, dns, kube_proxy, plugins};
 use crate::state::Cluster;
@@ -143,6 +144,14 @@ impl Cluster {
             }
             MachineEventKind::ChannelClosed { channel, sandbox } => {
                 self.on_channel_closed(Peer { machine: MachineId::Node(index), sandbox, channel });
+                None
+            }
+            MachineEventKind::SocketData { socket, bytes } => {
+                if let Some(&Origin::Forward { call, connection, .. }) =
+                    self.nodes[index].sockets.get(&socket)
+                {
+                    self.external.on_forwarded_part(call, connection, bytes, self.now);
+                }
                 None
             }
             MachineEventKind::SocketDone { socket, ref outcome, .. } => {

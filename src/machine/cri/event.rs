@@ -55,6 +55,9 @@ pub enum MachineEventKind {
         /// Output up to the timeout.
         output: Vec<u8>,
     },
+    /// A server wrote the next part of a response that is not complete yet. The body in
+    /// [`Self::SocketDone`] includes it, so a client that waits for the end can ignore this.
+    SocketData { socket: SocketId, bytes: Arc<[u8]> },
     /// An inbound connection completed.
     SocketDone { socket: SocketId, outcome: SocketOutcome, took: SimDuration },
     /// A process sent an outbound request; reply with

@@ -163,6 +163,14 @@ impl Kernel<'_> {
         }
     }
 
+    /// Sends the next part of a response's body before the response is due.
+    pub fn send_part(&mut self, socket: SocketId, bytes: Arc<[u8]>) {
+        let open = self.sandbox.connections.get(&socket);
+        if let Some(open) = open.filter(|open| open.reply_to.is_none()) {
+            self.emit(open.cause, MachineEventKind::SocketData { socket, bytes });
+        }
+    }
+
     fn refuse_connection(
         &mut self,
         socket: SocketId,

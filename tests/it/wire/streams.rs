@@ -268,6 +268,26 @@ fn a_server_behind_a_forwarded_port_sees_a_connection_open_and_close() {
 
 #[needs(kubectl)]
 #[test]
+fn a_forwarded_port_passes_on_each_part_of_a_slow_response_when_it_is_written() {
+    let served = ServedCluster::start(real(Judge::Kubectl));
+    served.run_ok(
+        "run talker --image=registry.k8s.io/e2e-test-images/agnhost:2.53 --env=BIND_PORT=80 \
+         --env=CHUNKS=2 --env=CHUNK_SIZE=3 --env=CHUNK_INTERVAL=60000 -- port-forward-tester",
+    );
+    served.skip(30);
+
+    let (_forward, port) = BackgroundKubectl::forward(&served, "talker :80");
+    let mut stream = TcpStream::connect(("127.0.0.1", port)).unwrap();
+    stream.set_read_timeout(Some(Duration::from_secs(20))).unwrap();
+    let mut first = [0; 6];
+    assert_eq!(stream.read(&mut first).unwrap(), 3);
+
+    served.skip(60);
+    assert_eq!(std::io::read_to_string(stream).unwrap(), "xxx");
+}
+
+#[needs(kubectl)]
+#[test]
 fn forwarded_ports_carry_other_protocols() {
     let served = ServedCluster::start(real(Judge::Kubectl));
     for line in [

@@ -1,7 +1,5 @@
 //! `agnhost port-forward-tester`: takes one connection, checks what the client sends, writes some
 //! chunks and exits.
-//!
-//! **Simplified:** the chunks arrive together, when the last of them is due.
 
 use podlab_engine::{SimDuration, SimTime};
 use podlab_guest_common::server::{Started, not_modelled, reply, reset};
@@ -19,9 +17,9 @@ const BYTES_MAX: u64 = 1 << 20;
 #[derive(Clone, Debug)]
 struct PortForwardTester {
     expected: String,
-    length: usize,
-    /// From the first chunk to the last.
-    writing_time: SimDuration,
+    chunks: u16,
+    chunk_size: u16,
+    interval: SimDuration,
     stage: Stage,
 }
 
@@ -29,7 +27,12 @@ struct PortForwardTester {
 enum Stage {
     Listening,
     Reading,
-    WritingUntil(SimTime),
+    /// `left` counts the chunk that is due at `next`.
+    Writing {
+        socket: SocketId,
+        next: SimTime,
+        left: u16,
+    },
     LingeringUntil(SimTime),
     Failed(i32),
 }
@@ -53,11 +56,11 @@ pub(super) fn start(ctx: &mut GuestContext<'_, '_>) -> Started {
         return Err(ExitStatus::Code(1));
     }
 
-    let pauses = u64::from(chunks.saturating_sub(1));
     Ok(Box::new(PortForwardTester {
         expected: env.get("EXPECTED_CLIENT_DATA").cloned().unwrap_or_default(),
-        length: length as usize,
-        writing_time: SimDuration::from_millis(pauses * u64::from(interval)),
+        chunks,
+        chunk_size,
+        interval: SimDuration::from_millis(u64::from(interval)),
         stage: Stage::Listening,
     }))
 }
@@ -103,10 +106,22 @@ impl Guest for PortForwardTester {
     fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
         match self.stage {
             Stage::Listening | Stage::Reading => Step::until(None),
-            Stage::WritingUntil(end) | Stage::LingeringUntil(end) if ctx.now() < end => {
-                Step::until(Some(end))
+            Stage::Writing { next: due, .. } | Stage::LingeringUntil(due) if ctx.now() < due => {
+                Step::until(Some(due))
             }
-            Stage::WritingUntil(_) => {
+            Stage::Writing { socket, next, left: left @ 2.. } => {
+                let chunk = vec![b'x'; usize::from(self.chunk_size)];
+                ctx.kernel.send_part(socket, chunk.into());
+
+                let next = next + self.interval;
+                self.stage = Stage::Writing { socket, next, left: left - 1 };
+                Step::until(Some(next))
+            }
+            Stage::Writing { socket, .. } => {
+                let all = "x".repeat(usize::from(self.chunks) * usize::from(self.chunk_size));
+                let response = HttpResponse::text(200, all).with_header("Connection", "close");
+                ctx.kernel.respond(socket, response, SimDuration::ZERO);
+
                 ctx.println("Shutting down connection");
                 let end = ctx.now() + LINGER;
                 self.stage = Stage::LingeringUntil(end);
@@ -149,9 +164,9 @@ impl Guest for PortForwardTester {
             return reset(socket, ctx);
         }
 
-        self.stage = Stage::WritingUntil(ctx.now() + self.writing_time);
-        let chunks = HttpResponse::text(200, "x".repeat(self.length));
-        Some((chunks.with_header("Connection", "close"), self.writing_time))
+        self.stage = Stage::Writing { socket, next: ctx.now(), left: self.chunks };
+        ctx.kernel.sandbox.make_ready(ctx.host);
+        None
     }
 
     fn takes_raw_tcp(&self) -> bool {
