@@ -3,6 +3,8 @@
 use std::iter::Peekable;
 use std::str::Chars;
 
+use crate::escaped_bytes;
+
 /// Expands `\n`, `\t`, `\\`, `\0nn`, `\xhh`… as `echo -e` and `printf` do. Also returns whether
 /// `\c` has ended the output.
 #[must_use]
@@ -59,7 +61,7 @@ pub fn unescape_bytes(text: &str, octal_needs_zero: bool, is_extended: bool) -> 
     let mut is_cut = false;
     while !rest.is_empty() && !is_cut {
         let literal = rest.find('\\').unwrap_or(rest.len());
-        bytes.extend_from_slice(&rest.as_bytes()[..literal]);
+        escaped_bytes::encode(&rest.as_bytes()[..literal], &mut bytes);
         rest = &rest[literal..];
 
         // The escape, with the ASCII text up to the next one.
@@ -83,14 +85,7 @@ pub fn unescape_bytes(text: &str, octal_needs_zero: bool, is_extended: bool) -> 
 #[must_use]
 pub fn unescape_text(text: &str, octal_needs_zero: bool, is_extended: bool) -> (String, bool) {
     let (bytes, is_cut) = unescape_bytes(text, octal_needs_zero, is_extended);
-
-    // Text cannot hold a byte on its own, so that becomes the character with its number.
-    let mut out = String::new();
-    for chunk in bytes.utf8_chunks() {
-        out += chunk.valid();
-        out.extend(chunk.invalid().iter().map(|byte| char::from(*byte)));
-    }
-    (out, is_cut)
+    (escaped_bytes::decode(&bytes).into_owned(), is_cut)
 }
 
 /// Expands the `\uHHHH` or `\UHHHHHHHH` with which `text` begins.

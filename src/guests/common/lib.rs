@@ -5,6 +5,7 @@ pub mod calls;
 pub mod clients;
 pub mod connection;
 pub mod escape;
+pub mod escaped_bytes;
 pub mod file_mode;
 pub mod format;
 pub mod glob;

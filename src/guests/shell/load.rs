@@ -3,6 +3,7 @@
 use crate::Shell;
 use crate::frame::{Frame, ScriptOrigin};
 use crate::step::{Flow, HEAP_MAX};
+use podlab_guest_common::escaped_bytes;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::descriptor::{OpenId, OpenMode, ReadOutcome};
 use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
@@ -47,7 +48,7 @@ impl Shell {
         }
 
         kernel.release(open);
-        self.frames.push(Frame::parse(String::from_utf8_lossy(&text).into(), origin));
+        self.frames.push(Frame::parse(escaped_bytes::decode(&text).into(), origin));
         Flow::Continue
     }
 }

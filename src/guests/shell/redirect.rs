@@ -6,6 +6,7 @@ use super::ast::{Redirect, RedirectAction, Word};
 use super::expand::{Expander, Pause};
 use super::frame::SavedDescriptors;
 use super::parameter::source_text;
+use podlab_guest_common::escaped_bytes;
 use podlab_machine::fs::{Errno, path};
 use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
@@ -117,7 +118,9 @@ impl Shell {
             }
             Target::Ambiguous(written) => return Err(format!("{written}: ambiguous redirect")),
             Target::Text(descriptor, text) => {
-                let open = kernel.open_kind(OpenKind::Text(text.as_bytes().into(), 0));
+                let mut bytes = Vec::new();
+                escaped_bytes::encode(text.as_bytes(), &mut bytes);
+                let open = kernel.open_kind(OpenKind::Text(bytes.into(), 0));
                 replace_descriptor(*descriptor, Some(open), saved, host, kernel);
             }
             // `2>&-` closes it.

@@ -1,6 +1,7 @@
 //! Field splitting by `IFS`.
 
 use super::expand::{Piece, PieceKind};
+use podlab_guest_common::escaped_bytes;
 use podlab_guest_common::pattern;
 
 #[derive(Clone, Debug, Default)]
@@ -147,6 +148,6 @@ impl ReadLine<'_> {
 
     fn text(&self, from: usize, to: usize) -> String {
         let bytes: Vec<u8> = self.bytes[from..to].iter().map(|(byte, _)| *byte).collect();
-        String::from_utf8_lossy(&bytes).into_owned()
+        escaped_bytes::decode(&bytes).into_owned()
     }
 }

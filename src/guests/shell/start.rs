@@ -12,6 +12,7 @@ use super::readline::Work;
 use super::startup::Startup;
 use super::state::{Options, State, Variable};
 use podlab_engine::SimTime;
+use podlab_guest_common::escaped_bytes;
 use podlab_machine::fs::path;
 use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
@@ -364,7 +365,7 @@ pub fn read_script(
     let cwd = Arc::clone(&process.cwd);
     let view = kernel.view(container, user).ok_or(Errno::NotFound)?;
     let bytes = view.read(&path::absolute(&cwd, file))?;
-    Ok(String::from_utf8_lossy(&bytes).into_owned())
+    Ok(escaped_bytes::decode(&bytes).into_owned())
 }
 
 #[cfg(test)]

@@ -7,6 +7,7 @@ use super::expand::MemoValue;
 use super::fork::set_descriptor;
 use super::frame::{Frame, SavedDescriptors};
 use super::step::{Flow, HEAP_MAX};
+use podlab_guest_common::escaped_bytes;
 use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::descriptor::{OpenId, ReadOutcome};
@@ -146,7 +147,7 @@ impl Shell {
         self.frames.pop();
         kernel.release(pipe);
         // Shells drop NUL bytes from the output.
-        let text = String::from_utf8_lossy(&output).replace('\0', "");
+        let text = escaped_bytes::decode(&output).replace('\0', "");
         self.state.status = exit.code();
 
         // The command that was being expanded starts again, and finds the text in its memo.

@@ -12,7 +12,6 @@ pub mod date;
 mod date_input;
 pub mod du;
 mod endless;
-mod escaped_bytes;
 pub mod expr;
 pub mod files;
 mod filters;

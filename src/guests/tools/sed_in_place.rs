@@ -1,7 +1,7 @@
 //! `sed -i`: files changed in place.
 
-use crate::escaped_bytes;
 use crate::filters::sed::{self, Sed};
+use podlab_guest_common::escaped_bytes;
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;

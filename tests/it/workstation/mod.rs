@@ -70,6 +70,28 @@ fn filters_keep_bytes_that_are_not_utf8() {
 }
 
 #[test]
+fn variables_and_arguments_keep_bytes_that_are_not_utf8() {
+    let cluster = &mut cluster();
+    for script in [
+        r#"v=$(printf 'x\351y'); echo "$v""#,
+        r#"v=$(printf 'x\351y'); printf '%s\n' "$v""#,
+        r#"printf 'x\351y\n' | { read -r v; cat <<<"$v"; }"#,
+        r#"printf 'x\351y\n' | { mapfile -t v; echo "${v[0]}"; }"#,
+        r#"printf -v v 'x\351y'; echo "$v""#,
+        r"printf 'x\351y' | xargs",
+        r"echo $'x\xe9y'",
+        r"printf 'echo x\351y\n' > latin.sh; bash latin.sh",
+    ] {
+        let dump = sh(cluster, &format!("{{ {script}; }} | od -An -tx1"));
+        assert_eq!(dump, " 78 e9 79 0a\n", "{script}");
+    }
+
+    // U+10FEE9 is what podlab itself holds in place of the byte 0xE9.
+    let private = r#"echo "$(printf '\364\217\273\251')" | sed s/a/b/ | od -An -tx1"#;
+    assert_eq!(sh(cluster, private), " f4 8f bb a9 0a\n");
+}
+
+#[test]
 fn chgrp_changes_the_group() {
     let script = "touch f; chgrp 1234 f; stat -c %g f; chgrp nosuch f; true";
     assert_eq!(sh(&mut cluster(), script), "1234\nchgrp: invalid group: 'nosuch'\n");

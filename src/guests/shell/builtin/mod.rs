@@ -26,6 +26,7 @@ use std::sync::Arc;
 use super::Shell;
 use super::frame::Frame;
 use podlab_engine::Sort;
+use podlab_guest_common::escaped_bytes;
 use podlab_machine::guest::{Context, INNER_NEWLINE, run_immediate};
 use podlab_machine::image::Dialect;
 use podlab_machine::image::executable::Flavour;
@@ -267,7 +268,7 @@ impl Shell {
 
         if let Some(name) = target {
             // `printf -v name`
-            self.state.set_place(&name, &String::from_utf8_lossy(&out));
+            self.state.set_place(&name, &escaped_bytes::decode(&out));
             return Outcome::error(status, err);
         }
         Outcome::Done { status, out, err }

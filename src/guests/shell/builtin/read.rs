@@ -9,6 +9,7 @@ use crate::state::Subscript;
 use crate::step::{Flow, HEAP_MAX};
 use crate::{Shell, split};
 use podlab_engine::SimTime;
+use podlab_guest_common::escaped_bytes;
 use podlab_machine::fs::Errno;
 use podlab_machine::image::Dialect;
 use podlab_machine::image::units::parse_duration;
@@ -453,7 +454,7 @@ impl ReadRequest {
         let texts =
             bytes.split_inclusive(|byte| *byte == self.delimiter).skip(lines.skipped).map(|line| {
                 let bare = line.strip_suffix(&[self.delimiter]).filter(|_| strips);
-                String::from_utf8_lossy(bare.unwrap_or(line)).into_owned()
+                escaped_bytes::decode(bare.unwrap_or(line)).into_owned()
             });
         texts.collect()
     }

@@ -1,6 +1,7 @@
 //! `echo`.
 
 use podlab_guest_common::escape::unescape_bytes;
+use podlab_guest_common::escaped_bytes;
 use podlab_machine::guest::Context;
 use podlab_machine::image::Dialect;
 
@@ -33,9 +34,14 @@ pub fn echo(context: &mut Context<'_, '_>) -> i32 {
     }
 
     let text = args.join(" ");
-    let (bytes, is_cut) =
-        if escapes { unescape_bytes(&text, true, !is_dash) } else { (text.into(), false) };
-    context.out.extend(bytes);
+    let is_cut = if escapes {
+        let (bytes, is_cut) = unescape_bytes(&text, true, !is_dash);
+        context.out.extend(bytes);
+        is_cut
+    } else {
+        escaped_bytes::encode(text.as_bytes(), &mut context.out);
+        false
+    };
     if newline && !is_cut {
         context.print("\n");
     }

@@ -1,6 +1,7 @@
 //! `printf`.
 
 use podlab_guest_common::escape::{quote, unescape_bytes, unescape_text};
+use podlab_guest_common::escaped_bytes;
 use podlab_guest_common::format::{
     Spec, format_float, pad_to_width, sign_prefix, too_wide, zero_pad,
 };
@@ -263,7 +264,7 @@ impl Printf<'_> {
             _ => return false,
         };
 
-        self.out.extend(pad_to_width(&text, spec).bytes());
+        escaped_bytes::encode(pad_to_width(&text, spec).as_bytes(), &mut self.out);
         true
     }
 

@@ -9,7 +9,7 @@ use super::record::FieldSeparator;
 use super::regex_cache::compile_bytes_regex;
 use super::streams::{Reader, RecordSeparator, open};
 use super::value::Value;
-use crate::escaped_bytes;
+use podlab_guest_common::escaped_bytes;
 use podlab_machine::fs::Errno;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::Kernel;

@@ -7,7 +7,7 @@ use super::bytecode::slot;
 use super::interpreter::{Awk, Interrupt};
 use super::text::{FormatError, format_into};
 use super::value::Value;
-use crate::escaped_bytes;
+use podlab_guest_common::escaped_bytes;
 use podlab_guest_common::format::too_wide;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::Kernel;

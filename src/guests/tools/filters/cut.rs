@@ -3,7 +3,7 @@
 
 use super::invocation::Invocation;
 use super::{Demand, Filter};
-use crate::escaped_bytes;
+use podlab_guest_common::escaped_bytes;
 use podlab_machine::image::executable::Flavour;
 
 #[derive(Clone, Debug)]

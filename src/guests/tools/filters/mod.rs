@@ -38,7 +38,7 @@ use std::fmt::Debug;
 use self::follow::Follow;
 use self::invocation::{Inputs, Invocation};
 pub(crate) use self::stream::Stream;
-use crate::escaped_bytes;
+use podlab_guest_common::escaped_bytes;
 use podlab_machine::guest::{CommandError, Context, Guest};
 
 /// What a stored line takes of podlab's own memory, besides its text.

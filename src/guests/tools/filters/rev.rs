@@ -3,7 +3,7 @@
 use super::invocation::Invocation;
 use super::lines::{LineBuffer, lines};
 use super::{Demand, Filter, Profile};
-use crate::escaped_bytes;
+use podlab_guest_common::escaped_bytes;
 use podlab_machine::fs::Errno;
 use podlab_machine::image::executable::Flavour;
 

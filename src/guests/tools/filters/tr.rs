@@ -2,8 +2,8 @@
 
 use super::invocation::Invocation;
 use super::{Demand, Filter, Profile};
-use crate::escaped_bytes;
 use podlab_guest_common::escape::unescape;
+use podlab_guest_common::escaped_bytes;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Tr {

@@ -1,8 +1,9 @@
 //! `uniq [-ci] [-d | -u]`: prints one line for each run of equal lines.
 
+use podlab_guest_common::escaped_bytes;
+
 use super::invocation::Invocation;
 use super::{Demand, Filter, print_line};
-use crate::escaped_bytes;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Uniq {

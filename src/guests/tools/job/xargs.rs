@@ -3,6 +3,7 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+use podlab_guest_common::escaped_bytes;
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Output};
 use podlab_machine::image::executable::Flavour;
@@ -148,7 +149,7 @@ impl Xargs {
             _ => self.bytes.iter().rposition(|byte| *byte == b'\n').map_or(0, |at| at + 1),
         };
         let piece: Vec<u8> = self.bytes.drain(..end).collect();
-        let text = String::from_utf8_lossy(&piece);
+        let text = escaped_bytes::decode(&piece);
 
         match self.split_mode {
             SplitMode::Words => match split_words(&text) {

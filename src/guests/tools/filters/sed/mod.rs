@@ -11,11 +11,11 @@ pub use run::Sed;
 
 use super::invocation::{Invocation, values_of};
 use super::{Demand, Filter};
-use crate::escaped_bytes;
 use crate::run::Completed;
 use crate::sed_in_place::edit_in_place;
 use crate::usage::{CommandLine, with_arguments};
 use crate::whole_input::read_option_file;
+use podlab_guest_common::escaped_bytes;
 use podlab_machine::guest::{CommandError, Context, Guest};
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::options::Arguments;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::command::{Action, Address, Command, RangeEnd};
 use super::replace::substitute;
 use super::script::parse_script;
-use crate::escaped_bytes;
+use podlab_guest_common::escaped_bytes;
 use podlab_machine::image::executable::Flavour;
 
 /// Execution yields after this many commands, because a script may loop forever.
