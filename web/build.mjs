@@ -8,6 +8,7 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import zlib from "node:zlib";
+import { splitModule } from "./split-module.mjs";
 
 const USAGE = `Usage: node web/build.mjs [--quick] [--url=ADDRESS] [FOLDER]
 
@@ -89,10 +90,14 @@ async function siteFiles(module, { quick: isQuick, url }) {
   // The page unpacks the module itself, since plain file servers do not compress. A name with .br would make some of them
   // send a Content-Encoding.
   const { BROTLI_PARAM_QUALITY, BROTLI_PARAM_LGWIN } = zlib.constants;
-  const packed = zlib.brotliCompressSync(module, { params: { [BROTLI_PARAM_QUALITY]: isQuick ? 5 : 11, [BROTLI_PARAM_LGWIN]: 24 } });
-  const name = `podlab-${hash(packed)}.bin`;
-  files.set(name, packed);
-  files.set("module-file.js", `export default ${JSON.stringify({ name, bytes: packed.length })};\n`);
+  const addPart = (part) => {
+    const packed = zlib.brotliCompressSync(part, { params: { [BROTLI_PARAM_QUALITY]: isQuick ? 5 : 11, [BROTLI_PARAM_LGWIN]: 24 } });
+    const name = `podlab-${hash(packed)}.bin`;
+    files.set(name, packed);
+    return { name, bytes: packed.length };
+  };
+  const { first, second } = splitModule(module);
+  files.set("module-file.js", `export default ${JSON.stringify({ first: addPart(first), second: addPart(second) })};\n`);
 
   const site = { version: hash(...files.values()), files: [...files.keys()] };
   files.set("service-worker.js", `const SITE = ${JSON.stringify(site)};\n${files.get("service-worker.js")}`);

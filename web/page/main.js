@@ -164,10 +164,16 @@ async function loadLessons() {
   }
 }
 
+/** Only now, so that the service worker finds the module in the HTTP cache. Without one the page works, but only online. */
+function onDownloaded() {
+  // A class has none, since the page must have the version of the server.
+  if (!isClass) navigator.serviceWorker?.register("service-worker.js").catch(console.warn);
+}
+
 async function startSimulation() {
   state = { lesson: null, replayPercent: null };
   opening = null;
-  simulation = new Simulation({ onDownload: showProgress, onResponse, onCrash });
+  simulation = new Simulation({ onDownload: showProgress, onDownloaded, onResponse, onCrash });
   const { error } = await send({ type: "start", progress: load("progress"), language: navigator.language });
   if (error) setAside("progress");
   applyMotion();
@@ -193,9 +199,9 @@ async function onCrash(kind, detail) {
   const rewindSeconds = REWIND_SECONDS[crashes.count];
   const hasAttempt = recoverable !== null && load(attemptKey(recoverable)) !== null;
   const goesOn = hasAttempt && crashes.count < REWIND_SECONDS.length;
-  const hasEverAnswered = "language" in state;
-  notify(text(kind), hasEverAnswered && goesOn && text(isRepeated ? "rewound" : "recovered"), hasEverAnswered && isTeacher && text("seatFails"), detail);
-  if (!hasEverAnswered || (isClass && crashes.count >= REWIND_SECONDS.length)) return showProgress(null);
+  const hasLoaded = "language" in state && kind !== "notLoaded";
+  notify(text(kind), hasLoaded && goesOn && text(isRepeated ? "rewound" : "recovered"), hasLoaded && isTeacher && text("seatFails"), detail);
+  if (!hasLoaded || (isClass && crashes.count >= REWIND_SECONDS.length)) return showProgress(null);
   // Going on from an earlier instant replaces the stored attempt with a shorter one. The first rewind has the whole.
   if (!isClass && hasAttempt && crashes.count === 1) keep("crashed-attempt", load(attemptKey(recoverable)));
   await startSimulation();
@@ -317,8 +323,5 @@ document.documentElement.classList.toggle("class", isClass);
 Promise.all([isClass && classroom.enter(), startSimulation(), loadView(viewName)])
   .then(([request]) => (isClass ? enterClass(request) : followAddress()))
   .then(() => showView(viewName))
-  // Last, so that the service worker finds the module in the HTTP cache. Without one the page works, but only online.
-  // A class has none, since the page must have the version of the server.
-  .then(() => isClass || navigator.serviceWorker?.register("service-worker.js").catch(console.warn))
   .catch((error) => notify(text("notLoaded"), error.message));
 dispatchEvent(new Event("podlab-started"));

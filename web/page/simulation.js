@@ -9,6 +9,8 @@ export class Simulation {
   #worker = new Worker("worker.js", { type: "module" });
   #listener;
   #isReady = false;
+  /** Whether the first request waits for the second part of the module. */
+  #isDownloading = false;
   /** Requests in order; once the module is ready, the first one is with the worker. */
   #queue = [];
   #silentSeconds = 0;
@@ -16,14 +18,21 @@ export class Simulation {
   #isTickPending = false;
   #lastTick = 0;
 
-  /** @param {{onDownload(percent: number): void, onResponse(response: object): void, onCrash(kind: string, detail: string): void}} listener */
+  /**
+   * @param {object} listener
+   * @param {(percent: number) => void} listener.onDownload only while a request waits for it
+   * @param {() => void} listener.onDownloaded the whole module is there
+   * @param {(response: object) => void} listener.onResponse
+   * @param {(kind: string, detail: string) => void} listener.onCrash
+   */
   constructor(listener) {
     this.#listener = listener;
     this.#worker.onmessage = ({ data }) => this.#receive(data);
     this.#worker.onerror = (event) => this.#crash(this.#isReady ? "panic" : "notLoaded", event.message ?? "");
     // Counts seconds instead of reading the clock, which goes on while a laptop sleeps.
     this.#watchdog = setInterval(() => {
-      if (this.#isReady && this.#queue.length > 0 && ++this.#silentSeconds > SILENT_SECONDS_MAX) this.#crash("timeout", "");
+      const isWorking = this.#isReady && !this.#isDownloading && this.#queue.length > 0;
+      if (isWorking && ++this.#silentSeconds > SILENT_SECONDS_MAX) this.#crash("timeout", "");
     }, 1000);
   }
 
@@ -42,13 +51,20 @@ export class Simulation {
     if (this.#isReady && this.#queue.length > 0) this.#worker.postMessage(this.#queue[0].request);
   }
 
-  #receive({ percent, isReady, crash, detail, response }) {
+  #receive({ percent, isReady, isWhole, crash, detail, response }) {
     if (crash) return this.#crash(crash, detail);
     if (isReady) {
       this.#isReady = true;
       return this.#postFirst();
     }
-    if (!response) return this.#listener.onDownload(percent);
+    if (isWhole) {
+      this.#isDownloading = false;
+      return this.#listener.onDownloaded();
+    }
+    if (!response) {
+      this.#isDownloading = this.#isReady;
+      return this.#listener.onDownload(percent);
+    }
     const { request, resolve } = this.#queue.shift();
     this.#postFirst();
     if (request.type === "tick") this.#isTickPending = false;

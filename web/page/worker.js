@@ -1,63 +1,54 @@
-// The worker that downloads and runs the module, so that the page never waits for the simulation.
+// The worker that runs the module, so that the page never waits for the simulation.
+//
+// It begins with the first part of the module, which can show the home screen. The module's state depends on its requests alone, so
+// the whole module takes over by being sent the same ones.
 
-import loadBrotli, { BrotliDecStream, BrotliStreamResultCode } from "./brotli.js";
 import isClass from "./class-mode.js";
-import { loadDownloads, storeDownloads } from "./download-store.js";
-import file from "./module-file.js";
+import { addSecondPart, downloadFirstPart, instantiate, loadForClass } from "./module-download.js";
 import { call } from "./module.js";
 
-const CHUNK_BYTES = 1 << 20;
+const showProgress = (percent) => postMessage({ percent });
+const fail = (error) => postMessage({ crash: "notLoaded", detail: error.message });
 
-/** Unpacks brotli and reports progress. Chromium's DecompressionStream knows only gzip, which is half as large again. */
-function decompression() {
-  const decoder = new BrotliDecStream();
-  let received = 0;
-  return new TransformStream({
-    transform(chunk, controller) {
-      received += chunk.length;
-      postMessage({ percent: (100 * received) / file.bytes });
-      for (let hasMore = true; hasMore; ) {
-        const result = decoder.dec(chunk, CHUNK_BYTES);
-        controller.enqueue(result.buf);
-        chunk = chunk.subarray(result.input_offset);
-        hasMore = result.code === BrotliStreamResultCode.NeedsMoreOutput;
-        result.free();
-      }
-    },
-  });
+function serveWhole(instance) {
+  onmessage = ({ data }) => postMessage(call(instance, data));
+  postMessage({ isWhole: true });
 }
 
-/** @param {Response[]} responses the decoder and the packed module */
-async function unpack([decoder, packed]) {
-  await loadBrotli({ module_or_path: decoder.arrayBuffer() });
-  const module = new Response(packed.body.pipeThrough(decompression()), { headers: { "Content-Type": "application/wasm" } });
-  return (await WebAssembly.instantiateStreaming(module)).instance;
+async function serveInParts() {
+  const first = await downloadFirstPart(showProgress);
+  const home = await instantiate(first);
+  const answered = [];
+  /** The request that the first part could not answer. The page sends no other meanwhile. */
+  let waiting = null;
+  let percent = 0;
+
+  const onProgress = (now) => {
+    percent = now;
+    if (waiting) showProgress(percent);
+  };
+  const takeOver = async () => {
+    const whole = await addSecondPart(first, onProgress);
+    for (const request of answered) call(whole, request);
+    serveWhole(whole);
+    if (waiting) postMessage(call(whole, waiting));
+  };
+  const inBackground = takeOver();
+  inBackground.catch(console.warn);
+
+  onmessage = ({ data: request }) => {
+    const answer = call(home, request);
+    if (answer.response) {
+      answered.push(request);
+      return postMessage(answer);
+    }
+
+    // A stub traps like a panic. If it was a real one, the whole module will say so.
+    waiting = request;
+    showProgress(percent);
+    // A connection that broke in the background may be back by now.
+    inBackground.catch(takeOver).catch(fail);
+  };
 }
 
-async function download(name) {
-  const response = await fetch(name);
-  if (!response.ok) throw new Error(`${name}: ${response.status} ${response.statusText}`);
-  return response;
-}
-
-/** Outside a class the service worker keeps the files. */
-async function instantiate() {
-  const stored = isClass && (await loadDownloads(file.name));
-  // A damaged copy is replaced.
-  const fromStore = stored && (await unpack(stored.map((bytes) => new Response(bytes))).catch(console.warn));
-  if (fromStore) return fromStore;
-
-  const responses = await Promise.all(["brotli.wasm", file.name].map(download));
-  const copies = isClass && Promise.all(responses.map((response) => response.clone().arrayBuffer()));
-  const [instance, files] = await Promise.all([unpack(responses), copies]);
-  if (files) await storeDownloads(file.name, files);
-  return instance;
-}
-
-instantiate().then(
-  (instance) => {
-    onmessage = ({ data }) => postMessage(call(instance, data));
-    postMessage({ isReady: true });
-  },
-  (error) => postMessage({ crash: "notLoaded", detail: error.message }),
-);
+(isClass ? loadForClass(showProgress).then(serveWhole) : serveInParts()).then(() => postMessage({ isReady: true }), fail);

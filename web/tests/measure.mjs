@@ -1,16 +1,12 @@
 // Prints the browser's figures of docs/performance.md for the site that PODLAB_SITE names.
 
-import fs from "node:fs";
-import path from "node:path";
-import zlib from "node:zlib";
 import { call } from "../page/module.js";
 import { visit } from "./harness.mjs";
+import { instantiateModule, PARTS } from "./site-module.mjs";
 
 const KEYS = 100;
 
-const site = process.env.PODLAB_SITE;
-const packed = fs.readFileSync(path.join(site, fs.readdirSync(site).find((name) => name.endsWith(".bin"))));
-console.log(`module, compressed: ${(packed.length / 1e6).toFixed(2)} MB`);
+for (const [part, { bytes }] of Object.entries(PARTS)) console.log(`${part} part of the module: ${(bytes / 1e6).toFixed(2)} MB`);
 
 await visit({}, async ({ page, url, press }) => {
   // Times are taken in the page, from the last key (or the navigation) until the text is in the document.
@@ -43,7 +39,7 @@ await visit({}, async ({ page, url, press }) => {
   console.log(`key to frame: ${times[KEYS / 2]} ms median, ${times[KEYS * 0.95]} ms at 95 %`);
 });
 
-const { instance } = await WebAssembly.instantiate(zlib.brotliDecompressSync(packed));
+const instance = await instantiateModule();
 call(instance, { type: "open", name: "pending-cpu" });
 call(instance, { type: "tick", micros: 40 * 60e6 });
 console.log(`memory after 40 minutes of pending-cpu: ${Math.round(instance.exports.memory.buffer.byteLength / 1e6)} MB`);

@@ -6,6 +6,7 @@ import os from "node:os";
 import path from "node:path";
 import { test } from "node:test";
 import { visit } from "./harness.mjs";
+import { PARTS, readFromSite } from "./site-module.mjs";
 
 const SOLUTION = "set resources deployment web --requests=cpu=250m";
 const PHONE = { viewport: { width: 390, height: 780 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true, colorScheme: "light" };
@@ -71,6 +72,53 @@ test("the first screen takes keys as soon as it is there", () =>
     await sees("Scenarios");
     await page.keyboard.type("/full but idle\n");
     await sees("▶ ○ Full but idle");
+  }));
+
+test("home needs only the first part of the module, and a lesson waits for the second", () =>
+  visit({}, async ({ page, faults, url, sees, press, picture }) => {
+    const asked = new Promise((resolve) => faults.set(PARTS.second.name, resolve));
+    await page.goto(url);
+    await sees("Scenarios");
+    await page.keyboard.type("/full but idle\n");
+    await sees("▶ ○ Full but idle");
+
+    await press("Enter");
+    const packed = readFromSite(PARTS.second.name);
+    const response = await asked;
+    faults.clear();
+    response.write(packed.subarray(0, packed.length / 2));
+    await page.waitForFunction(() => !document.querySelector("#loading").hidden && document.querySelector("progress").value > 40);
+    await picture("second-part");
+
+    // The whole module knows what the first part was told: which lesson is selected.
+    response.end(packed.subarray(packed.length / 2));
+    await sees("What do you think?");
+    assert.equal(await page.title(), "Full but idle · podlab");
+  }));
+
+test("a second part that broke off is fetched again, and without it the attempt stays as it is", () =>
+  visit({ serviceWorkers: "block" }, async ({ page, faults, problems, url, sees, press }) => {
+    const refuse = (response) => response.writeHead(503).end();
+    const refused = new Promise((resolve) => faults.set(PARTS.second.name, (response) => resolve(refuse(response))));
+    await page.goto(url);
+    await sees("Scenarios");
+    await refused;
+    faults.clear();
+    await press("Enter");
+    await sees("Step 1");
+
+    faults.set(PARTS.second.name, refuse);
+    await page.reload();
+    const attempts = () => page.evaluate(() => Object.entries(localStorage).filter(([key]) => /attempt|unusable/.test(key)));
+    const before = await attempts();
+    await sees("podlab could not be loaded");
+    assert.equal(before.length, 1);
+    assert.deepEqual(await attempts(), before);
+
+    faults.clear();
+    await page.reload();
+    await sees("Step 1");
+    problems.length = 0;
   }));
 
 test("an attempt waits at home, and travels as a file and as a link without replacing the reader's own", () =>
