@@ -31,6 +31,11 @@ spec:
       template:
         metadata: {labels: {app: shop}}
         spec:
+          # 30 Pods leave most racks empty, and the first step is about draining rack 1.
+          affinity:
+            nodeAffinity:
+              preferredDuringSchedulingIgnoredDuringExecution:
+              - {weight: 100, preference: {matchExpressions: [{key: hall/rack, operator: In, values: ["1"]}]}}
           topologySpreadConstraints:
           - maxSkew: 1
             topologyKey: hall/rack

@@ -8,7 +8,7 @@ use podlab::scenario::command::Command;
 use podlab::scenario::{Run, Size, catalog};
 use serde_json::{Value, json};
 
-use crate::harness::{booted, booted_with, kubectl, needs};
+use crate::harness::{booted, booted_with, kubectl, lesson_start, needs};
 
 /// Two rows, each with one rack of one server and its own PDU and cooling.
 fn hall(mut fields: Value) -> Cluster {
@@ -164,6 +164,13 @@ fn a_lesson_is_solved_among_5000_servers() {
     let mut cluster = run.cluster().clone();
     let nodes = kubectl(&mut cluster, "get nodes -l hall/pdu=2");
     assert_eq!(nodes.matches("NotReady").count(), 500);
+}
+
+#[test]
+fn the_canary_rack_has_a_pod_to_drain() {
+    let mut cluster = lesson_start("patch-tuesday").cluster().clone();
+    let nodes = kubectl(&mut cluster, "get pods -l app=shop -o jsonpath={..nodeName}");
+    assert!(nodes.split(' ').any(|node| node.starts_with("r1-")), "{nodes}");
 }
 
 #[test]
