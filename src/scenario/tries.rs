@@ -98,7 +98,8 @@ fn is_changed(before: Option<&Node>, after: Option<&Node>) -> bool {
 
 fn is_change(cause: &Cause) -> bool {
     match (cause.verb, &*cause.actor) {
-        ("run", "kubectl" | "dcim") => !is_read_only(&cause.text),
+        ("run", "kubectl") => !is_read_only(&cause.text),
+        ("run", "dcim") => !is_read_only(&format!("dcim {}", cause.text)),
         ("run", "helm") => cause.text.split(' ').any(|word| HELM_CHANGES.contains(&word)),
         ("run", "docker" | "podman") => {
             cause.text.split(' ').any(|word| DOCKER_CHANGES.contains(&word))

@@ -52,17 +52,20 @@ impl Cluster {
             ToSshServer::Write { host, path, name, node: content } => self
                 .reach(client, &host)
                 .map(|node| self.write_for_scp(client, node, &path, &name, content)),
-            ToSshServer::Dcim(args) => Ok(match self.dcim(&args, cause) {
-                Ok(text) => self.finish_with(client, LogStream::Stdout, &text),
-                Err(text) => {
-                    self.finish_with(client, LogStream::Stderr, &format!("dcim: {text}\n"))
-                }
-            }),
+            ToSshServer::Dcim(args) => Ok(self.run_dcim(client, &args, cause)),
             ToSshServer::Input(_) | ToSshServer::EndOfInput | ToSshServer::Resize { .. } => {
                 return self.pass_to_ssh_session(client, &message, cause);
             }
         };
         self.send_to(client, Message::new(served.unwrap_or_else(FromSshServer::Failed)));
+    }
+
+    fn run_dcim(&mut self, client: Peer, args: &[String], parent: CauseId) -> FromSshServer {
+        let cause = self.record_command(client, parent, "dcim", &args.join(" "));
+        match self.dcim(args, cause) {
+            Ok(text) => self.finish_with(client, LogStream::Stdout, &text),
+            Err(text) => self.finish_with(client, LogStream::Stderr, &format!("dcim: {text}\n")),
+        }
     }
 
     fn reach(&self, client: Peer, host: &str) -> Result<NodeIndex, String> {

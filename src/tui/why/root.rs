@@ -36,13 +36,13 @@ impl Origin {
 
         match Actor::named(&first.actor) {
             Actor::Fault => Self::Fault,
-            Actor::Kubectl | Actor::Other("helm" | "ssh" | "podlab")
+            Actor::Kubectl | Actor::Other("helm" | "ssh" | "scp" | "dcim" | "podlab")
                 if first.at < reader.arrived_at =>
             {
                 Self::Scenario
             }
             _ if is_scripted => Self::Timeline,
-            Actor::Kubectl | Actor::Other("helm" | "ssh") => Self::Learner,
+            Actor::Kubectl | Actor::Other("helm" | "ssh" | "scp" | "dcim") => Self::Learner,
             _ => Self::Cluster,
         }
     }

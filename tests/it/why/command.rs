@@ -58,6 +58,29 @@ fn a_command_of_the_timeline_was_not_typed_at_the_prompt() {
 }
 
 #[test]
+fn a_command_of_dcim_is_named_as_the_root() {
+    let why = |lesson: &str, script: &str| {
+        let mut command = std::process::Command::new(program());
+        command.env("PODLAB_SIZE", "small").args(["sh", "--in", lesson, "-c", script]);
+        let text = String::from_utf8(command.output().unwrap().stdout).unwrap();
+        text.lines()
+            .skip_while(|line| !line.starts_with("At the root"))
+            .take(2)
+            .collect::<Vec<_>>()
+            .join("\n")
+    };
+
+    assert_snapshot!(why("patch-tuesday", "dcim power off uplink; sleep 70; why node r1-1"), @"
+    At the root: dcim runs: power off uplink
+      You did that at 0:00.
+    ");
+    assert_snapshot!(why("everything-unknown", "sleep 70; why node r1-1"), @"
+    At the root: dcim runs: power off uplink
+      The scenario's timeline did that at 0:01: dcim power off uplink
+    ");
+}
+
+#[test]
 fn the_answer_as_json() {
     let (code, text) = podlab(&["why", "--in", "pending-cpu", "deploy/web", "-o", "json"]);
     let mut answer: Value = serde_json::from_str(&text).unwrap();

@@ -200,7 +200,7 @@ const LESSONS: &[(&str, &str, &str)] = &[
     ("crash-loop", "deployment/api", "needs the variable DB_HOST"),
     ("disk-elsewhere", "deployment/ledger", "spec.template.spec.nodeSelector"),
     ("eight-a-day", "node/r2-1", "The injected fault BreakServer r2-1"),
-    ("everything-unknown", "deployment/shop", "dcim power off uplink"),
+    ("everything-unknown", "deployment/shop", "dcim runs: power off uplink"),
     ("five-seconds", "load/shoppers", "race for one conntrack entry"),
     ("heapster", "deployment/heapster", "spec.replicas: 0"),
     ("hello-pod", "pod/greeter", "spec.restartPolicy: \"Always\""),

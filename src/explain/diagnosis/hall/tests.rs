@@ -86,7 +86,7 @@ fn somebody_has_switched_a_rack_off() {
     Unwell
     machine/r1-1: r1-1 gets no power from rack-1.
     rack-1: rack-1 is switched off. It serves 2 servers.
-    root: hall report r1-1
+    root: dcim run power off rack-1
     remedy: Switch on rack-1.
       $ dcim power on rack-1
       cured after 1s
@@ -162,7 +162,7 @@ fn a_new_kernel_has_no_network() {
     assert_snapshot!(lab.why("machine/r1-1"), @"
     Unwell
     machine/r1-1: r1-1 has no network with the kernel 6.9.0.
-    root: hall report r1-1
+    root: dcim run patch 6.9.0 r1-1
     remedy: Go back to the kernel 6.8.0-45-generic.
       $ dcim patch 6.8.0-45-generic r1-1
       cured after 15s
