@@ -101,31 +101,35 @@ impl Cluster {
     /// another kind may change what a user is allowed to list.
     #[must_use]
     pub fn visible_revision(&self, kind: Kind) -> u64 {
-        if sees_everything(&self.kubeconfig().credentials()) {
-            self.revision_of(kind)
-        } else {
-            self.revision()
+        if !self.may_list(kind, "") {
+            return self.revision();
         }
+
+        // The last write may have been the one that lets the user see everything.
+        let granted = self.revision_of(Kind::ClusterRole);
+        let bound = self.revision_of(Kind::ClusterRoleBinding);
+        self.revision_of(kind).max(granted).max(bound)
     }
 
     /// The objects that the user of the current context may list.
     #[must_use]
     pub fn visible_objects(&self, kind: Kind) -> Vec<Object> {
-        let credentials = self.kubeconfig().credentials();
         let all = self.objects(kind);
-        if sees_everything(&credentials) {
+        if self.may_list(kind, "") {
             return all;
         }
 
-        let may_list = |namespace: &str| {
-            self.check_permission(&credentials, Permission { verb: "list", kind, namespace })
-                .is_ok()
-        };
         let by_namespace = all.chunk_by(|one, next| one.namespace() == next.namespace());
-        by_namespace.filter(|objects| may_list(objects[0].namespace())).flatten().cloned().collect()
+        let visible = by_namespace.filter(|objects| self.may_list(kind, objects[0].namespace()));
+        visible.flatten().cloned().collect()
     }
-}
 
-fn sees_everything(credentials: &Credentials) -> bool {
-    credentials.user.is_in(User::MASTERS) && credentials.impersonate.is_none()
+    /// Whether the user of the current context may list a kind in a namespace or, if that is empty,
+    /// in all.
+    fn may_list(&self, kind: Kind, namespace: &str) -> bool {
+        let credentials = self.kubeconfig().credentials();
+        let is_master = credentials.user.is_in(User::MASTERS) && credentials.impersonate.is_none();
+        let list = Permission { verb: "list", kind, namespace };
+        is_master || self.check_permission(&credentials, list).is_ok()
+    }
 }

@@ -4,6 +4,7 @@ mod authorizer_order;
 mod confinement;
 mod flow_control;
 mod users;
+mod visible_objects;
 
 use podlab::cluster::{Cluster, ClusterSpec};
 use podlab::model::yaml;
