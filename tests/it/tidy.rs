@@ -98,6 +98,25 @@ fn a_file_says_what_it_is_and_stays_small() {
     assert_no_violations(&violations);
 }
 
+/// Such an assertion would never be checked.
+#[test]
+fn a_crate_without_debug_assertions_has_none() {
+    let manifest = fs::read_to_string(root().join("Cargo.toml")).unwrap();
+    let crates: Vec<_> = manifest
+        .lines()
+        .filter_map(|line| line.strip_prefix("podlab-")?.strip_suffix(".debug-assertions = false"))
+        .collect();
+    assert!(!crates.is_empty());
+
+    let mut violations = Vec::new();
+    for path in crates.iter().flat_map(|name| sources(&root().join("src").join(name))) {
+        if fs::read_to_string(&path).unwrap().contains("debug_assert") {
+            violations.push(format!("{} has a debug assertion; use `assert!`", path.display()));
+        }
+    }
+    assert_no_violations(&violations);
+}
+
 /// `test = false` saves building a test binary, and would hide a unit test that is added later.
 #[test]
 fn a_crate_without_a_test_binary_has_no_unit_test() {
