@@ -10,8 +10,11 @@ const I32_CONST = 0x41;
 const I32_STORE8 = 0x3a;
 
 const TERMINAL = { type: "terminalView", columns: 140, rows: 40 };
+const MOVING = ["\x1b[B", "\x1b[A", "\x1b[6~", "\x1b[5~"];
+/** One search that is given up, and one of several words that is kept. */
+const SEARCHING = [..."/p\x7f\x1b", ..."/full but idle\r"];
 const BROWSING = [
-  ...["\x1b[B", "\x1b[A", "\x1b[6~", "\x1b[5~", "/", "p", "\x7f", "\x1b"].map((data) => ({ type: "keys", data })),
+  ...[...MOVING, ...SEARCHING].map((data) => ({ type: "keys", data })),
   ...["move", "wheelDown", "wheelUp"].map((action) => ({ type: "mouse", action, column: 5, row: 20 })),
   { type: "terminalView", columns: 80, rows: 24 },
 ];
