@@ -10,10 +10,11 @@ import { parseArgs } from "node:util";
 import zlib from "node:zlib";
 import { splitModule } from "./split-module.mjs";
 
-const USAGE = `Usage: node web/build.mjs [--quick] [--url=ADDRESS] [FOLDER]
+const USAGE = `Usage: node web/build.mjs [--quick] [--debug] [--url=ADDRESS] [FOLDER]
 
 Builds the site into FOLDER (default: target/site).
   --quick         compress in seconds instead of a minute; the download is a quarter larger
+  --debug         do not optimise the module; it compiles in a third of the time, and is too large to publish
   --url=ADDRESS   where the site will be; some chats show the picture of a link only if they are told`;
 const TARGET = "wasm32-unknown-unknown";
 // The limits on nesting in scripts and expressions need more than the default of 1 MiB.
@@ -55,17 +56,20 @@ function run(command, ...args) {
   return result.stdout.trim();
 }
 
-function compileModule(targetFolder) {
+function compileModule(targetFolder, { debug: isDebug }) {
   if (!fs.existsSync(run("rustc", "--print", "target-libdir", "--target", TARGET))) {
     fail(`Rust's standard library for WebAssembly is missing. Install it:
   rustup target add ${TARGET}
 or, without rustup, put this toolchain first in PATH:
   micromamba create -p FOLDER -c conda-forge rust=1.96 rust-std-${TARGET}=1.96`);
   }
-  const cargo = ["rustc", "--locked", "--package=podlab-web", "--profile=web", `--target=${TARGET}`, "--crate-type=cdylib"];
+
+  const profile = isDebug ? "web-debug" : "web";
+  const cargo = ["rustc", "--locked", "--package=podlab-web", `--profile=${profile}`, `--target=${TARGET}`, "--crate-type=cdylib"];
+  if (isDebug) cargo.push("--config=../.cargo/inline.toml");
   const linker = [`-zstack-size=${STACK_BYTES}`, `--max-memory=${MEMORY_BYTES}`];
   run("cargo", ...cargo, "--", ...linker.map((argument) => `-Clink-arg=${argument}`));
-  return fs.readFileSync(path.join(targetFolder, TARGET, "web", "podlab_web.wasm"));
+  return fs.readFileSync(path.join(targetFolder, TARGET, profile, "podlab_web.wasm"));
 }
 
 function licenses() {
@@ -108,7 +112,7 @@ async function siteFiles(module, { quick: isQuick, url }) {
 }
 
 const { values, positionals } = parseArgs({ strict: false });
-if (positionals.length > 1 || Object.keys(values).some((option) => !["quick", "url"].includes(option))) {
+if (positionals.length > 1 || Object.keys(values).some((option) => !["quick", "debug", "url"].includes(option))) {
   console.log(USAGE);
   process.exit(values.help || values.h ? 0 : 2);
 }
@@ -118,7 +122,7 @@ const folder = path.resolve(positionals[0] ?? path.join(targetFolder, "site"));
 const present = fs.existsSync(folder) ? fs.readdirSync(folder) : [];
 if (present.includes("index.html") && !present.includes("module-file.js")) fail(`${folder} holds another site; name an empty folder`);
 
-const module = compileModule(targetFolder);
+const module = compileModule(targetFolder, values);
 run("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund");
 const files = await siteFiles(module, values);
 fs.mkdirSync(folder, { recursive: true });
