@@ -121,7 +121,8 @@ impl AttemptCopy {
         // If another client has written what does not continue our inputs, or has taken the session
         // over, the replay starts again.
         let was_ahead = is_foreign && !self.remote.inputs.starts_with(&self.local.inputs);
-        if was_ahead || self.is_playing() && (is_foreign || !self.is_writer) {
+        let is_taken_over = self.is_playing() && (is_foreign || !self.is_writer);
+        if was_ahead || is_taken_over {
             self.phase = Phase::Unopened;
         }
         if is_foreign {
@@ -285,12 +286,7 @@ impl AttemptCopy {
             }
             Phase::Playing(_) | Phase::Damaged => return Ok(None),
             Phase::Unopened => {
-                let replay = Attempt::new(read_lesson(&self.scenario)?, self.seed)
-                    .replay()
-                    .map_err(|error| error.to_string())?;
-                let position = Position { generation: transcript.generation, bytes: 0 };
-                let mut follower = Follower { replay, position, revision: None, is_shown: false };
-                follower.feed(transcript)?;
+                let follower = Follower::start(&self.scenario, self.seed, transcript)?;
                 self.phase = Phase::Following(Box::new(follower));
                 return Ok(Some(Update::Loading(0)));
             }
@@ -302,10 +298,9 @@ impl AttemptCopy {
             follower.is_shown = false;
         }
 
-        if follower.position.generation != transcript.generation
-            || follower.feed(transcript).is_err()
-        {
-            // The writer has rewound.
+        let is_rewound = follower.position.generation != transcript.generation
+            || follower.feed(transcript).is_err();
+        if is_rewound {
             self.phase = Phase::Unopened;
             return Ok(Some(Update::Loading(0)));
         }
@@ -337,6 +332,16 @@ fn read_lesson(text: &str) -> Result<Arc<Scenario>, String> {
 }
 
 impl Follower {
+    fn start(scenario: &str, seed: u64, transcript: &Transcript) -> Result<Self, String> {
+        let attempt = Attempt::new(read_lesson(scenario)?, seed);
+        let replay = attempt.replay().map_err(|error| error.to_string())?;
+        let position = Position { generation: transcript.generation, bytes: 0 };
+
+        let mut follower = Self { replay, position, revision: None, is_shown: false };
+        follower.feed(transcript)?;
+        Ok(follower)
+    }
+
     /// Gives the replay what the transcript has gained since the last call.
     fn feed(&mut self, transcript: &Transcript) -> Result<(), String> {
         if self.revision.replace(transcript.revision) != Some(transcript.revision) {

@@ -1,9 +1,10 @@
 //! The commands in the Raft log, and how the store applies them.
 
+use podlab_engine::SimDuration;
+
 use super::error::EtcdError;
 use super::raft::{ProposalId, StateMachine};
 use super::store::{Alarm, Event, KeyRange, LeaseId, Op, Revision, Store, Txn, TxnResponse, Value};
-use podlab_engine::SimDuration;
 
 #[derive(Clone, Debug)]
 pub struct Command<V> {

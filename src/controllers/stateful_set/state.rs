@@ -204,20 +204,21 @@ impl StatefulSetState {
 
     /// Deletes surplus Pods, highest ordinal first. Returns whether to continue.
     fn scale_down(&self, steps: &mut Vec<Step>) -> bool {
-        let unhealthy =
+        let first_unhealthy =
             self.pods.iter().find(|(_, pod)| !is_healthy(pod)).map(|(ordinal, _)| *ordinal);
-        for (ordinal, pod) in
-            self.pods.iter().rev().filter(|(ordinal, _)| self.is_surplus(**ordinal))
-        {
+        let surplus = self.pods.iter().rev().filter(|(ordinal, _)| self.is_surplus(**ordinal));
+
+        for (ordinal, pod) in surplus {
             if pod.metadata.is_terminating() {
                 if self.is_ordered() {
                     return false;
                 }
                 continue;
             }
+
             // An unavailable Pod blocks the scale-down, unless it is the first unhealthy one
             // itself.
-            if self.is_ordered() && !self.is_available(pod) && unhealthy != Some(*ordinal) {
+            if self.is_ordered() && !self.is_available(pod) && first_unhealthy != Some(*ordinal) {
                 return false;
             }
 

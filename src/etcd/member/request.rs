@@ -1,9 +1,10 @@
 //! Pending client requests, their timeouts and read retries.
 
+use podlab_engine::{SequenceMap, SimDuration, SimTime};
+
 use crate::effect::{Effect, RequestId};
 use crate::error::EtcdError;
 use crate::store::{LeaseId, Value};
-use podlab_engine::{SequenceMap, SimDuration, SimTime};
 
 /// The part of the request timeout that is added to two election timeouts. Source:
 /// `server/config/config.go`, `ReqTimeout`.

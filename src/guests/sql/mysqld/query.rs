@@ -1,12 +1,13 @@
 //! The statements that concern the session or the server. The others go to its catalog.
 
+use podlab_machine::guest::GuestContext;
+
 use super::replica::Replica;
 use super::store::BINLOG;
 use super::{Mysqld, STARTUP};
 use crate::mysql::lexer::{Token, keywords, tokens};
 use crate::mysql::protocol::{Answer, ClientSession, Event};
 use crate::mysql::{MysqlError, translate};
-use podlab_machine::guest::GuestContext;
 
 /// podlab's own limit, since each statement repeats those before it.
 const TRANSACTION_MAX: usize = 200;
@@ -45,11 +46,8 @@ impl Mysqld {
             // Accepted without effect, since dumps and drivers send them.
             ["set" | "flush" | "lock" | "unlock", ..] => {}
             ["show", "variables", ref rest @ ..] | ["show", _, "variables", ref rest @ ..] => {
-                return self.show_variables(if rest.is_empty() {
-                    "%"
-                } else {
-                    &all[all.len() - 1].value
-                });
+                let like = if rest.is_empty() { "%" } else { &all[all.len() - 1].value };
+                return self.show_variables(like);
             }
             ["show", "master", "status"] | ["show", "binary", "log", "status"] => {
                 let row = self
@@ -102,10 +100,10 @@ impl Mysqld {
         event: &Event,
         session: &ClientSession,
     ) -> Result<Answer, MysqlError> {
-        let mut answer = self
-            .store
-            .preview(session.transaction.as_deref().unwrap_or_default())?
-            .execute(event, Some(&session.user))?;
+        let uncommitted = session.transaction.as_deref().unwrap_or_default();
+        let mut answer = self.store.preview(uncommitted)?.execute(event, Some(&session.user))?;
+
+        // The titles are the expressions as they were typed, before variables were bound.
         if let Answer::Rows(set) = &mut answer
             && tokens(typed).next().is_some_and(|first| first.keyword == "select")
         {
@@ -193,11 +191,10 @@ impl Mysqld {
     }
 
     fn show_variables(&self, like: &str) -> Result<Answer, MysqlError> {
-        let pattern = format!(
-            "^{}$",
-            regex::escape(&like.to_lowercase()).replace('%', ".*").replace('_', ".")
-        );
+        let escaped = regex::escape(&like.to_lowercase());
+        let pattern = format!("^{}$", escaped.replace('%', ".*").replace('_', "."));
         let pattern = regex::Regex::new(&pattern).map_err(|_| MysqlError::syntax(like))?;
+
         let found = self.settings.0.iter().filter(|(name, _)| pattern.is_match(name));
         Ok(Answer::table(
             ["Variable_name", "Value"],

@@ -46,9 +46,12 @@ impl Score for PodTopologySpread {
         // Only domains with a feasible node are compared.
         let mut domains = vec![SortedMap::<String, i64>::new(); constraints.len()];
         for (node, _) in nodes.zip(&ignored).filter(|(_, ignored)| !**ignored) {
-            for (constraint, domains) in
-                constraints.iter().zip(&mut domains).filter(|(one, _)| one.key != HOSTNAME)
-            {
+            for (constraint, domains) in constraints.iter().zip(&mut domains) {
+                // Each host is a domain of its own, whose Pods `score` counts.
+                if constraint.key == HOSTNAME {
+                    continue;
+                }
+
                 let domain = domain_of(node, constraint);
                 if !domains.contains_key(domain) {
                     domains.insert(domain.to_owned(), 0);

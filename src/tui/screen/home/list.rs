@@ -51,8 +51,8 @@ impl List<'_> {
 
         // Choices count only the rows that can be selected.
         let mut choice = self.rows[..self.first].iter().filter(|row| row.is_selectable()).count();
-        for (line, (index, row)) in inside.rows().zip(self.rows.iter().enumerate().skip(self.first))
-        {
+        let visible = self.rows.iter().enumerate().skip(self.first);
+        for (line, (index, row)) in inside.rows().zip(visible) {
             if let Row::Heading { solved, count, .. } = row {
                 let progress =
                     if *count > 0 { format!("  {solved}/{count}") } else { String::new() };
@@ -77,41 +77,58 @@ impl List<'_> {
         buffer: &mut Buffer,
         hits: &mut HitAreas,
     ) -> Rect {
-        let mut tabs = Vec::new();
-        if self.search.is_empty() {
-            for (index, path) in paths().enumerate() {
-                let title = match path {
-                    Some(path) => path.title.get(context.language()).to_owned(),
-                    None => context.text("home-scenarios"),
-                };
-                let is_open = is_shown(context.lesson_list, path);
-                let meaning = if is_open { Meaning::Selected } else { Meaning::Muted };
-                tabs.push((format!(" {title} "), meaning, Action::SelectPath(index)));
-            }
+        let mut tabs = if self.search.is_empty() {
+            path_tabs(context)
         } else {
-            tabs.push((format!(" /{} ", self.search), Meaning::Key, Action::Filter));
-        }
+            let title = format!(" /{} ", self.search);
+            vec![Tab { title, meaning: Meaning::Key, action: Action::Filter }]
+        };
 
-        // In a narrow list the first tabs give way, so that the open one is seen.
+        // In a narrow list the first tabs give way, so that the open one and the next are seen.
         let room = usize::from(area.width.saturating_sub(2 * CAPTION_COLUMN));
-        while let Some(open) = tabs.iter().position(|(_, meaning, _)| *meaning == Meaning::Selected)
+        while let Some(open) = tabs.iter().position(|tab| tab.meaning == Meaning::Selected)
             && open > 0
-            && tabs.iter().take(open + 2).map(|(title, ..)| text::width(title)).sum::<usize>()
-                > room
+            && tabs.iter().take(open + 2).map(Tab::width).sum::<usize>() > room
         {
             tabs.remove(0);
         }
 
         let mut at = Position::new(CAPTION_COLUMN, 0);
-        for (title, _, action) in &tabs {
-            hits.add_text(area, at, text::width(title), Target::Button(action.clone()));
-            at.x = at.x.saturating_add(text::width(title) as u16);
+        for tab in &tabs {
+            hits.add_text(area, at, tab.width(), Target::Button(tab.action.clone()));
+            at.x = at.x.saturating_add(tab.width() as u16);
         }
 
-        let caption =
-            context.spans(tabs.into_iter().map(|(title, meaning, _)| (title, meaning)).collect());
+        let caption = context.spans(tabs.into_iter().map(|tab| (tab.title, tab.meaning)).collect());
         pane::framed(buffer, area, context.theme, &caption, context.style(Meaning::Accent))
     }
+}
+
+/// A part of the list's caption that can be clicked.
+struct Tab {
+    title: String,
+    meaning: Meaning,
+    action: Action,
+}
+
+impl Tab {
+    fn width(&self) -> usize {
+        text::width(&self.title)
+    }
+}
+
+fn path_tabs(context: &ScreenContext<'_>) -> Vec<Tab> {
+    let mut tabs = Vec::new();
+    for (index, path) in paths().enumerate() {
+        let title = match path {
+            Some(path) => path.title.get(context.language()).to_owned(),
+            None => context.text("home-scenarios"),
+        };
+        let is_open = is_shown(context.lesson_list, path);
+        let meaning = if is_open { Meaning::Selected } else { Meaning::Muted };
+        tabs.push(Tab { title: format!(" {title} "), meaning, action: Action::SelectPath(index) });
+    }
+    tabs
 }
 
 /// The tabs of home. `None` is the list by track.

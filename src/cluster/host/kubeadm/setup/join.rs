@@ -15,14 +15,14 @@ pub(super) const FLAGS: &str = "apiserver-advertise-address apiserver-bind-port 
 
 const WORKER_PHASES: [Phase; 4] = [
     Phase::new("preflight", preflight),
-    Phase::new("", discovery::discover),
+    Phase::unnamed(discovery::discover),
     Phase::new("kubelet-start", kubelet::start_joining),
     Phase::new("kubelet-wait-bootstrap", kubelet::wait_for_bootstrap),
 ];
 
 const CONTROL_PLANE_PHASES: [Phase; 13] = [
     Phase::new("preflight", preflight),
-    Phase::new("", discovery::discover),
+    Phase::unnamed(discovery::discover),
     Phase::new("preflight", check_conditions),
     Phase::new("control-plane-prepare/download-certs", shared_keys::download),
     Phase::new("control-plane-prepare/certs", write_certificates),
@@ -113,6 +113,8 @@ fn check_conditions(workflow: &mut Workflow<'_>) -> Attempt {
 
 /// Without `--certificate-key`, somebody must have copied them. Source: `SharedCertificateExists`.
 fn check_copied_keys(workflow: &Workflow<'_>) -> Result<(), String> {
+    let key = format!("{PKI}/sa.key");
+
     let mut errors = Vec::new();
     for (name, title) in [
         ("ca", "CA"),
@@ -120,7 +122,7 @@ fn check_copied_keys(workflow: &Workflow<'_>) -> Result<(), String> {
         ("front-proxy-ca", "front-proxy CA"),
         ("etcd-ca", "etcd CA"),
     ] {
-        let key = format!("{PKI}/sa.key");
+        // The service accounts have a key, but no authority.
         match AUTHORITIES.into_iter().find(|authority| authority.name == name) {
             Some(authority) => {
                 let error = certificates::load_error(workflow.node(), authority.file);
@@ -137,6 +139,8 @@ fn check_copied_keys(workflow: &Workflow<'_>) -> Result<(), String> {
 
 fn write_certificates(workflow: &mut Workflow<'_>) -> Attempt {
     certificates::announce_folder(workflow)?;
+
+    // The last name is that of the service accounts' keys.
     let (keys, certificates) = certificates::NAMES.split_last().expect("there are some");
     for name in certificates {
         workflow.write_certificate(name)?;

@@ -311,6 +311,11 @@ impl Phase {
         Self { name, action }
     }
 
+    /// A step that `--skip-phases` cannot name.
+    pub(super) const fn unnamed(action: Action) -> Self {
+        Self::new("", action)
+    }
+
     /// Whether it is this phase, or a part of it.
     pub(super) fn belongs_to(self, name: &str) -> bool {
         let rest = self.name.strip_prefix(name).filter(|_| !name.is_empty());
