@@ -11,6 +11,7 @@ use podlab_model::time;
 use podlab_network::Plugin;
 use podlab_scenario::{Command as ScriptCommand, Scenario};
 use podlab_session::Session;
+use podlab_session::quoted;
 use podlab_wire::identity::Identity;
 use podlab_wire::server::Server;
 use podlab_wire::session_channel::SessionSender;
@@ -21,7 +22,6 @@ use super::failure::{Failure, warn};
 use super::kubeconfig::Kubeconfig;
 use super::text_lines::TextLines;
 use super::{files, signals, sources, threads};
-use podlab_session::quoted;
 
 /// The clock of a served cluster starts this long before the real time, so that the two agree once
 /// it has booted.

@@ -3,12 +3,13 @@
 
 use std::sync::Arc;
 
+use podlab_engine::SimDuration;
+
 use super::error::EtcdError;
 use super::member::Message;
 use super::member_id::MemberId;
 use super::raft::{Role, Term};
 use super::store::{Alarm, Event, LeaseId, Revision, TxnResponse, Value};
-use podlab_engine::SimDuration;
 
 /// Chosen by the client to match responses to requests. Never reused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

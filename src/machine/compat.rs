@@ -1,6 +1,8 @@
 //! Names and types of earlier releases, which podlab itself no longer uses.
 #![expect(deprecated, reason = "old items refer to each other")]
 
+use podlab_engine::SimTime;
+
 use crate::Machine;
 use crate::cri::{MachineEventKind, SandboxId};
 use crate::fs::File;
@@ -8,7 +10,6 @@ use crate::guest::{self, Guest};
 use crate::image::executable::Flavour;
 use crate::image::spec::DataServerKind;
 use crate::kernel::process::{Body, ExitStatus, WaitReason};
-use podlab_engine::SimTime;
 
 #[deprecated(note = "renamed to `MachineEventKind`")]
 pub type Happening = MachineEventKind;

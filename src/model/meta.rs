@@ -6,10 +6,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::{ObjectMeta, OwnerReference, Time};
+use podlab_engine::SimTime;
 
 use super::kind::Kind;
 use super::time;
-use podlab_engine::SimTime;
 
 static NO_LABELS: BTreeMap<String, String> = BTreeMap::new();
 

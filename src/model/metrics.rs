@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
+use podlab_engine::{SimDuration, SimTime};
 use serde_json::{Map, Value, json};
 
 use super::apiextensions::{
@@ -15,7 +16,6 @@ use super::apiextensions::{
 use super::custom_kind::kinds_of_spec;
 use super::metav1::ObjectMeta;
 use super::{CustomObject, Kind, Meta, Object, Quantity, Resource, time};
-use podlab_engine::{SimDuration, SimTime};
 
 pub const GROUP: &str = "metrics.k8s.io";
 pub const VERSION: &str = "v1beta1";

@@ -5,9 +5,10 @@ use std::collections::VecDeque;
 use std::net::IpAddr;
 use std::sync::Arc;
 
+use podlab_engine::{SimDuration, SimTime, SortedSet};
+
 use super::endpoint::{Endpoints, SliceChange};
 use super::service_table::ServiceName;
-use podlab_engine::{SimDuration, SimTime, SortedSet};
 
 const HISTORY_MAX: usize = 256;
 

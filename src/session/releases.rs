@@ -3,11 +3,12 @@
 
 use std::sync::Arc;
 
-use super::time_series::TimeSeries;
 use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime, Sort};
 use podlab_model::core::{Container, Service};
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
+
+use super::time_series::TimeSeries;
 
 const SAMPLE_INTERVAL: SimDuration = SimDuration::from_secs(1);
 const SAMPLES_KEPT: u64 = 180;

@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
-use super::time_series::TimeSeries;
 use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::Kind;
+
+use super::time_series::TimeSeries;
 
 const SAMPLE_INTERVAL: SimDuration = SimDuration::from_secs(5);
 const SAMPLES_KEPT: u64 = 72;

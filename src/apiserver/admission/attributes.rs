@@ -4,12 +4,12 @@
 //! Source: `apiserver/pkg/admission/attributes.go`, `plugin/webhook/request/admissionreview.go`,
 //! `plugin/cel/condition.go`.
 
+use podlab_model::{DecodeError, Kind, Object, conversion};
 use serde_json::{Map, Value, json};
 
 use crate::authorization::subresource_name;
 use crate::request::{Body, Request, Subresource, Verb};
 use crate::{decode, registry};
-use podlab_model::{DecodeError, Kind, Object, conversion};
 
 #[derive(Clone)]
 pub(super) struct Attributes<'a> {

@@ -3,11 +3,11 @@
 //!
 //! Source: `plugin/pkg/admission/certificates/approval`.
 
-use crate::authorization::Attributes;
-use crate::status::Status;
 use podlab_model::certificates::CertificateSigningRequest;
 
 use super::AdmissionCtx;
+use crate::authorization::Attributes;
+use crate::status::Status;
 
 pub(crate) fn validate_approval(
     request: &CertificateSigningRequest,

@@ -1,18 +1,17 @@
 //! Dynamic admission: the policies and webhooks that are configured by objects of the API.
 //! Policies run before webhooks.
 
-use serde_json::{Value, json};
-
-use crate::request::Request;
-use crate::status::Status;
-use crate::stored::Stored;
-use crate::{decode, storage_key};
 use podlab_etcd::Store;
 use podlab_model::{Kind, Object};
+use serde_json::{Value, json};
 
 use super::attributes::Attributes;
 use super::policy::mutating::Round;
 use super::{AdmissionCtx, policy, versions, webhook};
+use crate::request::Request;
+use crate::status::Status;
+use crate::stored::Stored;
+use crate::{decode, storage_key};
 
 const MUTATING_KINDS: [Kind; 2] =
     [Kind::MutatingAdmissionPolicy, Kind::MutatingWebhookConfiguration];

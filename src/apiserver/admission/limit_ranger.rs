@@ -6,15 +6,15 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::pod_totals::{self, Totals};
-use crate::preview::Objection;
-use crate::status::{Status, aggregate};
 use podlab_model::core::{Container, LimitRange, LimitRangeItem, PersistentVolumeClaim, PodSpec};
 use podlab_model::metav1::WireQuantity;
 use podlab_model::quantity::Quantity;
 use podlab_model::{Object, Pod};
 
 use super::{AdmissionCtx, display_name, lookup_all};
+use crate::pod_totals::{self, Totals};
+use crate::preview::Objection;
+use crate::status::{Status, aggregate};
 
 /// Records which defaults were applied.
 const ANNOTATION: &str = "kubernetes.io/limit-ranger";

@@ -5,10 +5,6 @@
 
 use std::collections::BTreeMap;
 
-use serde_json::Value;
-
-use crate::status::aggregate;
-use crate::stored::Stored;
 use podlab_etcd::Store;
 use podlab_model::admissionregistration::{
     MatchCondition, MatchResources, NamedRuleWithOperations, RuleWithOperations,
@@ -17,9 +13,12 @@ use podlab_model::cel::{self, Scope};
 use podlab_model::core::Namespace;
 use podlab_model::metav1::LabelSelector;
 use podlab_model::{Kind, Meta, Selector};
+use serde_json::Value;
 
 use super::attributes::{Attributes, GroupVersion};
 use super::lookup;
+use crate::status::aggregate;
+use crate::stored::Stored;
 
 /// A common view of `RuleWithOperations` and `NamedRuleWithOperations`.
 struct Rule<'a> {

@@ -3,12 +3,12 @@
 //!
 //! Source: `limitSecretReferences` in `plugin/pkg/admission/serviceaccount/admission.go`.
 
-use crate::status::Status;
 use podlab_engine::go_parse;
 use podlab_model::core::{EnvFromSource, EnvVar, PodSpec, ServiceAccount};
 use podlab_model::{Kind, Meta, Pod};
 
 use super::{AdmissionCtx, display_name, lookup};
+use crate::status::Status;
 
 pub(crate) const ANNOTATION: &str = "kubernetes.io/enforce-mountable-secrets";
 

@@ -5,13 +5,13 @@
 
 use std::sync::Arc;
 
-use crate::request::{Request, Subresource};
-use crate::status::{FieldCause, Status};
-use crate::storage_key;
 use podlab_model::core::Namespace;
 use podlab_model::{Kind, Meta, Object};
 
 use super::{AdmissionCtx, display_name, is_create, lookup};
+use crate::request::{Request, Subresource};
+use crate::status::{FieldCause, Status};
+use crate::storage_key;
 
 /// Namespaces that may not be deleted. Source: `NewLifecycle`.
 const IMMORTAL_NAMESPACES: [&str; 3] = ["default", "kube-system", "kube-public"];

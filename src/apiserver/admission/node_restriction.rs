@@ -6,6 +6,7 @@
 
 use podlab_engine::SortedSet;
 use podlab_model::core::Node;
+use podlab_model::well_known::MIRROR_POD_ANNOTATION;
 use podlab_model::{Kind, Meta, Object, Pod};
 
 use super::{AdmissionCtx, Plugin, display_name};
@@ -13,7 +14,6 @@ use crate::authorization::node::node_identity;
 use crate::registry::pod::is_mirror;
 use crate::request::{Body, Request, Subresource};
 use crate::status::Status;
-use podlab_model::well_known::MIRROR_POD_ANNOTATION;
 
 /// Source: `kubeletLabels` in `kubelet/pkg/apis/well_known_labels.go`.
 const KUBELET_LABELS: [&str; 11] = [

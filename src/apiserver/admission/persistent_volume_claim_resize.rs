@@ -2,12 +2,12 @@
 //!
 //! Source: `plugin/pkg/admission/storage/persistentvolume/resize/admission.go`.
 
-use crate::status::Status;
 use podlab_model::core::PersistentVolumeClaim;
 use podlab_model::storage::StorageClass;
 use podlab_model::{Kind, Meta, Quantity};
 
 use super::{AdmissionCtx, lookup};
+use crate::status::Status;
 
 pub(super) fn validate(
     claim: &PersistentVolumeClaim,

@@ -2,12 +2,12 @@
 //!
 //! Source: `plugin/pkg/admission/podresize/admission.go`.
 
-use crate::status::Status;
 use podlab_model::Object;
 use podlab_model::core::Node;
 use podlab_model::resources::{Resources, pod_requests};
 
 use super::{AdmissionCtx, lookup};
+use crate::status::Status;
 
 pub(super) fn validate(
     object: &Object,

@@ -2,13 +2,13 @@
 //!
 //! Source: `plugin/pkg/admission/priority/admission.go`.
 
-use crate::registry::SYSTEM_CLASSES;
-use crate::request::{Request, Verb};
-use crate::status::Status;
 use podlab_model::scheduling::PriorityClass;
 use podlab_model::{Kind, Meta, Pod};
 
 use super::{AdmissionCtx, display_name, lookup, lookup_all};
+use crate::registry::SYSTEM_CLASSES;
+use crate::request::{Request, Verb};
+use crate::status::Status;
 
 const DEFAULT_PREEMPTION_POLICY: &str = "PreemptLowerPriority";
 

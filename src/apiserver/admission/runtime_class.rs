@@ -2,11 +2,11 @@
 //!
 //! Source: `plugin/pkg/admission/runtimeclass/admission.go`.
 
-use crate::status::Status;
 use podlab_model::node_api::RuntimeClass;
 use podlab_model::{Kind, Pod};
 
 use super::{AdmissionCtx, display_name, lookup};
+use crate::status::Status;
 
 const OVERHEAD_MISMATCH: &str =
     "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead";

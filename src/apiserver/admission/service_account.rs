@@ -3,9 +3,6 @@
 //!
 //! Source: `plugin/pkg/admission/serviceaccount/admission.go`.
 
-use crate::registry::pod::is_mirror;
-use crate::request::Request;
-use crate::status::{Reason, Status};
 use podlab_engine::Stream;
 use podlab_model::core::{
     ConfigMapProjection, Container, DownwardAPIProjection, DownwardAPIVolumeFile, KeyToPath,
@@ -16,6 +13,9 @@ use podlab_model::per_pod_spec::{TOKEN_VOLUME_PREFIX, TOKEN_VOLUME_SUFFIX_LENGTH
 use podlab_model::{Kind, Pod};
 
 use super::{AdmissionCtx, display_name, lookup};
+use crate::registry::pod::is_mirror;
+use crate::request::Request;
+use crate::status::{Reason, Status};
 
 const DEFAULT: &str = "default";
 /// Source: `DefaultAPITokenMountPath`.

@@ -4,17 +4,16 @@
 
 use std::borrow::Cow;
 
-use serde_json::Value;
-
-use crate::conversion::{Converter, has_webhook};
-use crate::status::Status;
-use crate::{decode, go_json};
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::custom_kind::kinds_of;
 use podlab_model::{DecodeError, Kind, conversion, patch};
+use serde_json::Value;
 
 use super::attributes::{Attributes, Form, GroupVersion};
 use super::{AdmissionCtx, lookup};
+use crate::conversion::{Converter, has_webhook};
+use crate::status::Status;
+use crate::{decode, go_json};
 
 /// The request as a rule for `version` sees it.
 ///

@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
+use podlab_engine::{SimDuration, SimTime};
+use podlab_model::{Kind, Object};
 use serde_json::{Value, json};
 
 use crate::{Body, Payload, Request, Standalone, Subresource, User, Verb};
-use podlab_engine::{SimDuration, SimTime};
-use podlab_model::{Kind, Object};
 
 fn token(server: &mut Standalone, spec: Value) -> Result<String, String> {
     let request = Standalone::request(Verb::Create, Kind::ServiceAccount, "default", "default");

@@ -3,14 +3,6 @@
 //!
 //! Source: `pkg/registry/core/serviceaccount/storage/token.go`, `pkg/serviceaccount/claims.go`.
 
-use serde_json::{Value, json};
-use thiserror::Error;
-
-use crate::field_errors::Errors;
-use crate::request::{Body, Request, User};
-use crate::status::Status;
-use crate::storage_key;
-use crate::stored::Stored;
 use podlab_engine::{SimDuration, SimTime, Stream};
 use podlab_etcd::Store;
 use podlab_model::authentication::{BoundObjectReference, TokenRequest, TokenRequestStatus};
@@ -19,9 +11,16 @@ use podlab_model::jwt::{
     AUTOMOUNT_TTL_SECONDS, EXTENDED_TTL_SECONDS, Key, LEGACY_CLAIMS, LEGACY_ISSUER,
 };
 use podlab_model::{Kind, Meta, Object, Pod, Resource, time};
+use serde_json::{Value, json};
+use thiserror::Error;
 
 use super::ISSUER;
 use super::service_account::{self, user_name};
+use crate::field_errors::Errors;
+use crate::request::{Body, Request, User};
+use crate::status::Status;
+use crate::storage_key;
+use crate::stored::Stored;
 
 /// Source: `MinTokenAgeSec`, `SetDefaults_TokenRequestSpec`.
 const TTL_SECONDS_MIN: i64 = 600;

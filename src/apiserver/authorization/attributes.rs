@@ -4,11 +4,11 @@
 //! `apiserver/pkg/authorization/authorizer/interfaces.go`,
 //! `apiserver/pkg/endpoints/request/requestinfo.go`.
 
-use crate::request::{Request, User};
-use crate::status::Status;
 use podlab_model::Kind;
 
 use super::subresource_name;
+use crate::request::{Request, User};
+use crate::status::Status;
 
 pub(super) const READ_VERBS: [&str; 3] = ["get", "list", "watch"];
 

@@ -2,13 +2,12 @@
 //!
 //! Source: `apiserver/pkg/endpoints/handlers/negotiation/negotiate.go`.
 
-use serde_json::Value;
-
-use crate::{Reason, Status};
 use podlab_engine::go_parse;
 use podlab_model::{json_text, ordered_json, yaml};
+use serde_json::Value;
 
 use super::query::Query;
+use crate::{Reason, Status};
 
 /// The form in which objects are returned (the `as` parameter).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -4,16 +4,15 @@
 
 use std::sync::Arc;
 
+use podlab_model::json_read::{self, Parsed};
+use podlab_model::{json_error, yaml};
 use serde_json::{Value, json};
 
+use super::query::Query;
 use crate::{
     Body, DeleteOptions, ExecOptions, FieldValidation, Options, PatchType, Reason, Status,
     Subresource, Verb, WriteOptions,
 };
-use podlab_model::json_read::{self, Parsed};
-use podlab_model::{json_error, yaml};
-
-use super::query::Query;
 
 /// The request body limit. Source: the default of `--max-request-body-bytes`, 3 MiB.
 pub const BYTES_MAX: usize = 3 * 1024 * 1024;

@@ -3,15 +3,14 @@
 //! Source: `apiserver/pkg/endpoints/handlers/response.go`,
 //! `pkg/printers/internalversion/printers.go`.
 
-use serde_json::{Value, json};
-
-use crate::{List, Payload, Scale, WatchEvent, WatchEventKind};
 use podlab_engine::SimTime;
 use podlab_model::conversion::to_served;
 use podlab_model::{Kind, Object};
 use podlab_printers::{manifest, table};
+use serde_json::{Value, json};
 
 use super::accept::Representation;
+use crate::{List, Payload, Scale, WatchEvent, WatchEventKind};
 
 const META_VERSION: &str = "meta.k8s.io/v1";
 

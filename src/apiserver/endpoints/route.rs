@@ -3,7 +3,6 @@
 
 use std::sync::Arc;
 
-use crate::{Body, Credentials, Request, Status, Subresource, Verb};
 use podlab_model::Kind;
 
 use super::accept::{Accept, Encoding};
@@ -11,6 +10,7 @@ use super::body;
 use super::path::ResourcePath;
 use super::query::Query;
 use super::rendering::{IncludeObjectPolicy, Rendering};
+use crate::{Body, Credentials, Request, Status, Subresource, Verb};
 
 /// Who asks for which resource, with which parameters.
 pub struct Route {

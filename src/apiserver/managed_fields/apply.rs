@@ -5,17 +5,16 @@
 //! `managedfields/internal/{structuredmerge,lastappliedmanager,
 //! lastappliedupdater,skipnonapplied}.go`.
 
-use serde_json::Value;
-
-use crate::decode;
-use crate::status::{Reason, Status};
 use podlab_engine::SimTime;
 use podlab_model::fields::{Comparison, FieldSet, MergeSchema, gather, merge, remove, validate};
 use podlab_model::{Kind, Meta, Object, json_text, well_known};
+use serde_json::Value;
 
 use super::conflict::{Conflict, conflict_status};
 use super::manager::{Managers, Operation, OwnedFields, entry_time};
 use super::update::{WriteTarget, strip_unmanaged, to_go_value, zero_value};
+use crate::decode;
+use crate::status::{Reason, Status};
 
 /// kubectl's default field manager, which may take over fields written by client-side apply.
 const KUBECTL: &str = "kubectl";

@@ -1,11 +1,11 @@
 //! Server-side apply conflicts, with upstream's messages. Source:
 //! `managedfields/internal/conflict.go`.
 
-use crate::status::{Details, FieldCause, Reason, Status};
 use podlab_engine::SortedMap;
 use podlab_model::fields::PathElement;
 
 use super::manager::{Manager, Operation};
+use crate::status::{Details, FieldCause, Reason, Status};
 
 /// A field that another manager owns.
 #[derive(Clone, Debug, PartialEq, Eq)]

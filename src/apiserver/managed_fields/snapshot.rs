@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
-use crate::pod_interner::PodInterner;
-use crate::stored::{Record, Stored};
 use podlab_engine::CauseId;
 use podlab_model::core::PodSpec;
 use podlab_model::per_pod_spec::PerPodSpec;
 use podlab_model::{LazyMeta, LazyPodStatus, Meta, Object, Pod};
+
+use crate::pod_interner::PodInterner;
+use crate::stored::{Record, Stored};
 
 #[derive(Clone, Debug)]
 pub(crate) enum Snapshot {

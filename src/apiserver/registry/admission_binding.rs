@@ -1,8 +1,6 @@
 //! The bindings of admission policies. Source:
 //! `pkg/apis/admissionregistration/{v1/defaults.go,validation}`.
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_model::admissionregistration::{
     MatchResources, MutatingAdmissionPolicyBinding, ParamRef, ValidatingAdmissionPolicyBinding,
 };
@@ -10,6 +8,8 @@ use podlab_model::names;
 
 use super::admission_policy::{default_match, validate_mutating_operations};
 use super::{Strategy, admission_match, label_selector};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 impl Strategy for ValidatingAdmissionPolicyBinding {
     has_generation!();

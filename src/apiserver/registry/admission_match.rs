@@ -3,18 +3,17 @@
 //!
 //! Source: `pkg/apis/admissionregistration/validation/validation.go`.
 
-use serde_json::json;
-
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_engine::SortedSet;
 use podlab_model::admissionregistration::{
     MatchCondition, MatchResources, NamedRuleWithOperations, RuleWithOperations,
 };
 use podlab_model::cel::type_check::{self, Declarations};
 use podlab_model::names;
+use serde_json::json;
 
 use super::label_selector;
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 const OPERATIONS: [&str; 5] = ["*", "CONNECT", "CREATE", "DELETE", "UPDATE"];
 pub(super) const MATCH_POLICIES: [&str; 2] = ["Equivalent", "Exact"];

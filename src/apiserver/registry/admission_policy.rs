@@ -1,7 +1,5 @@
 //! Admission policies in CEL. Source: `pkg/apis/admissionregistration/{v1/defaults.go,validation}`.
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_engine::{SimTime, SortedSet};
 use podlab_model::admissionregistration::{
     AuditAnnotation, MatchResources, MutatingAdmissionPolicy, Mutation, ParamKind,
@@ -12,6 +10,8 @@ use podlab_model::{Meta, cel, names};
 
 use super::Strategy;
 use super::admission_match::{validate_conditions, validate_expression, validate_resources};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 const AUDIT_ANNOTATIONS_MAX: usize = 20;
 const VALUE_EXPRESSION_BYTES_MAX: usize = 5 * 1024;

@@ -3,19 +3,18 @@
 
 use std::fmt::Display;
 
-use serde_json::json;
-
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_engine::SortedSet;
 use podlab_model::admissionregistration::{
     MutatingWebhookConfiguration, RuleWithOperations, ServiceReference,
     ValidatingWebhookConfiguration, WebhookClientConfig,
 };
 use podlab_model::names;
+use serde_json::json;
 
 use super::admission_match::{MATCH_POLICIES, validate_conditions, validate_rule};
 use super::{Strategy, label_selector};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 /// Source: `SetDefaults_ValidatingWebhook`, in seconds.
 const DEFAULT_TIMEOUT_SECONDS: i32 = 10;

@@ -1,12 +1,12 @@
 //! APIServices. Source: `kube-aggregator/pkg/apis/apiregistration/{v1/defaults.go,validation}`.
 
-use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::apiregistration::{APIService, APIServiceSpec};
 use podlab_model::{Meta, names};
 
 use super::Strategy;
 use super::admission_webhook::{DEFAULT_SERVICE_PORT, validate_port};
+use crate::field_errors::Errors;
 
 const GROUP_PRIORITY_MAX: i32 = 20_000;
 const VERSION_PRIORITY_MAX: i32 = 1000;

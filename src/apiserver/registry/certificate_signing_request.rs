@@ -6,19 +6,18 @@
 //! **Simplified:** only signatures by RSA and P-256 keys are checked, and the error about a request
 //! that cannot be parsed has fewer details.
 
-use serde_json::json;
-
-use crate::field_errors::Errors;
-use crate::request::User;
-use crate::status::Status;
 use podlab_engine::SimTime;
 use podlab_model::certificates::{
     CertificateSigningRequest, CertificateSigningRequestCondition, CertificateSigningRequestStatus,
 };
 use podlab_model::{Kind, Meta, Object, names, time};
 use podlab_x509::{PublicKey, Request, pem};
+use serde_json::json;
 
 use super::{Strategy, metadata};
+use crate::field_errors::Errors;
+use crate::request::User;
+use crate::status::Status;
 
 const SIGNER_ACCOUNT: &str = "system:serviceaccount:kube-system:certificate-controller";
 /// Source: `validateCertificateSigningRequest`.

@@ -1,11 +1,11 @@
 //! ConfigMaps and Secrets. Source:
 //! `pkg/registry/core/{configmap,secret}/strategy.go`, `validation.go`.
 
-use crate::field_errors::Errors;
 use podlab_model::core::{ConfigMap, Secret};
 use podlab_model::{ByteString, Meta, json_error, names, well_known};
 
 use super::Strategy;
+use crate::field_errors::Errors;
 
 /// Limit on the total size of the values, in bytes. Source: `core.MaxSecretSize`.
 const SIZE_MAX: usize = 1024 * 1024;

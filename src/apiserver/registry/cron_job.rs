@@ -1,15 +1,14 @@
 //! CronJobs. Source: `pkg/registry/batch/cronjob/strategy.go`, `pkg/apis/batch/v1/defaults.go`,
 //! `validation.go`.
 
-use serde_json::json;
-
-use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::batch::{CronJob, CronJobStatus};
 use podlab_model::cron::Schedule;
 use podlab_model::{Meta, time};
+use serde_json::json;
 
 use super::{Strategy, job_spec, label_selector, pod_template};
+use crate::field_errors::Errors;
 
 /// The names of Jobs add eleven characters. Source: `validateCronJobSpec`,
 /// `apimachineryvalidation.DNS1035LabelMaxLength - 11`.

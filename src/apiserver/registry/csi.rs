@@ -3,19 +3,18 @@
 
 use std::collections::BTreeMap;
 
-use serde_json::json;
-
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::storage::{
     CSIDriver, CSINode, CSINodeDriver, CSIStorageCapacity, VolumeAttachment, VolumeAttributesClass,
 };
 use podlab_model::{Quantity, names};
+use serde_json::json;
 
 use super::name_set::NameSet;
 use super::text_rules::require;
 use super::{Strategy, internal_form, label_selector, persistent_volume, storage_class, volume};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 /// podlab's own driver. A real server would refuse the slash, but scenarios depend on the name.
 const BUILT_IN_DRIVER: &str = "podlab.dev/disk";

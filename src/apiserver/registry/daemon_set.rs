@@ -1,16 +1,15 @@
 //! DaemonSets. Source: `pkg/registry/apps/daemonset/strategy.go`,
 //! `pkg/apis/apps/v1/{defaults.go,conversion.go}`.
 
-use serde_json::json;
-
-use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::apps::{DaemonSet, DaemonSetStatus, RollingUpdateDaemonSet};
 use podlab_model::metav1::IntOrString;
 use podlab_model::{Kind, Meta};
+use serde_json::json;
 
 use super::int_or_percent::{is_zero, validate_at_most_100_percent, validate_int_or_percent};
 use super::{Strategy, internal_form, pod_template};
+use crate::field_errors::Errors;
 
 /// The annotation in which `apps/v1` stores the `spec.templateGeneration` of older versions.
 const TEMPLATE_GENERATION: &str = "deprecated.daemonset.template.generation";

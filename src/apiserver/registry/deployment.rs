@@ -1,6 +1,5 @@
 //! Deployments. Source: `pkg/registry/apps/deployment/strategy.go`, `pkg/apis/apps/v1/defaults.go`.
 
-use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::Kind;
 use podlab_model::apps::{
@@ -10,6 +9,7 @@ use podlab_model::metav1::IntOrString;
 
 use super::int_or_percent::{is_zero, validate_at_most_100_percent, validate_int_or_percent};
 use super::{Strategy, internal_form, pod_template};
+use crate::field_errors::Errors;
 
 impl Strategy for Deployment {
     const HAS_GENERATION: bool = true;

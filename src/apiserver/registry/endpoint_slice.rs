@@ -1,13 +1,13 @@
 //! EndpointSlices. Source: `pkg/registry/discovery/endpointslice/strategy.go`.
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_engine::SortedSet;
 use podlab_model::discovery::{Endpoint, EndpointHints, EndpointPort, EndpointSlice};
 use podlab_model::names;
 
 use super::metadata::NameRule;
 use super::{Strategy, addresses};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 /// Endpoints in one slice. Source: `validation.maxEndpoints`.
 const ENDPOINTS_MAX: usize = 1000;

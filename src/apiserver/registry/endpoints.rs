@@ -1,11 +1,11 @@
 //! Endpoints, the older form of EndpointSlices. Source: `validation.ValidateEndpoints`.
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_model::core::{EndpointAddress, Endpoints};
 use podlab_model::names;
 
 use super::{Strategy, addresses};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 impl Strategy for Endpoints {
     fn is_stored_as_sent(&self) -> bool {

@@ -1,11 +1,11 @@
 //! Events. Source: `pkg/registry/core/event/strategy.go`, `pkg/apis/core/validation/events.go`.
 
-use crate::field_errors::Errors;
 use podlab_model::core::Event;
 use podlab_model::pod_event::PodEvent;
 use podlab_model::{Meta, names};
 
 use super::Strategy;
+use crate::field_errors::Errors;
 
 /// In bytes. Source: `NoteLengthLimit`.
 const MESSAGE_MAX: usize = 1024;

@@ -1,19 +1,18 @@
 //! FlowSchemas, which assign requests to priority levels. Source:
 //! `pkg/apis/flowcontrol/{v1/defaults.go,validation}`.
 
-use serde_json::json;
-
-use crate::field_errors::Errors;
-use crate::field_path::Path;
-use crate::flow_control::MANDATORY;
 use podlab_engine::SimTime;
 use podlab_model::flowcontrol::{
     FlowSchema, NonResourcePolicyRule, PolicyRulesWithSubjects, ResourcePolicyRule,
     ServiceAccountSubject, Subject,
 };
 use podlab_model::{Meta, names};
+use serde_json::json;
 
 use super::Strategy;
+use crate::field_errors::Errors;
+use crate::field_path::Path;
+use crate::flow_control::MANDATORY;
 
 /// Source: `FlowSchemaDefaultMatchingPrecedence`, and `FlowSchemaMaxMatchingPrecedence`.
 const DEFAULT_PRECEDENCE: i32 = 1000;

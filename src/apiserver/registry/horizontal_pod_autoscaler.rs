@@ -1,8 +1,6 @@
 //! HorizontalPodAutoscalers. Source: `pkg/apis/autoscaling/v2/defaults.go`,
 //! `pkg/apis/autoscaling/validation`.
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::autoscaling::{
     ContainerResourceMetricSource, CrossVersionObjectReference, HPAScalingPolicy, HPAScalingRules,
@@ -12,6 +10,8 @@ use podlab_model::autoscaling::{
 use podlab_model::{Quantity, names};
 
 use super::{Strategy, resources};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 /// Source: `autoscaling.DefaultCPUUtilization`.
 const DEFAULT_CPU_PERCENT: i32 = 80;

@@ -1,19 +1,18 @@
 //! Ingresses and their classes. Source: `pkg/apis/networking/validation/validation.go`,
 //! `pkg/registry/networking`.
 
-use serde_json::json;
-
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::networking::{
     HTTPIngressPath, Ingress, IngressBackend, IngressClass, IngressRule, IngressStatus,
     ServiceBackendPort,
 };
 use podlab_model::{Meta, names};
+use serde_json::json;
 
 use super::text_rules::validate_domain_prefixed_path;
 use super::{Strategy, addresses};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 const CLASS_ANNOTATION: &str = "kubernetes.io/ingress.class";
 const CONTROLLER_LENGTH_MAX: usize = 250;

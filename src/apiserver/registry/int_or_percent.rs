@@ -1,10 +1,10 @@
 //! Values such as `maxUnavailable`, which are a number of Pods or a percentage of them.
 
+use podlab_model::metav1::IntOrString;
+use podlab_model::names;
 use serde_json::json;
 
 use crate::field_errors::Errors;
-use podlab_model::metav1::IntOrString;
-use podlab_model::names;
 
 pub(super) fn validate_at_most_100_percent(value: &IntOrString, field: &str, errors: &mut Errors) {
     if matches!(value, IntOrString::String(_))

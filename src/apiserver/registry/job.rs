@@ -3,18 +3,17 @@
 
 use std::collections::BTreeMap;
 
-use serde_json::json;
-
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::batch::{Job, JobSpec, JobStatus};
 use podlab_model::core::{Affinity, Container, PodTemplateSpec};
 use podlab_model::metav1::LabelSelector;
 use podlab_model::selector::{Labels, Selector};
 use podlab_model::{Meta, names, well_known};
+use serde_json::json;
 
 use super::{Strategy, internal_form, job_spec, label_selector, pod_template};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 /// Set on the Pods beside the UID of the Job. Source: `batch.JobNameLabel` and its legacy form.
 const JOB_NAME: &str = "batch.kubernetes.io/job-name";

@@ -1,13 +1,13 @@
 //! Validation of the spec of a Job or of a CronJob's template, apart from the selector. Source:
 //! `validateJobSpec`.
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_model::batch::JobSpec;
 use podlab_model::core::PodTemplateSpec;
 
 use super::text_rules::validate_domain_prefixed_path;
 use super::{pod_failure_policy, pod_template, success_policy};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 /// Source: `maxParallelismForIndexedJob`.
 const INDEXED_PARALLELISM_MAX: i32 = 100_000;

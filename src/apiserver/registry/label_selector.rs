@@ -2,12 +2,12 @@
 //!
 //! Source: `apimachinery/pkg/apis/meta/v1/validation/validation.go`, `ValidateLabelSelector`.
 
+use podlab_model::metav1::LabelSelector;
+use podlab_model::names;
 use serde_json::json;
 
 use crate::field_errors::Errors;
 use crate::field_path::Path;
-use podlab_model::metav1::LabelSelector;
-use podlab_model::names;
 
 pub(super) fn validate(selector: Option<&LabelSelector>, field: Path<'_>, errors: &mut Errors) {
     let Some(selector) = selector else { return };

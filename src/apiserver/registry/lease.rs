@@ -1,9 +1,9 @@
 //! Leases. Source: `pkg/apis/coordination/validation/validation.go`.
 
-use crate::field_errors::Errors;
 use podlab_model::coordination::Lease;
 
 use super::Strategy;
+use crate::field_errors::Errors;
 
 impl Strategy for Lease {
     const UPDATE_NEEDS_REVISION: bool = true;

@@ -3,14 +3,14 @@
 
 use std::collections::BTreeMap;
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_engine::{SimTime, SortedSet};
 use podlab_model::core::{LimitRange, LimitRangeItem};
 use podlab_model::metav1::WireQuantity;
 use podlab_model::{Meta, Quantity, names};
 
 use super::{Strategy, is_native, resources};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 type ResourceList = BTreeMap<String, WireQuantity>;
 

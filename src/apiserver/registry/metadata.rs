@@ -2,11 +2,12 @@
 //!
 //! Source: `apimachinery/pkg/api/validation/objectmeta.go`, `apiserver/pkg/registry/rest/meta.go`.
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_engine::{SimTime, Stream};
 use podlab_model::metav1::{ObjectMeta, OwnerReference};
 use podlab_model::{Kind, Meta, Object, names, time};
+
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 /// Returns one message per violated naming rule.
 pub(super) type NameRule = fn(&str) -> Vec<String>;

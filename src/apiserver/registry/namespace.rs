@@ -1,12 +1,12 @@
 //! Namespaces. Source: `pkg/registry/core/namespace/strategy.go`, `pkg/apis/core/v1/defaults.go`.
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::core::{Namespace, NamespaceStatus};
 use podlab_model::{Meta, names};
 
 use super::{Strategy, metadata};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 /// The label by which selectors find a namespace by its name.
 const NAME_LABEL: &str = "kubernetes.io/metadata.name";

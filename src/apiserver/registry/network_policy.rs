@@ -1,9 +1,7 @@
 //! NetworkPolicies. Source: `pkg/apis/networking/{v1/defaults.go,validation/validation.go}`.
 
 use ipnet::IpNet;
-
-use crate::field_errors::Errors;
-use crate::field_path::Path;
+use podlab_engine::SimTime;
 use podlab_model::metav1::IntOrString;
 use podlab_model::names;
 use podlab_model::networking::{
@@ -11,9 +9,9 @@ use podlab_model::networking::{
     ServiceCIDR,
 };
 
-use podlab_engine::SimTime;
-
 use super::{Strategy, addresses, label_selector};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 impl Strategy for NetworkPolicy {
     has_generation!();

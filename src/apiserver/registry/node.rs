@@ -1,12 +1,12 @@
 //! Nodes. Source: `pkg/registry/core/node/strategy.go`, `validation.ValidateNode`.
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_engine::SortedSet;
 use podlab_model::core::{Node, NodeSpec, Taint};
 use podlab_model::names;
 
 use super::{Strategy, addresses, internal_form};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 impl Strategy for Node {
     fn set_defaults(&mut self) {

@@ -1,21 +1,20 @@
 //! PersistentVolumes. Source:
 //! `pkg/registry/core/persistentvolume/strategy.go`, `validation.ValidatePersistentVolume`.
 
-use serde_json::json;
-
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::core::{
     CSIPersistentVolumeSource, PersistentVolume, PersistentVolumeSpec, PersistentVolumeStatus,
     VolumeNodeAffinity,
 };
 use podlab_model::{Meta, Quantity, names, time};
+use serde_json::json;
 
 use super::pod_spec::validate_node_selector;
 use super::text_rules::{forbid_given, optional_name, require};
 use super::volume::{self, Holder};
 use super::{Strategy, csi, internal_form};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 /// Source: `supportedVolumeModes`.
 pub(super) const VOLUME_MODES: [&str; 2] = ["Block", "Filesystem"];

@@ -2,8 +2,6 @@
 //! `pkg/registry/core/persistentvolumeclaim/strategy.go`,
 //! `validation.ValidatePersistentVolumeClaim`.
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::core::{
     PersistentVolumeClaim, PersistentVolumeClaimSpec, PersistentVolumeClaimStatus,
@@ -14,6 +12,8 @@ use podlab_model::{Meta, Quantity, names};
 use super::persistent_volume::{VOLUME_MODES, validate_access_modes};
 use super::text_rules::{optional_name, require};
 use super::{Strategy, internal_form, label_selector};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 const SNAPSHOT_GROUP: &str = "snapshot.storage.k8s.io";
 /// The predecessor of `storageClassName`.

@@ -5,8 +5,6 @@
 
 use std::sync::Arc;
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::core::{
     Affinity, NodeAffinity, NodeSelectorRequirement, NodeSelectorTerm, PodCondition, PodIP,
@@ -17,6 +15,8 @@ use podlab_model::{LazyPodStatus, Meta, Pod, time, well_known};
 
 use super::pod_spec::{self, Owner, annotations};
 use super::{Strategy, internal_form, pod_subresources, resources};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 const UPDATE_FORBIDDEN: &str = "pod updates may not change fields other than \
     `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` \

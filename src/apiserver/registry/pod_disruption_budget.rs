@@ -1,14 +1,14 @@
 //! PodDisruptionBudgets. Source: `pkg/apis/policy/validation/validation.go`,
 //! `pkg/registry/policy/poddisruptionbudget`.
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::names;
 use podlab_model::policy::{PodDisruptionBudget, PodDisruptionBudgetStatus};
 
 use super::int_or_percent::{validate_at_most_100_percent, validate_int_or_percent};
 use super::{Strategy, internal_form, label_selector};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 impl Strategy for PodDisruptionBudget {
     has_generation!();

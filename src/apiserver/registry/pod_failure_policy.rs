@@ -2,12 +2,12 @@
 //! `validatePodFailurePolicy`.
 
 use podlab_engine::SortedSet;
+use podlab_model::batch::{JobSpec, PodFailurePolicyOnExitCodesRequirement, PodFailurePolicyRule};
+use podlab_model::names;
 use serde_json::json;
 
 use crate::field_errors::Errors;
 use crate::field_path::Path;
-use podlab_model::batch::{JobSpec, PodFailurePolicyOnExitCodesRequirement, PodFailurePolicyRule};
-use podlab_model::names;
 
 const ACTIONS: [&str; 4] = ["Count", "FailIndex", "FailJob", "Ignore"];
 /// Source: `maxPodFailurePolicyRules`, `maxPodFailurePolicyOnExitCodesValues`,

@@ -5,13 +5,13 @@
 
 use std::sync::Arc;
 
-use crate::field_errors::Errors;
-use crate::status::Status;
 use podlab_model::core::{Container, EphemeralContainer};
 use podlab_model::resources::{is_sidecar, qos_class};
 use podlab_model::{Meta, Object, Pod};
 
 use super::{Strategy, internal_form, pod_spec};
+use crate::field_errors::Errors;
+use crate::status::Status;
 
 /// How upstream prints an empty path.
 pub(super) const NO_FIELD: &str = "[]";

@@ -2,8 +2,6 @@
 
 use std::sync::LazyLock;
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_model::core::{PodSpec, PodTemplate, PodTemplateSpec};
 use podlab_model::metav1::{LabelSelector, ObjectMeta};
 use podlab_model::selector::{Labels, Selector};
@@ -12,6 +10,8 @@ use serde_json::json;
 
 use super::pod_spec::{self, Owner, annotations};
 use super::{Strategy, label_selector, metadata};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 /// The Pod template of a workload.
 pub(crate) struct Template<'a> {

@@ -2,11 +2,11 @@
 //! `pkg/registry/scheduling/priorityclass/strategy.go`,
 //! `pkg/apis/scheduling/{helpers.go,validation}`.
 
-use crate::field_errors::Errors;
 use podlab_model::Meta;
 use podlab_model::scheduling::PriorityClass;
 
 use super::Strategy;
+use crate::field_errors::Errors;
 
 /// Higher values are reserved for system classes. Source: `HighestUserDefinablePriority`.
 const USER_PRIORITY_MAX: i32 = 1_000_000_000;

@@ -1,8 +1,5 @@
 //! PriorityLevelConfigurations. Source: `pkg/apis/flowcontrol/{v1/defaults.go,validation}`.
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
-use crate::flow_control::MANDATORY;
 use podlab_engine::SimTime;
 use podlab_model::Meta;
 use podlab_model::flowcontrol::{
@@ -10,6 +7,9 @@ use podlab_model::flowcontrol::{
 };
 
 use super::Strategy;
+use crate::field_errors::Errors;
+use crate::field_path::Path;
+use crate::flow_control::MANDATORY;
 
 /// Source: `PriorityLevelConcurrencyDefaultNominalConcurrencyShares` and the defaults of queues.
 const DEFAULT_SHARES: i32 = 30;

@@ -1,12 +1,13 @@
 //! Defaulting and validation of probes and lifecycle hooks.
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_model::core::{
     Container, ExecAction, GRPCAction, HTTPGetAction, PodSpec, Probe, SleepAction, TCPSocketAction,
 };
 use podlab_model::metav1::IntOrString;
 use podlab_model::names;
+
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 /// Source: `supportedStopSignalsLinux`.
 const LINUX_SIGNALS: &str = "\

@@ -1,16 +1,15 @@
 //! Roles and their bindings. Source: `pkg/apis/rbac/validation/validation.go`,
 //! `pkg/apis/rbac/v1/defaults.go`.
 
-use serde_json::json;
-
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_model::names;
 use podlab_model::rbac::{
     ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding, RoleRef, Subject,
 };
+use serde_json::json;
 
 use super::{Strategy, label_selector};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 const API_GROUP: &str = "rbac.authorization.k8s.io";
 

@@ -1,12 +1,12 @@
 //! ReplicaSets. Source: `pkg/registry/apps/replicaset/strategy.go`.
 
-use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::Kind;
 use podlab_model::apps::{ReplicaSet, ReplicaSetStatus};
 use podlab_model::core::PodTemplateSpec;
 
 use super::{Strategy, pod_template};
+use crate::field_errors::Errors;
 
 impl Strategy for ReplicaSet {
     has_generation!();

@@ -1,13 +1,13 @@
 //! ReplicationControllers. Source:
 //! `pkg/registry/core/replicationcontroller/strategy.go`, `pkg/apis/core/v1/defaults.go`.
 
-use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::Kind;
 use podlab_model::core::{ReplicationController, ReplicationControllerStatus};
 use podlab_model::selector::Labels;
 
 use super::{Strategy, pod_template};
+use crate::field_errors::Errors;
 
 impl Strategy for ReplicationController {
     has_generation!();

@@ -1,12 +1,12 @@
 //! ResourceQuotas. Source: `pkg/registry/core/resourcequota/strategy.go`,
 //! `validation.ValidateResourceQuota`.
 
-use crate::field_errors::Errors;
 use podlab_engine::{SimTime, SortedSet};
 use podlab_model::core::{ResourceQuota, ResourceQuotaSpec, ResourceQuotaStatus};
 use podlab_model::{Quantity, names};
 
 use super::{Strategy, internal_form, is_native};
+use crate::field_errors::Errors;
 
 /// The amounts without a prefix that a quota may limit. Source: `standardQuotaResources`,
 /// `standardResources`.

@@ -2,15 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
-use crate::pod_totals;
 use podlab_model::Quantity;
 use podlab_model::core::{Container, PodSpec, ResourceRequirements};
 use podlab_model::metav1::WireQuantity;
 use podlab_model::names;
 
 use super::pod_spec;
+use crate::field_errors::Errors;
+use crate::field_path::Path;
+use crate::pod_totals;
 
 const HUGE_PAGES: &str = "hugepages-";
 /// Standard resource names that containers may not use. Source: `standardResources`.

@@ -1,13 +1,13 @@
 //! RuntimeClasses. Source: `pkg/apis/node/validation/validation.go`.
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_engine::SortedSet;
 use podlab_model::core::ResourceRequirements;
 use podlab_model::names;
 use podlab_model::node_api::RuntimeClass;
 
 use super::{Strategy, internal_form, metadata, pod_spec, resources};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 impl Strategy for RuntimeClass {
     fn validate(&self, errors: &mut Errors) {

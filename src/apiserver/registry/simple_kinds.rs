@@ -1,7 +1,6 @@
 //! Kinds with little validation of their own: ControllerRevision, and the review kinds, which are
 //! never stored.
 
-use crate::field_errors::Errors;
 use podlab_model::apps::ControllerRevision;
 use podlab_model::authentication::{SelfSubjectReview, TokenReview};
 use podlab_model::authorization::{
@@ -9,6 +8,7 @@ use podlab_model::authorization::{
 };
 
 use super::Strategy;
+use crate::field_errors::Errors;
 
 impl Strategy for ControllerRevision {
     fn validate(&self, errors: &mut Errors) {

@@ -4,8 +4,6 @@
 use std::borrow::Cow;
 use std::sync::Arc;
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::apps::{StatefulSet, StatefulSetSpec, StatefulSetStatus};
 use podlab_model::core::{
@@ -18,6 +16,8 @@ use podlab_model::{Kind, Meta, names};
 use super::int_or_percent::{is_zero, validate_at_most_100_percent, validate_int_or_percent};
 use super::name_set::NameSet;
 use super::{Strategy, internal_form, persistent_volume_claim, pod_template};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 const UPDATE_FORBIDDEN: &str = "updates to statefulset spec for fields other than 'replicas', \
     'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit', \

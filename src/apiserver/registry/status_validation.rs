@@ -6,8 +6,6 @@
 
 use std::net::IpAddr;
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_model::apps::{DaemonSetStatus, DeploymentStatus, StatefulSetStatus};
 use podlab_model::batch::{Job, JobStatus};
 use podlab_model::core::{Namespace, Node, Service};
@@ -15,6 +13,8 @@ use podlab_model::metav1::Condition;
 use podlab_model::{Meta, Object, Pod, names, zero_value};
 
 use super::{custom_resource, devices};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 const INVALID_REASON: &str = "a condition reason must start with alphabetic character, optionally \
     followed by a string of alphanumeric characters or '_,:', and must end with an alphanumeric \

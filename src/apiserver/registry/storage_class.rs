@@ -3,16 +3,15 @@
 
 use std::collections::BTreeMap;
 
-use serde_json::json;
-
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_engine::{SortedMap, SortedSet};
 use podlab_model::core::TopologySelectorTerm;
 use podlab_model::names;
 use podlab_model::storage::StorageClass;
+use serde_json::json;
 
 use super::Strategy;
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 /// Source: `maxProvisionerParameterLen`, `maxProvisionerParameterSize`.
 const PARAMETERS_MAX: usize = 512;

@@ -1,11 +1,11 @@
 //! Validation of a Job's `successPolicy`. Source: `pkg/apis/batch/validation/validation.go`,
 //! `validateSuccessPolicy`.
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_model::batch::{JobSpec, SuccessPolicyRule};
 
 use super::internal_form;
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 const RULES_MAX: usize = 20;
 const INDEXES_LENGTH_MAX: usize = 64 * 1024;

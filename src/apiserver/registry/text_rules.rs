@@ -1,10 +1,10 @@
 //! Rules for text fields that recur in several kinds.
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_model::names;
 
 use super::metadata::NameRule;
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 pub(super) fn require(value: &str, field: Path<'_>, errors: &mut Errors) {
     if value.is_empty() {

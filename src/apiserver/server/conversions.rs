@@ -1,15 +1,15 @@
 //! Holds responses and watch events back until conversion webhooks have converted their objects.
 
+use podlab_model::Object;
+
+use super::ApiServer;
+use super::pending::{Pending, Stage};
 use crate::conversion::{self, Converter};
 use crate::effect::Ctx;
 use crate::request::{Caller, Payload, Verb};
 use crate::selection::Selection;
 use crate::status::Status;
 use crate::watch::Batch;
-use podlab_model::Object;
-
-use super::ApiServer;
-use super::pending::{Pending, Stage};
 
 #[derive(Clone, Debug)]
 pub(super) enum Unconverted {

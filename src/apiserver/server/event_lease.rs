@@ -3,12 +3,12 @@
 //!
 //! Source: `apiserver/pkg/storage/etcd3/lease_manager.go`.
 
-use crate::effect::{Ctx, Effect};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_etcd::{EtcdError, LeaseId};
 
 use super::pending::Stage;
 use super::{ApiServer, etcd_status};
+use crate::effect::{Ctx, Effect};
 
 /// `--event-ttl`.
 const EVENT_TTL: SimDuration = SimDuration::from_secs(3600);

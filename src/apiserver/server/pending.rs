@@ -3,13 +3,6 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use crate::admission::webhook::calls::{Call, Calls};
-use crate::conversion;
-use crate::deprecation;
-use crate::effect::{Ctx, Effect, Inbound};
-use crate::request::{CallId, Caller, Payload, Request, Response, User, Verb};
-use crate::status::{Details, FieldCause, Reason, Status};
-use crate::verbs::Write;
 use podlab_engine::{CauseId, SimDuration, SimTime, Stream};
 use podlab_etcd::{RequestId, Revision};
 use podlab_model::Kind;
@@ -18,6 +11,13 @@ use super::ApiServer;
 use super::conversions::Unconverted;
 use super::delete_collection::CollectionId;
 use super::timers::Timer;
+use crate::admission::webhook::calls::{Call, Calls};
+use crate::conversion;
+use crate::deprecation;
+use crate::effect::{Ctx, Effect, Inbound};
+use crate::request::{CallId, Caller, Payload, Request, Response, User, Verb};
+use crate::status::{Details, FieldCause, Reason, Status};
+use crate::verbs::Write;
 
 /// Source: `--request-timeout`.
 const REQUEST_TIMEOUT: SimDuration = SimDuration::from_secs(60);

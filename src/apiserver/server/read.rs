@@ -2,6 +2,12 @@
 
 use std::sync::Arc;
 
+use podlab_engine::SimDuration;
+use podlab_etcd::{KeyValue, Revision, Store};
+
+use super::pending::{Pending, Stage};
+use super::timers::Timer;
+use super::{ApiServer, initializing};
 use crate::deprecation;
 use crate::effect::{Ctx, Effect, Inbound};
 use crate::request::{CallId, Caller, List, Payload, Request, Response, Verb};
@@ -10,12 +16,6 @@ use crate::status::{Reason, Status};
 use crate::stored::Stored;
 use crate::verbs::{self, list};
 use crate::watch::{self, NewWatch};
-use podlab_engine::SimDuration;
-use podlab_etcd::{KeyValue, Revision, Store};
-
-use super::pending::{Pending, Stage};
-use super::timers::Timer;
-use super::{ApiServer, initializing};
 
 /// A watch times out at random between this and twice this. Source: `--min-request-timeout`.
 const WATCH_TIMEOUT: SimDuration = SimDuration::from_secs(1800);

@@ -1,14 +1,14 @@
 //! Tests of several servers on one store, and of a server whose etcd has lost its quorum.
 
+use podlab_engine::{CauseId, Seed, SimTime, Trace};
+use podlab_etcd::{self, Event, Member, MemberId, RequestId, Settings, Store, Txn};
+use podlab_model::{Kind, Meta};
 use serde_json::json;
 
 use crate::{
     ApiServer, Body, CallId, Caller, Ctx, Effect, Inbound, Outcome, PatchType, Payload, Request,
     Standalone, Stored, Verb,
 };
-use podlab_engine::{CauseId, Seed, SimTime, Trace};
-use podlab_etcd::{self, Event, Member, MemberId, RequestId, Settings, Store, Txn};
-use podlab_model::{Kind, Meta};
 
 /// Servers whose proposals are queued until `commit_all`.
 struct Harness {

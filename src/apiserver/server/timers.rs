@@ -1,11 +1,11 @@
 //! The server's timers: bookmarks, compaction and deadlines.
 
-use crate::effect::{Ctx, Effect};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_etcd::RequestId;
 
 use super::ApiServer;
 use super::pending::Stage;
+use crate::effect::{Ctx, Effect};
 
 /// Source: `bookmarkFrequency`.
 const BOOKMARK_PERIOD: SimDuration = SimDuration::from_secs(60);

@@ -1,15 +1,15 @@
 //! Sends webhook calls, collects their results or timeouts, and then resumes the request.
 
-use crate::admission;
-use crate::admission::webhook::calls::Call;
-use crate::admission::webhook::response;
-use crate::effect::{Ctx, Effect, WebhookCall, WebhookCallResult};
 use podlab_etcd::RequestId;
 
 use super::ApiServer;
 use super::pending::{Pending, Stage};
 use super::timers::Timer;
 use super::write;
+use crate::admission;
+use crate::admission::webhook::calls::Call;
+use crate::admission::webhook::response;
+use crate::effect::{Ctx, Effect, WebhookCall, WebhookCallResult};
 
 impl ApiServer {
     /// Whether any admission webhook or policy exists.

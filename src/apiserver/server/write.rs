@@ -3,13 +3,6 @@
 
 use std::sync::Arc;
 
-use crate::admission::webhook::calls::Calls;
-use crate::effect::{Ctx, Effect, Inbound};
-use crate::request::{Body, Caller, Payload, Subresource, Verb};
-use crate::status::{Reason, Status};
-use crate::stored::Stored;
-use crate::verbs::{self, CurrentEntry, Reply, Step, Write, WriteCtx};
-use crate::{admission, conversion, quota_writes, storage_key};
 use podlab_engine::{Seed, SimDuration};
 use podlab_etcd::{EtcdError, OpResponse, RequestId, Store, Txn, TxnResponse};
 use podlab_model::{Kind, Meta, Object};
@@ -17,6 +10,13 @@ use podlab_model::{Kind, Meta, Object};
 use super::pending::{Pending, Stage};
 use super::timers::Timer;
 use super::{ApiServer, etcd_status};
+use crate::admission::webhook::calls::Calls;
+use crate::effect::{Ctx, Effect, Inbound};
+use crate::request::{Body, Caller, Payload, Subresource, Verb};
+use crate::status::{Reason, Status};
+use crate::stored::Stored;
+use crate::verbs::{self, CurrentEntry, Reply, Step, Write, WriteCtx};
+use crate::{admission, conversion, quota_writes, storage_key};
 
 /// Retries of a Pod while the `default` ServiceAccount is missing. Source: `getServiceAccount`.
 const ACCOUNT_TRIES: u32 = 10;

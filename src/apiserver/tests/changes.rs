@@ -2,6 +2,8 @@
 
 use std::sync::LazyLock;
 
+use podlab_model::{Kind, patch, yaml};
+use podlab_printers::manifest;
 use regex::Regex;
 use serde_json::{Map, Value, json};
 
@@ -11,8 +13,6 @@ use crate::{
     Body, DeleteOptions, FieldValidation, Outcome, PatchType, Payload, Propagation, Request,
 };
 use crate::{Reason, Subresource, Verb};
-use podlab_model::{Kind, patch, yaml};
-use podlab_printers::manifest;
 
 const RECORDED: &str = include_str!("changes.yaml");
 

@@ -1,14 +1,14 @@
 //! Tests of CustomResourceDefinitions and custom resources.
 
+use podlab_engine::SimTime;
+use podlab_model::custom_kind::kinds_of;
+use podlab_model::{Kind, Object, Resource, apiextensions};
+use podlab_printers::{cells, columns};
 use serde_json::{Value, json};
 
 use super::{cluster, create, delete, object, rejection};
 use crate::standalone::Standalone;
 use crate::{Body, DeleteOptions, FieldValidation, PatchType, Subresource, Verb};
-use podlab_engine::SimTime;
-use podlab_model::custom_kind::kinds_of;
-use podlab_model::{Kind, Object, Resource, apiextensions};
-use podlab_printers::{cells, columns};
 
 fn definition() -> Value {
     json!({"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",

@@ -1,10 +1,10 @@
 //! What the server fills in or normalises, and what it has to leave alone.
 
+use podlab_model::Kind;
 use serde_json::json;
 
 use super::{cluster, create, object, patch, pod, rejection};
 use crate::PatchType;
-use podlab_model::Kind;
 
 #[test]
 fn only_fields_of_the_api_are_read_as_quantities() {

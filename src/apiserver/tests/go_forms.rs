@@ -1,5 +1,7 @@
 //! What follows from Go's types: zero values, empty structs, raw data and the cells of tables.
 
+use podlab_engine::SimTime;
+use podlab_model::{Kind, Object, ordered_json};
 use serde_json::{Value, json};
 
 use super::{cluster, create, deployment, object, patch, pod, rejection};
@@ -8,8 +10,6 @@ use crate::endpoints::body;
 use crate::endpoints::query::Query;
 use crate::endpoints::rendering::{IncludeObjectPolicy, Rendering};
 use crate::{Body, Options, PatchType, Payload, Subresource, Verb};
-use podlab_engine::SimTime;
-use podlab_model::{Kind, Object, ordered_json};
 
 fn manifest(api_version: &str, kind: &str, spec: Value) -> Value {
     json!({"apiVersion": api_version, "kind": kind, "metadata": {"name": "a"}, "spec": spec})

@@ -1,5 +1,7 @@
 //! Tests of namespaces, scaling, deletion and logs.
 
+use podlab_engine::SimTime;
+use podlab_model::{Kind, Meta, Object};
 use serde_json::{Value, json};
 
 use super::{bind, cluster, create, delete, deployment, object, patch, pod, rejection};
@@ -7,8 +9,6 @@ use crate::standalone::Standalone;
 use crate::{
     Body, DeleteOptions, LogOptions, Options, PatchType, Payload, Propagation, Subresource, Verb,
 };
-use podlab_engine::SimTime;
-use podlab_model::{Kind, Meta, Object};
 
 fn namespace(name: &str) -> Value {
     json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})

@@ -17,10 +17,11 @@ mod refusals;
 mod statuses;
 mod watching;
 
+use std::sync::Arc;
 use std::sync::{LazyLock, Mutex};
 
-use std::sync::Arc;
-
+use podlab_engine::SimTime;
+use podlab_model::{Kind, Object};
 use serde_json::{Value, json};
 
 use super::standalone::Standalone;
@@ -28,8 +29,6 @@ use super::{
     Body, DeleteOptions, FieldValidation, Outcome, Payload, Subresource, Verb, WatchEventKind,
 };
 use super::{PatchType, Request};
-use podlab_engine::SimTime;
-use podlab_model::{Kind, Object};
 
 fn cluster() -> Standalone {
     // Bootstrapping is most of what a test does.

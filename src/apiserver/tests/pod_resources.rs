@@ -1,12 +1,12 @@
 //! What quotas, LimitRanges and the QoS class make of the resources of a whole Pod.
 
+use podlab_model::{Kind, Object};
 use serde_json::{Value, json};
 
 use super::{cluster, create, object, patch, pod, rejection};
 use crate::admission::resource_quota::usage_of;
 use crate::standalone::Standalone;
 use crate::{PatchType, Subresource};
-use podlab_model::{Kind, Object};
 
 /// Creates a quota, and fills in its status as the controller would.
 fn add_quota(cluster: &mut Standalone, hard: Value) {

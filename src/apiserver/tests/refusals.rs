@@ -1,7 +1,8 @@
 //! Compares validation errors with those recorded from a real API server.
 
-use super::{cluster, create};
 use podlab_model::yaml;
+
+use super::{cluster, create};
 
 const RECORDED: &str = include_str!("refusals.yaml");
 

@@ -1,12 +1,12 @@
 //! Tests of the `status` and `approval` subresources. The expected messages are those of a real
 //! control plane.
 
+use podlab_model::Kind;
 use serde_json::{Value, json};
 
 use super::{cluster, create, deployment, object, patch, rejection};
 use crate::standalone::Standalone;
 use crate::{PatchType, Subresource};
-use podlab_model::Kind;
 
 const REQUEST: &str = include_str!("request.pem");
 

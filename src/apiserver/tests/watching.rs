@@ -1,12 +1,12 @@
 //! Tests of watches: start revisions, selectors and timeouts.
 
+use podlab_engine::SimTime;
+use podlab_model::{Kind, Meta};
 use serde_json::json;
 
 use super::{cluster, create, delete, patch, pod, rejection};
 use crate::standalone::Standalone;
 use crate::{DeleteOptions, PatchType, Reason, Verb, WatchEventKind};
-use podlab_engine::SimTime;
-use podlab_model::{Kind, Meta};
 
 fn watch(from: Option<u64>, labels: Option<&str>) -> crate::Request {
     let mut request = Standalone::request(Verb::Watch, Kind::Pod, "default", "");

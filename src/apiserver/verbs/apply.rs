@@ -3,15 +3,14 @@
 //!
 //! Source: `apiserver/pkg/endpoints/handlers/patch.go`, `applyPatcher`.
 
+use podlab_model::Object;
 use serde_json::Value;
 
+use super::{CurrentEntry, Step, WriteCtx, create, object_of, update};
 use crate::managed_fields::{self, ApplyRequest, Ownership};
 use crate::request::FieldValidation;
 use crate::status::{Reason, Status};
 use crate::{decode, registry};
-use podlab_model::Object;
-
-use super::{CurrentEntry, Step, WriteCtx, create, object_of, update};
 
 pub(super) fn attempt(
     ctx: &mut WriteCtx<'_>,

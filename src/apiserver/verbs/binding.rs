@@ -4,21 +4,20 @@
 
 use std::sync::Arc;
 
-use serde_json::{Value, json};
-
-use crate::request::{Body, Payload};
-use crate::status::{Reason, Status};
-use crate::{admission, go_json};
 use podlab_engine::SimTime;
 use podlab_model::core::{PodCondition, PodStatus};
 use podlab_model::decode::DecodeError;
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::{Kind, Meta, Object, Pod, Resource, patch, time};
+use serde_json::{Value, json};
 
 use super::cause_detail::CauseDetail;
 use super::eviction::subresource_metadata;
 use super::update::{self, Change};
 use super::{CurrentEntry, Reply, Step, WriteCtx, object_of};
+use crate::request::{Body, Payload};
+use crate::status::{Reason, Status};
+use crate::{admission, go_json};
 
 /// What a Binding asks for.
 struct Binding {

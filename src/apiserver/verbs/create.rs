@@ -3,6 +3,12 @@
 
 use std::sync::Arc;
 
+use podlab_etcd::Txn;
+use podlab_model::flowcontrol::PriorityLevelConfiguration;
+use podlab_model::pod_event::{PodEvent, StoredPodEvent};
+use podlab_model::{Kind, Meta, Object};
+
+use super::{Reply, Step, TakenBody, Write, WriteCtx};
 use crate::admission;
 use crate::admission::cache::{AdmissionCache, AdmittedPod};
 use crate::admission::lookup;
@@ -16,12 +22,6 @@ use crate::request::{Body, Payload};
 use crate::status::Status;
 use crate::stored::{Record, Stored};
 use crate::{custom_resources, decode, registry, storage_key};
-use podlab_etcd::Txn;
-use podlab_model::flowcontrol::PriorityLevelConfiguration;
-use podlab_model::pod_event::{PodEvent, StoredPodEvent};
-use podlab_model::{Kind, Meta, Object};
-
-use super::{Reply, Step, TakenBody, Write, WriteCtx};
 
 /// The allocations and quota charges that an admitted object needs.
 #[derive(Default)]

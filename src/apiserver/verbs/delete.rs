@@ -5,11 +5,6 @@
 
 use std::sync::Arc;
 
-use crate::allocation::AllocationChanges;
-use crate::request::{Body, DeleteOptions, Payload, Propagation, Request, Subresource};
-use crate::status::{Details, Reason, Status, group_kind};
-use crate::stored::{Record, Stored};
-use crate::{admission, storage_key};
 use podlab_engine::SimDuration;
 use podlab_etcd::{Compare, Condition, KeyRange, KeyValue, Op, Txn};
 use podlab_model::apiextensions::{CustomResourceDefinition, CustomResourceDefinitionCondition};
@@ -21,6 +16,11 @@ use super::binding::{created_status, set_condition};
 use super::cause_detail::{Action, CauseDetail};
 use super::update::{self, Change};
 use super::{CurrentEntry, Reply, Step, Write, WriteCtx, object_of};
+use crate::allocation::AllocationChanges;
+use crate::request::{Body, DeleteOptions, Payload, Propagation, Request, Subresource};
+use crate::status::{Details, Reason, Status, group_kind};
+use crate::stored::{Record, Stored};
+use crate::{admission, storage_key};
 
 const ORPHAN_FINALIZER: &str = "orphan";
 const FOREGROUND_FINALIZER: &str = "foregroundDeletion";

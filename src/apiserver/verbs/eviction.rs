@@ -4,18 +4,17 @@
 
 use std::sync::Arc;
 
+use podlab_etcd::{Compare, Condition, KeyValue, Op};
+use podlab_model::policy::PodDisruptionBudget;
+use podlab_model::{Kind, Meta, Pod, Resource, Selector, time};
 use serde_json::{Value, json};
 
+use super::{CurrentEntry, Step, WriteCtx, delete, object_of};
 use crate::admission;
 use crate::request::DeleteOptions;
 use crate::status::{Details, FieldCause, Reason, Status};
 use crate::storage_key;
 use crate::stored::{Record, Stored};
-use podlab_etcd::{Compare, Condition, KeyValue, Op};
-use podlab_model::policy::PodDisruptionBudget;
-use podlab_model::{Kind, Meta, Pod, Resource, Selector, time};
-
-use super::{CurrentEntry, Step, WriteCtx, delete, object_of};
 
 /// The size limit of `status.disruptedPods`. Source: `MaxDisruptedPodSize`.
 const DISRUPTED_MAX: usize = 2_000;

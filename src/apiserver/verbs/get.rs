@@ -1,12 +1,12 @@
 //! The `get` verb.
 
+use podlab_etcd::Store;
+
+use super::scale;
 use crate::request::{Payload, Request, Subresource};
 use crate::status::Status;
 use crate::storage_key;
 use crate::stored::Stored;
-use podlab_etcd::Store;
-
-use super::scale;
 
 /// Reads one object or its scale; 404 if it does not exist.
 pub(crate) fn read(request: &Request, store: &Store<Stored>) -> Result<Payload, Box<Status>> {

@@ -8,6 +8,8 @@ use std::sync::Arc;
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use podlab_etcd::{KeyRange, KeyValue, Revision, Store};
+use podlab_model::Kind;
 use serde_json::Value;
 
 use crate::field_errors::Errors;
@@ -16,8 +18,6 @@ use crate::selection::Selection;
 use crate::status::{Details, Reason, Status};
 use crate::storage_key;
 use crate::stored::Stored;
-use podlab_etcd::{KeyRange, KeyValue, Revision, Store};
-use podlab_model::Kind;
 
 const CONTINUE_EXPIRED: &str = "The provided continue parameter is too old to display a consistent \
     list result. You can start a new list without the continue parameter, or use the continue \

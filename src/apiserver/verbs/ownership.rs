@@ -2,15 +2,15 @@
 
 use std::sync::Arc;
 
+use podlab_etcd::KeyValue;
+use podlab_model::{Meta, Object};
+
+use super::WriteCtx;
 use crate::authorization::subresource_name;
 use crate::managed_fields::{Managers, Ownership, Submitted, SubmittedManagers, Writer};
 use crate::request::Subresource;
 use crate::stored::Stored;
 use crate::write_options::MANAGER_LENGTH_MAX;
-use podlab_etcd::KeyValue;
-use podlab_model::{Meta, Object};
-
-use super::WriteCtx;
 
 impl WriteCtx<'_> {
     /// The request's `fieldManager`, or else the user agent up to the first `/`.

@@ -4,22 +4,21 @@
 
 use std::sync::Arc;
 
-use serde_json::{Map, Value};
-
-use crate::field_errors::Errors;
-use crate::request::{Body, FieldValidation, Options, PatchType, Subresource};
-use crate::status::{Details, Reason, Status};
-use crate::stored::Stored;
-use crate::write_options::MANAGER_LENGTH_MAX;
-use crate::{decode, go_json, registry};
 use podlab_etcd::KeyValue;
 use podlab_model::core::Node;
 use podlab_model::decode::DecodeError;
 use podlab_model::patch::{self, PatchError, Schema};
 use podlab_model::{Kind, Object, json_error, ordered_json, zero_value};
 use podlab_printers::manifest;
+use serde_json::{Map, Value};
 
 use super::{CurrentEntry, Step, WriteCtx, apply, object_of, update};
+use crate::field_errors::Errors;
+use crate::request::{Body, FieldValidation, Options, PatchType, Subresource};
+use crate::status::{Details, Reason, Status};
+use crate::stored::Stored;
+use crate::write_options::MANAGER_LENGTH_MAX;
+use crate::{decode, go_json, registry};
 
 /// Source: `maxJSONPatchOperations`.
 const OPERATIONS_MAX: usize = 10_000;

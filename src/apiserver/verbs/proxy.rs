@@ -4,17 +4,16 @@
 //! Source: `pkg/registry/core/pod/strategy.go`, `LogLocation`, `ExecLocation`, `AttachLocation`,
 //! `PortForwardLocation`.
 
+use podlab_etcd::Store;
+use podlab_model::{Kind, Meta, Pod, well_known};
 use serde_json::{Value, json};
 
+use super::{Step, WriteCtx};
 use crate::admission;
 use crate::request::{Body, Payload, Request};
 use crate::status::Status;
 use crate::storage_key;
 use crate::stored::Stored;
-use podlab_etcd::Store;
-use podlab_model::{Kind, Meta, Pod, well_known};
-
-use super::{Step, WriteCtx};
 
 /// Finds the node whose kubelet serves the request.
 ///

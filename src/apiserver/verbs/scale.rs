@@ -4,20 +4,19 @@
 
 use std::sync::Arc;
 
+use podlab_etcd::KeyValue;
+use podlab_model::metav1::LabelSelector;
+use podlab_model::{CustomObject, Meta, Object, Selector, patch};
 use serde_json::{Map, Value, json};
 
+use super::update::{self, Change};
+use super::{CurrentEntry, Reply, Step, WriteCtx, object_of};
 use crate::admission;
 use crate::managed_fields::Submitted;
 use crate::managed_fields::{self, ApplyRequest, Ownership};
 use crate::request::{Body, PatchType, Payload, Scale, Subresource, Verb};
 use crate::status::Status;
 use crate::stored::Stored;
-use podlab_etcd::KeyValue;
-use podlab_model::metav1::LabelSelector;
-use podlab_model::{CustomObject, Meta, Object, Selector, patch};
-
-use super::update::{self, Change};
-use super::{CurrentEntry, Reply, Step, WriteCtx, object_of};
 
 /// Sets the number of replicas. Fails with 404 if the object does not exist or cannot be scaled.
 pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<Step, Box<Status>> {

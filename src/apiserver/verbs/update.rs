@@ -3,6 +3,12 @@
 
 use std::sync::Arc;
 
+use podlab_etcd::{KeyValue, Txn};
+use podlab_model::{Kind, Meta, Object};
+
+use super::cause_detail::{Action, CauseDetail};
+use super::summary::{describe_change, repeats_node_status};
+use super::{CurrentEntry, Reply, Step, TakenBody, Write, WriteCtx, delete, object_of};
 use crate::admission::{self, resource_quota};
 use crate::allocation::{self, AllocationChanges};
 use crate::managed_fields::{Ownership, Submitted};
@@ -11,12 +17,6 @@ use crate::request::{Body, Payload, Request, Subresource, Verb};
 use crate::status::Status;
 use crate::stored::{Record, Stored};
 use crate::{custom_resources, decode, registry, storage_key};
-use podlab_etcd::{KeyValue, Txn};
-use podlab_model::{Kind, Meta, Object};
-
-use super::cause_detail::{Action, CauseDetail};
-use super::summary::{describe_change, repeats_node_status};
-use super::{CurrentEntry, Reply, Step, TakenBody, Write, WriteCtx, delete, object_of};
 
 /// Replaces an object, its status, or the finalizers of a namespace.
 pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<Step, Box<Status>> {

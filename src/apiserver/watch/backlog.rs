@@ -1,12 +1,12 @@
 //! The changes of a watch that wait for a conversion webhook. One batch is converted at a time,
 //! which keeps their order.
 
-use crate::effect::Effect;
-use crate::request::WatchEvent;
-use crate::status::Status;
 use podlab_model::{Kind, Object};
 
 use super::{Change, WatchId, Watches};
+use crate::effect::Effect;
+use crate::request::WatchEvent;
+use crate::status::Status;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Backlog {

@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
-use crate::selection::Selection;
 use podlab_engine::FastMap;
 use podlab_model::meta::is_same_text;
 use podlab_model::{Object, Pod, Resource};
 
 use super::{Change, WatchId};
+use crate::selection::Selection;
 
 /// In the order in which the watches were opened.
 type Bucket = Vec<WatchId>;

@@ -11,7 +11,6 @@ use std::sync::Mutex;
 use std::time::Duration;
 
 use anyhow::Context;
-
 use podlab_engine::{SimDuration, Sort, SortedMap};
 use podlab_fuzz::{lesson_of_seed, parse_script, shrink};
 use podlab_session::{Session, quoted};

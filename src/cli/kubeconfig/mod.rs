@@ -14,7 +14,6 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
-
 use podlab_class_server::secret::random_code;
 use podlab_wire::kubeconfig::write as write_private;
 

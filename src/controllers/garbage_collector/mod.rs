@@ -11,8 +11,6 @@ pub mod graph;
 
 use std::sync::LazyLock;
 
-use serde_json::json;
-
 use podlab_client::{
     Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, EventType, Outcome,
     PatchType, Plan, Propagation, Reason, Recorder, Request, Verb, Verdict,
@@ -20,6 +18,7 @@ use podlab_client::{
 use podlab_engine::SortedMap;
 use podlab_model::metav1::{ObjectMeta, OwnerReference};
 use podlab_model::{Kind, Meta, Object, ObjectKey};
+use serde_json::json;
 
 use crate::calls::{live_get, tagged_call};
 use action::{Action, OwnerState, choose_action};

@@ -20,8 +20,6 @@ mod sync;
 
 use std::sync::Arc;
 
-use serde_json::json;
-
 use podlab_client::{
     Body, Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, PatchType, Plan, Reason,
     Recorder, Verb, Verdict,
@@ -29,6 +27,7 @@ use podlab_client::{
 use podlab_engine::SortedMap;
 use podlab_model::batch::Job;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource, Selector};
+use serde_json::json;
 
 use super::controller_ref::{
     CHECK, CLAIM, Orphans, claim_objects, claim_plan, controller_of, enqueue_adopters,

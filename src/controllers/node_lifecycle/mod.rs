@@ -14,8 +14,6 @@ pub mod zones;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use serde_json::json;
-
 use podlab_client::{
     Body, Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, PatchType, Plan,
     Reason, Recorder, Verb, Verdict, reference,
@@ -26,6 +24,7 @@ use podlab_model::core::{Node, ObjectReference, Taint};
 use podlab_model::metav1::MicroTime;
 use podlab_model::node::NodeExt;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, time};
+use serde_json::json;
 
 use crate::calls::{status_update, tagged_call};
 use health::{Health, Readiness, readiness, renew_time};

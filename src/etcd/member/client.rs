@@ -1,5 +1,7 @@
 //! Client requests: transactions, linearizable reads, compaction and alarms, with their timeouts.
 
+use podlab_engine::SimTime;
+
 use super::Member;
 use super::request::{Kind, request_timeout};
 use crate::command::{Action, Command};
@@ -7,7 +9,6 @@ use crate::effect::{Effect, RequestId};
 use crate::error::EtcdError;
 use crate::raft::{Proposal, ProposalId};
 use crate::store::{Alarm, AlarmKind, Revision, Txn, Value};
-use podlab_engine::SimTime;
 
 /// The largest request. Source: `server/embed/config.go`, `DefaultMaxRequestBytes`.
 pub const REQUEST_BYTES_MAX: u64 = 3 * 512 * 1024;

@@ -1,5 +1,7 @@
 //! Lease grant, keep-alive and revoke, and expiry on the leader.
 
+use podlab_engine::{SimDuration, SimTime};
+
 use super::Member;
 use super::message::Message;
 use super::request::Kind;
@@ -9,7 +11,6 @@ use crate::error::EtcdError;
 use crate::member_id::MemberId;
 use crate::raft::Role;
 use crate::store::{LeaseId, Value};
-use podlab_engine::{SimDuration, SimTime};
 
 impl<V: Value> Member<V> {
     /// Grants a lease that lives for `ttl` after each renewal, but for no less than two seconds.

@@ -1,8 +1,9 @@
 //! Lease expiry times. Only the leader tracks them; a new leader resets every lease to its full
 //! TTL.
 
-use crate::store::LeaseId;
 use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
+
+use crate::store::LeaseId;
 
 /// How long the leader waits for a revocation to be committed before it tries again.
 /// Source: `server/lease/lessor.go`, `expiredLeaseRetryInterval`.

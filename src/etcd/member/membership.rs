@@ -2,6 +2,8 @@
 //! before it lets a change of membership into the log (`server/etcdserver/server.go`,
 //! `--strict-reconfig-check`).
 
+use podlab_engine::SimTime;
+
 use super::Member;
 use super::request::Kind;
 use crate::effect::{Effect, RequestId};
@@ -9,7 +11,6 @@ use crate::error::EtcdError;
 use crate::member_id::MemberId;
 use crate::raft::{Change, Configuration, Proposal, Role};
 use crate::store::Value;
-use podlab_engine::SimTime;
 
 impl<V: Value> Member<V> {
     /// Completes with [`crate::AdminResponse::Members`] once the change is applied on this member.

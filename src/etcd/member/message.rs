@@ -1,9 +1,10 @@
 //! Peer messages: Raft messages and forwarded lease renewals.
 
+use podlab_engine::SimDuration;
+
 use crate::error::EtcdError;
 use crate::raft::{Body, node::MessageOf};
 use crate::store::{LeaseId, Store, Value};
-use podlab_engine::SimDuration;
 
 #[derive(Clone, Debug)]
 pub enum Message<V: Value> {

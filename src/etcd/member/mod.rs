@@ -3,12 +3,13 @@
 //! Reading order: [`client`], `request`, `raft_output`, `timeout`, `lease`, [`membership`],
 //! [`message`], [`status`].
 
+use podlab_engine::{Seed, SimDuration, SimTime};
+
 use super::effect::Effect;
 use super::error::EtcdError;
 use super::member_id::MemberId;
 use super::raft::{Configuration, Output, Raft, Role, Settings};
 use super::store::{Store, Value};
-use podlab_engine::{Seed, SimDuration, SimTime};
 
 pub mod client;
 mod lease;

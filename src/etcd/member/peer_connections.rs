@@ -1,7 +1,8 @@
 //! Tracks how long each peer has been connected, inferred from the messages received.
 
-use crate::member_id::MemberId;
 use podlab_engine::{SimDuration, SimTime, SortedMap};
+
+use crate::member_id::MemberId;
 
 /// A connection that is silent for longer counts as broken. Source:
 /// `server/etcdserver/api/rafthttp`, `ConnReadTimeout`.

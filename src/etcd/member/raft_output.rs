@@ -1,5 +1,7 @@
 //! Translates Raft outputs into [`Effect`]s.
 
+use podlab_engine::SimTime;
+
 use super::Member;
 use super::message::Message;
 use super::request::Kind;
@@ -8,7 +10,6 @@ use crate::effect::{AdminResponse, Effect};
 use crate::error::EtcdError;
 use crate::raft::{Configuration, Output, ProposalId};
 use crate::store::Value;
-use podlab_engine::SimTime;
 
 /// Election timeouts without a leader after which watches that require one are cancelled.
 /// Source: `server/etcdserver/api/v3rpc/interceptor.go`, `maxNoLeaderCnt`.

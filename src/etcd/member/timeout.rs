@@ -1,10 +1,11 @@
 //! Chooses among etcd's three timeout errors. Models `parseProposeCtxErr` of
 //! `server/etcdserver/errors.go`.
 
+use podlab_engine::SimTime;
+
 use super::Member;
 use crate::error::EtcdError;
 use crate::store::Value;
-use podlab_engine::SimTime;
 
 impl<V: Value> Member<V> {
     /// The error for a timed-out request that was made at `start`.

@@ -3,9 +3,10 @@
 //! the whole member, including a leader's heartbeats (`server/etcdserver/raft.go`, the loop around
 //! `Ready`).
 
+use podlab_engine::{SimDuration, SimTime};
+
 use super::entry::{Index, Term};
 use crate::member_id::MemberId;
-use podlab_engine::{SimDuration, SimTime};
 
 /// The state that is persisted along with the log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

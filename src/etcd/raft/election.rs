@@ -1,12 +1,13 @@
 //! Leader election with PreVote, and role transitions.
 
+use podlab_engine::{SimDuration, SimTime};
+
 use super::entry::{EntryId, Payload, Term};
 use super::leadership::LeaderState;
 use super::message::{Body, CampaignReason, VoteKind};
 use super::node::{MessageOf, Raft, Role};
 use super::state_machine::StateMachine;
 use crate::member_id::MemberId;
-use podlab_engine::{SimDuration, SimTime};
 
 impl<M: StateMachine> Raft<M> {
     /// Compares the term of a message with our own; false when the message is to be ignored.

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use podlab_engine::{SimTime, SortedMap};
+
 use super::dedup::SeenProposals;
 use super::entry::Index;
 use super::progress::Progress;
 use crate::member_id::MemberId;
-use podlab_engine::{SimTime, SortedMap};
 
 /// Created anew for each term.
 #[derive(Clone, Debug)]

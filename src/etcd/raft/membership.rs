@@ -1,5 +1,7 @@
 //! Single-member configuration changes and leadership transfer.
 
+use podlab_engine::SimTime;
+
 use super::configuration::{Change, Configuration};
 use super::entry::{Payload, ProposalId};
 use super::message::Body;
@@ -7,7 +9,6 @@ use super::node::{Output, Raft, Role};
 use super::progress::Progress;
 use super::state_machine::StateMachine;
 use crate::member_id::MemberId;
-use podlab_engine::SimTime;
 
 impl<M: StateMachine> Raft<M> {
     /// Appends a membership change. As in etcd, it is silently dropped while an earlier one may be

@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::collections::VecDeque;
 
+use podlab_engine::{SimDuration, SimTime, Stream};
+
 use super::configuration::Configuration;
 use super::disk::{Disk, HardState};
 use super::entry::{Index, Payload, Proposal, ProposalId, Term};
@@ -13,7 +15,6 @@ use super::read::Reads;
 use super::settings::Settings;
 use super::state_machine::StateMachine;
 use crate::member_id::MemberId;
-use podlab_engine::{SimDuration, SimTime, Stream};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {

@@ -1,7 +1,8 @@
 //! The leader's view of each follower's replication progress.
 
-use super::entry::Index;
 use podlab_engine::SimTime;
+
+use super::entry::Index;
 
 /// The replication mode of a follower.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

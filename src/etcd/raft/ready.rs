@@ -1,12 +1,13 @@
 //! The Ready loop: step messages, persist, send, and apply committed entries. Models the loop
 //! around `Ready` of `server/etcdserver/raft.go`.
 
+use podlab_engine::{SimDuration, SimTime};
+
 use super::entry::{EntryId, Payload};
 use super::message::Body;
 use super::node::{MessageOf, Output, Raft};
 use super::state_machine::StateMachine;
 use crate::member_id::MemberId;
-use podlab_engine::{SimDuration, SimTime};
 
 impl<M: StateMachine> Raft<M> {
     pub(super) fn step(

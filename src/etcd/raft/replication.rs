@@ -2,13 +2,14 @@
 
 use std::sync::Arc;
 
+use podlab_engine::SimTime;
+
 use super::entry::{Entry, EntryId, Index, Payload, Proposal};
 use super::message::{Body, Snapshot};
 use super::node::{BodyOf, Output, Raft};
 use super::progress::{Progress, ProgressState};
 use super::state_machine::StateMachine;
 use crate::member_id::MemberId;
-use podlab_engine::SimTime;
 
 impl<M: StateMachine> Raft<M> {
     /// Writes waiting proposals into the log, or passes them on to the leader.

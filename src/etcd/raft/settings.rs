@@ -1,7 +1,8 @@
 //! Raft timing and log compaction settings.
 
-use super::entry::Index;
 use podlab_engine::SimDuration;
+
+use super::entry::Index;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Settings {

@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SimTime;
+
 use super::configuration::Configuration;
 use super::entry::{Entry, Index, Term};
 use super::node::{Raft, Role};
@@ -10,7 +12,6 @@ use super::progress::Progress;
 use super::settings::Settings;
 use super::state_machine::StateMachine;
 use crate::member_id::MemberId;
-use podlab_engine::SimTime;
 
 /// A snapshot of a node's state, for display.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,10 +1,11 @@
 //! Election, heartbeat and check-quorum timers.
 
+use podlab_engine::SimTime;
+
 use super::message::Body;
 use super::node::{Raft, Role};
 use super::state_machine::StateMachine;
 use crate::member_id::MemberId;
-use podlab_engine::SimTime;
 
 impl<M: StateMachine> Raft<M> {
     /// When the next timer is due. A leader without followers and a member without a vote have

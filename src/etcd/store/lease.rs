@@ -5,8 +5,9 @@
 use std::fmt;
 use std::sync::Arc;
 
-use super::key_value::Key;
 use podlab_engine::{FastSet, SimDuration, SortedMap};
+
+use super::key_value::Key;
 
 /// Displayed in hexadecimal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -1,9 +1,10 @@
 //! Transactions, watches from a revision, reads in the past, compaction, quota and leases.
 
+use podlab_engine::{Seed, SimDuration};
+
 use super::*;
 use crate::error::EtcdError;
 use crate::member_id::MemberId;
-use podlab_engine::{Seed, SimDuration};
 
 impl Value for u64 {
     fn size(&self) -> u64 {

@@ -3,6 +3,8 @@
 
 use std::sync::Arc;
 
+use podlab_engine::{SimDuration, Sort};
+
 use super::alarm::Alarm;
 use super::history::Event;
 use super::key_value::{Key, KeyValue, Revision, Value};
@@ -11,7 +13,6 @@ use super::lease::LeaseId;
 use super::multi_version::Store;
 use super::txn::{Compare, Condition, Op, OpResponse, Txn, TxnResponse};
 use crate::error::EtcdError;
-use podlab_engine::{SimDuration, Sort};
 
 impl<V: Value> Store<V> {
     /// Executes a transaction and appends its changes to `events`.

@@ -1,9 +1,10 @@
 //! The requests that a server has sent to other servers.
 
-use crate::connection::{Connection, Received};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::cri::{HttpRequest, HttpResponse, RAW_TCP};
 use podlab_machine::guest::GuestContext;
+
+use crate::connection::{Connection, Received};
 
 /// Further calls are refused, which also ends a server that calls itself. Source: nginx's default
 /// `worker_connections`.

@@ -3,7 +3,6 @@
 
 use std::net::{IpAddr, SocketAddr};
 
-use super::resolve::{Resolution, Resolver, resolve_locally};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::cri::{
     HttpRequest, HttpResponse, Outgoing, OutgoingId, OutgoingResult, resolved_address,
@@ -11,6 +10,8 @@ use podlab_machine::cri::{
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::{HostPid, WaitReason};
 use podlab_machine::kernel::run::Step;
+
+use super::resolve::{Resolution, Resolver, resolve_locally};
 
 /// How long Linux tries to connect before it gives up (six SYNs, tcp_syn_retries).
 const CONNECT_TIMEOUT: SimDuration = SimDuration::from_secs(127);

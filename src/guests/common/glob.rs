@@ -1,9 +1,10 @@
 //! Pathname expansion (globbing).
 
-use super::pattern;
 use podlab_engine::Sort;
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{View, path};
+
+use super::pattern;
 
 /// bash's `dotglob` and `globstar`.
 #[derive(Clone, Copy, Debug, Default)]

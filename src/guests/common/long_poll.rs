@@ -2,10 +2,11 @@
 //! back and answers with an empty body, which means "ask again", once it has some or after
 //! [`HEARTBEAT`].
 
-use crate::connection::{Connection, Received};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::cri::{HttpRequest, HttpResponse, SocketId};
 use podlab_machine::guest::GuestContext;
+
+use crate::connection::{Connection, Received};
 
 /// Source: `repl-ping-replica-period` of Redis.
 pub const HEARTBEAT: SimDuration = SimDuration::from_secs(10);

@@ -17,10 +17,6 @@
 //! A SubjectAccessReview is answered too. Then `request` is its `spec`, `allow: true` and `deny`
 //! decide, and without either the webhook has no opinion.
 
-use serde::Deserialize;
-use serde_json::{Value, json};
-
-use super::Program;
 use podlab_engine::SimDuration;
 use podlab_machine::cri::{HttpRequest, HttpResponse};
 use podlab_machine::guest::write_line;
@@ -30,6 +26,10 @@ use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
 use podlab_model::cel::{self, Scope};
 use podlab_model::{ByteString, yaml};
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use super::Program;
 
 const DEFAULT_LATENCY: SimDuration = SimDuration::from_millis(5);
 

@@ -2,13 +2,14 @@
 
 use std::sync::Arc;
 
-use super::Program;
 use podlab_guest_common::server::LATENCY;
 use podlab_machine::cri::{HttpRequest, RAW_TCP, SocketId};
 use podlab_machine::guest::{GuestContext, Reply};
 use podlab_machine::http;
 use podlab_machine::kernel::run::Step;
 use podlab_machine::kernel::{HostPid, Kernel};
+
+use super::Program;
 
 impl Program {
     pub(super) fn step_builtin(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Step {

@@ -3,7 +3,6 @@
 use std::any::Any;
 use std::sync::Arc;
 
-use crate::Program;
 use podlab_engine::SimTime;
 use podlab_machine::Signal;
 use podlab_machine::cri::{HttpRequest, SignalOutcome, SocketId};
@@ -11,6 +10,8 @@ use podlab_machine::guest::{Guest, GuestContext, Launch, Reply, Step};
 use podlab_machine::image::spec::DataServerKind;
 use podlab_machine::image::{Executable, ProgramSpec};
 use podlab_machine::kernel::{HostPid, Kernel};
+
+use crate::Program;
 
 impl Program {
     #[deprecated(note = "use `Program::load`")]

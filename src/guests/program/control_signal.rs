@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
-use super::Program;
-use super::template::Scope;
 use podlab_machine::cri::SignalSender;
 use podlab_machine::guest::write_line;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::{ExitStatus, HostPid};
+
+use super::Program;
+use super::template::Scope;
 
 impl Program {
     /// Sends the signal that an argument stands for.

@@ -1,6 +1,5 @@
 //! Programs backed by a data server, which controls their lifecycle.
 
-use super::Program;
 use podlab_engine::SimDuration;
 use podlab_machine::cri::{HttpRequest, HttpResponse, RAW_TCP, SocketId};
 use podlab_machine::guest::GuestContext;
@@ -9,6 +8,8 @@ use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::{ExitStatus, HostPid};
 use podlab_machine::kernel::run::Step;
 use podlab_machine::ready;
+
+use super::Program;
 
 /// The latency of a small in-memory request. Source: `redis-benchmark` with one client.
 const LATENCY: SimDuration = SimDuration::from_micros(100);

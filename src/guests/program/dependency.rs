@@ -4,8 +4,6 @@
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
-use super::Program;
-use super::template::Scope;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_guest_common::resolve::{Resolution, Resolver, resolve_locally};
 use podlab_machine::cri::{Outgoing, OutgoingId, OutgoingResult, resolved_address};
@@ -13,6 +11,9 @@ use podlab_machine::guest::write_line;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
 use podlab_machine::kernel::run::Step;
+
+use super::Program;
+use super::template::Scope;
 
 /// The default of database clients (`PGCONNECT_TIMEOUT` of `pg_isready`).
 const CONNECT_TIMEOUT: SimDuration = SimDuration::from_secs(3);

@@ -3,13 +3,14 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::Program;
-use super::template::Scope;
 use podlab_engine::SimTime;
 use podlab_machine::cri::{HttpRequest, SignalOutcome, SocketId, SocketOutcome};
 use podlab_machine::guest::{ComponentUpdate, Guest, GuestContext, Reply, Service, Step};
 use podlab_machine::kernel::Process;
 use podlab_machine::signal::Signal;
+
+use super::Program;
+use super::template::Scope;
 
 impl Guest for Program {
     fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {

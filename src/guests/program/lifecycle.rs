@@ -3,10 +3,6 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::dependency::DependencyCheck;
-use super::prometheus::Monitor;
-use super::shutdown::Shutdown;
-use super::template::{Scope, fill};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::GuestContext;
@@ -17,6 +13,11 @@ use podlab_machine::kernel::process::{ExitStatus, HostPid};
 use podlab_machine::kernel::run::Step;
 use podlab_machine::ready;
 use podlab_machine::signal::Signal;
+
+use super::dependency::DependencyCheck;
+use super::prometheus::Monitor;
+use super::shutdown::Shutdown;
+use super::template::{Scope, fill};
 
 const FILE_SUBCOMMAND: &str = "<file>";
 

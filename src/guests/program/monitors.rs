@@ -1,9 +1,10 @@
 //! Access from outside a machine to the Prometheus that runs in one of its containers.
 
-use crate::Program;
-use crate::prometheus::Monitor;
 use podlab_engine::SimTime;
 use podlab_machine::{ContainerId, Machine};
+
+use crate::Program;
+use crate::prometheus::Monitor;
 
 /// Extends [`Machine`], which knows no program itself.
 pub trait Monitors {

@@ -2,9 +2,10 @@
 //!
 //! Models `cmd/promtool`. **Not modelled.** Servers in other Pods, range queries, rule tests.
 
+use podlab_machine::guest::Context;
+
 use crate::Program;
 use crate::prometheus::configuration::{Configuration, parse_rules};
-use podlab_machine::guest::Context;
 
 const USAGE: &str = "usage: promtool query instant <server> <expr> | promtool check rules <file>... | promtool check config <file>";
 

@@ -2,8 +2,6 @@
 
 use std::sync::Arc;
 
-use super::Program;
-use super::template::Scope;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::cri::{HttpRequest, HttpResponse, RAW_TCP, SocketId};
 use podlab_machine::guest::{GuestContext, write_line};
@@ -12,6 +10,9 @@ use podlab_machine::image::spec::{ListenSpec, RouteSpec, Template, parse_duratio
 use podlab_machine::image::stand_in;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
+
+use super::Program;
+use super::template::Scope;
 
 const FILE_LATENCY: SimDuration = SimDuration::from_millis(1);
 const NGINX_NOT_FOUND: &str = "<html>\r\n<head><title>404 Not Found</title></head>\r\n<body>\r\n<center><h1>404 Not Found</h1></center>\r\n<hr><center>nginx</center>\r\n</body>\r\n</html>\r\n";

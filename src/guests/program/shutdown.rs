@@ -2,13 +2,14 @@
 
 use std::sync::Arc;
 
-use super::Program;
-use super::template::Scope;
 use podlab_engine::SimTime;
 use podlab_machine::image::spec::{ReactionSpec, parse_duration};
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::{ExitStatus, HostPid};
 use podlab_machine::signal::Signal;
+
+use super::Program;
+use super::template::Scope;
 
 /// A shutdown in progress.
 #[derive(Clone, Debug)]

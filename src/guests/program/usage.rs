@@ -1,11 +1,12 @@
 //! A program's memory and CPU usage.
 
-use super::Program;
-use super::template::{Scope, fill};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::image::spec::{Template, parse_bytes, parse_cpu};
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::{ExitStatus, HostPid};
+
+use super::Program;
+use super::template::{Scope, fill};
 
 /// How often growing memory is updated.
 const GROWTH_STEP: SimDuration = SimDuration::from_millis(250);

@@ -5,11 +5,12 @@
 
 use std::ops::Range;
 
+use podlab_engine::Sort;
+use podlab_model::limits::SHELL_TEXT_BYTES;
+
 use crate::State;
 use crate::builtin::shopt::Shopt;
 use crate::parse::{Parser, SyntaxError, SyntaxErrorKind};
-use podlab_engine::Sort;
-use podlab_model::limits::SHELL_TEXT_BYTES;
 
 /// How deep aliases may be made of aliases.
 const DEPTH_MAX: usize = 32;

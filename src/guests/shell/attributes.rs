@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
+use podlab_machine::image::Dialect;
+
 use crate::arithmetic;
 use crate::assign::{ExpandedAssignment, Value};
 use crate::state::{State, Subscript};
-use podlab_machine::image::Dialect;
 
 /// How many references may follow each other. Source: `NAMEREF_MAX` of bash.
 const REFERENCES_MAX: usize = 8;

@@ -2,6 +2,10 @@
 
 use std::sync::Arc;
 
+use podlab_engine::SimTime;
+use podlab_machine::kernel::descriptor::PipeId;
+use podlab_machine::signal::Signal;
+
 use crate::ast::Simple;
 use crate::attributes::Attributes;
 use crate::builtin::shopt::Shopts;
@@ -9,9 +13,6 @@ use crate::job_control::table::JobTable;
 use crate::readline::completion::spec::Specs;
 use crate::readline::history::History;
 use crate::state::{Job, State};
-use podlab_engine::SimTime;
-use podlab_machine::kernel::descriptor::PipeId;
-use podlab_machine::signal::Signal;
 
 /// Source: Knuth's multiplicative hash, 2³² divided by the golden ratio.
 const FORK_SCRAMBLER: u32 = 2_654_435_761;

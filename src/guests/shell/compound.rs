@@ -3,16 +3,17 @@
 
 use std::sync::Arc;
 
+use podlab_guest_common::escape::quote;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::cpu::BUILTIN_COST;
+use podlab_machine::kernel::process::HostPid;
+
 use super::ast::{CaseTerminator, Command, Compound, Function, Redirect, Word};
 use super::expand::{Expander, Memo, Pause};
 use super::frame::Frame;
 use super::select::Menu;
 use super::step::Flow;
 use super::{Shell, parse};
-use podlab_guest_common::escape::quote;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::cpu::BUILTIN_COST;
-use podlab_machine::kernel::process::HostPid;
 
 impl Shell {
     /// Puts a command on the stack. A function definition takes effect at once.

@@ -1,5 +1,8 @@
 //! `[[ … ]]`, and the patterns of `case`.
 
+use podlab_guest_common::pattern;
+use podlab_machine::image::Dialect;
+
 use crate::Shell;
 use crate::assign::{ExpandedAssignment, Value};
 use crate::ast::{Test, Word};
@@ -7,8 +10,6 @@ use crate::builtin::shopt::Shopt;
 use crate::expand::{Expander, Pause, PieceKind};
 use crate::extglob::Extended;
 use crate::utility::test;
-use podlab_guest_common::pattern;
-use podlab_machine::image::Dialect;
 
 const BAD_REGEX: i32 = 2;
 

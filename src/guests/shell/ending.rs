@@ -1,13 +1,14 @@
 //! How bash ends other than by `exit`: on an error, which may end only the line, and on a signal,
 //! after which it still cleans up.
 
-use crate::Shell;
-use crate::frame::Frame;
-use crate::state::TrapCondition;
 use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
 use podlab_machine::signal::Signal;
+
+use crate::Shell;
+use crate::frame::Frame;
+use crate::state::TrapCondition;
 
 /// The status of a parameter that must be set and is not. Only `bash -c` exits with it.
 const UNSET_PARAMETER: i32 = 127;

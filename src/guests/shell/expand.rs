@@ -6,17 +6,18 @@
 
 use std::sync::Arc;
 
+use podlab_guest_common::glob::{GlobOptions, expand_path_with};
+use podlab_guest_common::pattern;
+use podlab_machine::image::Dialect;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::HostPid;
+
 use super::arithmetic;
 use super::ast::{List, Name, Part, Quotes, Word};
 use super::builtin::shopt::Shopt;
 use super::frame::Frame;
 use super::split::{Field, Fields};
 use super::state::{State, Subscript};
-use podlab_guest_common::glob::{GlobOptions, expand_path_with};
-use podlab_guest_common::pattern;
-use podlab_machine::image::Dialect;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::process::HostPid;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum MemoValue {

@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
+use podlab_machine::image::Dialect;
+
 use crate::ast::{Command, Function};
 use crate::state::State;
 use crate::{Shell, parse, print};
-use podlab_machine::image::Dialect;
 
 const PREFIX: &str = "BASH_FUNC_";
 const SUFFIX: &str = "%%";

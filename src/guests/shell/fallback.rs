@@ -3,14 +3,15 @@
 
 use std::sync::Arc;
 
+use podlab_machine::image::Dialect;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::HostPid;
+
 use crate::Shell;
 use crate::ast::{Part, Simple, Word};
 use crate::builtin::shopt::Shopt;
 use crate::expand::Memo;
 use crate::frame::Frame;
-use podlab_machine::image::Dialect;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::process::HostPid;
 
 const HANDLER: &str = "command_not_found_handle";
 

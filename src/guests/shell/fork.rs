@@ -2,6 +2,13 @@
 
 use std::sync::Arc;
 
+use podlab_machine::image::Dialect;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::cpu::FORK_COST;
+use podlab_machine::kernel::descriptor::{OpenId, OpenKind};
+use podlab_machine::kernel::process::{Body, ExitStatus, HostPid, WaitReason};
+use podlab_machine::signal::Signal;
+
 use super::Shell;
 use super::ast::{AndOrList, Command, Compound, Connector, List, Pipeline};
 use super::frame::{Frame, ScriptOrigin};
@@ -9,12 +16,6 @@ use super::job_control::Started;
 use super::print;
 use super::state::{Job, TrapCondition};
 use super::step::Flow;
-use podlab_machine::image::Dialect;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::cpu::FORK_COST;
-use podlab_machine::kernel::descriptor::{OpenId, OpenKind};
-use podlab_machine::kernel::process::{Body, ExitStatus, HostPid, WaitReason};
-use podlab_machine::signal::Signal;
 
 impl Shell {
     /// Forks a subshell that runs `frames`.

@@ -2,6 +2,10 @@
 
 use std::sync::Arc;
 
+use podlab_engine::SimTime;
+use podlab_machine::kernel::descriptor::OpenId;
+use podlab_machine::kernel::process::HostPid;
+
 use super::ast::{AndOrList, Compound, List, Redirect, Simple};
 use super::builtin::read::ReadRequest;
 use super::expand::Memo;
@@ -10,9 +14,6 @@ use super::positional::Positional;
 use super::readline::Task;
 use super::select::Menu;
 use super::state::Variable;
-use podlab_engine::SimTime;
-use podlab_machine::kernel::descriptor::OpenId;
-use podlab_machine::kernel::process::HostPid;
 
 /// Descriptors as they were before a redirection.
 pub type SavedDescriptors = Vec<(i32, Option<OpenId>)>;

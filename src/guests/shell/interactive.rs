@@ -6,6 +6,12 @@
 //! `/etc/bash.bashrc` for bash. An interactive bash moves on to [`crate::readline`] as soon as it
 //! may.
 
+use podlab_machine::image::Dialect;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::descriptor::{OpenId, PipeId, ReadOutcome};
+use podlab_machine::kernel::process::{HostPid, WaitReason};
+use podlab_machine::signal::Signal;
+
 use super::Shell;
 use super::ast::List;
 use super::frame::{Frame, ScriptOrigin};
@@ -14,11 +20,6 @@ use super::readline::MARKS_VARIABLE;
 use super::readline::session::Session;
 use super::state::Variable;
 use super::step::Flow;
-use podlab_machine::image::Dialect;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::descriptor::{OpenId, PipeId, ReadOutcome};
-use podlab_machine::kernel::process::{HostPid, WaitReason};
-use podlab_machine::signal::Signal;
 
 /// What has been read of the next command.
 #[derive(Clone, Debug, Default)]

@@ -1,12 +1,13 @@
 //! Scripts that come through a descriptor, as in `source <(…)`. They are read whole before they run.
 
-use crate::Shell;
-use crate::frame::{Frame, ScriptOrigin};
-use crate::step::{Flow, HEAP_MAX};
 use podlab_guest_common::escaped_bytes;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::descriptor::{OpenId, OpenMode, ReadOutcome};
 use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
+
+use crate::Shell;
+use crate::frame::{Frame, ScriptOrigin};
+use crate::step::{Flow, HEAP_MAX};
 
 /// The frame that reads `file`, if that is the name of an open descriptor.
 pub(crate) fn from_descriptor(

@@ -1,14 +1,15 @@
 //! What the shell writes itself: the output of builtins, and error messages.
 
-use super::Shell;
-use super::frame::Frame;
-use super::step::Flow;
 use podlab_machine::fs::Errno;
 use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::descriptor::WriteOutcome;
 use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
 use podlab_machine::signal::Signal;
+
+use super::Shell;
+use super::frame::Frame;
+use super::step::Flow;
 
 impl Shell {
     /// Writes pending output, blocking while the pipe is full.

@@ -1,12 +1,13 @@
 //! Parameter expansion (`$x`, `${…}`) and dynamic variables such as `$RANDOM`.
 
+use podlab_machine::image::Dialect;
+use podlab_model::time::EPOCH_UNIX_SECONDS;
+
 use super::ast::{Colon, Name, Operation, Parameter, Part, Quotes, Word};
 use super::expand::{Expander, Pause, Piece, PieceKind};
 use super::frame::Frame;
 use super::state::{State, Subscript};
 use super::string_ops::substring;
-use podlab_machine::image::Dialect;
-use podlab_model::time::EPOCH_UNIX_SECONDS;
 
 impl Expander<'_, '_> {
     /// Expands a parameter; `$@` and arrays give several pieces.

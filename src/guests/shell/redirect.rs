@@ -1,17 +1,18 @@
 //! Redirections: opening files, here-documents, duplicating descriptors, and putting everything
 //! back.
 
-use super::Shell;
-use super::ast::{Redirect, RedirectAction, Word};
-use super::expand::{Expander, Pause};
-use super::frame::SavedDescriptors;
-use super::parameter::source_text;
 use podlab_guest_common::escaped_bytes;
 use podlab_machine::fs::{Errno, path};
 use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::descriptor::{OpenId, OpenKind, OpenMode};
 use podlab_machine::kernel::process::HostPid;
+
+use super::Shell;
+use super::ast::{Redirect, RedirectAction, Word};
+use super::expand::{Expander, Pause};
+use super::frame::SavedDescriptors;
+use super::parameter::source_text;
 
 /// A redirection whose words have been expanded.
 #[derive(Clone, Debug, PartialEq, Eq)]

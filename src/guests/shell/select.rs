@@ -4,6 +4,11 @@
 
 use std::sync::Arc;
 
+use podlab_guest_common::escape::quote;
+use podlab_machine::guest::write_line;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::cpu::BUILTIN_COST;
+use podlab_machine::kernel::process::HostPid;
 use unicode_width::UnicodeWidthStr;
 
 use crate::ast::Compound;
@@ -12,11 +17,6 @@ use crate::expand::Memo;
 use crate::frame::Frame;
 use crate::step::Flow;
 use crate::{Shell, parse};
-use podlab_guest_common::escape::quote;
-use podlab_machine::guest::write_line;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::cpu::BUILTIN_COST;
-use podlab_machine::kernel::process::HostPid;
 
 /// Without `$PS3` and `$COLUMNS`.
 const PROMPT: &str = "#? ";

@@ -2,6 +2,13 @@
 
 use std::sync::Arc;
 
+use podlab_machine::cri::MachineEventKind;
+use podlab_machine::fs::{Errno, path};
+use podlab_machine::image::Dialect;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::cpu::{BUILTIN_COST, FORK_COST};
+use podlab_machine::kernel::process::HostPid;
+
 use super::Shell;
 use super::assign::{ExpandedAssignment, Value};
 use super::ast::{Function, Simple};
@@ -11,12 +18,6 @@ use super::frame::{Frame, SavedDescriptors, Shadowed};
 use super::print;
 use super::redirect::Target;
 use super::step::Flow;
-use podlab_machine::cri::MachineEventKind;
-use podlab_machine::fs::{Errno, path};
-use podlab_machine::image::Dialect;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::cpu::{BUILTIN_COST, FORK_COST};
-use podlab_machine::kernel::process::HostPid;
 
 struct ExpandedCommand {
     argv: Vec<String>,

@@ -1,8 +1,9 @@
 //! Field splitting by `IFS`.
 
-use super::expand::{Piece, PieceKind};
 use podlab_guest_common::escaped_bytes;
 use podlab_guest_common::pattern;
+
+use super::expand::{Piece, PieceKind};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Field {

@@ -3,6 +3,14 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SimTime;
+use podlab_guest_common::escaped_bytes;
+use podlab_machine::fs::path;
+use podlab_machine::image::Dialect;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::environment::Variables;
+use podlab_machine::kernel::process::HostPid;
+
 use super::Shell;
 use super::ast::List;
 use super::frame::{Frame, ScriptCursor, ScriptOrigin};
@@ -11,13 +19,6 @@ use super::parse::{Parser, SyntaxError, is_name};
 use super::readline::Work;
 use super::startup::Startup;
 use super::state::{Options, State, Variable};
-use podlab_engine::SimTime;
-use podlab_guest_common::escaped_bytes;
-use podlab_machine::fs::path;
-use podlab_machine::image::Dialect;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::environment::Variables;
-use podlab_machine::kernel::process::HostPid;
 
 /// A shell's parsed command line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

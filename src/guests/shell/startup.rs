@@ -1,15 +1,16 @@
 //! The files that bash reads before its first command. Source: bash(1) of Ubuntu, "Invocation".
 
-use crate::builtin::Outcome;
-use crate::expand::Memo;
-use crate::readline::Work;
-use crate::start::read_script;
-use crate::{Shell, parse};
 use podlab_machine::fs::{Errno, path};
 use podlab_machine::guest::write_line;
 use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
+
+use crate::builtin::Outcome;
+use crate::expand::Memo;
+use crate::readline::Work;
+use crate::start::read_script;
+use crate::{Shell, parse};
 
 pub(crate) const VERSION: &str = "5.2.15(1)-release";
 

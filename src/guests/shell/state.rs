@@ -3,16 +3,17 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::arithmetic::Variables;
-use super::ast::Function;
-use super::bash_state::BashState;
-use super::positional::Positional;
 use podlab_engine::SimTime;
 use podlab_machine::image::Dialect;
 use podlab_machine::kernel::container::Environment;
 use podlab_machine::kernel::environment;
 use podlab_machine::kernel::process::HostPid;
 use podlab_machine::signal::Signal;
+
+use super::arithmetic::Variables;
+use super::ast::Function;
+use super::bash_state::BashState;
+use super::positional::Positional;
 
 /// An array subscript.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

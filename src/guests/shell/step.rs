@@ -2,10 +2,6 @@
 
 use std::sync::Arc;
 
-use super::Shell;
-use super::ast::{self, Connector};
-use super::frame::{Frame, ScriptOrigin};
-use super::state::TrapCondition;
 use podlab_engine::SimTime;
 use podlab_machine::cri::SignalOutcome;
 use podlab_machine::kernel::Kernel;
@@ -13,6 +9,11 @@ use podlab_machine::kernel::cpu::KIB_COST;
 use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
 use podlab_machine::kernel::run::Step;
 use podlab_machine::signal::Signal;
+
+use super::Shell;
+use super::ast::{self, Connector};
+use super::frame::{Frame, ScriptOrigin};
+use super::state::TrapCondition;
 
 /// Limits the nesting of `eval`, `.`, traps and functions.
 const FRAMES_MAX: usize = 4_000;

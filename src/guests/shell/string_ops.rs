@@ -1,8 +1,9 @@
 //! String operators of parameter expansion: `${x#…}`, `${x%…}`, `${x:…}` and `${x/…}`.
 
+use podlab_guest_common::pattern::{self, Pattern};
+
 use super::ast::{Extent, Word};
 use super::expand::{Expander, Pause};
-use podlab_guest_common::pattern::{self, Pattern};
 
 /// The most characters examined for one replacement.
 const EFFORT_MAX: usize = 4_000_000;

@@ -1,5 +1,11 @@
 //! Command substitution, `$(…)`, and process substitution, `<(…)` and `>(…)`.
 
+use podlab_guest_common::escaped_bytes;
+use podlab_machine::image::Dialect;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::descriptor::{OpenId, ReadOutcome};
+use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
+
 use super::Shell;
 use super::ast::List;
 use super::builtin::shopt::Shopt;
@@ -7,11 +13,6 @@ use super::expand::MemoValue;
 use super::fork::set_descriptor;
 use super::frame::{Frame, SavedDescriptors};
 use super::step::{Flow, HEAP_MAX};
-use podlab_guest_common::escaped_bytes;
-use podlab_machine::image::Dialect;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::descriptor::{OpenId, ReadOutcome};
-use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
 
 impl Shell {
     /// `$(…)`

@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
-use crate::Shell;
-use crate::ast::List;
-use crate::frame::Frame;
 use podlab_engine::SimTime;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
+
+use crate::Shell;
+use crate::ast::List;
+use crate::frame::Frame;
 
 /// Source: `TIMEFORMAT` in bash(1), and what `time -p` prints.
 const FORMAT: &str = "\nreal\t%3lR\nuser\t%3lU\nsys\t%3lS";

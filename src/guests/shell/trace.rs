@@ -1,11 +1,12 @@
 //! `set -x` tracing, with each dialect's quoting.
 
-use super::Shell;
-use super::assign::{ExpandedAssignment, Value};
 use podlab_guest_common::escape::{quote, quote_for_ash};
 use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
+
+use super::Shell;
+use super::assign::{ExpandedAssignment, Value};
 
 impl Shell {
     /// Traces a simple command.

@@ -1,12 +1,13 @@
 //! Waiting for child processes, and reporting those killed by a signal.
 
-use super::Shell;
-use super::frame::Frame;
-use super::step::Flow;
 use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
 use podlab_machine::signal::Signal;
+
+use super::Shell;
+use super::frame::Frame;
+use super::step::Flow;
 
 impl Shell {
     /// Prints `Terminated`, `Killed` and so on, as measured for each dialect.

@@ -1,9 +1,10 @@
 //! The options of `crictl`, `ssh` and `unshare`: each has its effect, is refused, or is named.
 
+use podlab_machine::cri::{ContainerConfig, SandboxConfig};
+
 use super::bench::Bench;
 use super::recorded_tools::{run, run_in};
 use super::tools::config;
-use podlab_machine::cri::{ContainerConfig, SandboxConfig};
 
 /// `shop/web` with two attempts of `app`, of which the first has ended, and then `default/db`.
 fn machine_with_pods() -> Bench {

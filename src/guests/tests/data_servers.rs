@@ -3,14 +3,14 @@
 use std::cell::RefCell;
 use std::fmt::Debug;
 
+use podlab_engine::CauseId;
+use podlab_guest_redis::{PROTOCOL, command_names};
+use podlab_machine::{ContainerConfig, ContainerId, HttpRequest};
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::{Config, RngSeed, TestRunner};
 
 use super::bench::Bench;
-use podlab_engine::CauseId;
-use podlab_guest_redis::{PROTOCOL, command_names};
-use podlab_machine::{ContainerConfig, ContainerId, HttpRequest};
 
 /// Cases in the `#[ignore]`d variants; the short variants take at most a second.
 const LONG_RUN_CASES: u32 = 20_000;

@@ -1,8 +1,9 @@
 //! Tests of images with subcommands or the wrong architecture, and of termination records.
 
-use super::bench::Bench;
 use podlab_machine::cri::*;
 use podlab_machine::signal::Signal;
+
+use super::bench::Bench;
 
 fn agnhost(bench: &mut Bench, args: &[&str]) -> ContainerId {
     let image = "registry.k8s.io/e2e-test-images/agnhost:2.53".into();

@@ -1,8 +1,9 @@
 //! Output tests of long-running and Pod inspection tools, in busybox and Debian images.
 
+use podlab_machine::cri::*;
+
 use super::bench::Bench;
 use super::tools::{config, exec, pod};
-use podlab_machine::cri::*;
 
 /// Runs commands in a container of the image, and returns them with their output.
 fn transcript(image: &str, commands: &[&str]) -> String {

@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
-use super::bench::Bench;
-use super::tools::{config, exec};
 use podlab_engine::SimDuration;
 use podlab_machine::cri::ContainerId;
 use podlab_machine::guest::{Command, Installed};
 use podlab_machine::{Catalogue, Machine, MachineConfig};
+
+use super::bench::Bench;
+use super::tools::{config, exec};
 
 /// Starts a script in an Ubuntu that has the two tools, as nodes do.
 fn start(script: &str) -> (Bench, ContainerId) {

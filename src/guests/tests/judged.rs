@@ -2,9 +2,10 @@
 
 use std::process::Command;
 
+use podlab_test_macros::needs;
+
 use super::bench::Bench;
 use super::tools::{config, exec};
-use podlab_test_macros::needs;
 
 /// The tools that the scripts may use.
 const TOOLS: &str = "awk cut date env find head sed sort stat tar tee timeout xargs";

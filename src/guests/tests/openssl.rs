@@ -5,10 +5,11 @@
 
 use std::sync::Arc;
 
-use super::bench::Bench;
-use super::tools::{config, exec};
 use podlab_machine::guest::{Command, Installed};
 use podlab_machine::{Catalogue, Machine, MachineConfig};
+
+use super::bench::Bench;
+use super::tools::{config, exec};
 
 /// Runs a script in an Ubuntu that has the tool, as nodes do.
 fn run(script: &str) -> String {

@@ -1,9 +1,10 @@
 //! Tests of PostgreSQL in a container: output against a recording of a real server, and persistence
 //! on volumes.
 
+use podlab_machine::{ContainerConfig, Mount, Signal};
+
 use super::bench::Bench;
 use super::redis::volume;
-use podlab_machine::{ContainerConfig, Mount, Signal};
 
 fn postgres(image: &str, mounts: Vec<Mount>, env: &[(&str, &str)]) -> ContainerConfig {
     let env = env.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect();

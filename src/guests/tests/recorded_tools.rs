@@ -7,11 +7,12 @@
 use std::net::SocketAddr;
 use std::sync::Arc;
 
-use super::bench::Bench;
 use podlab_engine::{CauseId, SimDuration};
 use podlab_machine::cri::*;
 use podlab_machine::http::format_request;
 use podlab_machine::runtime::login::Login;
+
+use super::bench::Bench;
 
 const RECORDING: &str = include_str!("tools_recording.txt");
 

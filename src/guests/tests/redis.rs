@@ -1,11 +1,12 @@
 //! Tests of Redis in a container: client sessions and persistence.
 
-use super::bench::Bench;
 use podlab_engine::{CauseId, SimDuration};
 use podlab_machine::{
     ContainerConfig, ContainerId, ExecConfig, MachineEventKind, Mount, MountSource, Signal,
     VolumeHandle, VolumeOptions,
 };
+
+use super::bench::Bench;
 
 impl Bench {
     /// Runs a command in a container and returns its output, followed by the exit code unless that

@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
-use super::bench::Bench;
-use super::tools::{config, exec};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::guest::{Command, Context, Guest, GuestContext, Installed, Step};
 use podlab_machine::{Catalogue, Machine, MachineConfig};
+
+use super::bench::Bench;
+use super::tools::{config, exec};
 
 fn shout(context: &mut Context<'_, '_>) -> i32 {
     context.print_line(&context.argv[1..].join(" ").to_uppercase());

@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
-use super::bench::Bench;
 use podlab_engine::{CauseId, SimTime};
 use podlab_machine::Machine;
 use podlab_machine::cri::*;
 use podlab_machine::signal::Signal;
+
+use super::bench::Bench;
 
 #[test]
 fn nginx_answers_and_leaves_on_term_and_quit() {

@@ -2,9 +2,10 @@
 
 use std::sync::Arc;
 
-use super::bench::Bench;
 use podlab_engine::CauseId;
 use podlab_machine::cri::*;
+
+use super::bench::Bench;
 
 struct Console {
     bench: Bench,

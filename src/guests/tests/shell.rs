@@ -3,10 +3,11 @@
 
 use std::process::Command;
 
-use super::bench::Bench;
 use podlab_engine::SimDuration;
 use podlab_machine::cri::{ContainerConfig, ContainerId, ExecConfig, MachineEventKind};
 use podlab_machine::signal::Signal;
+
+use super::bench::Bench;
 
 fn container(image: &str, command: &[&str]) -> ContainerConfig {
     let command = command.iter().map(|word| (*word).to_owned()).collect();

@@ -1,8 +1,9 @@
 //! Tests of tools in containers: files, volumes, and networking against a fake cluster network.
 
-use super::bench::Bench;
 use podlab_engine::CauseId;
 use podlab_machine::cri::*;
+
+use super::bench::Bench;
 
 pub(super) fn pod() -> SandboxConfig {
     SandboxConfig {

@@ -1,8 +1,9 @@
 //! `pwd`, `basename`, `dirname`, `which`.
 
-use crate::usage::{CommandLine, fail_usage};
 use podlab_machine::fs::path;
 use podlab_machine::guest::Context;
+
+use crate::usage::{CommandLine, fail_usage};
 
 pub fn pwd(context: &mut Context<'_, '_>) -> i32 {
     let mut cwd = context.cwd();

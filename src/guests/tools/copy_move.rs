@@ -1,11 +1,12 @@
 //! `cp` and `mv`.
 
-use super::files::destination;
-use crate::usage::{CommandLine, fail_usage};
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Errno, Meta, Node, View, path};
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
+
+use super::files::destination;
+use crate::usage::{CommandLine, fail_usage};
 
 /// `cp [-r] source… target`
 pub fn cp(context: &mut Context<'_, '_>) -> i32 {

@@ -2,15 +2,15 @@
 
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
-
-use crate::date_input::parse_date;
-use crate::ls::lstat;
-use crate::usage::{CommandLine, fail_usage};
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::security::Syscall;
 use podlab_model::time::EPOCH_UNIX_SECONDS;
 use podlab_model::time::timestamp;
+
+use crate::date_input::parse_date;
+use crate::ls::lstat;
+use crate::usage::{CommandLine, fail_usage};
 
 const DEFAULT_FORMAT: &str = "%a %b %e %H:%M:%S UTC %Y";
 

@@ -1,12 +1,13 @@
 //! `du`: disk usage of files and directories.
 
-use super::ls::child_path;
-use super::ls::{FileInfo, lstat};
-use super::memory::human_size;
 use podlab_machine::fs::{Errno, View};
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::options::Arguments;
+
+use super::ls::child_path;
+use super::ls::{FileInfo, lstat};
+use super::memory::human_size;
 
 struct Entry {
     name: String,

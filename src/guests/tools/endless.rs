@@ -3,12 +3,13 @@
 //!
 //! Where nobody will ever see a result, only the time is simulated.
 
-use crate::ToolProcess;
-use crate::filters::Stream;
 use podlab_machine::guest::{GuestContext, Step};
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::descriptor::{OpenId, OpenKind, PipeId};
 use podlab_machine::kernel::process::{HostPid, ProcessState, WaitReason};
+
+use crate::ToolProcess;
+use crate::filters::Stream;
 
 /// The processor time of one piece of such work, in microseconds.
 pub(crate) const BURN_MICROS: u64 = 100_000;

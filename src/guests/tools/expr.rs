@@ -3,11 +3,11 @@
 //! Source of grammar and messages: POSIX, GNU coreutils 9.1 (`match`, `substr`, `index` and
 //! `length` are GNU and busybox extensions).
 
+use podlab_machine::guest::Context;
+use podlab_machine::image::executable::Flavour;
 use regex::Regex;
 
 use super::posix_regex::{Syntax, translate_regex};
-use podlab_machine::guest::Context;
-use podlab_machine::image::executable::Flavour;
 
 /// The maximum nesting depth of parentheses and of keywords such as `length`.
 const DEPTH_MAX: usize = 100;

@@ -1,12 +1,13 @@
 //! Making and removing files: `mkdir`, `rmdir`, `rm`, `touch`, `ln`, `mktemp`.
 
-use crate::ls::child_path;
-use crate::usage::{CommandLine, fail_usage};
 use podlab_guest_common::file_mode::{apply_mode, is_mode};
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Errno, Node, path};
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
+
+use crate::ls::child_path;
+use crate::usage::{CommandLine, fail_usage};
 
 /// Applies an action to every operand and reports each failure. The status is 1 if any failed.
 fn for_each_operand(

@@ -3,9 +3,10 @@
 //! Shows what the CNI bridge plugin sets up: `eth0` in a /24 whose first address is the default
 //! gateway.
 
-use super::interface::{Interface, in_subnet, interfaces};
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
+
+use super::interface::{Interface, in_subnet, interfaces};
 
 /// podlab has only IPv4, and colours are for terminals that ask for them.
 const OPTIONS: [&str; 5] = ["-4", "-br", "-brief", "-c", "-color"];

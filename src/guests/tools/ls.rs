@@ -4,10 +4,6 @@
 
 use std::cmp::Reverse;
 
-use super::memory::human_size;
-use crate::ls_layout::Layout;
-use crate::stat::inode;
-use crate::usage::{CommandLine, fail_usage};
 use podlab_engine::Sort;
 use podlab_guest_common::users::{NamesById, group_names, user_names};
 use podlab_machine::fs::view::NodeRef;
@@ -15,6 +11,11 @@ use podlab_machine::fs::{Errno, Meta, View, path};
 use podlab_machine::guest::{CommandError, Context};
 use podlab_machine::image::executable::Flavour;
 use podlab_model::time::EPOCH_UNIX_SECONDS;
+
+use super::memory::human_size;
+use crate::ls_layout::Layout;
+use crate::stat::inode;
+use crate::usage::{CommandLine, fail_usage};
 
 /// The allocation unit of files, and the size of a directory.
 const BLOCK_SIZE: u64 = 4_096;

@@ -1,12 +1,12 @@
 //! How `ls` shows names: in columns, in quotes, in colours, and with a mark for their kind.
 
+use podlab_machine::guest::Context;
+use podlab_machine::image::executable::Flavour;
 use unicode_width::UnicodeWidthStr;
 
 use crate::ls::FileInfo;
 use crate::terminal::{is_terminal, output_width, wants_colour};
 use crate::usage::CommandLine;
-use podlab_machine::guest::Context;
-use podlab_machine::image::executable::Flavour;
 
 /// The blanks between columns.
 const GAP: usize = 2;

@@ -1,10 +1,11 @@
 //! `mount` and `df`: what is mounted in the container, and how full it is.
 
-use super::memory::human_size;
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::mount_table::{MountEntry, mount_table};
 use podlab_machine::options::Arguments;
+
+use super::memory::human_size;
 
 /// `mount`: only lists, because containers lack the privilege to mount.
 pub fn mount(context: &mut Context<'_, '_>) -> i32 {

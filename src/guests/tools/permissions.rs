@@ -1,12 +1,13 @@
 //! `chmod` and `chown`: file modes and ownership.
 
-use crate::usage::{CommandLine, fail_usage};
 use podlab_guest_common::file_mode::{apply_mode, is_mode};
 use podlab_machine::fs::tree::Meta;
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Errno, View};
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
+
+use crate::usage::{CommandLine, fail_usage};
 
 /// `chmod [-R] mode path…`: octal, or `+x` and the like.
 pub fn chmod(context: &mut Context<'_, '_>) -> i32 {

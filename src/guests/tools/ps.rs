@@ -1,7 +1,5 @@
 //! `ps`, `pidof`, `pgrep` and `pkill`: the processes of the namespace.
 
-use crate::ps_selection::{Selection, Session};
-use crate::usage::CommandLine;
 use podlab_engine::Sort;
 use podlab_guest_common::users::user_names;
 use podlab_machine::cri::SignalSender;
@@ -13,6 +11,9 @@ use podlab_machine::kernel::{Kernel, Process, Sandbox};
 use podlab_machine::options::Arguments;
 use podlab_machine::signal::Signal;
 use podlab_model::time::EPOCH_UNIX_SECONDS;
+
+use crate::ps_selection::{Selection, Session};
+use crate::usage::CommandLine;
 
 /// A process as tools show it.
 pub(super) struct ProcessRow {

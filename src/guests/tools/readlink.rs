@@ -1,9 +1,10 @@
 //! `readlink` and `realpath`: resolve symbolic links.
 
-use crate::usage::{CommandLine, fail_usage};
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Errno, path};
 use podlab_machine::guest::Context;
+
+use crate::usage::{CommandLine, fail_usage};
 
 /// `readlink [-efmn] path…`, `realpath [-emqs] path…`
 pub fn readlink(context: &mut Context<'_, '_>) -> i32 {

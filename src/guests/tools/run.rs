@@ -3,8 +3,6 @@
 use std::any::Any;
 use std::sync::Arc;
 
-use crate::filters::Stream;
-use crate::job::Seq;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_guest_common::stdio;
 use podlab_machine::cri::{HttpRequest, MachineEventKind, SignalOutcome, SocketId};
@@ -20,6 +18,9 @@ use podlab_machine::kernel::exec::SessionIo;
 use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
 use podlab_machine::kernel::run::Step;
 use podlab_machine::signal::Signal;
+
+use crate::filters::Stream;
+use crate::job::Seq;
 
 /// The memory that every tool uses, in bytes.
 const TOOL_MEMORY: u64 = 400 << 10;

@@ -1,11 +1,12 @@
 //! `sed -i`: files changed in place.
 
-use crate::filters::sed::{self, Sed};
 use podlab_guest_common::escaped_bytes;
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::options::{Arguments, Syntax};
+
+use crate::filters::sed::{self, Sed};
 
 /// A script that loops for more rounds than this on one file is abandoned.
 const ROUNDS_MAX: usize = 2_000;

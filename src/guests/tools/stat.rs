@@ -1,12 +1,13 @@
 //! `stat`: prints file metadata.
 
-use super::ls::{FileInfo, format_mode, lstat};
 use podlab_guest_common::format::WIDTH_MAX;
 use podlab_guest_common::users::{group_names, user_names};
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::options::{Arg, Parser};
 use podlab_model::time::EPOCH_UNIX_SECONDS;
+
+use super::ls::{FileInfo, format_mode, lstat};
 
 /// Bytes in what `stat` calls a block.
 const SECTOR: u64 = 512;

@@ -5,10 +5,11 @@
 
 use std::sync::Arc;
 
-use crate::usage::CommandLine;
-use crate::whole_input::read_option_file;
 use podlab_machine::guest::Context;
 use podlab_machine::kernel::settings::assignments;
+
+use crate::usage::CommandLine;
+use crate::whole_input::read_option_file;
 
 const NO_SUCH_KEY: &str = "cannot stat";
 

@@ -1,11 +1,12 @@
 //! System information: `hostname`, `hostnamectl`, `id`, `whoami`, `uname`, `nproc`, `printenv`.
 
-use crate::usage::CommandLine;
 use podlab_engine::Sort;
 use podlab_guest_common::users::{NamesById, group_names, user_names};
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::security::Syscall;
+
+use crate::usage::CommandLine;
 
 const KERNEL_RELEASE: &str = "6.8.0";
 

@@ -1,5 +1,8 @@
 //! The tools by name: where each is installed, and its code.
 
+use podlab_machine::guest::Installed::{BusyboxAndNodes, Everywhere, Gnu, Nodes, OnRequest};
+use podlab_machine::guest::{Command, boxed};
+
 use crate::awk::Awk;
 use crate::filters::{self, start as filter};
 use crate::job::{Find, Getent, Ping, Seq, Sleep, Stress, Timeout, Top, Xargs, Yes, dd, exec};
@@ -11,8 +14,6 @@ use crate::{
     allocate, basics, copy_move, date, du, expr, files, interface, ip, ls, memory, modules, mounts,
     net, netstat, permissions, ps, readlink, stat, swap, sysctl, system_info, tar, usage,
 };
-use podlab_machine::guest::Installed::{BusyboxAndNodes, Everywhere, Gnu, Nodes, OnRequest};
-use podlab_machine::guest::{Command, boxed};
 
 /// The tools of this crate, for the registry.
 pub const COMMANDS: &[Command] = &usage::checked::<{ TOOLS.len() }>(TOOLS);

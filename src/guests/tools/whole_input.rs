@@ -1,7 +1,5 @@
 //! The guest of a tool that reads all of its inputs before it does anything.
 
-use crate::run::take_output;
-use crate::usage::CommandLine;
 use podlab_guest_common::stdio::LineReader;
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::{Context, Guest, GuestContext, Step};
@@ -10,6 +8,9 @@ use podlab_machine::kernel::descriptor::{OpenMode, WriteOutcome};
 use podlab_machine::kernel::process::ExitStatus;
 use podlab_machine::ready;
 use podlab_model::limits::TOOL_INPUT_BYTES;
+
+use crate::run::take_output;
+use crate::usage::CommandLine;
 
 /// A file that has been read.
 #[derive(Clone, Debug)]

@@ -15,10 +15,9 @@ mod transformers;
 use std::cell::RefCell;
 use std::sync::Arc;
 
-use serde_json::Value;
-
 use podlab_engine::{Sort, SortedMap, SortedSet};
 use podlab_model::{Kind, yaml};
+use serde_json::Value;
 
 use crate::cmd::process::url;
 use crate::failure::Failure;

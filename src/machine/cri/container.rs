@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
+use podlab_engine::{CauseId, SimDuration, SimTime};
+
 use super::id::{ContainerId, SandboxId, VolumeHandle};
 use super::privileges::{Privileges, SecurityProfile};
 use super::service_variables::ServiceVariables;
 use crate::signal::Signal;
-use podlab_engine::{CauseId, SimDuration, SimTime};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ContainerConfig {

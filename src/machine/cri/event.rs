@@ -2,13 +2,14 @@
 
 use std::sync::Arc;
 
+use podlab_engine::{CauseId, SimDuration, SimTime};
+
 use super::container::{Exit, LogStream};
 use super::error::RuntimeError;
 use super::id::{ChannelId, ContainerId, ExecId, OutgoingId, PullId, SandboxId, SocketId};
 use super::image::ImageInfo;
 use super::message::Message;
 use super::socket::{Outgoing, SocketOutcome};
-use podlab_engine::{CauseId, SimDuration, SimTime};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MachineEvent {

@@ -2,8 +2,9 @@
 
 use std::sync::Arc;
 
-use crate::signal::Signal;
 use podlab_engine::{CauseId, SimTime};
+
+use crate::signal::Signal;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SignalSender {

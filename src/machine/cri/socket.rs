@@ -3,9 +3,10 @@
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
+use podlab_engine::SimTime;
+
 use super::certificate::Certificate;
 use super::id::SocketId;
-use podlab_engine::SimTime;
 
 /// The [`HttpRequest::method`] of a datagram. The body of the response is the datagram that comes
 /// back.

@@ -3,10 +3,11 @@
 use std::ops::Deref;
 use std::sync::Arc;
 
+use podlab_engine::{SimTime, VecMap};
+
 use super::errno::Errno;
 use crate::image::Executable;
 use crate::lazy::Lazy;
-use podlab_engine::{SimTime, VecMap};
 
 /// Owner, permissions and time of a file or folder.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

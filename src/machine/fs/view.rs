@@ -3,13 +3,14 @@
 
 use std::sync::Arc;
 
+use podlab_engine::{SimTime, SortedSet};
+
 use super::errno::Errno;
 use super::path;
 use super::tree::{Directory, File, Node};
 use super::volume::Volumes;
 use crate::cri::{Mount, MountSource, VolumeHandle};
 use crate::security::Confinement;
-use podlab_engine::{SimTime, SortedSet};
 
 /// Links followed before giving up; Linux allows 40.
 const LINKS_MAX: usize = 40;

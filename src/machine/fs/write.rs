@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
+use podlab_model::limits::FILE_BYTES;
+
 use super::device::{CHARACTER_DEVICE, TMPFS_SIZE};
 use super::errno::Errno;
 use super::tree::{Content, Directory, File, Meta, Node};
 use super::view::{NodeRef, ResolvedPath, SETGID, Tree, View};
 use crate::security::Syscall;
-use podlab_model::limits::FILE_BYTES;
 
 impl View<'_> {
     /// Empties or creates a file, like `open(O_CREAT | O_TRUNC)`.

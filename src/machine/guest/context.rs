@@ -3,6 +3,8 @@
 use std::sync::Arc;
 
 use jiff::Timestamp;
+use podlab_engine::{CauseId, SimTime};
+use podlab_model::time::EPOCH_UNIX_SECONDS;
 
 use super::Output;
 use crate::cri::MachineEventKind;
@@ -10,8 +12,6 @@ use crate::fs::{Errno, File, Node, View, path};
 use crate::kernel::Kernel;
 use crate::kernel::container::Environment;
 use crate::kernel::process::{HostPid, Process};
-use podlab_engine::{CauseId, SimTime};
-use podlab_model::time::EPOCH_UNIX_SECONDS;
 
 /// The guest's process and kernel, borrowed for one step.
 #[derive(Debug)]

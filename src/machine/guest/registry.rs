@@ -1,10 +1,11 @@
 //! The registry, in which the kernel finds the code behind an executable file.
 
+use podlab_engine::{SimTime, SortedMap};
+
 use super::{CommandError, Context, Finished, Guest, GuestContext, Step};
 use crate::image::executable::{Executable, Flavour};
 use crate::image::spec::BuiltinKind;
 use crate::kernel::environment::Variables;
-use podlab_engine::{SimTime, SortedMap};
 
 /// The exit code of a file that cannot be executed.
 const CANNOT_EXECUTE: i32 = 126;

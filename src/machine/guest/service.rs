@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::kernel::Process;
 use podlab_engine::{SimDuration, SimTime};
+
+use crate::kernel::Process;
 
 /// A guest whose use of CPU and memory is described and not measured, and which the cluster may
 /// steer because it stands for one of its components.

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use podlab_engine::{SortedMap, SortedSet, hex};
+use podlab_model::from_value;
 use sha2::{Digest, Sha256};
 
 use super::behaviour::Behaviour;
@@ -17,7 +18,6 @@ use crate::fs::{Directory, host};
 use crate::guest::Registry;
 use crate::lazy::Lazy;
 use crate::signal::Signal;
-use podlab_model::from_value;
 
 const BUILT_IN: &[(&str, &str)] = &[
     ("system.yaml", include_str!("../../../assets/images/system.yaml")),

@@ -3,10 +3,11 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+use podlab_engine::{CauseId, SimDuration, SimTime, SortedMap};
+
 use super::catalogue::{Catalogue, Image, OWN_REGISTRY};
 use super::reference::Reference;
 use crate::cri::{Credentials, PullId, Registries, RegistryState};
-use podlab_engine::{CauseId, SimDuration, SimTime, SortedMap};
 
 /// The time to fetch a manifest; typical of public registries.
 const RESOLVE_DURATION: SimDuration = SimDuration::from_millis(350);

@@ -3,10 +3,11 @@
 
 use std::collections::VecDeque;
 
+use podlab_engine::CauseId;
+
 use super::process::HostPid;
 use super::{Kernel, Sandbox};
 use crate::cri::{ChannelId, ExecId, MachineEventKind, Message};
-use podlab_engine::CauseId;
 
 /// A process that leaves so many bytes unread loses its channel, as a client that does not read
 /// loses its connection. podlab's own limit.

@@ -4,9 +4,10 @@
 //! catches up. Time spent blocked also counts towards catching up. The lead is inherited across
 //! fork and exec.
 
+use podlab_engine::{SimDuration, SimTime};
+
 use super::Kernel;
 use super::process::HostPid;
-use podlab_engine::{SimDuration, SimTime};
 
 /// The cost of a builtin, in microseconds. Measured: dash 0.5.12 does about a million `[ … ]` and
 /// `i=$((i+1))` a second on a desktop processor, bash a quarter of that; a container's share of a

@@ -1,11 +1,12 @@
 //! Exec and attach sessions: their input, output and timeouts.
 
+use podlab_engine::{CauseId, SimTime};
+use podlab_model::limits::OUTPUT_BYTES;
+
 use super::Kernel;
 use super::descriptor::{OpenId, PipeId};
 use super::process::{ExitStatus, HostPid};
 use crate::cri::{ContainerId, ExecId, LogStream, MachineEventKind};
-use podlab_engine::{CauseId, SimTime};
-use podlab_model::limits::OUTPUT_BYTES;
 
 /// Where a client's input goes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

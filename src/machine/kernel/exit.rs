@@ -1,10 +1,11 @@
 //! Process exit: closing descriptors, reparenting orphans, reaping zombies, and container exit.
 
+use podlab_engine::CauseId;
+
 use super::Kernel;
 use super::process::{ExitStatus, HostPid, PidNamespace, Process, ProcessState, WaitReason};
 use crate::cri::{ContainerId, Exit, ExitReason, MachineEventKind, ProcessExit};
 use crate::signal::Signal;
-use podlab_engine::CauseId;
 
 impl Kernel<'_> {
     /// A process and all its descendants, the process first.

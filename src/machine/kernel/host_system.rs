@@ -6,10 +6,10 @@
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 
+use podlab_engine::{SimTime, Sort, hex};
 use sha2::{Digest, Sha256};
 
 use super::Kernel;
-use podlab_engine::{SimTime, Sort, hex};
 
 /// Pods reach themselves through a Service with every network plugin.
 pub const HAIRPIN_MODE: &str = "hairpin-veth";

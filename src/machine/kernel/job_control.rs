@@ -3,13 +3,14 @@
 //! A terminal has none until a shell [takes](Kernel::take_terminal) it. Its keys then signal the
 //! foreground group only, and any other group that reads it is stopped (credentials(7)).
 
+use podlab_engine::CauseId;
+
 use super::Kernel;
 use super::descriptor::PipeId;
 use super::process::{Body, HostPid, Process, ProcessState};
 use crate::cri::SignalSender;
 use crate::guest::Guest;
 use crate::signal::Signal;
-use podlab_engine::CauseId;
 
 /// The signal that has stopped a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,12 +1,13 @@
 //! podlab's own limits as a process meets them, and what processes hold of the host's memory.
 
+use podlab_model::limits::{FILE_BYTES, Limit, POD_PROCESSES, VARIABLE_BYTES};
+
 use super::Kernel;
 use super::descriptor::{OpenId, OpenKind};
 use super::process::{Body, HostPid, Process};
 use super::sandbox::Sandbox;
 use crate::cri::{ContainerId, LogStream};
 use crate::guest::Guest;
-use podlab_model::limits::{FILE_BYTES, Limit, POD_PROCESSES, VARIABLE_BYTES};
 
 /// A process without its data.
 const PROCESS_BYTES: u64 = 2 << 10;

@@ -7,8 +7,9 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use crate::cri::{LogLine, LogStream};
 use podlab_engine::{SimDuration, SimTime};
+
+use crate::cri::{LogLine, LogStream};
 
 /// `containerLogMaxSize`
 const FILE_BYTES_MAX: u64 = 10 << 20;

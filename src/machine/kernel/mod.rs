@@ -40,9 +40,10 @@ pub use shared::{Shared, Timer};
 
 use std::sync::Arc;
 
+use podlab_engine::{CauseId, SimTime};
+
 use crate::cri::{ContainerId, MachineEvent, MachineEventKind};
 use crate::fs::View;
-use podlab_engine::{CauseId, SimTime};
 
 /// The initial umask of container processes.
 pub const UMASK: u16 = 0o022;

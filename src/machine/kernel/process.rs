@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
+use podlab_engine::{CauseId, SimTime, VecMap};
+
 use super::container::Environment;
 use super::cpu::CpuAccount;
 use super::descriptor::{OpenId, PipeId};
 use crate::cri::{ContainerId, ExecId, OutgoingId, SignalSender};
 use crate::signal::Signal;
-use podlab_engine::{CauseId, SimTime, VecMap};
 
 pub use super::body::Body;
 

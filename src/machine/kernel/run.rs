@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
+use podlab_engine::SimTime;
+
 use super::Kernel;
 use super::cpu::EXEC_COST;
 use super::process::{Body, ExitStatus, HostPid, ProcessState, WaitReason};
 use super::shared::Timer;
 use crate::guest::GuestContext;
-use podlab_engine::SimTime;
 
 /// The result of stepping a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

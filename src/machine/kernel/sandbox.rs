@@ -3,6 +3,8 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+use podlab_engine::{SimTime, VecMap};
+
 use super::channel::Channel;
 use super::container::Container;
 use super::descriptor::{OpenFile, OpenId, Pipe, PipeId};
@@ -15,7 +17,6 @@ use crate::cri::{
     SocketId,
 };
 use crate::fs::{Directory, File, Node};
-use podlab_engine::{SimTime, VecMap};
 
 #[derive(Clone, Debug)]
 pub struct Sandbox {

@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::{Agenda, CauseId, SimTime, VecMap};
+
 use super::host_system::{HostSystem, ServiceProcess};
 use super::limits::Restrictions;
 use super::process::HostPid;
@@ -13,7 +15,6 @@ use crate::fs::{Directory, Disk, Volumes, host};
 use crate::guest::Registry;
 use crate::image::{Catalogue, Image};
 use crate::signal::Signal;
-use podlab_engine::{Agenda, CauseId, SimTime, VecMap};
 
 /// The Ethernet MTU less VXLAN overhead; the network plugin may override it.
 const POD_MTU: u32 = 1_450;

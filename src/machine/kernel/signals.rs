@@ -5,12 +5,13 @@
 
 use std::sync::Arc;
 
+use podlab_engine::CauseId;
+
 use super::Kernel;
 use super::job_control::Stop;
 use super::process::{Body, ExitStatus, HostPid, ProcessState};
 use crate::cri::{SignalOutcome, SignalRecord, SignalSender};
 use crate::signal::{DefaultAction, Signal};
-use podlab_engine::CauseId;
 
 impl Kernel<'_> {
     pub fn send_signal(

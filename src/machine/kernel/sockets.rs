@@ -3,6 +3,8 @@
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
+use podlab_engine::{CauseId, SimDuration, SimTime};
+
 use super::Kernel;
 use super::process::{Body, HostPid};
 use super::shared::Timer;
@@ -12,7 +14,6 @@ use crate::cri::{
 };
 use crate::fs::Errno;
 use crate::guest::GuestContext;
-use podlab_engine::{CauseId, SimDuration, SimTime};
 
 /// An inbound connection that awaits its response.
 #[derive(Clone, Debug)]

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use podlab_engine::{CauseId, VecMap};
+
 use super::Kernel;
 use super::container::Environment;
 use super::cpu::CpuAccount;
@@ -17,7 +19,6 @@ use crate::image::Executable;
 use crate::image::catalogue::DEFAULT_PATH;
 use crate::image::executable::{Flavour, Tool};
 use crate::security::Syscall;
-use podlab_engine::{CauseId, VecMap};
 
 /// How deep `#!` lines may point at scripts; Linux allows 4.
 const INTERPRETERS_MAX: usize = 4;

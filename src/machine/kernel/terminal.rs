@@ -7,6 +7,8 @@
 
 use std::collections::VecDeque;
 
+use podlab_engine::CauseId;
+
 use super::Kernel;
 use super::descriptor::{OpenId, OpenKind, PipeId, ReadOutcome};
 use super::job_control::{Controller, Stop};
@@ -14,7 +16,6 @@ use super::line_editor::{KeyOutcome, LineEditor};
 use super::process::{HostPid, Process, ProcessState};
 use crate::cri::{ContainerId, ExecId, LogStream, SignalSender};
 use crate::signal::Signal;
-use podlab_engine::CauseId;
 
 /// Source: the defaults of `VEOF` and `VSUSP` in termios(3).
 const CTRL_D: u8 = 0x04;

@@ -1,11 +1,12 @@
 //! Cluster components whose process runs in a container while their logic is simulated outside the
 //! machine.
 
+use podlab_engine::{SimDuration, SimTime};
+
 use super::Machine;
 use crate::cri::ContainerId;
 use crate::guest::{ComponentUpdate, write_line};
 use crate::kernel::{HostPid, Kernel, Process};
-use podlab_engine::{SimDuration, SimTime};
 
 impl Machine {
     /// The component that a container runs, such as `metrics-server`; `None` for ordinary programs

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use podlab_engine::{CauseId, SimTime};
+
 use super::Machine;
 use crate::cri::{
     Cgroup, ContainerConfig, ContainerId, ContainerState, ContainerStatus, ExecConfig, ExecId,
@@ -15,7 +17,6 @@ use crate::kernel::environment::Variables;
 use crate::kernel::process::{ExitStatus, ProcessState};
 use crate::security::Confinement;
 use crate::signal::Signal;
-use podlab_engine::{CauseId, SimTime};
 
 /// The termination message is the last this many bytes. Source: `pkg/kubelet/container/runtime.go`.
 const TERMINATION_MESSAGE_MAX: usize = 4096;

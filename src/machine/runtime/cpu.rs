@@ -7,10 +7,11 @@
 //! **Simplified.** A throttled container loses the time it did not get; its responses are not
 //! delayed. Weights are flat, without the QoS and Pod cgroup hierarchy.
 
+use podlab_engine::{SimTime, Sort, SortedMap};
+
 use super::Machine;
 use crate::cri::ContainerId;
 use crate::kernel::Sandbox;
-use podlab_engine::{SimTime, Sort, SortedMap};
 
 /// The weight of a container that requests nothing. Source: `MinShares` of `pkg/kubelet/cm`, 2
 /// of 1024.

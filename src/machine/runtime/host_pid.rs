@@ -5,10 +5,11 @@
 
 use std::sync::Arc;
 
+use podlab_engine::SimTime;
+
 use super::Machine;
 use crate::cri::SignalSender;
 use crate::kernel::host_system::{HostSystem, ServiceProcess};
-use podlab_engine::SimTime;
 
 impl Machine {
     #[must_use]

@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
+use podlab_engine::{CauseId, SimTime};
+
 use super::Machine;
 use crate::cri::{Credentials, ImageInfo, MachineEvent, MachineEventKind, PullId, RuntimeError};
 use crate::image::store::{Pull, Store};
 use crate::image::{Image, Reference};
 use crate::kernel::shared::Timer;
-use podlab_engine::{CauseId, SimTime};
 
 impl Machine {
     /// Starts a pull. Completes with [`MachineEventKind::ImagePulled`] or

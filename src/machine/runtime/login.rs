@@ -7,6 +7,8 @@
 use std::net::IpAddr;
 use std::sync::Arc;
 
+use podlab_engine::{CauseId, SimTime};
+
 use super::Machine;
 use crate::cri::{
     ContainerConfig, ContainerId, DnsConfig, ExecConfig, ExecId, Mount, MountSource, RuntimeError,
@@ -17,7 +19,6 @@ use crate::guest::{Guest, GuestContext, Step};
 use crate::image::Reference;
 use crate::kernel::process::WaitReason;
 use crate::kernel::{Body, Sandbox};
-use podlab_engine::{CauseId, SimTime};
 
 /// No Pod can be in this namespace.
 const NAMESPACE: &str = "user.slice";

@@ -24,7 +24,7 @@ pub mod volumes;
 use std::borrow::Borrow;
 use std::sync::Arc;
 
-use cpu::CpuAccounts;
+use podlab_engine::{SimTime, SortedMap, VecMap, fnv};
 
 use super::cri::{
     ContainerId, ExecId, MachineConfig, MachineEvent, MachineEventKind, OutgoingId, Registries,
@@ -34,7 +34,7 @@ use super::image::Catalogue;
 use super::image::store::Store;
 use super::kernel::shared::{Shared, Timer};
 use super::kernel::{HostPid, Kernel, Sandbox};
-use podlab_engine::{SimTime, SortedMap, VecMap, fnv};
+use cpu::CpuAccounts;
 
 /// One simulated host.
 ///

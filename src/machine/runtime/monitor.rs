@@ -3,11 +3,12 @@
 
 use std::collections::BTreeMap;
 
+use podlab_engine::SimTime;
+
 use super::Machine;
 use crate::cri::ContainerId;
 use crate::fs::view::NodeRef;
 use crate::guest::Service;
-use podlab_engine::SimTime;
 
 impl Machine {
     fn service(&self, id: ContainerId) -> Option<&dyn Service> {

@@ -6,12 +6,13 @@
 //! **Simplified.** To save time, they are written only while a login runs, or a `hostPID` Pod
 //! that mounts them, and their text only when it is read. Rotated files are left out.
 
+use podlab_engine::{SortedMap, fnv};
+
 use super::Machine;
 use crate::cri::{LogStream, Mount, MountSource, SandboxId};
 use crate::fs::{Directory, File, Node, path};
 use crate::guest::format_instant;
 use crate::kernel::container::Log;
-use podlab_engine::{SortedMap, fnv};
 
 const PODS: [&str; 3] = ["var", "log", "pods"];
 const CONTAINERS: [&str; 3] = ["var", "log", "containers"];

@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::sync::Arc;
 
+use podlab_engine::{Agenda, CauseId, SimDuration, SimTime, VecMap, fnv};
+
 use super::Machine;
 use super::start::{FirstProcess, described_command};
 use crate::cri::{
@@ -16,7 +18,6 @@ use crate::kernel::process::{ExitStatus, PidNamespace};
 use crate::kernel::settings::KernelSettings;
 use crate::kernel::{Kernel, Sandbox};
 use crate::signal::Signal;
-use podlab_engine::{Agenda, CauseId, SimDuration, SimTime, VecMap, fnv};
 
 impl Machine {
     /// Makes a sandbox.

@@ -1,8 +1,9 @@
 //! Calls for streaming sessions: attach, input, resize and disconnect.
 
+use podlab_engine::{CauseId, SimTime};
+
 use super::Machine;
 use crate::cri::{ContainerId, ContainerState, ExecId, RuntimeError};
-use podlab_engine::{CauseId, SimTime};
 
 impl Machine {
     /// Attaches to the standard streams of a running container. New output arrives as

@@ -2,13 +2,14 @@
 
 use std::net::Ipv4Addr;
 
+use podlab_engine::{CauseId, SimDuration, SimTime};
+
 use super::Machine;
 use crate::cri::{
     ChannelId, Connection, HttpRequest, MachineEvent, MachineEventKind, Message, Outgoing,
     OutgoingId, OutgoingResult, RAW_TCP, SandboxId, SocketId, SocketOutcome,
 };
 use crate::guest::{Guest, write_line};
-use podlab_engine::{CauseId, SimDuration, SimTime};
 
 impl Machine {
     /// Sends an HTTP request into a sandbox. Completes with [`MachineEventKind::SocketDone`]; if

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use podlab_engine::CauseId;
+
 use super::start::described_command;
 use crate::cri::{ContainerId, MachineEventKind};
 use crate::fs::path;
@@ -10,7 +12,6 @@ use crate::kernel::Kernel;
 use crate::kernel::container::Container;
 use crate::kernel::process::HostPid;
 use crate::kernel::spawn::ResolvedCommand;
-use podlab_engine::CauseId;
 
 /// What ends a word of a script, as far as it matters for finding paths.
 const SEPARATORS: &[char] = &[' ', '\t', '\n', ';', '&', '|', '<', '>', '(', ')', '"', '\''];

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use podlab_engine::{CauseId, VecMap};
+
 use crate::cri::{
     ContainerId, ContainerState, ExecConfig, ExecId, Exit, ExitReason, LogStream, MachineEventKind,
     RuntimeError,
@@ -17,7 +19,6 @@ use crate::kernel::process::{HostPid, PidNamespace, SignalSet};
 use crate::kernel::spawn::{ResolvedCommand, SpawnConfig};
 use crate::kernel::terminal::TerminalOwner;
 use crate::kernel::{Kernel, Timer, UMASK};
-use podlab_engine::{CauseId, VecMap};
 
 /// The architecture of every machine; the kubelet reports it as `kubernetes.io/arch`.
 const ARCHITECTURE: &str = "amd64";

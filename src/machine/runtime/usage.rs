@@ -1,11 +1,12 @@
 //! Resource usage of containers and of the machine, and the system OOM killer.
 
+use podlab_engine::{CauseId, SimTime};
+
 use super::Machine;
 use crate::cri::{ContainerId, MachineEventKind, SandboxId, Usage};
 use crate::fs::path::base_name;
 use crate::kernel::Container;
 use crate::kernel::process::ExitStatus;
-use podlab_engine::{CauseId, SimTime};
 
 impl Machine {
     /// Kills the container with the highest OOM score: its share of memory in thousandths plus

@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
+use podlab_engine::SimTime;
+
 use super::Machine;
 use crate::cri::{ContainerId, VolumeHandle, VolumeOptions};
 use crate::fs::view::NodeRef;
 use crate::fs::{Directory, Errno, View, Volume};
-use podlab_engine::SimTime;
 
 impl Machine {
     /// Makes an empty volume on this machine (emptyDir); one that exists is left as it is.

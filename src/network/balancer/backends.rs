@@ -2,13 +2,14 @@
 
 use std::net::SocketAddr;
 
-use crate::endpoint::{Endpoint, SERVICE_NAME};
-use crate::service_table::load_balancer_ips;
 use podlab_client::Informer;
 use podlab_model::core::{Service, ServicePort};
 use podlab_model::discovery::EndpointSlice;
 use podlab_model::metav1::IntOrString;
 use podlab_model::{Kind, Meta, Resource};
+
+use crate::endpoint::{Endpoint, SERVICE_NAME};
+use crate::service_table::load_balancer_ips;
 
 #[derive(Clone, Debug)]
 pub(super) struct Backends {

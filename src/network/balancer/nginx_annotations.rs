@@ -4,13 +4,13 @@
 use std::net::IpAddr;
 use std::str::FromStr;
 
-use crate::verdict::in_range;
 use podlab_engine::SimDuration;
 use podlab_machine::cri::HttpRequest;
 use podlab_model::Meta;
 use podlab_model::networking::Ingress;
 
 use super::routing::{header, weight_bucket};
+use crate::verdict::in_range;
 
 const PREFIX: &str = "nginx.ingress.kubernetes.io/";
 const SUPPORTED: &[&str] = &[

@@ -6,24 +6,23 @@
 use std::net::IpAddr;
 use std::sync::Arc;
 
-use podlab_engine::hex;
-use sha2::{Digest, Sha512};
-
-use super::resolve::chain_for;
-use crate::endpoint::SliceIndex;
-use crate::service_table::{ServiceTable, Version, name_of};
 use podlab_client::{Component, Ctx, Incoming, Informer, Timer};
+use podlab_engine::hex;
 use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_machine::cri::{DnsOutcome, RecordType};
 use podlab_model::core::Service;
 use podlab_model::discovery::EndpointSlice;
 use podlab_model::{Kind, Resource};
+use sha2::{Digest, Sha512};
 
 use super::chain::Chain;
 use super::corefile::{self, CorefileError, is_in_zone};
 use super::query::{Query, Reply};
 use super::query_log::log_line;
+use super::resolve::chain_for;
 use super::usage::ServerUsage;
+use crate::endpoint::SliceIndex;
+use crate::service_table::{ServiceTable, Version, name_of};
 
 /// How long to wait for the informers before serving. Source: `plugin/kubernetes`,
 /// `startup_timeout`.

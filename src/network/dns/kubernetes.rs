@@ -9,13 +9,13 @@
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 
-use crate::endpoint::Endpoint;
-use crate::service_table::{ServiceTable, Version};
 use podlab_engine::SimDuration;
 use podlab_machine::cri::{DnsData, DnsOutcome, DnsRecord, RecordType};
 use podlab_model::core::Service;
 
 use super::corefile::{Directive, is_in_zone};
+use crate::endpoint::Endpoint;
+use crate::service_table::{ServiceTable, Version};
 
 /// Source: `plugin/kubernetes/setup.go`, `defaultTTL`.
 const DEFAULT_TTL: SimDuration = SimDuration::from_secs(5);

@@ -4,12 +4,12 @@
 use std::sync::Arc;
 
 use podlab_engine::{SimDuration, SimTime, SortedSet};
+use podlab_model::cel::value::{Any, Map, count, flag, number, text};
 use podlab_model::core::{ContainerState, ContainerStateTerminated};
 use podlab_model::selector::Labels;
 use podlab_model::{Meta, Pod, time};
 
 use super::call::PodFilter;
-use podlab_model::cel::value::{Any, Map, count, flag, number, text};
 
 /// The exit of a container.
 #[derive(Clone, Debug)]

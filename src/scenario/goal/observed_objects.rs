@@ -8,12 +8,12 @@ use podlab_cluster::Cluster;
 use podlab_engine::{SimTime, SortedMap, SortedSet};
 use podlab_etcd::{Event, KeyRange, Revision, Store};
 use podlab_machine::fs::Directory;
+use podlab_model::cel::value::Map;
 use podlab_model::{Kind, Object};
 
 use super::container_exit::ContainerExits;
 use super::object_value;
 use super::scripts::Scripts;
-use podlab_model::cel::value::Map;
 
 /// A copy of the objects that goals read, kept up to date from the events of etcd.
 #[derive(Clone, Debug, Default)]

@@ -2,7 +2,6 @@
 
 use cel::common::value::CowVal;
 use cel::context::VariableResolver;
-
 use podlab_cluster::ControlPlaneNode;
 use podlab_cluster::ControlPlaneProblem;
 use podlab_cluster::access::Permission;
@@ -13,13 +12,13 @@ use podlab_guest_program::prometheus::AlertInstance;
 use podlab_machine::Machine;
 use podlab_machine::cri::{ContainerId, ContainerState};
 use podlab_model::Object;
+use podlab_model::cel::value::{Any, List, Map, count, flag, number, text};
 use podlab_network::{Load, LoadStats, Outcome};
 
 use super::call::{self, Call};
 use super::hall_value;
 use super::machine_value;
 use super::observed_objects::{ObservedObject, ObservedObjects};
-use podlab_model::cel::value::{Any, List, Map, count, flag, number, text};
 
 /// Gives expressions their values, from the observed objects and the cluster.
 pub(super) struct Resolver<'c> {

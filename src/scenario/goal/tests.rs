@@ -1,7 +1,8 @@
 //! Tests of the type check: errors have a position and a suggestion.
 
-use super::Expression;
 use podlab_model::Pod;
+
+use super::Expression;
 
 fn refused(source: &str) -> String {
     let error = Expression::compile(source).map(|_| ()).unwrap_err();

@@ -6,15 +6,14 @@ use cel::common::ast::{
     CallExpr, ComprehensionExpr, EntryExpr, Expr, IdedExpr, LiteralValue, SelectExpr,
 };
 use podlab_engine::SortedMap;
-use serde_json::{Value, json};
-
-use crate::field_suggestion;
 use podlab_model::{Kind, Object, suggest};
+use serde_json::{Value, json};
 
 use super::call::{self, Argument, Call};
 use super::expression::ExpressionError;
 use super::hall_value;
 use super::{container_exit, object_value, resolver};
+use crate::field_suggestion;
 
 /// Names of CEL types; they may be used as values.
 const TYPES: &[&str] =

@@ -4,17 +4,17 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::command::{Command, CommandError, expand_pods};
-use crate::fault_syntax;
-use crate::host;
-use crate::script::{ScriptReader, calls_in};
-use crate::timeline;
 use podlab_cluster::Fault;
 use podlab_engine::SimTime;
 use podlab_kubectl::kubeconfig::Kubeconfig;
 use podlab_kubectl::{Defaults, Invocation, Step, Workspace};
 
 use super::{Lint, finding};
+use crate::command::{Command, CommandError, expand_pods};
+use crate::fault_syntax;
+use crate::host;
+use crate::script::{ScriptReader, calls_in};
+use crate::timeline;
 
 /// Stands for a word that is known only when the script runs.
 const UNKNOWN_WORD: &str = "podlab-unknown-word";

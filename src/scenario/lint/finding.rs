@@ -2,8 +2,9 @@
 
 use std::fmt;
 
-use crate::load::LoadError;
 use podlab_model::suggest;
+
+use crate::load::LoadError;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Severity {

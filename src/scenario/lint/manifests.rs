@@ -1,19 +1,18 @@
 //! Checks the manifests: they have to decode without unknown fields, and should set none that has
 //! no effect.
 
-use serde_json::Value;
-
-use crate::diagnosis::{BadValue, Diagnosis, pointer_in};
-use crate::field_suggestion;
-use crate::origins::SourceText;
-use crate::spec::ScenarioSpec;
 use podlab_apiserver::UnreadField;
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::custom_kind::kinds_of;
 use podlab_model::yaml::span::pointer_of_field;
 use podlab_model::{Kind, Object, Resource, decode};
+use serde_json::Value;
 
 use super::Lint;
+use crate::diagnosis::{BadValue, Diagnosis, pointer_in};
+use crate::field_suggestion;
+use crate::origins::SourceText;
+use crate::spec::ScenarioSpec;
 
 const UNKNOWN_KIND_HINT: &str = "if it is a custom kind, add its CustomResourceDefinition, or leave it \
     out of a folder with {from: FOLDER, skip: [KIND]}";

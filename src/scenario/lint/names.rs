@@ -2,12 +2,11 @@
 //! ever.
 
 use podlab_engine::SortedSet;
+use podlab_model::suggest;
 use serde_json::json;
 
-use crate::goal::Expression;
-use podlab_model::suggest;
-
 use super::{Lint, finding};
+use crate::goal::Expression;
 
 /// Names and labels that Kubernetes, kubectl or helm make up.
 pub(super) const IMPLICIT_NAMES: &str = "default kubernetes kube-system kube-public kube-node-lease \

@@ -1,8 +1,5 @@
 //! A small API server for the tests of the scheduler. It logs what the scheduler does.
 
-use serde_json::{Value, json};
-
-use crate::Scheduler;
 use podlab_client::{
     Body, CallId, Component, Ctx, Effect, EffectBuffer, Identity, Incoming, List, Outcome, Payload,
     Request, Status, Subresource, User, Verb, WatchEvent, WatchEventKind,
@@ -10,6 +7,9 @@ use podlab_client::{
 use podlab_engine::trace::Recording;
 use podlab_engine::{Agenda, CauseId, Seed, SimDuration, SimTime, SortedMap, Stream, Trace};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
+use serde_json::{Value, json};
+
+use crate::Scheduler;
 
 const ROUND_TRIP: SimDuration = SimDuration::from_millis(1);
 const GRACE: SimDuration = SimDuration::from_secs(1);

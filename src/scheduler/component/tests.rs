@@ -1,13 +1,12 @@
 //! Tests of the whole scheduler: what it writes to the API, and when.
 
-use serde_json::json;
-
-use crate::fixture::{node, object, pod};
-use crate::{AttemptOutcome, Verdict};
 use podlab_engine::SimTime;
 use podlab_model::Kind;
+use serde_json::json;
 
 use super::harness::Harness;
+use crate::fixture::{node, object, pod};
+use crate::{AttemptOutcome, Verdict};
 
 fn secs(secs: u64) -> SimTime {
     SimTime::from_secs(secs)

@@ -4,10 +4,12 @@
 
 use std::sync::Arc;
 
+use podlab_model::core::{NodeAffinity as Affinity, TopologySpreadConstraint};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
+use super::ConfigurationError;
 use crate::framework::Plugin;
 use crate::plugins::default_preemption::DefaultPreemption;
 use crate::plugins::inter_pod_affinity::InterPodAffinity;
@@ -15,9 +17,6 @@ use crate::plugins::node_affinity::NodeAffinity;
 use crate::plugins::node_resources_fit::NodeResourcesFit;
 use crate::plugins::pod_topology_spread::{Defaults, PodTopologySpread};
 use crate::plugins::scoring_strategy::{ScoringStrategy, Strategy};
-use podlab_model::core::{NodeAffinity as Affinity, TopologySpreadConstraint};
-
-use super::ConfigurationError;
 
 #[derive(Default, Deserialize)]
 #[serde(rename_all = "camelCase", default)]

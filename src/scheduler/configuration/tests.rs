@@ -1,11 +1,11 @@
 //! Tests of scheduler configurations and the profiles that they create.
 
+use podlab_engine::Seed;
 use serde_json::{Value, json};
 
 use super::*;
 use crate::Algorithm;
 use crate::fixture::{node, pod, snapshot};
-use podlab_engine::Seed;
 
 fn read(value: Value) -> Configuration {
     podlab_model::from_value(value).unwrap()

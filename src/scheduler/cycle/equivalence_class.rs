@@ -6,12 +6,13 @@
 
 use std::sync::Arc;
 
+use podlab_model::core::{ContainerRestartRule, NodeAffinity, PodSpec};
+
 use crate::framework::profile::PreFilterResult;
 use crate::framework::{CycleState, PluginSet, Profile, Rejection};
 use crate::pod_info::PodInfo;
 use crate::preemption::DryRuns;
 use crate::snapshot::{Change, Snapshot};
-use podlab_model::core::{ContainerRestartRule, NodeAffinity, PodSpec};
 
 /// The verdict for a feasible node.
 pub(super) const FEASIBLE: u16 = u16::MAX;

@@ -4,6 +4,11 @@
 use std::ops::Range;
 use std::sync::Arc;
 
+use podlab_engine::Stream;
+
+use super::equivalence_class::{EquivalenceClass, FEASIBLE};
+use super::search::feasible_nodes_to_find;
+use super::{Algorithm, Placement, Unplaced, placement, score};
 use crate::counts::{BulkContext, Mask};
 use crate::framework::profile::PreFilterResult;
 use crate::framework::{
@@ -11,11 +16,6 @@ use crate::framework::{
 };
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
-use podlab_engine::Stream;
-
-use super::equivalence_class::{EquivalenceClass, FEASIBLE};
-use super::search::feasible_nodes_to_find;
-use super::{Algorithm, Placement, Unplaced, placement, score};
 
 /// In larger clusters, outcomes of single nodes are kept only for unschedulable Pods.
 const MAX_NODES_WITH_OUTCOMES: usize = 1_000;

@@ -3,12 +3,12 @@
 //!
 //! Models `prioritizeNodes` and `selectHost` of `pkg/scheduler/schedule_one.go`.
 
-use crate::framework::{CycleState, Diagnosis, Profile};
-use crate::pod_info::PodInfo;
-use crate::snapshot::Snapshot;
 use podlab_engine::Stream;
 
 use super::{Placement, placement};
+use crate::framework::{CycleState, Diagnosis, Profile};
+use crate::pod_info::PodInfo;
+use crate::snapshot::Snapshot;
 
 /// The scores of one plugin for the feasible nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]

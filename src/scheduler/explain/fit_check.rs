@@ -4,14 +4,14 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use podlab_model::Pod;
+
+use super::Counterfactual;
 use crate::framework::profile::PreFilterResult;
 use crate::framework::{CycleState, Profile};
 use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
-use podlab_model::Pod;
-
-use super::Counterfactual;
 
 /// Checks whether a Pod, or a changed copy of it, fits on a node.
 pub(super) struct FitCheck<'a> {

@@ -2,14 +2,14 @@
 
 use std::sync::Arc;
 
-use crate::node_info::NodeInfo;
-use crate::plugins::node_unschedulable::TAINT_KEY;
-use crate::pod_info::PodInfo;
 use podlab_engine::Sort;
 use podlab_model::core::NodeSelectorRequirement;
 
 use super::Counterfactual;
 use super::fit_check::FitCheck;
+use crate::node_info::NodeInfo;
+use crate::plugins::node_unschedulable::TAINT_KEY;
+use crate::pod_info::PodInfo;
 
 /// The highest number of answers of each kind.
 const MAX_ANSWERS: usize = 10;

@@ -3,12 +3,6 @@
 use std::cell::RefCell;
 use std::sync::Arc;
 
-use crate::framework::{Diagnosis, PostFilterContext};
-use crate::node_info::NodeInfo;
-use crate::plugins::node_resources_fit::shortages;
-use crate::plugins::node_unschedulable::TAINT_KEY;
-use crate::plugins::taint_toleration::untolerated;
-use crate::preemption::preempt;
 use podlab_model::Pod;
 use podlab_model::core::{PodAffinityTerm, Taint, Toleration, TopologySpreadConstraint};
 use podlab_model::quantity::Quantity;
@@ -16,6 +10,12 @@ use podlab_model::toleration::taint_text;
 
 use super::Counterfactual;
 use super::fit_check::FitCheck;
+use crate::framework::{Diagnosis, PostFilterContext};
+use crate::node_info::NodeInfo;
+use crate::plugins::node_resources_fit::shortages;
+use crate::plugins::node_unschedulable::TAINT_KEY;
+use crate::plugins::taint_toleration::untolerated;
+use crate::preemption::preempt;
 
 /// Greater values are not tried: one could just as well remove the constraint.
 const MAX_SKEW: i32 = 32;

@@ -1,10 +1,10 @@
 //! Tests of the explanations for unschedulable Pods.
 
+use podlab_model::Kind;
 use serde_json::json;
 
 use super::*;
 use crate::fixture::{PodFixture, node, object, pod, snapshot};
-use podlab_model::Kind;
 
 fn explanation(snapshot: &Snapshot, pod: &PodFixture) -> String {
     let found = explain(&Profile::default_scheduler(), snapshot, &pod.info());

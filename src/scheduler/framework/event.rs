@@ -4,9 +4,10 @@
 
 use std::sync::Arc;
 
+use podlab_model::{Kind, Object};
+
 use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
-use podlab_model::{Kind, Object};
 
 /// A change in the cluster that may make a Pod schedulable.
 #[derive(Clone, Debug)]

@@ -6,11 +6,6 @@ use std::collections::BTreeSet;
 use std::fmt::Debug;
 use std::sync::Arc;
 
-use crate::counts::{BulkContext, Mask};
-use crate::node_info::NodeInfo;
-use crate::pod_info::PodInfo;
-use crate::preemption::{Candidate, DryRuns};
-use crate::snapshot::Snapshot;
 use podlab_model::{Object, ObjectKey};
 
 use super::cycle_state::CycleState;
@@ -18,6 +13,11 @@ use super::diagnosis::Diagnosis;
 use super::event::{ClusterEvent, Hint};
 use super::profile::Profile;
 use super::status::Rejection;
+use crate::counts::{BulkContext, Mask};
+use crate::node_info::NodeInfo;
+use crate::pod_info::PodInfo;
+use crate::preemption::{Candidate, DryRuns};
+use crate::snapshot::Snapshot;
 
 /// A plugin, with its extension points.
 pub trait Plugin: Debug + Send + Sync {

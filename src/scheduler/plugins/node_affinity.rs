@@ -7,6 +7,10 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use podlab_model::core::NodeAffinity as Affinity;
+use podlab_model::node_selector::NodeTerms;
+
+use super::{Order, normalize_by_greatest};
 use crate::framework::{
     ClusterEvent, CycleState, Enqueue, Filter, Hint, Plugin, PreFilter, PreFilterOutcome,
     Rejection, Score,
@@ -14,10 +18,6 @@ use crate::framework::{
 use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
-use podlab_model::core::NodeAffinity as Affinity;
-use podlab_model::node_selector::NodeTerms;
-
-use super::{Order, normalize_by_greatest};
 
 pub const REASON: &str = "node(s) didn't match Pod's node affinity/selector";
 /// The `addedAffinity` of the profile does not match.

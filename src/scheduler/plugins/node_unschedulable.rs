@@ -4,12 +4,13 @@
 //!
 //! Models `pkg/scheduler/framework/plugins/nodeunschedulable/node_unschedulable.go`.
 
-use crate::framework::{ClusterEvent, CycleState, Enqueue, Filter, Hint, Plugin, Rejection};
-use crate::node_info::NodeInfo;
-use crate::pod_info::PodInfo;
 use podlab_model::core::Taint;
 use podlab_model::toleration::is_tolerated;
 use podlab_model::well_known;
+
+use crate::framework::{ClusterEvent, CycleState, Enqueue, Filter, Hint, Plugin, Rejection};
+use crate::node_info::NodeInfo;
+use crate::pod_info::PodInfo;
 
 pub const REASON: &str = "node(s) were unschedulable";
 /// Every cordoned node has this taint.

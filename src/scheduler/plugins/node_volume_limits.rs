@@ -5,6 +5,10 @@
 
 use std::sync::Arc;
 
+use podlab_engine::{SortedMap, SortedSet};
+use podlab_model::core::{PersistentVolumeClaim, Volume};
+use podlab_model::{Kind, Meta, claim, csi_migration};
+
 use crate::framework::{
     ClusterEvent, CycleState, Enqueue, Filter, Hint, Plugin, PreFilter, PreFilterOutcome, Rejection,
 };
@@ -12,9 +16,6 @@ use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
 use crate::volumes::Volumes;
-use podlab_engine::{SortedMap, SortedSet};
-use podlab_model::core::{PersistentVolumeClaim, Volume};
-use podlab_model::{Kind, Meta, claim, csi_migration};
 
 pub const REASON: &str = "node(s) exceed max volume count";
 

@@ -6,8 +6,9 @@
 
 use std::cmp::Reverse;
 
-use crate::pod_info::PodInfo;
 use podlab_engine::SimTime;
+
+use crate::pod_info::PodInfo;
 
 /// The lowest rank is first.
 pub type Rank = (Reverse<i32>, SimTime);

@@ -6,10 +6,11 @@
 //!
 //! A node without metrics gets half of the points.
 
+use podlab_model::{Meta, Quantity};
+
 use crate::framework::{CycleState, Plugin, Score};
 use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
-use podlab_model::{Meta, Quantity};
 
 /// The name in a `KubeSchedulerConfiguration`.
 pub const NAME: &str = "RealUse";

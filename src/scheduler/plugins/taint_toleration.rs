@@ -4,13 +4,13 @@
 //!
 //! Models `pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go`.
 
-use crate::framework::{ClusterEvent, CycleState, Enqueue, Filter, Hint, Plugin, Rejection, Score};
-use crate::node_info::NodeInfo;
-use crate::pod_info::PodInfo;
 use podlab_model::core::Taint;
 use podlab_model::toleration::is_tolerated;
 
 use super::{Order, normalize_by_greatest};
+use crate::framework::{ClusterEvent, CycleState, Enqueue, Filter, Hint, Plugin, Rejection, Score};
+use crate::node_info::NodeInfo;
+use crate::pod_info::PodInfo;
 
 /// Since v1.35 the message does not name the taint.
 pub const REASON: &str = "node(s) had untolerated taint(s)";

@@ -4,14 +4,15 @@
 //!
 //! Models `pkg/scheduler/framework/plugins/volumerestrictions/volume_restrictions.go`.
 
+use podlab_model::Kind;
+use podlab_model::core::Volume;
+
 use crate::framework::{
     ClusterEvent, CycleState, Enqueue, Filter, Hint, Plugin, PreFilter, PreFilterOutcome, Rejection,
 };
 use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
-use podlab_model::Kind;
-use podlab_model::core::Volume;
 
 /// Another Pod on the node uses the disk.
 pub const REASON_DISK: &str = "node(s) had no available disk";

@@ -3,13 +3,14 @@
 //!
 //! Models `pkg/scheduler/framework/plugins/volumezone/volume_zone.go`.
 
+use podlab_model::{Kind, Meta, well_known};
+
 use crate::framework::{
     ClusterEvent, CycleState, Enqueue, Filter, Hint, Plugin, PreFilter, PreFilterOutcome, Rejection,
 };
 use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
-use podlab_model::{Kind, Meta, well_known};
 
 pub const REASON: &str = "node(s) had no available volume zone";
 

@@ -4,14 +4,14 @@
 use std::cmp::Reverse;
 use std::sync::Arc;
 
-use crate::framework::{CycleState, PostFilterContext, Rejection};
-use crate::node_info::NodeInfo;
-use crate::pod_info::PodInfo;
 use podlab_engine::{SimTime, Sort};
 use podlab_model::time::sim_time;
 
 use super::cost::{Cost, cost};
 use super::{Candidate, NO_VICTIMS};
+use crate::framework::{CycleState, PostFilterContext, Rejection};
+use crate::node_info::NodeInfo;
+use crate::pod_info::PodInfo;
 
 /// The result of trying preemption on a node.
 #[derive(Clone, Debug)]

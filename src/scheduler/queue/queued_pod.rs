@@ -2,9 +2,10 @@
 
 use std::sync::Arc;
 
+use podlab_engine::{CauseId, SimTime};
+
 use crate::framework::PluginSet;
 use crate::pod_info::PodInfo;
-use podlab_engine::{CauseId, SimTime};
 
 /// The part of the queue that a Pod is in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,10 +3,9 @@
 mod actions;
 mod csv;
 
-use serde::{Deserialize, Serialize};
-
 use podlab_engine::SimDuration;
 use podlab_scenario::{GoalState, Language, Lesson, Miss};
+use serde::{Deserialize, Serialize};
 
 pub use self::csv::{csv_text, to_csv};
 use super::attempt::{Attempt, ClassRecord, scenario_hash};

@@ -9,13 +9,12 @@ mod desired;
 
 use std::sync::Arc;
 
-use serde_json::json;
-
 use podlab_client::{Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Plan, Recorder};
 use podlab_engine::{SimDuration, SortedMap, SortedSet};
 use podlab_model::core::{AttachedVolume, Node, PersistentVolume};
 use podlab_model::storage::VolumeAttachment;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
+use serde_json::json;
 
 use crate::requests::patch_status;
 use crate::volume_spec::{VolumeSpec, attachment_name};

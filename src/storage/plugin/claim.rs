@@ -5,8 +5,6 @@
 
 use std::sync::Arc;
 
-use crate::disks::Disks;
-use crate::volume_spec::VolumeSpec;
 use podlab_machine::fs::path;
 use podlab_machine::{
     Lookup, Machine, MountSource, MountedVolume, VolumeCleanup, VolumeError, VolumeObjects,
@@ -18,6 +16,8 @@ use podlab_model::{Kind, Meta};
 
 use super::removed::RemovedType;
 use super::{fs_group, host_path, remote};
+use crate::disks::Disks;
+use crate::volume_spec::VolumeSpec;
 
 /// Sets a claim's volume up.
 ///

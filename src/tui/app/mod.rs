@@ -44,12 +44,11 @@ pub(crate) mod ui;
 
 use std::sync::Arc;
 
-use ratatui::buffer::Buffer;
-use ratatui::layout::{Position, Rect};
-
 use podlab_scenario::{Language, Scenario, Size};
 use podlab_session::attempt::{Attempt, AttemptStore};
 use podlab_session::{Progress, Session, SessionError};
+use ratatui::buffer::Buffer;
+use ratatui::layout::{Position, Rect};
 
 use crate::action::Action;
 use crate::class::ClassLink;

@@ -2,11 +2,11 @@
 
 use std::sync::OnceLock;
 
+use podlab_model::api_types::{Field, Fields, META, MessageId, Type};
+use podlab_model::schema;
 use serde_json::{Map, Value, json};
 
 use crate::discovery::{Catalog, Resource};
-use podlab_model::api_types::{Field, Fields, META, MessageId, Type};
-use podlab_model::schema;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum OpenApiVersion {

@@ -1,11 +1,10 @@
 //! The OpenAPI paths of a resource and their operations.
 
+use podlab_model::api_types::{Cardinality, Fields, Type};
 use serde_json::{Map, Value, json};
 
-use crate::discovery::{Resource, SubresourceInfo};
-use podlab_model::api_types::{Cardinality, Fields, Type};
-
 use super::operation::{Action, Target, operation, query};
+use crate::discovery::{Resource, SubresourceInfo};
 
 /// Adds the paths of a resource to `paths`, in the form of version 3.
 pub(super) fn add(

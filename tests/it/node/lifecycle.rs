@@ -1,9 +1,9 @@
 //! Tests of node registration and the basic Pod lifecycle.
 
+use podlab::model::Kind;
 use serde_json::json;
 
 use super::harness::World;
-use podlab::model::Kind;
 
 fn pod(name: &str, script: &str) -> serde_json::Value {
     json!({"metadata": {"name": name}, "spec": {"terminationGracePeriodSeconds": 4, "containers": [

@@ -13,16 +13,16 @@ mod restricted;
 
 use std::fmt;
 
-use crate::field_errors::Errors;
-use crate::preview::Objection;
-use crate::registry::Template;
-use crate::status::Status;
 use podlab_engine::{Sort, SortedMap, SortedSet};
 use podlab_model::core::{Container, Namespace, PodSpec};
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::{Kind, Meta, Object, Pod};
 
 use super::{AdmissionCtx, display_name, lookup, lookup_all};
+use crate::field_errors::Errors;
+use crate::preview::Objection;
+use crate::registry::Template;
+use crate::status::Status;
 use policy::{Level, LevelVersion, Policy};
 
 /// The most Pods checked when a namespace's labels change. Source:

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use podlab_model::core::PodSpec;
+use podlab_model::metav1::ObjectMeta;
 use serde_json::{Value, json};
 
 use super::policy::{Level, Policy};
 use super::{evaluate, format_violations};
-use podlab_model::core::PodSpec;
-use podlab_model::metav1::ObjectMeta;
 
 fn violations(labels: &[(&str, &str)], spec: Value) -> String {
     let labels = labels

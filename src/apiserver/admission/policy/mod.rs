@@ -6,13 +6,6 @@
 pub(super) mod mutating;
 mod params;
 
-use serde_json::{Value, json};
-
-use crate::authentication::service_account;
-use crate::authorization::{self, Decision};
-use crate::preview::Objection;
-use crate::status::{FieldCause, Reason, Status};
-use crate::stored::Stored;
 use podlab_etcd::Store;
 use podlab_model::Meta;
 use podlab_model::admissionregistration::{
@@ -22,9 +15,15 @@ use podlab_model::admissionregistration::{
 use podlab_model::cel::{self, CelAuthorizer, Scope};
 use podlab_model::core::Namespace;
 use podlab_model::{Kind, Object, ObjectKey};
+use serde_json::{Value, json};
 
 use super::attributes::Attributes;
 use super::{AdmissionCtx, lookup, lookup_all, matching, versions};
+use crate::authentication::service_account;
+use crate::authorization::{self, Decision};
+use crate::preview::Objection;
+use crate::status::{FieldCause, Reason, Status};
+use crate::stored::Stored;
 
 /// The maximum size of a `messageExpression` result. Source:
 /// `MaxEvaluatedMessageExpressionSizeBytes`.

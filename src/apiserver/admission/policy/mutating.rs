@@ -4,21 +4,20 @@
 //! Source:
 //! `apiserver/pkg/admission/plugin/policy/{generic/policy_dispatcher.go,mutating/{dispatcher.go,patch}}`.
 
-use serde_json::Value;
-use thiserror::Error;
-
-use crate::decode;
-use crate::status::{FieldCause, Reason, Status};
 use podlab_model::admissionregistration::{
     MutatingAdmissionPolicy, MutatingAdmissionPolicyBinding, MutatingAdmissionPolicySpec, Mutation,
 };
 use podlab_model::cel::{self, CelAuthorizer, Constructed, Scope};
 use podlab_model::fields::{MergeSchema, merge};
 use podlab_model::{Kind, Meta, patch};
+use serde_json::Value;
+use thiserror::Error;
 
 use super::{params, policy_scope, with_authorization, with_variables};
 use crate::admission::attributes::{Attributes, Form};
 use crate::admission::{AdmissionCtx, lookup_all, matching, versions};
+use crate::decode;
+use crate::status::{FieldCause, Reason, Status};
 
 /// Selects the policies to run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

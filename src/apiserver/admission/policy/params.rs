@@ -2,6 +2,10 @@
 //!
 //! Source: `apiserver/pkg/admission/plugin/policy/generic/policy_dispatcher.go`, `CollectParams`.
 
+use podlab_etcd::Store;
+use podlab_model::admissionregistration::{ParamKind, ParamRef};
+use podlab_model::selector::SelectorError;
+use podlab_model::{Kind, Meta, Selector};
 use serde_json::Value;
 use thiserror::Error;
 
@@ -9,10 +13,6 @@ use crate::admission::attributes::Attributes;
 use crate::custom_resources;
 use crate::storage_key;
 use crate::stored::Stored;
-use podlab_etcd::Store;
-use podlab_model::admissionregistration::{ParamKind, ParamRef};
-use podlab_model::selector::SelectorError;
-use podlab_model::{Kind, Meta, Selector};
 
 /// Why a binding's `paramRef` gives no parameters.
 #[derive(Debug, Error)]

@@ -2,18 +2,17 @@
 
 use std::net::SocketAddr;
 
-use serde_json::{Value, json};
-
-use crate::admission::attributes::Attributes;
-use crate::status::Status;
-use crate::stored::Stored;
 use podlab_engine::{SimDuration, Stream};
 use podlab_etcd::Store;
 use podlab_model::admissionregistration::WebhookClientConfig;
 use podlab_model::{Meta, Object, ObjectKey};
+use serde_json::{Value, json};
 
 use super::hook::Hook;
 use super::{HookName, target};
+use crate::admission::attributes::Attributes;
+use crate::status::Status;
+use crate::stored::Stored;
 
 /// The start of the error message for a call that returned no review.
 pub(crate) const CALL_FAILED: &str = "failed to call webhook: ";

@@ -16,20 +16,19 @@ use std::borrow::Cow;
 use std::sync::Arc;
 
 use podlab_engine::Sort;
-use serde_json::Value;
-
-use crate::preview::WebhookName;
-use crate::status::Status;
-use crate::stored::Stored;
 use podlab_etcd::Store;
 use podlab_model::admissionregistration::{
     MutatingWebhookConfiguration, ValidatingWebhookConfiguration,
 };
 use podlab_model::{Kind, Object, ObjectKey};
+use serde_json::Value;
 
 use super::attributes::Attributes;
 use super::dynamic::BuiltIn;
 use super::{AdmissionCtx, lookup_all, matching, versions};
+use crate::preview::WebhookName;
+use crate::status::Status;
+use crate::stored::Stored;
 use calls::CallKey;
 use hook::Hook;
 use response::Admitted;

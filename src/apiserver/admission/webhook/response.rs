@@ -6,13 +6,12 @@
 
 use std::sync::Arc;
 
-use serde_json::Value;
-
-use crate::status::{Reason, Status};
 use podlab_model::{ByteString, json_error, patch};
+use serde_json::Value;
 
 use super::calls::{CALL_FAILED, Call, CallKey, CallResult};
 use super::hook::Hook;
+use crate::status::{Reason, Status};
 
 /// The response of a webhook that allows the request.
 #[derive(Debug, Default)]

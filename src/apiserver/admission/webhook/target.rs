@@ -6,14 +6,15 @@
 
 use std::net::{IpAddr, SocketAddr};
 
-use crate::admission::{lookup, lookup_all};
-use crate::stored::Stored;
 use podlab_engine::{Sort, Stream};
 use podlab_etcd::Store;
 use podlab_model::admissionregistration::{ServiceReference, WebhookClientConfig};
 use podlab_model::core::Service;
 use podlab_model::discovery::EndpointSlice;
 use podlab_model::{Meta, well_known};
+
+use crate::admission::{lookup, lookup_all};
+use crate::stored::Stored;
 
 /// Source: `SetDefaults_ServiceReference`.
 const DEFAULT_PORT: i32 = 443;

@@ -5,14 +5,14 @@
 
 use std::sync::Arc;
 
-use crate::storage_key;
-use crate::stored::Stored;
 use podlab_engine::{FastMap, Sort};
 use podlab_etcd::{Event, Key, KeyValue, Store};
 use podlab_model::core::PersistentVolumeClaim;
 use podlab_model::{Kind, Meta, Pod};
 
 use super::references;
+use crate::storage_key;
+use crate::stored::Stored;
 
 /// The Pods of each node.
 #[derive(Clone, Debug, Default)]

@@ -10,14 +10,14 @@ mod references;
 #[cfg(test)]
 mod tests;
 
-use crate::request::User;
-use crate::storage_key;
-use crate::stored::Stored;
 use podlab_etcd::Store;
 use podlab_model::Kind;
 use podlab_model::storage::VolumeAttachment;
 
 use super::{Attributes, Decision};
+use crate::request::User;
+use crate::storage_key;
+use crate::stored::Stored;
 
 pub(super) use graph::Graph;
 

@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
+use podlab_engine::SimTime;
+use podlab_model::{Kind, Object, Pod};
 use serde_json::json;
 
 use super::references::refers_to;
 use crate::{Outcome, Request, Standalone, User, Verb};
-use podlab_engine::SimTime;
-use podlab_model::{Kind, Object, Pod};
 
 fn describe(outcome: Outcome) -> String {
     outcome.map_or_else(|status| status.message.clone(), |_| "allowed".to_owned())

@@ -5,10 +5,6 @@
 //! `pkg/registry/rbac/{role,clusterrole,rolebinding,clusterrolebinding}/policybased/storage.go`,
 //! `component-helpers/auth/rbac/validation/policy_comparator.go`.
 
-use crate::authorization::{Attributes, Authorizer, Decision};
-use crate::request::Request;
-use crate::status::Status;
-use crate::stored::Stored;
 use podlab_engine::SortedSet;
 use podlab_etcd::Store;
 use podlab_model::rbac::{PolicyRule, RoleRef};
@@ -17,6 +13,10 @@ use podlab_model::{Kind, Object};
 use super::GROUP;
 use super::index::referenced_rules;
 use super::rule::{covers_url, or_empty};
+use crate::authorization::{Attributes, Authorizer, Decision};
+use crate::request::Request;
+use crate::status::Status;
+use crate::stored::Stored;
 
 /// Whether the user may write this role or binding.
 pub(crate) fn check(

@@ -2,12 +2,6 @@
 
 use std::sync::Arc;
 
-use crate::admission::{lookup, lookup_all};
-use crate::authentication::service_account;
-use crate::authorization::{Attributes, Decision};
-use crate::request::User;
-use crate::status::aggregate;
-use crate::stored::Stored;
 use podlab_engine::{Sort, SortedMap};
 use podlab_etcd::Store;
 use podlab_model::rbac::{
@@ -16,6 +10,12 @@ use podlab_model::rbac::{
 use podlab_model::{Kind, Meta};
 
 use super::rule;
+use crate::admission::{lookup, lookup_all};
+use crate::authentication::service_account;
+use crate::authorization::{Attributes, Decision};
+use crate::request::User;
+use crate::status::aggregate;
+use crate::stored::Stored;
 
 /// A snapshot of all bindings. It is built anew, not updated, when a role or binding changes.
 #[derive(Clone, Debug, Default)]

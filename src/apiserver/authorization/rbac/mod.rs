@@ -13,8 +13,9 @@ mod tests;
 
 pub use index::Index;
 
-use crate::storage_key;
 use podlab_model::Kind;
+
+use crate::storage_key;
 
 pub const GROUP: &str = "rbac.authorization.k8s.io";
 const KINDS: [Kind; 4] =

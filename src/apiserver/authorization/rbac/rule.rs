@@ -2,8 +2,9 @@
 //!
 //! Source: `pkg/apis/rbac/v1/evaluation_helpers.go`.
 
-use crate::authorization::Attributes;
 use podlab_model::rbac::PolicyRule;
+
+use crate::authorization::Attributes;
 
 #[must_use]
 pub fn allows(rule: &PolicyRule, attributes: &Attributes<'_>) -> bool {

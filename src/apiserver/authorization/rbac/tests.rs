@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
+use podlab_engine::SimTime;
+use podlab_model::{Kind, Object};
 use serde_json::{Value, json};
 
 use crate::{Body, Outcome, Request, Standalone, User, Verb};
-use podlab_engine::SimTime;
-use podlab_model::{Kind, Object};
 
 fn object(kind: Kind, value: Value) -> Object {
     Object::from_value(kind, value, &mut Vec::new()).unwrap()

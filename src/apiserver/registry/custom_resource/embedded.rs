@@ -2,15 +2,14 @@
 //!
 //! Source: `apiextensions-apiserver/pkg/apiserver/schema/objectmeta/validation.go`.
 
+use podlab_model::metav1::ObjectMeta;
+use podlab_model::{Meta, names};
 use serde_json::Value;
 
+use super::field::{Field, MapKeys};
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 use crate::registry::metadata;
-use podlab_model::metav1::ObjectMeta;
-use podlab_model::{Meta, names};
-
-use super::field::{Field, MapKeys};
 
 pub(super) fn check(field: &Field<'_>, errors: &mut Errors) {
     for child in field.children(MapKeys::Bracketed) {

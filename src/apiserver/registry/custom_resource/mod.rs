@@ -12,15 +12,14 @@ mod rules;
 mod scale;
 mod schema;
 
-use serde_json::{Map, Value};
-
-use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::apiextensions::JSONSchemaProps;
 use podlab_model::custom_schema;
 use podlab_model::{CustomObject, Resource};
+use serde_json::{Map, Value};
 
 use super::Strategy;
+use crate::field_errors::Errors;
 use field::Field;
 
 /// How Go prints the path of an error that belongs to no field.

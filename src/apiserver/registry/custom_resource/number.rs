@@ -2,11 +2,11 @@
 //!
 //! Source: `numberValidator` in `kube-openapi/pkg/validation/validate`.
 
-use crate::field_errors::Errors;
 use podlab_model::apiextensions::JSONSchemaProps;
 
 use super::field::Field;
 use super::{NIL_PATH, format};
+use crate::field_errors::Errors;
 
 /// The greatest integer that a float holds exactly.
 const INTEGER_MAX: f64 = 9_007_199_254_740_991.0;

@@ -3,15 +3,14 @@
 //! Source: `apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go`. Not modelled: the
 //! budget that all rules of an object share.
 
-use serde_json::Value;
-
-use crate::field_errors::Errors;
-use crate::registry::rule_cost::{self, EVALUATION_COST_MAX};
 use podlab_model::apiextensions::{JSONSchemaProps, JSONSchemaPropsOrBool, ValidationRule};
 use podlab_model::cel::{self, EvalError, Scope};
 use podlab_model::custom_schema::{child_path, items};
+use serde_json::Value;
 
 use super::field::{Field, MapKeys};
+use crate::field_errors::Errors;
+use crate::registry::rule_cost::{self, EVALUATION_COST_MAX};
 
 /// The cost of a rule is worked out only for a value with a list of so many items.
 const LONG_LIST: usize = 32;

@@ -2,11 +2,11 @@
 //!
 //! Source: `apiextensions-apiserver/pkg/registry/customresource/validator.go`.
 
+use podlab_model::CustomObject;
+use podlab_model::patch::go_print;
 use serde_json::Value;
 
 use crate::field_errors::Errors;
-use podlab_model::CustomObject;
-use podlab_model::patch::go_print;
 
 pub(super) fn check_spec(object: &CustomObject, errors: &mut Errors) {
     if let Some(scale) = &object.kind.definition().scale {

@@ -3,14 +3,13 @@
 //! Source: `apiextensions-apiserver/pkg/apiserver/validation`; the order of the checks and their
 //! texts are those of `kube-openapi/pkg/validation`.
 
-use serde_json::{Map, Value};
-
-use crate::field_errors::Errors;
 use podlab_model::apiextensions::{JSONSchemaProps, JSONSchemaPropsOrBool};
 use podlab_model::custom_schema::child_path;
+use serde_json::{Map, Value};
 
 use super::field::{Field, MapKeys};
 use super::{NIL_PATH, format, number};
+use crate::field_errors::Errors;
 
 pub(super) fn check(field: &Field<'_>, errors: &mut Errors) {
     if field.is_unchanged {

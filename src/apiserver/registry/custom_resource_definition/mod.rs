@@ -7,7 +7,6 @@ mod schema;
 mod structure;
 mod validation;
 
-use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::apiextensions::{
     CustomResourceConversion, CustomResourceDefinition, CustomResourceDefinitionStatus,
@@ -16,6 +15,7 @@ use podlab_model::custom_kind::is_established;
 
 use super::admission_webhook::DEFAULT_SERVICE_PORT;
 use super::{Strategy, custom_resource};
+use crate::field_errors::Errors;
 
 impl Strategy for CustomResourceDefinition {
     has_generation!();

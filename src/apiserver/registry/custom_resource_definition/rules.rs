@@ -5,19 +5,18 @@
 //! `apiextensions-apiserver/pkg/apis/apiextensions/validation`. **Not modelled:** type errors other
 //! than fields that do not exist.
 
-use serde_json::json;
-
-use crate::field_errors::Errors;
-use crate::field_path::Path;
-use crate::registry::admission_policy::message_fault;
-use crate::registry::rule_cost::{self, limit};
 use podlab_engine::Sort;
 use podlab_model::apiextensions::{JSONSchemaProps, ValidationRule};
 use podlab_model::cel::field_check::undefined_properties;
 use podlab_model::{cel, json_text};
+use serde_json::json;
 
 use super::json_path::{self, Notation};
 use super::schema::{children, for_each_schema, type_of};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
+use crate::registry::admission_policy::message_fault;
+use crate::registry::rule_cost::{self, limit};
 
 const REASONS: [&str; 4] =
     ["FieldValueDuplicate", "FieldValueForbidden", "FieldValueInvalid", "FieldValueRequired"];

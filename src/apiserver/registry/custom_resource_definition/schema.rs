@@ -4,13 +4,13 @@
 //! `apiextensions-apiserver/pkg/apis/apiextensions/validation`, and
 //! `pkg/apiserver/schema/defaulting`. Not modelled: the rules in CEL are not run on defaults.
 
-use crate::field_errors::Errors;
-use crate::registry::custom_resource;
-use crate::registry::rule_cost::map_values;
 use podlab_model::apiextensions::{JSONSchemaProps, JSONSchemaPropsOrArray, JSONSchemaPropsOrBool};
 use podlab_model::custom_schema::{self, items};
 
 use super::{rules, structure};
+use crate::field_errors::Errors;
+use crate::registry::custom_resource;
+use crate::registry::rule_cost::map_values;
 
 const TYPES: [&str; 6] = ["array", "boolean", "integer", "number", "object", "string"];
 const OBJECT_FIELDS: [&str; 3] = ["apiVersion", "kind", "metadata"];

@@ -3,12 +3,12 @@
 //!
 //! Source: `apiextensions-apiserver/pkg/apiserver/schema/{validation,complete}.go`.
 
-use crate::field_errors::Errors;
-use crate::registry::rule_cost::map_values;
 use podlab_model::apiextensions::JSONSchemaProps;
 use podlab_model::custom_schema::items;
 
 use super::schema::{alternatives, refuse_type, type_of};
+use crate::field_errors::Errors;
+use crate::registry::rule_cost::map_values;
 
 #[derive(Clone, Copy, PartialEq)]
 enum Level {

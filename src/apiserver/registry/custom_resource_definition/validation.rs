@@ -4,9 +4,6 @@
 //! The internal type moves fields that all versions share to the top level, so their errors have
 //! paths such as `spec.validation.openAPIV3Schema`.
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
-use crate::registry::{admission_webhook, internal_form};
 use podlab_engine::SortedSet;
 use podlab_model::admissionregistration::{ServiceReference, WebhookClientConfig};
 use podlab_model::apiextensions::{
@@ -17,6 +14,9 @@ use podlab_model::{Meta, names};
 
 use super::json_path::{self, Notation};
 use super::schema;
+use crate::field_errors::Errors;
+use crate::field_path::Path;
+use crate::registry::{admission_webhook, internal_form};
 
 /// Source: `customResourceColumnDefinitionTypes`.
 const COLUMN_TYPES: [&str; 5] = ["boolean", "date", "integer", "number", "string"];

@@ -1,12 +1,12 @@
 //! Validation of the amounts in which claims may share the capacity of a device.
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_model::Quantity;
 use podlab_model::metav1::WireQuantity;
 use podlab_model::resource::{CapacityRequestPolicyRange, DeviceCapacity};
 
 use super::parts::{up_to, validate_unique};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 const VALUES_MAX: usize = 10;
 

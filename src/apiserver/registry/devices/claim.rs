@@ -1,12 +1,5 @@
 //! Defaults and validation of what a ResourceClaim asks for, and of what it was given.
 
-use serde_json::{Value, json};
-
-use crate::admission::lookup;
-use crate::field_errors::Errors;
-use crate::field_path::Path;
-use crate::registry::pod_spec;
-use crate::stored::Stored;
 use podlab_etcd::Store;
 use podlab_model::core::Namespace;
 use podlab_model::resource::{
@@ -14,8 +7,14 @@ use podlab_model::resource::{
     ResourceClaim, ResourceClaimSpec,
 };
 use podlab_model::{Meta, Object, names};
+use serde_json::{Value, json};
 
 use super::parts::{self, EFFECTS, ITEMS_MAX, up_to, validate_unique};
+use crate::admission::lookup;
+use crate::field_errors::Errors;
+use crate::field_path::Path;
+use crate::registry::pod_spec;
+use crate::stored::Stored;
 
 const ADMIN_ACCESS_LABEL: &str = "resource.kubernetes.io/admin-access";
 const ALTERNATIVES_MAX: usize = 8;

@@ -10,15 +10,14 @@ mod parts;
 mod reported;
 mod slice;
 
-use serde_json::json;
-
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::names;
 use podlab_model::resource::{DeviceClass, ResourceClaim, ResourceClaimTemplate, ResourceSlice};
+use serde_json::json;
 
 use super::{Strategy, is_native, metadata};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 pub(super) use claim::{validate_admin_access, validate_status};
 

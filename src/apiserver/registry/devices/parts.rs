@@ -3,13 +3,13 @@
 use std::iter::Enumerate;
 use std::slice::Iter;
 
+use podlab_engine::SortedSet;
+use podlab_model::resource::{DeviceSelector, OpaqueDeviceConfiguration};
+use podlab_model::{cel, names};
 use serde_json::Value;
 
 use crate::field_errors::Errors;
 use crate::field_path::Path;
-use podlab_engine::SortedSet;
-use podlab_model::resource::{DeviceSelector, OpaqueDeviceConfiguration};
-use podlab_model::{cel, names};
 
 /// The limit of most lists: requests, constraints, configurations, selectors and results.
 pub(super) const ITEMS_MAX: usize = 32;

@@ -2,16 +2,15 @@
 //!
 //! Source: `validateDeviceStatus`, and `dropDeallocatedStatusDevices` of the claim's strategy.
 
-use serde_json::json;
-
-use crate::field_errors::Errors;
-use crate::field_path::Path;
-use crate::registry::{addresses, status_validation};
 use podlab_engine::SortedSet;
 use podlab_model::names;
 use podlab_model::resource::{AllocatedDeviceStatus, NetworkDeviceData, ResourceClaimStatus};
+use serde_json::json;
 
 use super::parts::{self, up_to, validate_unique};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
+use crate::registry::{addresses, status_validation};
 
 const CONDITIONS_MAX: usize = 8;
 const ADDRESSES_MAX: usize = 16;

@@ -3,18 +3,17 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use regex::Regex;
-use serde_json::{Value, json};
-
-use crate::field_errors::Errors;
-use crate::field_path::Path;
-use crate::registry::{internal_form, pod_spec};
 use podlab_model::core::NodeSelector;
 use podlab_model::names;
 use podlab_model::resource::{Counter, Device, DeviceAttribute, DeviceTaint, ResourceSliceSpec};
+use regex::Regex;
+use serde_json::{Value, json};
 
 use super::capacity;
 use super::parts::{self, EFFECTS, ITEMS_MAX, up_to, validate_unique};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
+use crate::registry::{internal_form, pod_spec};
 
 /// Half as many if any of them has taints or consumes counters.
 const DEVICES_MAX: usize = 128;

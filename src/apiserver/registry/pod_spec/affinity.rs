@@ -1,9 +1,6 @@
 //! Validation of node affinity and Pod (anti-)affinity. Source: `validateAffinity`,
 //! `ValidateNodeSelector`.
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
-use crate::registry::label_selector;
 use podlab_model::core::{
     Affinity, NodeAffinity, NodeSelector, NodeSelectorRequirement, NodeSelectorTerm,
     PodAffinityTerm, WeightedPodAffinityTerm,
@@ -11,6 +8,9 @@ use podlab_model::core::{
 use podlab_model::names;
 
 use super::label_keys;
+use crate::field_errors::Errors;
+use crate::field_path::Path;
+use crate::registry::label_selector;
 
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";

@@ -3,13 +3,13 @@
 
 use std::collections::BTreeMap;
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
-use crate::registry::volume::validate_descending_path;
 use podlab_model::core::{AppArmorProfile, PodSpec, SeccompProfile, Toleration};
 use podlab_model::{Meta, Pod, well_known};
 
 use super::{is_windows, security_context, toleration, visit_containers};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
+use crate::registry::volume::validate_descending_path;
 
 type Annotations = BTreeMap<String, String>;
 

@@ -1,16 +1,16 @@
 //! Validation of a Pod's `resourceClaims`, and of the containers' references to them.
 
+use podlab_engine::SortedSet;
+use podlab_model::core::{PodSpec, ResourceRequirements};
+use podlab_model::names;
+
+use super::Owner;
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 use crate::registry::name_set::NameSet;
 use crate::registry::pod_subresources::NO_FIELD;
 use crate::registry::text_rules::optional_name;
 use crate::registry::{internal_form, pod};
-use podlab_engine::SortedSet;
-use podlab_model::core::{PodSpec, ResourceRequirements};
-use podlab_model::names;
-
-use super::Owner;
 
 /// Source: `validatePodResourceClaims`.
 pub(super) fn validate(spec: &PodSpec, owner: Owner<'_>, list: Path<'_>, errors: &mut Errors) {

@@ -3,17 +3,17 @@
 //! Source: `validateContainers`, `validateInitContainers`, `validateContainerCommon`,
 //! `validateContainerOnlyForPod`.
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
-use crate::registry::name_set::NameSet;
-use crate::registry::text_rules::{forbid_given, require};
-use crate::registry::{probe, resources, volume};
 use podlab_engine::SortedSet;
 use podlab_model::core::{Container, PodSpec};
 use podlab_model::names;
 use podlab_model::resources::is_sidecar;
 
 use super::{PULL_POLICIES, claims, environment, restart, security_context};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
+use crate::registry::name_set::NameSet;
+use crate::registry::text_rules::{forbid_given, require};
+use crate::registry::{probe, resources, volume};
 
 const MESSAGE_POLICIES: [&str; 2] = ["File", "FallbackToLogsOnError"];
 const PROTOCOLS: [&str; 3] = ["SCTP", "TCP", "UDP"];

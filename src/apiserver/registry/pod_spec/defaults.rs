@@ -1,7 +1,8 @@
 //! Defaulting of `PodSpec`. Source: `pkg/apis/core/v1/defaults.go`.
 
-use crate::registry::{probe, volume};
 use podlab_model::core::{Container, PodSpec};
+
+use crate::registry::{probe, volume};
 
 pub(in crate::registry) fn set_defaults(spec: &mut PodSpec) {
     set_if_empty(&mut spec.restart_policy, "Always");

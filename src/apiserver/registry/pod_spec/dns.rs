@@ -1,11 +1,12 @@
 //! Validation of `dnsConfig` and `hostAliases`. Source: `validatePodDNSConfig`,
 //! `ValidateHostAliases`.
 
+use podlab_model::core::PodSpec;
+use podlab_model::names;
+
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 use crate::registry::text_rules::is_lowercase_word;
-use podlab_model::core::PodSpec;
-use podlab_model::names;
 
 /// Limits of the libc resolver. Source: `MaxDNSNameservers`, `MaxDNSSearchPaths`,
 /// `MaxDNSSearchListChars`.

@@ -1,13 +1,14 @@
 //! Validation of `env` and `envFrom`. Source: `ValidateEnv`, `ValidateEnvFrom`.
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
-use crate::registry::text_rules::{optional_name, require};
-use crate::registry::volume::validate_no_backsteps;
 use podlab_model::core::{
     Container, EnvVarSource, ObjectFieldSelector, PodSpec, ResourceFieldSelector,
 };
 use podlab_model::{Quantity, names};
+
+use crate::field_errors::Errors;
+use crate::field_path::Path;
+use crate::registry::text_rules::{optional_name, require};
+use crate::registry::volume::validate_no_backsteps;
 
 /// Allowed in `fieldRef`. Source: `validEnvDownwardAPIFieldPathExpressions`.
 const FIELDS: [&str; 9] = [

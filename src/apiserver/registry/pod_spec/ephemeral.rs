@@ -1,12 +1,12 @@
 //! Validation of ephemeral containers. Source: `validateEphemeralContainers`.
 
+use podlab_model::core::{Container, EphemeralContainer, PodSpec, ResourceRequirements};
+
+use super::container;
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 use crate::registry::name_set::NameSet;
 use crate::registry::text_rules::forbid_given;
-use podlab_model::core::{Container, EphemeralContainer, PodSpec, ResourceRequirements};
-
-use super::container;
 
 const NOT_HERE: &str = "cannot be set for an Ephemeral Container";
 

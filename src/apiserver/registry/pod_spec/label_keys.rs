@@ -4,12 +4,13 @@
 
 use std::collections::BTreeMap;
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_engine::SortedSet;
 use podlab_model::core::{Affinity, PodAffinityTerm};
 use podlab_model::metav1::{LabelSelector, LabelSelectorRequirement};
 use podlab_model::{Meta, Pod, names};
+
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 /// Adds the Pod's label values for the listed keys to the selectors.
 pub(in crate::registry) fn fill_in(pod: &mut Pod) {

@@ -18,13 +18,13 @@ mod security_context;
 mod toleration;
 mod topology_spread;
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_model::core::{Container, PodSpec, ResourceRequirements};
 use podlab_model::{Meta, Pod, names};
 
 use super::text_rules::{forbid_given, optional_name};
 use super::{resources, volume};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 pub(super) use affinity::validate_node_selector;
 pub(super) use claims::validate_uses as validate_claim_uses;

@@ -1,15 +1,15 @@
 //! Validation of `spec.os`, of the fields that only one operating system has, and of
 //! `windowsOptions`.
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
-use crate::registry::text_rules::forbid_given;
 use podlab_model::core::{
     PodSecurityContext, PodSpec, SecurityContext, WindowsSecurityContextOptions,
 };
 use podlab_model::names;
 
 use super::visit_containers;
+use crate::field_errors::Errors;
+use crate::field_path::Path;
+use crate::registry::text_rules::forbid_given;
 
 const NOT_ON_WINDOWS: &str = "cannot be set for a windows pod";
 const CREDENTIAL_SPEC_KIB_MAX: usize = 64;

@@ -1,10 +1,11 @@
 //! Validation of when a container restarts: `restartPolicy`, `restartPolicyRules` and
 //! `resizePolicy`.
 
+use podlab_model::core::{Container, PodSpec};
+
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 use crate::registry::name_set::NameSet;
-use podlab_model::core::{Container, PodSpec};
 
 const RULES_MAX: usize = 20;
 const EXIT_CODES_MAX: usize = 255;

@@ -1,15 +1,15 @@
 //! Validation of Pod and container security contexts. Source: `validatePodSpecSecurityContext`,
 //! `ValidateSecurityContext`.
 
+use podlab_model::core::{AppArmorProfile, PodSpec, SeccompProfile, SecurityContext, Sysctl};
+use podlab_model::names;
+
+use super::operating_system::validate_windows_options;
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 use crate::registry::internal_form;
 use crate::registry::name_set::NameSet;
 use crate::registry::text_rules::is_lowercase_word;
-use podlab_model::core::{AppArmorProfile, PodSpec, SeccompProfile, SecurityContext, Sysctl};
-use podlab_model::names;
-
-use super::operating_system::validate_windows_options;
 
 /// Of both seccomp and AppArmor.
 pub(super) const PROFILE_TYPES: [&str; 3] = ["Localhost", "RuntimeDefault", "Unconfined"];

@@ -1,9 +1,10 @@
 //! Validation of tolerations. Source: `ValidateTolerations`.
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_model::core::Toleration;
 use podlab_model::names;
+
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 const EFFECTS: [&str; 3] = ["NoSchedule", "PreferNoSchedule", "NoExecute"];
 

@@ -1,11 +1,11 @@
 //! Validation of topology spread constraints. Source: `validateTopologySpreadConstraints`.
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
-use crate::registry::label_selector;
 use podlab_model::core::{PodSpec, TopologySpreadConstraint};
 
 use super::label_keys;
+use crate::field_errors::Errors;
+use crate::field_path::Path;
+use crate::registry::label_selector;
 
 const ACTIONS: [&str; 2] = ["DoNotSchedule", "ScheduleAnyway"];
 const POLICIES: [&str; 2] = ["Honor", "Ignore"];

@@ -6,13 +6,13 @@
 mod update;
 mod validation;
 
-use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::core::{LoadBalancerStatus, Service, ServiceSpec, ServiceStatus};
 use podlab_model::metav1::IntOrString;
 use podlab_model::names;
 
 use super::Strategy;
+use crate::field_errors::Errors;
 
 /// Source: `DefaultClientIPServiceAffinitySeconds`.
 const DEFAULT_AFFINITY_SECONDS: i32 = 10_800;

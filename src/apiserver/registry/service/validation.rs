@@ -3,16 +3,15 @@
 //! Source: `pkg/apis/core/validation/validation.go`, `ValidateService`.
 
 use podlab_engine::SortedSet;
-use serde_json::json;
-
-use crate::field_errors::Errors;
-use crate::field_path::Path;
-use crate::registry::{addresses, internal_form, metadata};
 use podlab_model::core::{ServicePort, ServiceSpec};
 use podlab_model::metav1::{IntOrString, ObjectMeta};
 use podlab_model::{Meta, names};
+use serde_json::json;
 
 use super::{ServiceSpecExt, is_externally_accessible};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
+use crate::registry::{addresses, internal_form, metadata};
 
 const ONLY_BALANCER: &str = "may only be used when `type` is 'LoadBalancer'";
 const SOURCE_RANGES_ANNOTATION: &str = "service.beta.kubernetes.io/load-balancer-source-ranges";

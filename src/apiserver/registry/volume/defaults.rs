@@ -1,9 +1,10 @@
 //! Defaulting of volume sources. Source: `pkg/apis/core/v1/defaults.go`.
 
-use crate::registry::pod_spec::default_pull_policy;
 use podlab_model::core::{
     DownwardAPIVolumeFile, EmptyDirVolumeSource, PersistentVolumeSpec, Volume,
 };
+
+use crate::registry::pod_spec::default_pull_policy;
 
 /// Source: `SecretVolumeSourceDefaultMode` and its equivalents for other sources.
 const DEFAULT_MODE: i32 = 0o644;

@@ -1,11 +1,6 @@
 //! Validation of the volumes whose files the kubelet writes: `secret`, `configMap`, `downwardAPI`
 //! and `projected`.
 
-use crate::field_errors::Errors;
-use crate::field_path::Path;
-use crate::registry::name_set::NameSet;
-use crate::registry::pod_spec::environment;
-use crate::registry::text_rules::require;
 use podlab_model::core::{
     ConfigMapVolumeSource, DownwardAPIVolumeFile, DownwardAPIVolumeSource, KeyToPath,
     ProjectedVolumeSource, SecretVolumeSource, VolumeProjection,
@@ -13,6 +8,11 @@ use podlab_model::core::{
 
 use super::defaults::DEFAULT_TOKEN_EXPIRATION;
 use super::paths::validate_non_reserved_path;
+use crate::field_errors::Errors;
+use crate::field_path::Path;
+use crate::registry::name_set::NameSet;
+use crate::registry::pod_spec::environment;
+use crate::registry::text_rules::require;
 
 /// In seconds.
 const TOKEN_EXPIRATION_MIN: i64 = 10 * 60;

@@ -9,17 +9,16 @@ mod mounts;
 mod paths;
 mod remote;
 
-use serde_json::json;
-
-use crate::field_errors::Errors;
-use crate::field_path::Path;
 use podlab_model::core::{CSIVolumeSource, EphemeralVolumeSource, HostPathVolumeSource, Volume};
 use podlab_model::{Quantity, names};
+use serde_json::json;
 
 use super::name_set::NameSet;
 use super::pod_spec::{Owner, PULL_POLICIES};
 use super::text_rules::require;
 use super::{csi, metadata, persistent_volume_claim};
+use crate::field_errors::Errors;
+use crate::field_path::Path;
 
 pub(super) use defaults::{set_defaults, set_persistent_defaults};
 pub(super) use files::validate_token_lifetime;

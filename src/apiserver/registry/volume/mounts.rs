@@ -1,12 +1,12 @@
 //! Validation of a container's `volumeMounts` and `volumeDevices`.
 
+use podlab_model::core::{Container, Volume, VolumeMount};
+
+use super::paths::{has_backsteps, validate_descending_path};
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 use crate::registry::name_set::NameSet;
 use crate::registry::text_rules::require;
-use podlab_model::core::{Container, Volume, VolumeMount};
-
-use super::paths::{has_backsteps, validate_descending_path};
 
 /// `valid` has the names of the valid volumes. Source: `ValidateVolumeMounts`.
 pub(in crate::registry) fn validate_mounts(

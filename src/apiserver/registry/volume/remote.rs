@@ -6,13 +6,13 @@
 
 use std::sync::LazyLock;
 
+use podlab_model::names;
 use regex::Regex;
 use serde_json::Value;
 
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 use crate::registry::text_rules::{optional_name, require};
-use podlab_model::names;
 
 /// By source, the texts and lists that may not be empty, and that are reported before all else.
 const REQUIRED: [(&str, &[&str]); 16] = [

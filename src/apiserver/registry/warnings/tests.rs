@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
+use podlab_model::apps::Deployment;
+use podlab_model::{Object, Pod};
 use serde_json::json;
 
 use super::for_object;
-use podlab_model::apps::Deployment;
-use podlab_model::{Object, Pod};
 
 #[test]
 fn pods_are_warned_about_what_is_odd_but_allowed() {

@@ -5,13 +5,13 @@
 //! writes it, and says how an object can list cases of its own, also for updates.
 //! A case whose answer is known to differ has a line in `differences.txt`.
 
+use podlab_engine::Sort;
+use podlab_model::{Kind, yaml};
 use serde_json::{Map, Value, json};
 
 use super::{cluster, create, object};
 use crate::standalone::Standalone;
 use crate::{Body, Subresource, Verb};
-use podlab_engine::Sort;
-use podlab_model::{Kind, yaml};
 
 /// Longer messages only go on to explain a regular expression.
 const LETTERS_MAX: usize = 170;

@@ -2,16 +2,16 @@
 
 use std::sync::Arc;
 
-use crate::authorization::{Attributes, Decision};
-use crate::field_errors::Errors;
-use crate::request::User;
-use crate::status::Status;
 use podlab_model::authorization::{
     LocalSubjectAccessReview, NonResourceAttributes, ResourceAttributes, SelfSubjectAccessReview,
     SubjectAccessReviewSpec, SubjectAccessReviewStatus,
 };
 
 use super::ReviewCtx;
+use crate::authorization::{Attributes, Decision};
+use crate::field_errors::Errors;
+use crate::request::User;
+use crate::status::Status;
 
 const ONE_OF: &str = "exactly one of nonResourceAttributes or resourceAttributes must be specified";
 

@@ -8,15 +8,16 @@ mod user;
 
 use std::sync::Arc;
 
+use podlab_engine::SimTime;
+use podlab_etcd::Store;
+use podlab_model::Object;
+
 use crate::authentication::Tokens;
 use crate::authorization::{Attributes, Authorizer};
 use crate::decode;
 use crate::request::{Payload, Request, Verb};
 use crate::status::Status;
 use crate::stored::Stored;
-use podlab_engine::SimTime;
-use podlab_etcd::Store;
-use podlab_model::Object;
 
 pub(crate) struct ReviewCtx<'a> {
     pub(crate) request: &'a Request,

@@ -1,12 +1,12 @@
 //! SelfSubjectRulesReview: lists the requesting user's permissions in a namespace.
 
-use crate::authorization::node;
-use crate::status::Status;
 use podlab_model::authorization::{
     NonResourceRule, ResourceRule, SelfSubjectRulesReview, SubjectRulesReviewStatus,
 };
 
 use super::ReviewCtx;
+use crate::authorization::node;
+use crate::status::Status;
 
 pub(super) fn review_self(
     review: &mut SelfSubjectRulesReview,

@@ -2,15 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use crate::authentication::ISSUER;
-use crate::request::User;
-use crate::status::Status;
 use podlab_model::authentication::{
     SelfSubjectReview, SelfSubjectReviewStatus, TokenReview, TokenReviewStatus, UserInfo,
 };
 use podlab_model::time;
 
 use super::ReviewCtx;
+use crate::authentication::ISSUER;
+use crate::request::User;
+use crate::status::Status;
 
 pub(super) fn review_self(review: &mut SelfSubjectReview, ctx: &ReviewCtx<'_>) {
     review.metadata.creation_timestamp = Some(time::time(ctx.now));

@@ -2,9 +2,10 @@
 //! restored, no acknowledged write is lost. A restore keeps the writes up to the revision of its
 //! snapshot.
 
+use podlab_engine::{Seed, SortedMap, Stream};
+
 use super::group::{Group, id, ms};
 use crate::{Change, EtcdError, MemberId, QUOTA_DEFAULT, Revision, Store};
-use podlab_engine::{Seed, SortedMap, Stream};
 
 const SEEDS: u64 = 24;
 const ROUNDS: u64 = 3;

@@ -1,10 +1,11 @@
 //! Test harness: members on a simulated network with 0.5 ms of latency.
 
+use podlab_engine::{Agenda, Seed, SimDuration, SimTime, SortedMap, SortedSet};
+
 use crate::{
     AdminResponse, Change, Effect, EtcdError, Event, Member, MemberId, Message, RequestId,
     Revision, Settings, Store, Txn,
 };
-use podlab_engine::{Agenda, Seed, SimDuration, SimTime, SortedMap, SortedSet};
 
 enum Signal {
     Deliver(MemberId, MemberId, Message<u64>),

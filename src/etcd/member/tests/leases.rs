@@ -1,8 +1,9 @@
 //! Leases: granted and revoked through the log, ended by the leader.
 
+use podlab_engine::SimDuration;
+
 use super::group::{Group, ms};
 use crate::{AdminResponse, EtcdError, LeaseId, MemberId, Txn};
-use podlab_engine::SimDuration;
 
 const LEASE: LeaseId = LeaseId(7);
 

@@ -1,12 +1,13 @@
 //! Tests of a single-member cluster, which most lessons use.
 
+use podlab_engine::{Seed, SimTime};
+
 use super::group::{Group, id, ms};
 use crate::raft::Payload;
 use crate::{
     Effect, EtcdError, Health, KeyRange, Member, Op, RequestId, Revision, Settings, Store, Term,
     Txn, Value,
 };
-use podlab_engine::{Seed, SimTime};
 
 #[test]
 fn commits_after_one_fsync_and_then_idles() {

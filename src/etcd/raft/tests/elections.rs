@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
+use podlab_engine::{Seed, SimDuration, SimTime};
+
 use super::network::{Network, Recorder, id};
 use crate::raft::message::{CampaignReason, VoteKind};
 use crate::raft::{
     Body, Configuration, Entry, Message, Output, Payload, Raft, Role, Settings, Term,
 };
-use podlab_engine::{Seed, SimDuration, SimTime};
 
 #[test]
 fn a_group_of_one_leads_at_once_and_sends_nothing() {

@@ -2,10 +2,11 @@
 //! membership changes. The safety properties must hold at every step, and the group must recover
 //! once the faults stop.
 
+use podlab_engine::{Seed, SimDuration, SortedSet, Stream};
+
 use super::network::{Network, id};
 use crate::member_id::MemberId;
 use crate::raft::{Change, Settings};
-use podlab_engine::{Seed, SimDuration, SortedSet, Stream};
 
 #[derive(Clone, Copy)]
 struct FuzzConfig {

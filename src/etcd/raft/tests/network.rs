@@ -1,12 +1,13 @@
 //! Test harness: Raft nodes on an unreliable simulated network.
 
+use podlab_engine::{Agenda, Seed, SimDuration, SimTime, SortedMap, SortedSet, Stream};
+
 use super::checker::Checker;
 use crate::member_id::MemberId;
 use crate::raft::node::MessageOf;
 use crate::raft::{
     Change, Configuration, Index, Output, Proposal, Raft, Role, Settings, StateMachine,
 };
-use podlab_engine::{Agenda, Seed, SimDuration, SimTime, SortedMap, SortedSet, Stream};
 
 /// A state machine that records every command.
 #[derive(Clone, Debug, Default)]

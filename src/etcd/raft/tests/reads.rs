@@ -1,7 +1,8 @@
 //! Linearizable reads.
 
-use super::network::{Network, id};
 use podlab_engine::SimDuration;
+
+use super::network::{Network, id};
 
 #[test]
 fn a_read_waits_for_a_round_trip_of_the_leader() {

@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
+use podlab_engine::{Seed, SimDuration, SimTime, Sort};
+
 use super::network::{Network, Recorder, id};
 use crate::raft::{
     Body, Configuration, Entry, Message, Output, Payload, ProgressState, Proposal, Raft, Settings,
     Snapshot, Term,
 };
-use podlab_engine::{Seed, SimDuration, SimTime, Sort};
 
 #[test]
 fn with_one_of_three_stopped_writes_go_on() {

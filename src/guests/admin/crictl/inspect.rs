@@ -3,10 +3,6 @@
 //!
 //! **Simplified.** Of the real documents they have the fields that podlab's runtime has values for.
 
-use serde_json::{Value, json};
-
-use super::flags::Flags;
-use super::{Error, eprint_line, find_container, list, sandboxes};
 use podlab_engine::SimTime;
 use podlab_machine::cri::{ContainerState, Mount, MountSource};
 use podlab_machine::guest::Context;
@@ -14,6 +10,10 @@ use podlab_machine::guest::format_instant;
 use podlab_machine::kernel::{Container, Sandbox};
 use podlab_machine::runtime::cni;
 use podlab_model::yaml;
+use serde_json::{Value, json};
+
+use super::flags::Flags;
+use super::{Error, eprint_line, find_container, list, sandboxes};
 
 /// As the kubelet reports it for its Node.
 const RUNTIME_VERSION: &str = "v2.1.4";

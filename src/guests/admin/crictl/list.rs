@@ -2,15 +2,15 @@
 
 use std::cmp::Reverse;
 
+use podlab_engine::Sort;
+use podlab_machine::guest::Context;
+use podlab_machine::image::{Image, Reference};
+use podlab_machine::kernel::{Container, Sandbox};
 use regex::Regex;
 
 use super::flags::Flags;
 use super::format::{format_age, format_size, header_row, short_id, table};
 use super::{Error, sandboxes};
-use podlab_engine::Sort;
-use podlab_machine::guest::Context;
-use podlab_machine::image::{Image, Reference};
-use podlab_machine::kernel::{Container, Sandbox};
 
 const CONTAINER_NAME_LABEL: &str = "io.kubernetes.container.name";
 

@@ -1,12 +1,13 @@
 //! `crictl logs`.
 
-use super::flags::Flags;
-use super::{Error, containers, eprint_line, find_container};
 use podlab_engine::SimDuration;
 use podlab_machine::cri::{ContainerState, LogLine, LogStream};
 use podlab_machine::guest::Context;
 use podlab_machine::guest::format_instant;
 use podlab_machine::kernel::Container;
+
+use super::flags::Flags;
+use super::{Error, containers, eprint_line, find_container};
 
 pub(super) fn print(context: &mut Context<'_, '_>, flags: &Flags<'_>) -> Result<(), Error> {
     let stream = stream(flags)?;

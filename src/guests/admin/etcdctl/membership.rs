@@ -1,9 +1,10 @@
 //! Arguments and output of `etcdctl member add`, `remove` and `promote`. Source: runs of etcdctl
 //! 3.4.16.
 
-use super::{bad_arguments, usage_error};
 use podlab_machine::data::etcd::{Call, Member, PEER_PORT};
 use podlab_machine::guest::CommandError;
+
+use super::{bad_arguments, usage_error};
 
 pub(super) fn add(
     names: &[&str],

@@ -1,15 +1,16 @@
 //! What the command line of `etcdctl` or `etcdutl` asks for.
 
-use super::query::Query;
-use super::snapshot::RestoreOptions;
-use super::syntax::CommandLine;
-use super::tls::{HandshakeError, Keys};
-use super::{EXIT_NOT_SAVED, VERSION, bad_arguments, bad_feature, membership, usage_error};
 use podlab_engine::{SimDuration, go_parse};
 use podlab_machine::data::etcd::Call;
 use podlab_machine::guest::{CommandError, Context};
 use podlab_machine::image::spec::parse_duration;
 use podlab_machine::kernel::environment::Variables;
+
+use super::query::Query;
+use super::snapshot::RestoreOptions;
+use super::syntax::CommandLine;
+use super::tls::{HandshakeError, Keys};
+use super::{EXIT_NOT_SAVED, VERSION, bad_arguments, bad_feature, membership, usage_error};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Subcommand {

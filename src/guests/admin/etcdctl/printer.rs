@@ -5,13 +5,13 @@ use std::fmt::Display;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use podlab_machine::data::etcd::{
+    Call, Entry, EtcdReply, EtcdResponse, Header, Member, MemberStatus, PEER_PORT, PORT, Snapshot,
+};
 use serde_json::{Value, json};
 
 use super::options::{Format, Options, Subcommand};
 use super::query::{Found, Shown};
-use podlab_machine::data::etcd::{
-    Call, Entry, EtcdReply, EtcdResponse, Header, Member, MemberStatus, PEER_PORT, PORT, Snapshot,
-};
 
 const STORAGE_VERSION: &str = "3.6.0";
 

@@ -1,8 +1,5 @@
 //! `etcdutl snapshot`: reads a snapshot file, and makes a data directory of it.
 
-use super::membership::peer_address;
-use super::options::Settings;
-use super::{bad_arguments, usage_error, with_view};
 use podlab_engine::Sort;
 use podlab_guest_common::json::to_json;
 use podlab_machine::data::etcd::{DATABASE_FILE, Database, Entry, Restore, Snapshot};
@@ -10,6 +7,10 @@ use podlab_machine::fs::{Errno, View};
 use podlab_machine::guest::{CommandError, format_time, unix_millis};
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
+
+use super::membership::peer_address;
+use super::options::Settings;
+use super::{bad_arguments, usage_error, with_view};
 
 /// Source: `etcdutl/etcdutl/snapshot_command.go`.
 const DEFAULT_PEER_URL: &str = "http://localhost:2380";

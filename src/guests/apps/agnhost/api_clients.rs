@@ -3,10 +3,6 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use serde_json::Value;
-use sha2::{Digest, Sha256};
-
-use super::{CLIENT_TIMEOUT, es256, open_error};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_guest_common::calls::Calls;
 use podlab_guest_common::server::{Started, fail, not_modelled};
@@ -18,6 +14,10 @@ use podlab_machine::kernel::process::ExitStatus;
 use podlab_machine::kernel::run::Step;
 use podlab_machine::ready;
 use podlab_model::jwt;
+use serde_json::Value;
+use sha2::{Digest, Sha256};
+
+use super::{CLIENT_TIMEOUT, es256, open_error};
 
 /// Source: client-go, `rest.InClusterConfig`.
 const TOKEN_FILE: &str = "/var/run/secrets/kubernetes.io/serviceaccount/token";

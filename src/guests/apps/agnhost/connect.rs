@@ -1,6 +1,5 @@
 //! `agnhost connect`: tries a connection and names the way in which it failed.
 
-use super::dial_error;
 use podlab_guest_common::connection::{Connection, Received};
 use podlab_guest_common::server::{Started, fail, not_modelled};
 use podlab_machine::cri::{HttpRequest, RAW_TCP, UDP};
@@ -8,6 +7,8 @@ use podlab_machine::flags::Flags;
 use podlab_machine::guest::{Guest, GuestContext};
 use podlab_machine::image::spec::parse_duration;
 use podlab_machine::kernel::run::Step;
+
+use super::dial_error;
 
 #[derive(Clone, Debug)]
 struct Connect {

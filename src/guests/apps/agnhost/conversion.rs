@@ -1,12 +1,12 @@
 //! `agnhost crd-conversion-webhook`: converts between `hostPort` in v1 and `host` and `port` in v2.
 
-use serde_json::{Map, Value, json};
-
-use super::json_reply;
 use podlab_guest_common::server::{not_found, reply};
 use podlab_machine::cri::{HttpRequest, SocketId};
 use podlab_machine::guest::{Guest, GuestContext, Reply};
 use podlab_machine::http::split_target;
+use serde_json::{Map, Value, json};
+
+use super::json_reply;
 
 const V1: &str = "stable.example.com/v1";
 const V2: &str = "stable.example.com/v2";

@@ -3,9 +3,6 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use serde_json::{Value, json};
-
-use super::{CLIENT_TIMEOUT, json_reply};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_guest_common::calls::Calls;
 use podlab_guest_common::server::{LATENCY, fail, not_found, reply};
@@ -15,6 +12,9 @@ use podlab_machine::guest::{Guest, GuestContext, Reply};
 use podlab_machine::http::{parameter, split_target};
 use podlab_machine::kernel::run::Step;
 use podlab_machine::ready;
+use serde_json::{Value, json};
+
+use super::{CLIENT_TIMEOUT, json_reply};
 
 /// A replica tries to register this often, for this long. Source: `guestbook.go`.
 const RETRY: SimDuration = SimDuration::from_secs(1);

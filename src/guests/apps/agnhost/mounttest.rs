@@ -1,6 +1,5 @@
 //! `agnhost mounttest`: writes files and reports their file system, mode, owner and content.
 
-use super::open_error;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_guest_common::server::{Started, finished};
 use podlab_machine::flags::Flags;
@@ -8,6 +7,8 @@ use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Errno, Meta};
 use podlab_machine::guest::{Guest, GuestContext};
 use podlab_machine::kernel::run::Step;
+
+use super::open_error;
 
 const NEW_CONTENT: &str = "mount-tester new file\n";
 /// The pause between two reads of `--file_content_in_loop`. Source: `mt.go`.

@@ -3,9 +3,6 @@
 
 use std::sync::Arc;
 
-use serde_json::json;
-
-use super::{CLIENT_TIMEOUT, dial_error, load_certificate};
 use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_guest_common::calls::Calls;
 use podlab_guest_common::server::{LATENCY, Started, reply};
@@ -18,6 +15,9 @@ use podlab_machine::kernel::descriptor::{OpenId, ReadOutcome};
 use podlab_machine::kernel::process::HostPid;
 use podlab_machine::kernel::run::Step;
 use podlab_machine::signal::Signal;
+use serde_json::json;
+
+use super::{CLIENT_TIMEOUT, dial_error, load_certificate};
 
 /// How often the output of `/shell` is collected.
 const SHELL_PERIOD: SimDuration = SimDuration::from_millis(20);

@@ -1,14 +1,14 @@
 //! The small servers of agnhost: `porter`, `serve-hostname` and `nettest`.
 
 use podlab_engine::SortedMap;
-use serde_json::{Value, json};
-
-use super::{json_reply, load_certificate};
 use podlab_guest_common::server::{LATENCY, Started, fail, not_found, reply};
 use podlab_machine::cri::{HttpRequest, HttpResponse, SocketId};
 use podlab_machine::flags::Flags;
 use podlab_machine::guest::{Guest, GuestContext, Reply};
 use podlab_machine::http::split_target;
+use serde_json::{Value, json};
+
+use super::{json_reply, load_certificate};
 
 /// Answers on each port with the value of a variable.
 #[derive(Clone, Debug)]

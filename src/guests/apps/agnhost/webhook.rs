@@ -1,8 +1,5 @@
 //! `agnhost webhook`: an admission webhook with one fixed policy for each path.
 
-use serde_json::{Value, json};
-
-use super::json_reply;
 use podlab_engine::SimDuration;
 use podlab_guest_common::server::{not_found, reply};
 use podlab_machine::cri::{HttpRequest, SocketId};
@@ -10,6 +7,9 @@ use podlab_machine::flags::Flags;
 use podlab_machine::guest::{Guest, GuestContext, Reply};
 use podlab_machine::http::split_target;
 use podlab_model::ByteString;
+use serde_json::{Value, json};
+
+use super::json_reply;
 
 /// The label or key by which the tests ask for a verdict.
 const MARKER: &str = "webhook-e2e-test";

@@ -3,9 +3,10 @@
 
 use std::collections::VecDeque;
 
+use podlab_machine::image::spec::BuiltinKind::{self, Node, Python, Ruby};
+
 use super::expression::Expression;
 use super::lexer::Tokens;
-use podlab_machine::image::spec::BuiltinKind::{self, Node, Python, Ruby};
 
 /// Bounds the depth of blocks; podlab's own limit.
 const LINES_MAX: usize = 200;

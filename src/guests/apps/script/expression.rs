@@ -1,10 +1,11 @@
 //! Expressions of short scripts. `None` always means that something is not modelled, exceptions
 //! included.
 
-use super::lexer::Tokens;
 use podlab_engine::SortedMap;
 use podlab_machine::image::spec::BuiltinKind;
 use podlab_machine::kernel::container::Environment;
+
+use super::lexer::Tokens;
 
 /// Loosest first.
 const OPERATORS: [&[&str]; 3] =

@@ -1,6 +1,5 @@
 //! `zkCli.sh [-server host:port] [command]`. Without a command it reads them from its input.
 
-use crate::zookeeper::tree::{CONNECT, PROTOCOL, Response};
 use podlab_guest_common::connection::{Connection, Received};
 use podlab_guest_common::json::to_json;
 use podlab_guest_common::stdio::{LineReader, prompt};
@@ -10,6 +9,8 @@ use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
 use podlab_machine::kernel::run::Step;
 use podlab_machine::ready;
+
+use crate::zookeeper::tree::{CONNECT, PROTOCOL, Response};
 
 /// The usual `clientPort`.
 const PORT: u16 = 2181;

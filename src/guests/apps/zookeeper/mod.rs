@@ -8,10 +8,6 @@ mod tree;
 
 use std::sync::Arc;
 
-use serde::{Deserialize, Serialize};
-
-use self::config::Config;
-use crate::zookeeper::tree::{PROTOCOL, Response, Tree};
 use podlab_engine::{SimDuration, SortedMap};
 use podlab_guest_common::calls::Calls;
 use podlab_guest_common::connection::Received;
@@ -24,6 +20,10 @@ use podlab_machine::guest::{Guest, GuestContext, Reply, format_time};
 use podlab_machine::kernel::process::ExitStatus;
 use podlab_machine::kernel::run::Step;
 use podlab_machine::ready;
+use serde::{Deserialize, Serialize};
+
+use self::config::Config;
+use crate::zookeeper::tree::{PROTOCOL, Response, Tree};
 
 /// The usual `tickTime`, and `syncLimit` times it.
 const TICK: SimDuration = SimDuration::from_secs(2);

@@ -4,9 +4,10 @@
 
 use std::sync::Arc;
 
+use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
+
 use super::query::Query;
 use super::series::{Labels, NAME};
-use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
 
 /// How many resolved alerts are retained.
 const RESOLVED_MAX: usize = 500;

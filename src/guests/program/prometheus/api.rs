@@ -4,15 +4,15 @@
 
 use std::cmp::Reverse;
 
+use podlab_engine::{SimTime, Sort, SortedMap, SortedSet};
+use podlab_machine::http::{split_target, url_decode};
+use podlab_model::time;
 use serde_json::{Value as Json, json};
 
 use super::alert::AlertInstance;
 use super::evaluate::Value;
 use super::monitor::Monitor;
 use super::series::{Labels, NAME};
-use podlab_engine::{SimTime, Sort, SortedMap, SortedSet};
-use podlab_machine::http::{split_target, url_decode};
-use podlab_model::time;
 
 /// Length of the top lists. Source: `api/v1/status/tsdb`.
 const TOP_COUNT: usize = 10;

@@ -6,14 +6,14 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SimDuration;
+use podlab_machine::image::spec::parse_duration;
+use podlab_model::yaml;
 use serde::Deserialize;
 
 use super::alert::Rule;
 use super::parse::parse;
 use super::series::{Labels, NAME, labels};
-use podlab_engine::SimDuration;
-use podlab_machine::image::spec::parse_duration;
-use podlab_model::yaml;
 
 const DEFAULT_SCRAPE_INTERVAL: SimDuration = SimDuration::from_secs(60);
 

@@ -2,10 +2,11 @@
 //!
 //! Models `promql/engine.go`.
 
+use podlab_engine::{SimDuration, SimTime, Sort, SortedMap, SortedSet};
+
 use super::function;
 use super::query::{Aggregate, Binary, Group, Matcher, Operator, Query};
 use super::series::{Labels, NAME, Store, labels};
-use podlab_engine::{SimDuration, SimTime, Sort, SortedMap, SortedSet};
 
 /// A query result.
 #[derive(Clone, Debug, PartialEq)]

@@ -2,13 +2,14 @@
 
 use std::sync::Arc;
 
+use podlab_engine::{SimDuration, SimTime, SortedMap};
+use podlab_model::time;
+
 use super::alert::{AlertInstance, Alerts, Rule};
 use super::configuration::{Configuration, Job, parse_rules};
 use super::evaluate::{Value, evaluate};
 use super::parse::parse;
 use super::series::{Labels, NAME, Store, labels};
-use podlab_engine::{SimDuration, SimTime, SortedMap};
-use podlab_model::time;
 
 /// What a series in memory costs. Source: the measurements behind the sizing advice of Prometheus,
 /// 3 to 4 KiB each.

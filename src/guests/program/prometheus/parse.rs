@@ -5,11 +5,12 @@
 
 use std::sync::Arc;
 
+use podlab_engine::SimDuration;
+use podlab_machine::image::spec::parse_duration;
+
 use super::function;
 use super::query::{Aggregate, Binary, Group, Matcher, Operator, Query};
 use super::series::NAME;
-use podlab_engine::SimDuration;
-use podlab_machine::image::spec::parse_duration;
 
 const AGGREGATIONS: [&str; 6] = ["sum", "avg", "min", "max", "count", "topk"];
 /// Maximum nesting depth of a query.

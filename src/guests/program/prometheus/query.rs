@@ -2,8 +2,9 @@
 
 use std::sync::Arc;
 
-use super::series::Labels;
 use podlab_engine::SimDuration;
+
+use super::series::Labels;
 
 /// An expression.
 #[derive(Clone, Debug, PartialEq)]

@@ -3,8 +3,9 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-use super::query::Matcher;
 use podlab_engine::{SimDuration, SimTime, SortedMap};
+
+use super::query::Matcher;
 
 /// The label that holds the name of a metric.
 pub const NAME: &str = "__name__";

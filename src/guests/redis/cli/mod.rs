@@ -6,10 +6,6 @@
 mod options;
 mod printer;
 
-use self::options::{Format, Options};
-use crate::server::PROTOCOL;
-use crate::server::resp::{Reader, Reply, write_command};
-use crate::server::split::split_args;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_guest_common::connection::{Connection, Received};
 use podlab_guest_common::stdio::{LineReader, prompt, terminal};
@@ -18,6 +14,11 @@ use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::{HostPid, WaitReason};
 use podlab_machine::kernel::run::Step;
 use podlab_machine::ready;
+
+use self::options::{Format, Options};
+use crate::server::PROTOCOL;
+use crate::server::resp::{Reader, Reply, write_command};
+use crate::server::split::split_args;
 
 /// `BLPOP` and `BRPOP` are modelled by polling.
 const BLOCKING_POLL_INTERVAL: SimDuration = SimDuration::from_millis(250);

@@ -1,11 +1,12 @@
 //! Redis server administration commands: configuration, persistence and shutdown.
 
+use podlab_machine::guest::GuestContext;
+
 use super::Redis;
 use super::call::{Call, CommandResult, check_pattern, glob_matches, lower};
 use super::error::{RedisError, SYNTAX};
 use super::lifecycle::Stage;
 use super::resp::{Reply, Text};
-use podlab_machine::guest::GuestContext;
 
 /// Settings that are read once. Source: `IMMUTABLE_CONFIG` in `config.c`.
 const IMMUTABLE: &str = "databases daemonize pidfile supervised logfile tcp-backlog cluster-enabled appendfilename appenddirname \

@@ -5,13 +5,14 @@
 
 use std::sync::Arc;
 
+use podlab_machine::fs::Errno;
+use podlab_machine::guest::GuestContext;
+use podlab_machine::kernel::process::ExitStatus;
+
 use super::Redis;
 use super::connection::Connection;
 use super::resp::{Reader, Reply, Text, write_command};
 use super::value::Value;
-use podlab_machine::fs::Errno;
-use podlab_machine::guest::GuestContext;
-use podlab_machine::kernel::process::ExitStatus;
 
 /// A longer AOF is rewritten. The value is podlab's own: Redis waits for 64 MB
 /// (`auto-aof-rewrite-min-size`).

@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
+use podlab_engine::fnv;
+
 use super::database::Database;
 use super::error::{NOT_A_FLOAT, NOT_A_NUMBER, RedisError, SYNTAX};
 use super::resp::{Reply, Text, parse_integer};
-use podlab_engine::fnv;
 
 pub(crate) type CommandResult = Result<Reply, RedisError>;
 

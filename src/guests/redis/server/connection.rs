@@ -1,13 +1,14 @@
 //! Redis connection state and command dispatch: authentication, `SELECT`, `MULTI`/`EXEC` and
 //! eviction.
 
+use podlab_machine::guest::GuestContext;
+
 use super::call::{Call, lower};
 use super::error::{RedisError, WRONG_PASSWORD};
 use super::resp::{Reply, Text, parse_integer};
 use super::settings::Settings;
 use super::table::{Command, Handler, NOT_MODELLED};
 use super::{DATA_MAX, Redis};
-use podlab_machine::guest::GuestContext;
 
 const OUT_OF_MEMORY: &str = "OOM command not allowed when used memory > 'maxmemory'.";
 const CANNOT_SAVE: &str = "MISCONF Redis is configured to save RDB snapshots, but it's currently unable to persist to disk. Commands \

@@ -1,7 +1,8 @@
 //! The Redis `INFO` command. The many fields that podlab does not model are omitted.
 
-use super::{Redis, VERSION};
 use podlab_machine::guest::{GuestContext, unix_millis};
+
+use super::{Redis, VERSION};
 
 /// In output order.
 const SECTIONS: [&str; 7] =

@@ -1,9 +1,5 @@
 //! Redis startup and shutdown. Source of the messages: logs of version 8.8.
 
-use super::rdb::{self, RdbError};
-use super::saving::TICK;
-use super::settings::{ConfigError, ParsedConfig, Settings};
-use super::{Redis, VERSION, replication};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::cri::{HttpRequest, HttpResponse, SignalOutcome, SocketId};
 use podlab_machine::fs::Errno;
@@ -12,6 +8,11 @@ use podlab_machine::kernel::process::ExitStatus;
 use podlab_machine::kernel::run::Step;
 use podlab_machine::ready;
 use podlab_machine::signal::Signal;
+
+use super::rdb::{self, RdbError};
+use super::saving::TICK;
+use super::settings::{ConfigError, ParsedConfig, Settings};
+use super::{Redis, VERSION, replication};
 
 /// From the first line until connections are accepted. Source: the logs.
 const STARTUP_DURATION: SimDuration = SimDuration::from_millis(10);

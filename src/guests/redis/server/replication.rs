@@ -1,12 +1,13 @@
 //! Redis replication. A replica gets a whole snapshot whenever its master has changed.
 
-use super::call::{CommandResult, lower};
-use super::resp::{Reader, Reply, Text};
-use super::{PROTOCOL, Redis, rdb};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_guest_common::connection::Received;
 use podlab_guest_common::long_poll::{self, HEARTBEAT, LongPoll};
 use podlab_machine::guest::GuestContext;
+
+use super::call::{CommandResult, lower};
+use super::resp::{Reader, Reply, Text};
+use super::{PROTOCOL, Redis, rdb};
 
 /// Begins a replica's request. Its revision and, on another line, its password follow.
 pub(crate) const SYNC: &[u8] = b"\0sync ";

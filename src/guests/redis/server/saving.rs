@@ -1,11 +1,12 @@
 //! RDB saving: `SAVE`, `BGSAVE` and save points. Source of the messages and intervals: logs of 8.8,
 //! `serverCron` in `server.c`.
 
-use super::rdb::{self, RdbMetadata};
-use super::{Redis, VERSION};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::{GuestContext, format_time};
+
+use super::rdb::{self, RdbMetadata};
+use super::{Redis, VERSION};
 
 /// The `serverCron` period (`hz 10`).
 pub(super) const TICK: SimDuration = SimDuration::from_millis(100);

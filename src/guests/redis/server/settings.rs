@@ -2,10 +2,10 @@
 
 use std::sync::{Arc, OnceLock};
 
-use super::VERSION;
 use podlab_engine::SortedMap;
 use podlab_machine::fs::Errno;
 
+use super::VERSION;
 use super::resp::parse_integer;
 use super::split::split_args;
 

@@ -1,11 +1,11 @@
 //! The Redis command table: name, arity and handler.
 
-use Handler::{Connection, Grow, Read, Server, Shrink};
+use podlab_machine::guest::GuestContext;
 
 use super::call::{Call, CommandResult};
 use super::resp::Text;
 use super::{Redis, admin, hashes, keys, lists, replication, sets, sorted_sets, strings};
-use podlab_machine::guest::GuestContext;
+use Handler::{Connection, Grow, Read, Server, Shrink};
 
 #[derive(Clone, Copy)]
 pub(super) enum Handler {

@@ -1,10 +1,11 @@
 //! A recursive-descent evaluator that computes an arithmetic expression while parsing it.
 
+use podlab_machine::image::Dialect;
+
 use super::error::{ArithmeticError, ErrorKind};
 use super::number::parse_number;
 use super::operator::{ASSIGNMENTS, PRECEDENCE_LEVELS, apply_unary};
 use super::{DEPTH_MAX, INDIRECTIONS_MAX, Variables, evaluate_at};
-use podlab_machine::image::Dialect;
 
 pub(super) struct Evaluator<'a> {
     pub(super) text: Vec<char>,

@@ -1,8 +1,9 @@
 //! Arithmetic operators: precedence and evaluation.
 
+use podlab_machine::image::Dialect;
+
 use super::error::{ArithmeticError, ErrorKind};
 use super::evaluator::Evaluator;
-use podlab_machine::image::Dialect;
 
 /// Binary operators from the loosest to the tightest; longer ones first.
 pub(super) const PRECEDENCE_LEVELS: &[&[&str]] = &[

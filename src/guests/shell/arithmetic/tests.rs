@@ -1,7 +1,8 @@
 //! Tests of arithmetic evaluation.
 
-use super::*;
 use podlab_engine::SortedMap;
+
+use super::*;
 
 impl Variables for SortedMap<String, String> {
     fn get(&self, name: &str) -> String {

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use podlab_guest_common::escape::quote;
+
 use super::Outcome;
 use super::arguments::{Arguments, Syntax};
 use crate::Shell;
@@ -10,7 +12,6 @@ use crate::readline::completion::generation::Generation;
 use crate::readline::completion::spec::{
     ACTIONS, FLAGS, Flag, Flags, Spec, Subject, UNMODELLED_ACTIONS,
 };
-use podlab_guest_common::escape::quote;
 
 const COMPLETE: Syntax = Syntax {
     letters: "abcdefgjko:prsuvA:C:DEF:G:IP:S:W:X:",

@@ -2,13 +2,14 @@
 
 use std::sync::Arc;
 
+use podlab_guest_common::escape::quote;
+
 use super::Outcome;
 use super::arguments::Syntax;
 use super::variables::split_assignment;
 use crate::attributes::Attribute;
 use crate::state::{Subscript, Variable};
 use crate::{Shell, print};
-use podlab_guest_common::escape::quote;
 
 const SYNTAX: Syntax = Syntax {
     letters: "aAfFgilnprux",

@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::HostPid;
+
 use super::Outcome;
 use super::arguments::Syntax;
 use crate::Shell;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::process::HostPid;
 
 const DIRS: Syntax = Syntax { letters: "clpv", usage: "dirs [-clpv] [+N] [-N]" };
 const PUSHD: Syntax = Syntax { letters: "n", usage: "pushd [-n] [+N | -N | dir]" };

@@ -1,15 +1,16 @@
 //! Builtins for control flow and command lookup: `exit`, `return`, `break`, `continue`, `eval`,
 //! `.`, `command`, `type`.
 
+use podlab_machine::fs::Errno;
+use podlab_machine::image::Dialect;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::HostPid;
+
 use super::arguments::{Arguments, Syntax};
 use super::{Outcome, is_builtin};
 use crate::frame::{Frame, ScriptOrigin};
 use crate::start::read_script;
 use crate::{Shell, State, is_keyword, load, print};
-use podlab_machine::fs::Errno;
-use podlab_machine::image::Dialect;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::process::HostPid;
 
 const TYPE: Syntax = Syntax { letters: "afptP", usage: "type [-afptP] name [name ...]" };
 

@@ -1,8 +1,9 @@
 //! The `getopts` builtin.
 
+use podlab_machine::image::Dialect;
+
 use super::Outcome;
 use crate::Shell;
-use podlab_machine::image::Dialect;
 
 impl Shell {
     /// `getopts optstring name [argument…]`

@@ -1,11 +1,12 @@
 //! `hash`. Programs are looked up each time, so the table only tells what was run.
 
-use super::arguments::Syntax;
-use super::{Outcome, is_builtin};
-use crate::Shell;
 use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
+
+use super::arguments::Syntax;
+use super::{Outcome, is_builtin};
+use crate::Shell;
 
 const SYNTAX: Syntax =
     Syntax { letters: "dlp:rt", usage: "hash [-lr] [-p pathname] [-dt] [name ...]" };

@@ -2,16 +2,17 @@
 
 use std::ops::Range;
 
+use podlab_machine::guest::format_time;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::HostPid;
+use podlab_model::limits::OUTPUT_BYTES;
+
 use super::Outcome;
 use super::arguments::{Arguments, Syntax};
 use crate::Shell;
 use crate::readline::history::Portion;
 use crate::readline::history_expansion::expand;
 use crate::readline::scanner::Scanner;
-use podlab_machine::guest::format_time;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::process::HostPid;
-use podlab_model::limits::OUTPUT_BYTES;
 
 const SYNTAX: Syntax = Syntax {
     letters: "acd:nprsw",

@@ -1,12 +1,13 @@
 //! `jobs`, `fg`, `bg`, `disown` and `kill %1` under job control.
 
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::HostPid;
+use podlab_machine::signal::Signal;
+
 use super::Outcome;
 use super::arguments::Syntax;
 use crate::Shell;
 use crate::job_control::table::{JobState, SpecError};
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::process::HostPid;
-use podlab_machine::signal::Signal;
 
 pub(super) const JOBS: Syntax =
     Syntax { letters: "lnprs", usage: "jobs [-lnprs] [jobspec ...] or jobs -x command [args]" };

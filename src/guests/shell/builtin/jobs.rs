@@ -1,14 +1,15 @@
 //! Job builtins: `wait`, and `jobs`, `disown` and `kill %1` as they work without job control.
 
+use podlab_machine::image::Dialect;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::HostPid;
+
 use super::Outcome;
 use super::job_control::{DISOWN, JOBS};
 use crate::Shell;
 use crate::frame::Frame;
 use crate::state::{Job, State};
 use crate::wait::strsignal;
-use podlab_machine::image::Dialect;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::process::HostPid;
 
 impl Shell {
     pub(super) fn builtin_wait(

@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
-use super::Outcome;
-use crate::Shell;
 use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
+
+use super::Outcome;
+use crate::Shell;
 
 /// Option letter, label and default under containerd. Values that are set are stored but not
 /// enforced; only the Pod's limits apply.

@@ -23,8 +23,6 @@ mod variables;
 use std::convert::identity;
 use std::sync::Arc;
 
-use super::Shell;
-use super::frame::Frame;
 use podlab_engine::Sort;
 use podlab_guest_common::escaped_bytes;
 use podlab_machine::guest::{Context, INNER_NEWLINE, run_immediate};
@@ -32,6 +30,9 @@ use podlab_machine::image::Dialect;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
+
+use super::Shell;
+use super::frame::Frame;
 
 /// The result of a builtin.
 #[derive(Debug)]

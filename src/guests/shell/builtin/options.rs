@@ -2,10 +2,11 @@
 //!
 //! Source: what bash 5.2, dash 0.5.12 and busybox 1.35 print.
 
+use podlab_machine::image::Dialect;
+
 use super::Outcome;
 use super::arguments::Syntax;
 use crate::Shell;
-use podlab_machine::image::Dialect;
 
 /// The options of a builtin in bash.
 fn bash_syntax(builtin: &str) -> Option<Syntax> {

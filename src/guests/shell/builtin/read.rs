@@ -1,13 +1,5 @@
 //! The `read` and `mapfile` builtins.
 
-use super::Outcome;
-use super::arguments::Syntax;
-use crate::assign::{ExpandedAssignment, Value};
-use crate::frame::Frame;
-use crate::parse::name_length;
-use crate::state::Subscript;
-use crate::step::{Flow, HEAP_MAX};
-use crate::{Shell, split};
 use podlab_engine::SimTime;
 use podlab_guest_common::escaped_bytes;
 use podlab_machine::fs::Errno;
@@ -17,6 +9,15 @@ use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::descriptor::{OpenId, PipeId, ReadOutcome};
 use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
 use podlab_machine::kernel::terminal::TerminalMode;
+
+use super::Outcome;
+use super::arguments::Syntax;
+use crate::assign::{ExpandedAssignment, Value};
+use crate::frame::Frame;
+use crate::parse::name_length;
+use crate::state::Subscript;
+use crate::step::{Flow, HEAP_MAX};
+use crate::{Shell, split};
 
 const READ: Syntax = Syntax {
     letters: "rsp:t:n:N:d:u:a:ei:",

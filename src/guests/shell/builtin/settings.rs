@@ -2,9 +2,6 @@
 
 use std::sync::Arc;
 
-use super::Outcome;
-use crate::Shell;
-use crate::state::OPTIONS;
 use podlab_engine::Sort;
 use podlab_guest_common::escape::{quote, quote_always};
 use podlab_machine::fs::path;
@@ -12,6 +9,10 @@ use podlab_machine::fs::view::NodeRef;
 use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
+
+use super::Outcome;
+use crate::Shell;
+use crate::state::OPTIONS;
 
 impl Shell {
     pub(super) fn builtin_set(&mut self, arguments: &[String]) -> Outcome {

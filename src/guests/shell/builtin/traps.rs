@@ -1,13 +1,14 @@
 //! The `trap` builtin.
 
-use super::Outcome;
-use crate::Shell;
-use crate::state::TrapCondition;
 use podlab_guest_common::escape::quote_always;
 use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
 use podlab_machine::signal::Signal;
+
+use super::Outcome;
+use crate::Shell;
+use crate::state::TrapCondition;
 
 impl Shell {
     pub(super) fn builtin_trap(

@@ -2,13 +2,14 @@
 
 use std::sync::Arc;
 
+use podlab_guest_common::escape::quote_always;
+use podlab_machine::image::Dialect;
+
 use super::Outcome;
 use crate::frame::Frame;
 use crate::parse::name_length;
 use crate::state::State;
 use crate::{Shell, arithmetic};
-use podlab_guest_common::escape::quote_always;
-use podlab_machine::image::Dialect;
 
 /// Splits at the first `=`.
 pub(super) fn split_assignment(word: &str) -> (&str, Option<&str>) {

@@ -1,10 +1,11 @@
 //! Matches extended patterns without backtracking: each element turns the places in the text where
 //! it may start into those where it may end.
 
-use super::{Element, Repetition, TooComplex};
-use crate::ast::Extent;
 use podlab_engine::{Sort, SortedSet};
 use podlab_guest_common::pattern;
+
+use super::{Element, Repetition, TooComplex};
+use crate::ast::Extent;
 
 /// The most steps for one text.
 const STEPS_MAX: usize = 4_000_000;

@@ -1,12 +1,13 @@
 //! Pathname expansion with extended patterns. The plain glob lists each folder, and the groups
 //! choose among its names.
 
-use super::matcher::Matcher;
-use super::{Element, Extended, TooComplex};
 use podlab_engine::Sort;
 use podlab_guest_common::glob::{GlobOptions, expand_path_with};
 use podlab_guest_common::pattern;
 use podlab_machine::fs::{View, path};
+
+use super::matcher::Matcher;
+use super::{Element, Extended, TooComplex};
 
 impl Extended {
     /// The paths that match, sorted.

@@ -8,17 +8,18 @@ pub(crate) mod table;
 
 use std::sync::Arc;
 
+use podlab_machine::cri::SignalSender;
+use podlab_machine::image::Dialect;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
+use podlab_machine::signal::Signal;
+
 use self::table::{Job, JobState, Member};
 use crate::Shell;
 use crate::frame::Frame;
 use crate::interactive::InputBuffer;
 use crate::step::Flow;
 use crate::wait::strsignal;
-use podlab_machine::cri::SignalSender;
-use podlab_machine::image::Dialect;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
-use podlab_machine::signal::Signal;
 
 /// A process that has been forked for a job, and its command.
 pub(crate) type Started = (HostPid, Arc<str>);

@@ -4,10 +4,11 @@
 
 use std::sync::Arc;
 
-use crate::wait::strsignal;
 use podlab_machine::kernel::job_control::Stop;
 use podlab_machine::kernel::process::{ExitStatus, HostPid};
 use podlab_machine::signal::Signal;
+
+use crate::wait::strsignal;
 
 /// How many statuses of jobs that have left the table are kept for `wait`.
 const REMEMBERED_MAX: usize = 256;

@@ -1,8 +1,9 @@
 //! bash's brace expansion: `{a,b}` and `{1..3}`.
 
+use podlab_model::limits::{SHELL_TEXT_BYTES, SHELL_WORDS};
+
 use super::{ParseResult, Parser, SyntaxErrorKind};
 use crate::ast::{Part, Word};
-use podlab_model::limits::{SHELL_TEXT_BYTES, SHELL_WORDS};
 
 /// The most braces in a word that is expanded; each is a level of recursion.
 const BRACES_MAX: usize = 64;

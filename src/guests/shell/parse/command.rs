@@ -2,13 +2,14 @@
 
 use std::sync::{Arc, OnceLock};
 
+use podlab_machine::image::Dialect;
+
 use super::error::SyntaxErrorKind;
 use super::lexer::{KEYWORDS, Lexeme, PendingHeredoc, Token};
 use super::parameter::name_length;
 use super::word::Until;
 use super::{ExtendedGlobs, ParseResult, Parser};
 use crate::ast::*;
-use podlab_machine::image::Dialect;
 
 /// Commands whose `name=value` arguments are not split.
 const DECLARATIONS: [&str; 5] = ["export", "readonly", "local", "declare", "typeset"];

@@ -2,13 +2,14 @@
 
 use std::sync::Arc;
 
+use podlab_machine::image::Dialect;
+
 use super::error::SyntaxErrorKind;
 use super::lexer::{KEYWORDS, Token};
 use super::parameter::name_length;
 use super::word::{Until, closes_together};
 use super::{ParseResult, Parser};
 use crate::ast::*;
-use podlab_machine::image::Dialect;
 
 /// What follows `for` or `select`: `name in words; do body; done`.
 struct WordLoop {

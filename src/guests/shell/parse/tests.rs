@@ -1,7 +1,8 @@
 //! Tests of syntax errors in each dialect.
 
-use super::parse;
 use podlab_machine::image::Dialect;
+
+use super::parse;
 
 fn error_message(dialect: Dialect, script: &str) -> String {
     match parse(script, dialect) {

@@ -2,13 +2,14 @@
 
 use std::sync::Arc;
 
+use podlab_guest_common::escape;
+use podlab_machine::image::Dialect;
+
 use super::error::SyntaxErrorKind;
 use super::lexer::Token;
 use super::{ExtendedGlobs, ParseResult, Parser};
 use crate::ast::{Command, List, Part, Quotes, Redirect, RedirectAction, Word};
 use crate::extglob;
-use podlab_guest_common::escape;
-use podlab_machine::image::Dialect;
 
 /// Where the parts of a word end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,5 +1,11 @@
 //! Joins lines into a command and into its entry in the history, and starts the command.
 
+use podlab_machine::image::Dialect;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::descriptor::PipeId;
+use podlab_machine::kernel::process::HostPid;
+use podlab_model::limits::SHELL_TEXT_BYTES;
+
 use super::history_expansion::{Expansion, expand};
 use super::prompt::Mark;
 use super::scanner::{Joint, Scanner};
@@ -8,11 +14,6 @@ use crate::ast::List;
 use crate::frame::Frame;
 use crate::parse::{Parser, SyntaxError};
 use crate::{Shell, parse};
-use podlab_machine::image::Dialect;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::descriptor::PipeId;
-use podlab_machine::kernel::process::HostPid;
-use podlab_model::limits::SHELL_TEXT_BYTES;
 
 /// A command up to this length is parsed after each line, so that a mistake is reported at once.
 const ALWAYS_PARSED_BYTES: usize = 2_048;

@@ -4,13 +4,14 @@ use std::collections::VecDeque;
 use std::ops::Range;
 use std::sync::Arc;
 
-use crate::start::read_script;
-use crate::{Shell, State};
 use podlab_guest_common::pattern;
 use podlab_machine::fs::{Errno, path};
 use podlab_machine::guest::unix_millis;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
+
+use crate::start::read_script;
+use crate::{Shell, State};
 
 /// What is kept at most, whatever `HISTSIZE` says.
 const ENTRIES_MAX: usize = 10_000;

@@ -24,6 +24,9 @@ pub(crate) mod session;
 
 pub(crate) use self::prompt::MARKS_VARIABLE;
 
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::HostPid;
+
 use self::completion::generation::Generation;
 use self::prompt::PromptExpansion;
 use crate::Shell;
@@ -31,8 +34,6 @@ use crate::expand::Memo;
 use crate::frame::Frame;
 use crate::startup::{Startup, StartupFile};
 use crate::step::Flow;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::process::HostPid;
 
 /// Work around the prompt that may have to run commands, and so has a frame of its own.
 #[derive(Clone, Debug)]

@@ -1,6 +1,12 @@
 //! Makes a prompt of `PS1` or `PS2`, and marks prompts and commands for the terminal. Source:
 //! bash(1), "Prompting".
 
+use podlab_guest_common::users::user_names;
+use podlab_machine::fs::path;
+use podlab_machine::guest::{format_time, unix_millis};
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::HostPid;
+
 use super::Work;
 use super::display::{INVISIBLE_END, INVISIBLE_START};
 use super::line::LINE_MAX;
@@ -8,11 +14,6 @@ use crate::ast::Word;
 use crate::expand::{Memo, Pause};
 use crate::step::Flow;
 use crate::{Shell, parse};
-use podlab_guest_common::users::user_names;
-use podlab_machine::fs::path;
-use podlab_machine::guest::{format_time, unix_millis};
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::process::HostPid;
 
 /// While this variable is set, the terminal is told where prompts and commands begin and end.
 pub(crate) const MARKS_VARIABLE: &str = "PODLAB_PROMPT_MARKS";

@@ -6,6 +6,12 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::descriptor::{OpenId, PipeId, ReadOutcome};
+use podlab_machine::kernel::process::{HostPid, WaitReason};
+use podlab_machine::kernel::terminal::TerminalMode;
+use podlab_machine::signal::Signal;
+
 use super::Work;
 use super::command::{More, PendingCommand};
 use super::display::{Size, printable};
@@ -18,11 +24,6 @@ use crate::frame::{Frame, ScriptOrigin};
 use crate::interactive::{InputBuffer, LineRead, read_line};
 use crate::state::TrapCondition;
 use crate::step::Flow;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::descriptor::{OpenId, PipeId, ReadOutcome};
-use podlab_machine::kernel::process::{HostPid, WaitReason};
-use podlab_machine::kernel::terminal::TerminalMode;
-use podlab_machine::signal::Signal;
 
 /// They tell a terminal whether to bracket what is pasted.
 const BRACKETS_ON: &str = "\x1b[?2004h";

@@ -2,6 +2,9 @@
 
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
+use podlab_guest_common::json::to_json;
+
 use super::accounts::Accounts;
 use super::lexer::{Token, keywords, tokens};
 use super::protocol::{Answer, Event, ResultSet};
@@ -13,8 +16,6 @@ use crate::postgres::sql::run::run;
 use crate::postgres::sql::session::Session;
 use crate::postgres::sql::types::SqlType;
 use crate::postgres::sql::value::Value;
-use podlab_engine::SortedMap;
-use podlab_guest_common::json::to_json;
 
 /// They have no tables here.
 pub(super) const SYSTEM_DATABASES: [&str; 4] =

@@ -7,10 +7,6 @@ mod table;
 
 use std::collections::VecDeque;
 
-use self::options::Options;
-use crate::mysql::MysqlError;
-use crate::mysql::lexer::{Statement, split};
-use crate::mysql::protocol::{Answer, ClientSession, Command, PORT, PROTOCOL, decode};
 use podlab_guest_common::connection::{Connection, Received};
 use podlab_guest_common::stdio::{LineReader, OutputQueue, prompt, terminal};
 use podlab_machine::guest::{CommandError, Context, Guest, GuestContext};
@@ -18,6 +14,11 @@ use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
 use podlab_machine::kernel::run::Step;
 use podlab_machine::ready;
+
+use self::options::Options;
+use crate::mysql::MysqlError;
+use crate::mysql::lexer::{Statement, split};
+use crate::mysql::protocol::{Answer, ClientSession, Command, PORT, PROTOCOL, decode};
 
 #[derive(Clone, Debug)]
 pub(super) struct Mysql {

@@ -1,6 +1,7 @@
 //! What the entrypoint does with an empty data directory. Later starts ignore its variables and
 //! scripts.
 
+use podlab_machine::guest::GuestContext;
 use sha2::{Digest, Sha256};
 
 use super::Mysqld;
@@ -9,7 +10,6 @@ use super::store::Store;
 use crate::mysql::catalog::Catalog;
 use crate::mysql::lexer::{quote, split};
 use crate::mysql::protocol::ClientSession;
-use podlab_machine::guest::GuestContext;
 
 const SCRIPTS: &str = "/docker-entrypoint-initdb.d";
 

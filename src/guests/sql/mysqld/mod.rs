@@ -7,11 +7,6 @@ mod replica;
 mod settings;
 mod store;
 
-use self::replica::Replica;
-use self::settings::{Settings, SettingsError};
-use self::store::Store;
-use crate::mysql::MysqlError;
-use crate::mysql::protocol::{Answer, ClientSession, Command, PORT};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_guest_common::json::to_json;
 use podlab_guest_common::server::{Started, fail, finished, hold_back, reply, reset};
@@ -21,6 +16,12 @@ use podlab_machine::kernel::process::ExitStatus;
 use podlab_machine::kernel::run::Step;
 use podlab_machine::ready;
 use podlab_machine::signal::Signal;
+
+use self::replica::Replica;
+use self::settings::{Settings, SettingsError};
+use self::store::Store;
+use crate::mysql::MysqlError;
+use crate::mysql::protocol::{Answer, ClientSession, Command, PORT};
 
 /// Typical times until connections are accepted.
 const FIRST_STARTUP: SimDuration = SimDuration::from_secs(8);

@@ -2,16 +2,16 @@
 //! how far it has come.
 
 use podlab_engine::SortedMap;
+use podlab_engine::{SimDuration, SimTime};
+use podlab_guest_common::connection::Received;
+use podlab_guest_common::long_poll::LongPoll;
+use podlab_machine::guest::GuestContext;
 
 use super::log;
 use super::store::{BINLOG, Store};
 use crate::mysql::MysqlError;
 use crate::mysql::lexer::{Token, items};
 use crate::mysql::protocol::{Answer, ClientSession, Command, Event, PORT, PROTOCOL, decode};
-use podlab_engine::{SimDuration, SimTime};
-use podlab_guest_common::connection::Received;
-use podlab_guest_common::long_poll::LongPoll;
-use podlab_machine::guest::GuestContext;
 
 /// Has a line `name=value` for each option.
 pub(super) const FILE: &str = "master.info";

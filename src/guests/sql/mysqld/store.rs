@@ -4,13 +4,14 @@
 //! The log serves both recovery and replication. A position in the binary log is an offset in this
 //! file.
 
-use crate::mysql::MysqlError;
-use crate::mysql::catalog::Catalog;
-use crate::mysql::protocol::Event;
 use podlab_guest_common::json::to_json;
 use podlab_guest_common::long_poll;
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::GuestContext;
+
+use crate::mysql::MysqlError;
+use crate::mysql::catalog::Catalog;
+use crate::mysql::protocol::Event;
 
 /// The name by which clients know the log.
 pub(super) const BINLOG: &str = "binlog.000001";

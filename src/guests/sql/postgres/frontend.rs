@@ -4,11 +4,12 @@
 //! Source: the PostgreSQL manual, "Frontend/Backend Protocol". **Not modelled.** The extended query
 //! protocol, TLS, error codes, and the types of columns other than text and numbers.
 
-use super::Postgres;
-use super::protocol::{PgRequest, Query, StatementResult};
 use podlab_engine::SimDuration;
 use podlab_machine::cri::HttpRequest;
 use podlab_machine::guest::GuestContext;
+
+use super::Postgres;
+use super::protocol::{PgRequest, Query, StatementResult};
 
 /// A request for encryption has 1234 where a startup message has its major protocol version.
 const NEGOTIATION: [u8; 2] = [0x04, 0xd2];

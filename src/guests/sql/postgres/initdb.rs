@@ -3,15 +3,16 @@
 //! Source of the messages: the image's `docker-entrypoint.sh` and `initdb` 18. Of the scripts in
 //! `/docker-entrypoint-initdb.d`, only SQL files are run.
 
+use podlab_machine::fs::Errno;
+use podlab_machine::guest::GuestContext;
+use podlab_machine::kernel::process::ExitStatus;
+
 use super::Postgres;
 use super::protocol::{PgRequest, Query};
 use super::script::{ScriptItem, ScriptSplitter};
 use super::sql::catalog::Cluster;
 use super::store::WalRecord;
 use crate::psql::table::{Style, format_table};
-use podlab_machine::fs::Errno;
-use podlab_machine::guest::GuestContext;
-use podlab_machine::kernel::process::ExitStatus;
 
 const INIT_SCRIPTS_DIR: &str = "/docker-entrypoint-initdb.d";
 

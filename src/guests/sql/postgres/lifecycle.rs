@@ -1,6 +1,5 @@
 //! PostgreSQL startup, crash recovery and shutdown. Source of the messages: logs of version 18.
 
-use super::Postgres;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::cri::{HttpRequest, HttpResponse, RAW_TCP, SignalOutcome, SocketId};
 use podlab_machine::guest::{Guest, GuestContext, Reply, format_time};
@@ -9,6 +8,8 @@ use podlab_machine::kernel::run::Step;
 use podlab_machine::options::{Arg, Parser};
 use podlab_machine::ready;
 use podlab_machine::signal::Signal;
+
+use super::Postgres;
 
 /// Durations of `initdb` on a fast disk and of server startup. Source: timestamps in the logs.
 const INITDB_DURATION: SimDuration = SimDuration::from_millis(1_200);

@@ -6,14 +6,14 @@
 
 use std::sync::Arc;
 
+use podlab_machine::fs::Errno;
+use podlab_machine::guest::GuestContext;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use super::Postgres;
 use super::protocol::PgRequest;
 use super::sql::catalog::SavedCluster;
-use podlab_machine::fs::Errno;
-use podlab_machine::guest::GuestContext;
 
 const SNAPSHOT_FILE: &str = "base/podlab.json";
 const CONTROL_FILE: &str = "global/pg_control";

@@ -1,10 +1,11 @@
 //! The backslash meta-commands of `psql`.
 
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::HostPid;
+
 use super::table::OutputFormat;
 use super::{Psql, Stage};
 use crate::postgres::protocol::Query;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::process::HostPid;
 
 /// Meta-commands of the real psql that podlab lacks.
 const NOT_MODELLED: &str = "conninfo di ds dv dm df dp dT dx db dC dD des det deu dew do dO drds dRp dRs copy copyright crosstabview e ef ev \

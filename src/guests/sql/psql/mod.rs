@@ -11,10 +11,6 @@ pub(crate) mod table;
 
 use std::collections::VecDeque;
 
-use self::options::{Options, Task};
-use crate::postgres::protocol::{PgRequest, Query, ReplayState};
-use crate::postgres::script::{ScriptItem, ScriptSplitter};
-use crate::postgres::{PROTOCOL, release};
 use podlab_guest_common::connection::Connection;
 use podlab_guest_common::stdio::{LineReader, OutputQueue, prompt, terminal};
 use podlab_machine::fs::Errno;
@@ -23,6 +19,11 @@ use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
 use podlab_machine::kernel::run::Step;
 use podlab_machine::ready;
+
+use self::options::{Options, Task};
+use crate::postgres::protocol::{PgRequest, Query, ReplayState};
+use crate::postgres::script::{ScriptItem, ScriptSplitter};
+use crate::postgres::{PROTOCOL, release};
 
 /// A running `psql`.
 #[derive(Clone, Debug)]

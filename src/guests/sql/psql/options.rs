@@ -1,8 +1,9 @@
 //! The options of `psql`, from the command line, `PG*` variables and connection strings.
 
-use super::table::{OutputFormat, Style};
 use podlab_machine::guest::{CommandError, Context};
 use podlab_machine::options::{Arg, OptionError, Parser};
+
+use super::table::{OutputFormat, Style};
 
 /// What `psql` is to do.
 #[derive(Clone, Debug, PartialEq, Eq)]

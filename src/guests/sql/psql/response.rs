@@ -1,12 +1,13 @@
 //! How `psql` handles and prints the server's responses.
 
-use super::{Psql, Stage, table};
-use crate::postgres::protocol::{PgResponse, Query, QueryResponse, StatementResult};
-use crate::postgres::release;
 use podlab_guest_common::connection::Received;
 use podlab_guest_common::stdio::{prompt, terminal};
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
+
+use super::{Psql, Stage, table};
+use crate::postgres::protocol::{PgResponse, Query, QueryResponse, StatementResult};
+use crate::postgres::release;
 
 impl Psql {
     /// The server as connection errors name it.

@@ -7,9 +7,10 @@
 use std::cmp::Reverse;
 use std::sync::Arc;
 
-use super::value::Value;
 use podlab_engine::{Sort, SortedMap, fnv};
 use podlab_machine::image::executable::Flavour;
+
+use super::value::Value;
 
 /// mawk's initial bucket count, and the elements per bucket at which it doubles.
 const MAWK_BUCKETS: u32 = 64;

@@ -2,17 +2,18 @@
 
 use std::sync::Arc;
 
+use podlab_machine::image::executable::Flavour;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::{HostPid, WaitReason};
+use podlab_machine::kernel::run::Step;
+use podlab_model::time::EPOCH_UNIX_SECONDS;
+
 use super::bytecode::{Slot, Target, slot};
 use super::interpreter::{Awk, Interrupt, MEMORY_MAX};
 use super::record::split;
 use super::streams::spawn_shell;
 use super::text::replace_matches;
 use super::value::{Value, to_integer};
-use podlab_machine::image::executable::Flavour;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::process::{HostPid, WaitReason};
-use podlab_machine::kernel::run::Step;
-use podlab_model::time::EPOCH_UNIX_SECONDS;
 
 /// `x ^ y`. Integer exponents use repeated squaring, so that the result is the same on every
 /// platform.

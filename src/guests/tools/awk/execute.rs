@@ -3,14 +3,15 @@
 use std::cmp::Ordering;
 use std::sync::Arc;
 
+use podlab_machine::image::executable::Flavour;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::HostPid;
+
 use super::array::Array;
 use super::ast::Operator;
 use super::bytecode::{GetlineSource, Instruction, Slot, Target, slot};
 use super::interpreter::{Awk, Frame, Interrupt, Phase};
 use super::value::{Value, to_integer};
-use podlab_machine::image::executable::Flavour;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::process::HostPid;
 
 type ExecResult = Result<(), Interrupt>;
 

@@ -2,6 +2,13 @@
 
 use std::sync::Arc;
 
+use podlab_guest_common::escaped_bytes;
+use podlab_machine::fs::Errno;
+use podlab_machine::image::executable::Flavour;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::descriptor::OpenMode;
+use podlab_machine::kernel::process::HostPid;
+
 use super::bytecode::slot;
 use super::interpreter::{Awk, Interrupt};
 use super::options::parse_assignment;
@@ -9,12 +16,6 @@ use super::record::FieldSeparator;
 use super::regex_cache::compile_bytes_regex;
 use super::streams::{Reader, RecordSeparator, open};
 use super::value::Value;
-use podlab_guest_common::escaped_bytes;
-use podlab_machine::fs::Errno;
-use podlab_machine::image::executable::Flavour;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::descriptor::OpenMode;
-use podlab_machine::kernel::process::HostPid;
 
 impl Awk {
     pub(super) fn field_separator(&mut self) -> Result<FieldSeparator, Interrupt> {

@@ -3,13 +3,6 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use super::array::Array;
-use super::bytecode::{Code, SPECIAL_VARIABLES, Slot, slot};
-use super::record::{FIELDS_MAX, Record};
-use super::regex_cache::RegexCache;
-use super::streams::{BUFFER_SIZE, Reader, Streams};
-use super::value::{Value, to_integer};
-use crate::run::{LINGER, is_watched};
 use podlab_engine::SimTime;
 use podlab_machine::guest::{Guest, GuestContext, Output};
 use podlab_machine::image::executable::Flavour;
@@ -18,6 +11,14 @@ use podlab_machine::kernel::container::Environment;
 use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
 use podlab_machine::kernel::run::Step;
 use podlab_machine::ready;
+
+use super::array::Array;
+use super::bytecode::{Code, SPECIAL_VARIABLES, Slot, slot};
+use super::record::{FIELDS_MAX, Record};
+use super::regex_cache::RegexCache;
+use super::streams::{BUFFER_SIZE, Reader, Streams};
+use super::value::{Value, to_integer};
+use crate::run::{LINGER, is_watched};
 
 /// Work units between two charges of CPU time: one per instruction, and more for long strings.
 const SLICE_WORK: usize = 500;

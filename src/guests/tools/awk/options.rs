@@ -3,15 +3,16 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+use podlab_machine::guest::{CommandError, Context};
+use podlab_machine::image::executable::Flavour;
+use podlab_machine::options::{Arg, Parser};
+
 use super::bytecode::{Code, slot};
 use super::compile::compile;
 use super::interpreter::Awk;
 use super::lexer::unescape;
 use super::parse::{SyntaxError, parse};
 use super::value::Value;
-use podlab_machine::guest::{CommandError, Context};
-use podlab_machine::image::executable::Flavour;
-use podlab_machine::options::{Arg, Parser};
 
 #[derive(Default)]
 struct Options {

@@ -2,17 +2,18 @@
 
 use std::sync::Arc;
 
-use super::ast::Redirection;
-use super::bytecode::slot;
-use super::interpreter::{Awk, Interrupt};
-use super::text::{FormatError, format_into};
-use super::value::Value;
 use podlab_guest_common::escaped_bytes;
 use podlab_guest_common::format::too_wide;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
 use podlab_machine::kernel::run::Step;
+
+use super::ast::Redirection;
+use super::bytecode::slot;
+use super::interpreter::{Awk, Interrupt};
+use super::text::{FormatError, format_into};
+use super::value::Value;
 
 /// A `printf` or `sprintf` that has failed.
 pub(super) struct FormatFailure {

@@ -1,8 +1,9 @@
 //! The awk parser for rules, functions and statements.
 
+use podlab_machine::image::executable::Flavour;
+
 use super::ast::{Expression, Function, Lvalue, Pattern, Program, Redirection, Rule, Statement};
 use super::lexer::{InvalidToken, Lexeme, Token, tokenize};
-use podlab_machine::image::executable::Flavour;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct SyntaxError {

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
+use podlab_machine::image::executable::Flavour;
 use regex::Regex;
 
 use super::value::Value;
-use podlab_machine::image::executable::Flavour;
 
 #[derive(Clone, Debug)]
 pub(super) enum FieldSeparator {

@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use podlab_engine::SortedMap;
+use podlab_machine::image::executable::Flavour;
 use regex::{Regex, RegexBuilder};
 
 use crate::posix_regex::{Syntax, translate_regex};
-use podlab_machine::image::executable::Flavour;
 
 /// The cache is cleared when it reaches this many entries.
 const CACHED_MAX: usize = 64;

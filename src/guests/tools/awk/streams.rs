@@ -3,15 +3,15 @@
 use std::sync::Arc;
 
 use podlab_engine::SortedMap;
-use regex::bytes::Regex;
-
-use super::ast::Redirection;
 use podlab_machine::fs::{Errno, path};
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::container::Environment;
 use podlab_machine::kernel::descriptor::{OpenId, OpenMode, ReadOutcome, WriteOutcome};
 use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
 use podlab_machine::kernel::run::Step;
+use regex::bytes::Regex;
+
+use super::ast::Redirection;
 
 /// Output to a file or command is buffered up to this many bytes.
 pub(super) const BUFFER_SIZE: usize = 4_096;

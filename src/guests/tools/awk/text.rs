@@ -1,10 +1,10 @@
 //! String formatting and substitution for awk: `sprintf`, `sub`, `gsub`.
 
+use podlab_guest_common::format::{Spec, format_float, pad_to_width, sign_prefix, zero_pad};
+use podlab_machine::image::executable::Flavour;
 use regex::Regex;
 
 use super::value::{Value, to_integer};
-use podlab_guest_common::format::{Spec, format_float, pad_to_width, sign_prefix, zero_pad};
-use podlab_machine::image::executable::Flavour;
 
 pub(super) enum FormatError {
     /// An error in mawk only.

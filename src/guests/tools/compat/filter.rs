@@ -7,6 +7,9 @@
 use std::any::Any;
 use std::collections::VecDeque;
 
+use podlab_machine::image::executable::Flavour;
+use podlab_machine::options::Arguments;
+
 use self::base64::Base64;
 use self::checksum::Checksum;
 use self::grep::Grep;
@@ -28,8 +31,6 @@ use crate::filters::tail::Tail;
 use crate::filters::tr::Tr;
 use crate::filters::uniq::Uniq;
 use crate::filters::{self, Demand, Filter as Living, Parser};
-use podlab_machine::image::executable::Flavour;
-use podlab_machine::options::Arguments;
 
 pub mod base64 {
     pub use crate::filters::base64::Base64;

@@ -2,14 +2,15 @@
 
 pub mod filter;
 
-use crate::ToolProcess;
-use crate::net::NetTool;
-use crate::net::listener::Listener;
 use podlab_machine::Signal;
 use podlab_machine::cri::{HttpRequest, SocketId};
 use podlab_machine::guest::{Guest, GuestContext, Output, Step};
 use podlab_machine::kernel::process::ExitStatus;
 use podlab_machine::kernel::{HostPid, Kernel};
+
+use crate::ToolProcess;
+use crate::net::NetTool;
+use crate::net::listener::Listener;
 
 impl ToolProcess {
     #[deprecated(note = "use `Guest::handles`")]

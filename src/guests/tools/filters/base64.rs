@@ -2,10 +2,10 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use podlab_machine::image::executable::Flavour;
 
 use super::invocation::Invocation;
 use super::{Demand, Effect, Filter, Profile, print_line};
-use podlab_machine::image::executable::Flavour;
 
 /// The line length without `-w`.
 const DEFAULT_WIDTH: usize = 76;

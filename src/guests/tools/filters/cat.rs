@@ -1,9 +1,10 @@
 //! `cat`: copies its inputs, or with options numbers their lines and shows what is invisible.
 
+use podlab_machine::guest::{CommandError, Context, Guest};
+
 use super::invocation::Invocation;
 use super::{Demand, Filter, Profile};
 use crate::usage::CommandLine;
-use podlab_machine::guest::{CommandError, Context, Guest};
 
 pub(crate) fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
     if CommandLine::of(context).options.is_empty() {

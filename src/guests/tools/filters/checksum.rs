@@ -2,6 +2,7 @@
 
 use md5::Md5;
 use podlab_engine::hex;
+use podlab_machine::guest::{CommandError, Context, Guest};
 use sha1::{Digest as _, Sha1};
 use sha2::{Digest as _, Sha256, Sha512};
 
@@ -9,7 +10,6 @@ use super::invocation::Invocation;
 use super::{Demand, Effect, Filter, Profile, print_line};
 use crate::usage::CommandLine;
 use crate::whole_input::{Input, WholeInput};
-use podlab_machine::guest::{CommandError, Context, Guest};
 
 #[derive(Clone, Debug)]
 enum Digest {

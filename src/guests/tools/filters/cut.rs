@@ -1,10 +1,11 @@
 //! `cut`: selects fields (`-f`) or bytes (`-b`, `-c`) of each line. Neither GNU's nor busybox's
 //! knows characters of several bytes.
 
-use super::invocation::Invocation;
-use super::{Demand, Filter};
 use podlab_guest_common::escaped_bytes;
 use podlab_machine::image::executable::Flavour;
+
+use super::invocation::Invocation;
+use super::{Demand, Filter};
 
 #[derive(Clone, Debug)]
 pub(crate) struct Cut {

@@ -1,11 +1,12 @@
 //! `tail -f` and `tail -F` on files: prints their ends, then whatever is appended.
 
-use super::invocation::Invocation;
-use super::lines::lines;
-use super::{Filter, head};
 use podlab_engine::SimDuration;
 use podlab_machine::guest::{Guest, GuestContext, Output, Step};
 use podlab_machine::image::executable::Flavour;
+
+use super::invocation::Invocation;
+use super::lines::lines;
+use super::{Filter, head};
 
 /// How often `tail -f` looks for more: the default of `tail -s`.
 pub(super) const FOLLOW_PERIOD: SimDuration = SimDuration::from_secs(1);

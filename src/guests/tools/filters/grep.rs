@@ -4,6 +4,11 @@
 
 use std::collections::VecDeque;
 
+use podlab_guest_common::escaped_bytes;
+use podlab_machine::guest::{CommandError, Context, Guest};
+use podlab_machine::image::executable::Flavour;
+use podlab_machine::options::Arguments;
+
 use super::invocation::{Invocation, plain_open_error, values_of};
 use super::matcher::Matcher;
 use super::selection::FileSelection;
@@ -13,10 +18,6 @@ use crate::run::Completed;
 use crate::terminal::wants_colour;
 use crate::usage::{CommandLine, Given, usage_error, with_arguments};
 use crate::whole_input::read_option_file;
-use podlab_guest_common::escaped_bytes;
-use podlab_machine::guest::{CommandError, Context, Guest};
-use podlab_machine::image::executable::Flavour;
-use podlab_machine::options::Arguments;
 
 /// The exit code of an error; 1 means that nothing matched.
 const TROUBLE: i32 = 2;

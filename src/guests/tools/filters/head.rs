@@ -2,14 +2,15 @@
 
 use std::collections::VecDeque;
 
-use super::invocation::{Invocation, usual_open_error};
-use super::{Demand, Filter, LINE_OVERHEAD, Profile, Zeros, print_line};
-use crate::allocate::parse_size;
-use crate::usage::Given;
 use podlab_guest_common::escaped_bytes;
 use podlab_machine::fs::Errno;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::image::spec::parse_bytes;
+
+use super::invocation::{Invocation, usual_open_error};
+use super::{Demand, Filter, LINE_OVERHEAD, Profile, Zeros, print_line};
+use crate::allocate::parse_size;
+use crate::usage::Given;
 
 /// The lines that `head` and `tail` print without options.
 const DEFAULT_LINES: usize = 10;

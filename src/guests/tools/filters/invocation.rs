@@ -1,11 +1,12 @@
 //! The command line of a filter, and what it says about the inputs.
 
-use super::selection::FileSelection;
-use crate::usage::{CommandLine, usage_error};
 use podlab_machine::fs::Errno;
 use podlab_machine::fs::path::base_name;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::options::Arguments;
+
+use super::selection::FileSelection;
+use crate::usage::{CommandLine, usage_error};
 
 /// What [`Filter::parse`](super::Filter::parse) reads, and where it notes how to get its input.
 #[derive(Debug)]

@@ -1,10 +1,11 @@
 //! `nl`: numbers lines. The count goes on from one file to the next.
 
+use podlab_machine::image::executable::Flavour;
+use podlab_machine::options::Arguments;
+
 use super::invocation::{Invocation, parse_width, plain_open_error};
 use super::lines::{LineBuffer, lines};
 use super::{Demand, Filter, Profile};
-use podlab_machine::image::executable::Flavour;
-use podlab_machine::options::Arguments;
 
 const DEFAULT_WIDTH: usize = 6;
 

@@ -1,11 +1,12 @@
 //! `rev`: reverses the characters of each line.
 
-use super::invocation::Invocation;
-use super::lines::{LineBuffer, lines};
-use super::{Demand, Filter, Profile};
 use podlab_guest_common::escaped_bytes;
 use podlab_machine::fs::Errno;
 use podlab_machine::image::executable::Flavour;
+
+use super::invocation::Invocation;
+use super::lines::{LineBuffer, lines};
+use super::{Demand, Filter, Profile};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Rev {

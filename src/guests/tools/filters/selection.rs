@@ -1,10 +1,11 @@
 //! The files below a directory that `grep -r` searches.
 
-use super::invocation::values_of;
 use podlab_guest_common::pattern::matches;
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{View, path};
 use podlab_machine::options::Arguments;
+
+use super::invocation::values_of;
 
 /// The files and directories that `grep` searches.
 #[derive(Clone, Debug, Default)]

@@ -2,13 +2,14 @@
 
 use std::cmp::Ordering;
 
-use super::invocation::{Invocation, values_of};
-use super::{Demand, Filter, Profile, print_line};
 use podlab_engine::Sort as _;
 use podlab_guest_common::escaped_bytes;
 use podlab_machine::fs::Errno;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::options::Arguments;
+
+use super::invocation::{Invocation, values_of};
+use super::{Demand, Filter, Profile, print_line};
 
 /// `-k 2.3,4n`
 #[derive(Clone, Debug)]

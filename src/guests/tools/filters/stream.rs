@@ -5,13 +5,6 @@
 
 use std::sync::Arc;
 
-use super::cat::Cat;
-use super::follow::FOLLOW_PERIOD;
-use super::invocation::{Inputs, Invocation};
-use super::{Demand, Effect, Filter, LINE_OVERHEAD, Zeros};
-use crate::endless::{self, ZEROS_READ_SIZE};
-use crate::run::{LINE_COST_FACTOR, count_lines, standard_input};
-use crate::whole_input::write_file;
 use podlab_engine::SimDuration;
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::{Guest, GuestContext, Output, Step};
@@ -19,6 +12,14 @@ use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::descriptor::{OpenId, OpenMode, ReadOutcome};
 use podlab_machine::kernel::process::{ExitStatus, WaitReason};
 use podlab_model::limits::TOOL_INPUT_BYTES;
+
+use super::cat::Cat;
+use super::follow::FOLLOW_PERIOD;
+use super::invocation::{Inputs, Invocation};
+use super::{Demand, Effect, Filter, LINE_OVERHEAD, Zeros};
+use crate::endless::{self, ZEROS_READ_SIZE};
+use crate::run::{LINE_COST_FACTOR, count_lines, standard_input};
+use crate::whole_input::write_file;
 
 const READ_SIZE: usize = 4_096;
 /// The longest line that is buffered.

@@ -1,10 +1,11 @@
 //! `tac`: prints the lines of each file, last first.
 
+use podlab_machine::fs::Errno;
+use podlab_machine::image::executable::Flavour;
+
 use super::invocation::Invocation;
 use super::lines::{LineBuffer, lines};
 use super::{Demand, Filter, Profile};
-use podlab_machine::fs::Errno;
-use podlab_machine::image::executable::Flavour;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Tac {

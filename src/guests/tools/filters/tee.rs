@@ -1,8 +1,9 @@
 //! `tee [-a] [file…]`: copies standard input to standard output and to files.
 
+use podlab_machine::options::{Arg, Parser};
+
 use super::invocation::Invocation;
 use super::{Demand, Filter, Profile};
-use podlab_machine::options::{Arg, Parser};
 
 #[derive(Clone, Debug)]
 pub(crate) struct Tee;

@@ -1,7 +1,8 @@
 //! Tests of filters without a machine around them.
 
-use super::*;
 use podlab_machine::image::executable::Flavour;
+
+use super::*;
 
 /// The output and the exit code of a command line.
 fn run<F: Filter>(line: &str, input: &str) -> (String, i32) {

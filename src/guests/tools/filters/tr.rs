@@ -1,9 +1,10 @@
 //! `tr [-cds] set1 [set2]`: translates, deletes or squeezes characters.
 
-use super::invocation::Invocation;
-use super::{Demand, Filter, Profile};
 use podlab_guest_common::escape::unescape;
 use podlab_guest_common::escaped_bytes;
+
+use super::invocation::Invocation;
+use super::{Demand, Filter, Profile};
 
 #[derive(Clone, Debug)]
 pub(crate) struct Tr {

@@ -1,8 +1,9 @@
 //! `wc`: lines, words and bytes of each file and of all together.
 
+use podlab_machine::image::executable::Flavour;
+
 use super::invocation::Invocation;
 use super::{Demand, Effect, Filter, Profile};
-use podlab_machine::image::executable::Flavour;
 
 /// Width of a column of BusyBox. Source: `coreutils/wc.c`, `COUNT_FMT`.
 const BUSYBOX_WIDTH: usize = 9;

@@ -1,16 +1,17 @@
 //! `dd`. Filling a file from an endless device is the job of [`allocate::dd`], which stores no
 //! zeros.
 
-use crate::allocate::{self, dd_operand, parse_size};
-use crate::endless::{self, BURN_MICROS, ZEROS_READ_SIZE};
-use crate::run::{Completed, standard_input};
-use crate::whole_input::write_file;
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Step};
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::descriptor::{OpenId, OpenKind, OpenMode, ReadOutcome};
 use podlab_machine::kernel::process::WaitReason;
 use podlab_model::limits::TOOL_INPUT_BYTES;
+
+use crate::allocate::{self, dd_operand, parse_size};
+use crate::endless::{self, BURN_MICROS, ZEROS_READ_SIZE};
+use crate::run::{Completed, standard_input};
+use crate::whole_input::write_file;
 
 /// How many bytes `dd` copies to `/dev/null` in a microsecond. podlab's own figure.
 const DISCARDED_PER_MICRO: u64 = 10_000;

@@ -3,8 +3,6 @@
 
 use std::sync::Arc;
 
-use crate::run::Completed;
-use crate::usage::CommandLine;
 use podlab_guest_common::stdio;
 use podlab_machine::fs::Errno;
 use podlab_machine::fs::view::NodeRef;
@@ -16,6 +14,9 @@ use podlab_machine::kernel::environment::Variables;
 use podlab_machine::options::{Arg, Parser};
 use podlab_machine::security::Syscall;
 use podlab_machine::signal::Signal;
+
+use crate::run::Completed;
+use crate::usage::CommandLine;
 
 /// The exit code for a failure of the tool itself, as opposed to one of its command.
 const OWN_FAILURE: i32 = 125;

@@ -5,7 +5,6 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use super::find_expression::{Expression, ModeMatch, Options, parse_options};
 use podlab_engine::SimTime;
 use podlab_guest_common::pattern::matches;
 use podlab_machine::fs::view::NodeRef;
@@ -16,6 +15,8 @@ use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
 use podlab_machine::kernel::run::Step;
 use podlab_machine::ready;
+
+use super::find_expression::{Expression, ModeMatch, Options, parse_options};
 
 /// CPU time is charged after each slice.
 const FILES_PER_SLICE: usize = 50;

@@ -1,10 +1,10 @@
 //! Parses the expression of `find`: tests, actions and operators.
 
+use podlab_engine::SimDuration;
+use podlab_machine::image::executable::Flavour;
 use regex::Regex;
 
 use crate::posix_regex::{Syntax, translate_regex};
-use podlab_engine::SimDuration;
-use podlab_machine::image::executable::Flavour;
 
 /// How deeply parentheses may nest, since parsing and evaluation recurse.
 const DEPTH_MAX: usize = 100;

@@ -1,8 +1,9 @@
 //! `seq [-w] [-s separator] [first [step]] last`: prints a sequence of integers.
 
+use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Step};
+
 use crate::run::LINE_COST_FACTOR;
 use crate::usage::{CommandLine, usage_error};
-use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Step};
 
 /// The bytes after which it writes what it has.
 const CHUNK_SIZE: usize = 4_096;

@@ -3,7 +3,6 @@
 //!
 //! Messages are those of stress 1.0.4. **Not modelled.** `--io` and `--hdd` workers only wait.
 
-use crate::ToolProcess;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::cri::SignalSender;
 use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Output};
@@ -13,6 +12,8 @@ use podlab_machine::kernel::process::{Body, ExitStatus, HostPid, WaitReason};
 use podlab_machine::kernel::run::Step;
 use podlab_machine::options::{Arg, Parser};
 use podlab_machine::signal::Signal;
+
+use crate::ToolProcess;
 
 /// The CPU time that a worker uses per step.
 const SPIN_MICROS: u64 = 100_000;

@@ -5,7 +5,6 @@
 
 use std::sync::Arc;
 
-use crate::ToolProcess;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::cri::{SignalOutcome, SignalSender};
 use podlab_machine::fs::Errno;
@@ -17,6 +16,8 @@ use podlab_machine::kernel::process::{Body, ExitStatus, HostPid, ProcessState, W
 use podlab_machine::kernel::run::Step;
 use podlab_machine::options::{Arg, Parser};
 use podlab_machine::signal::Signal;
+
+use crate::ToolProcess;
 
 /// How often the watchdog checks that the command is still alive.
 const POLL_INTERVAL: SimDuration = SimDuration::from_secs(1);

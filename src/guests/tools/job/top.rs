@@ -5,7 +5,6 @@
 
 use std::fmt::Write as _;
 
-use crate::ps::{ProcessRow, process_rows};
 use podlab_engine::{SimDuration, Sort};
 use podlab_machine::guest::{CommandError, Context, Guest, GuestContext};
 use podlab_machine::image::executable::Flavour;
@@ -15,6 +14,8 @@ use podlab_machine::kernel::process::WaitReason;
 use podlab_machine::kernel::run::Step;
 use podlab_machine::options::Arguments;
 use podlab_model::time::EPOCH_UNIX_SECONDS;
+
+use crate::ps::{ProcessRow, process_rows};
 
 /// The default refresh intervals. Source: procps 4 (`DEF_DELAY`), busybox `top.c`.
 const GNU_DELAY: SimDuration = SimDuration::from_secs(3);

@@ -1,7 +1,8 @@
 //! `yes [word…]`: prints a line for ever.
 
-use crate::endless;
 use podlab_machine::guest::{Context, Guest, GuestContext, Step};
+
+use crate::endless;
 
 /// The lines that are written at once.
 const LINES_PER_WRITE: usize = 512;

@@ -2,11 +2,12 @@
 
 use std::net::IpAddr;
 
-use super::{NetTool, Tool};
 use podlab_guest_common::resolve::Resolution;
 use podlab_machine::cri::{DnsData, DnsRecord, RecordType};
 use podlab_machine::guest::Output;
 use podlab_machine::image::executable::Flavour;
+
+use super::{NetTool, Tool};
 
 impl NetTool {
     /// Returns the exit code.

@@ -6,11 +6,12 @@
 
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 
-use super::options::Options;
-use super::{CommandError, NetTool, Stage, Tool};
 use podlab_machine::cri::{ConntrackTable, HttpRequest, Outgoing};
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
+
+use super::options::Options;
+use super::{CommandError, NetTool, Stage, Tool};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Report {

@@ -2,9 +2,6 @@
 
 use std::net::SocketAddr;
 
-use super::options::Options;
-use super::{CONNECT_TIMEOUT, NetTool, Stage, Tool, is_redirect};
-use crate::whole_input::write_file;
 use podlab_guest_common::resolve::{Resolver, resolve_locally};
 use podlab_machine::cri::{HttpRequest, HttpResponse, OutgoingResult};
 use podlab_machine::fs::path;
@@ -14,6 +11,10 @@ use podlab_machine::image::spec::parse_duration;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::descriptor::OpenMode;
 use podlab_machine::kernel::process::HostPid;
+
+use super::options::Options;
+use super::{CONNECT_TIMEOUT, NetTool, Stage, Tool, is_redirect};
+use crate::whole_input::write_file;
 
 /// Source: busybox, `networking/wget.c`, `redir_limit`.
 const REDIRECTS: u8 = 15;

@@ -6,8 +6,6 @@
 
 use std::collections::VecDeque;
 
-use super::CommandError;
-use super::options::Options;
 use podlab_guest_common::stdio::{LineReader, terminal};
 use podlab_machine::cri::{HttpRequest, HttpResponse, SocketId, SocketOutcome};
 use podlab_machine::fs::Errno;
@@ -17,6 +15,9 @@ use podlab_machine::kernel::descriptor::OpenKind;
 use podlab_machine::kernel::process::{HostPid, WaitReason};
 use podlab_machine::kernel::run::Step;
 use podlab_machine::{http, ready};
+
+use super::CommandError;
+use super::options::Options;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Listener {

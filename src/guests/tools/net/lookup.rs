@@ -2,14 +2,15 @@
 
 use std::net::{IpAddr, Ipv4Addr};
 
-use super::options::Options;
-use super::{CommandError, NetTool, Stage, Tool};
 use podlab_guest_common::resolve::Resolver;
 use podlab_machine::cri::{HttpRequest, RecordType};
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::image::tags::version_of;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
+
+use super::options::Options;
+use super::{CommandError, NetTool, Stage, Tool};
 
 struct DnsQuery {
     name: String,

@@ -19,13 +19,6 @@ use std::net::{IpAddr, SocketAddr};
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-
-use self::curl::Curl;
-use self::listener::Listener;
-use self::netcat::Netcat;
-use self::options::Options;
-use self::wget::Wget;
-use crate::usage::CommandLine;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_guest_common::resolve::{Resolution, Resolver};
 use podlab_machine::cri::{
@@ -38,6 +31,13 @@ use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::{HostPid, WaitReason};
 use podlab_machine::kernel::run::Step;
 use podlab_machine::ready;
+
+use self::curl::Curl;
+use self::listener::Listener;
+use self::netcat::Netcat;
+use self::options::Options;
+use self::wget::Wget;
+use crate::usage::CommandLine;
 
 /// How long Linux tries to connect before it gives up (six SYNs, tcp_syn_retries).
 const CONNECT_TIMEOUT: SimDuration = SimDuration::from_secs(127);

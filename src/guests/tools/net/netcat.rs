@@ -2,8 +2,6 @@
 //!
 //! **Not modelled.** Dialogues: input from a pipe is sent when it ends, and a terminal is not read.
 
-use super::CommandError;
-use super::options::Options;
 use podlab_guest_common::connection::{Connection, Received};
 use podlab_guest_common::stdio::{LineReader, terminal};
 use podlab_machine::cri::{HttpRequest, RAW_TCP, UDP};
@@ -14,6 +12,9 @@ use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
 use podlab_machine::kernel::run::Step;
 use podlab_machine::{http, ready};
+
+use super::CommandError;
+use super::options::Options;
 
 #[derive(Clone, Debug)]
 pub(super) struct Netcat {

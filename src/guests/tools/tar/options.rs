@@ -1,7 +1,8 @@
 //! The command line of `tar`.
 
-use super::{Mode, Tar};
 use podlab_machine::options::{Arg, OptionError, Parser};
+
+use super::{Mode, Tar};
 
 /// The letters that [`parse`] knows.
 const LETTERS: &str = "cxtvmophkzfC";

@@ -1,11 +1,12 @@
 //! `tar` as a process: it reads an archive to its end before it lists or unpacks it.
 
-use super::{Tar, failure_code};
-use crate::run::{Completed, standard_input, take_output};
 use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Step};
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::descriptor::{OpenId, OpenMode, ReadOutcome};
 use podlab_machine::kernel::process::WaitReason;
+
+use super::{Tar, failure_code};
+use crate::run::{Completed, standard_input, take_output};
 
 pub(crate) fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
     let flavour = context.flavour;

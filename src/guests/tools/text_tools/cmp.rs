@@ -1,7 +1,8 @@
 //! `cmp`: the first byte in which two files differ, or all of them.
 
-use super::{Outcome, TextTool};
 use podlab_machine::image::executable::Flavour;
+
+use super::{Outcome, TextTool};
 
 pub(super) fn cmp(tool: &TextTool) -> Outcome {
     let [one, two] = tool.inputs.as_slice() else { return Outcome::default() };

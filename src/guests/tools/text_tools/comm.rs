@@ -2,8 +2,9 @@
 
 use std::cmp::Ordering;
 
-use super::{Outcome, TextTool, lines};
 use podlab_machine::image::executable::Flavour;
+
+use super::{Outcome, TextTool, lines};
 
 pub(super) fn comm(tool: &TextTool) -> Outcome {
     let [one, two] = tool.inputs.as_slice() else { return Outcome::default() };

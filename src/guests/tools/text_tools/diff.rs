@@ -1,11 +1,6 @@
 //! `diff`: compares files or directories, in normal or unified format.
 
 use podlab_engine::SortedSet;
-use similar::{Algorithm, DiffOp, capture_diff_slices, group_diff_ops};
-
-use super::{Input, Outcome, TextTool, absolute_path, lossy_string};
-use crate::terminal::wants_colour;
-use crate::usage::CommandLine;
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{View, path};
 use podlab_machine::guest::{CommandError, Context, format_time as time_of, unix_millis};
@@ -13,6 +8,11 @@ use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
 use podlab_machine::options::Arguments;
+use similar::{Algorithm, DiffOp, capture_diff_slices, group_diff_ops};
+
+use super::{Input, Outcome, TextTool, absolute_path, lossy_string};
+use crate::terminal::wants_colour;
+use crate::usage::CommandLine;
 
 /// Lines around a change in `diff -u`.
 const CONTEXT: usize = 3;

@@ -1,8 +1,9 @@
 //! `paste`: lines side by side.
 
-use super::{Outcome, TextTool, lines};
 use podlab_guest_common::escape::unescape;
 use podlab_machine::image::executable::Flavour;
+
+use super::{Outcome, TextTool, lines};
 
 pub(super) fn paste(tool: &TextTool) -> Outcome {
     let delimiters =

@@ -1,9 +1,10 @@
 //! `split`: splits a file into pieces.
 
-use super::{Outcome, TextTool, absolute_path};
 use podlab_machine::image::units::parse_bytes;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
+
+use super::{Outcome, TextTool, absolute_path};
 
 const DEFAULT_LINES: usize = 1_000;
 

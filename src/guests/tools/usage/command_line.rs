@@ -1,11 +1,12 @@
 //! Reads a command line by a tool's [`Usage`], as `getopt_long` does.
 
-use super::entry::{Dashed, KnownOption, Syntax, Usage, Value, Wording};
 use podlab_engine::Sort;
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::options::{Arg, Parser};
 use podlab_machine::signal::Signal;
+
+use super::entry::{Dashed, KnownOption, Syntax, Usage, Value, Wording};
 
 /// The options that have an effect, in their order, and the operands.
 #[derive(Clone, Debug, Default)]

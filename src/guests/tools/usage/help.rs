@@ -1,9 +1,10 @@
 //! What a tool says about its command line: `--help`, `--version` and refusals.
 
-use super::command_line::Refusal;
-use super::entry::{Usage, Wording};
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
+
+use super::command_line::Refusal;
+use super::entry::{Usage, Wording};
 
 /// The column in which the description of an option begins.
 const DESCRIPTION_COLUMN: usize = 32;

@@ -2,13 +2,13 @@
 //!
 //! **Not modelled.** A table that is wider than the terminal is not cut.
 
+use podlab_machine::guest::{CommandError, Context, Guest};
+use podlab_model::limits::TOOL_INPUT_BYTES;
 use unicode_width::UnicodeWidthStr;
 
 use crate::terminal::output_width;
 use crate::usage::CommandLine;
 use crate::whole_input::{Input, WholeInput};
-use podlab_machine::guest::{CommandError, Context, Guest};
-use podlab_model::limits::TOOL_INPUT_BYTES;
 
 const TAB_WIDTH: usize = 8;
 

@@ -1,10 +1,11 @@
 //! `envsubst`: replaces `$NAME` and `${NAME}` in a text. Judged by gettext 0.21.
 
+use podlab_machine::guest::{CommandError, Context, Guest};
+use podlab_model::limits::TOOL_INPUT_BYTES;
+
 use crate::run::Completed;
 use crate::usage::CommandLine;
 use crate::whole_input::{Input, WholeInput};
-use podlab_machine::guest::{CommandError, Context, Guest};
-use podlab_model::limits::TOOL_INPUT_BYTES;
 
 pub(crate) fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
     let line = CommandLine::of(context);

@@ -1,10 +1,11 @@
 //! `file`: tells the kinds of data that occur on podlab's machines. Judged by file 5.44.
 
-use crate::usage::CommandLine;
 use podlab_guest_common::gzip::is_gzip;
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Content, Errno, File, View};
 use podlab_machine::guest::Context;
+
+use crate::usage::CommandLine;
 
 /// A line that is longer is worth a remark.
 const LONG_LINE: usize = 300;

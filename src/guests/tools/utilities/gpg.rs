@@ -2,10 +2,10 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use podlab_machine::guest::{CommandError, Context, Guest};
 
 use crate::usage::CommandLine;
 use crate::whole_input::{Input, WholeInput};
-use podlab_machine::guest::{CommandError, Context, Guest};
 
 const FAILED: i32 = 2;
 

@@ -2,13 +2,14 @@
 //!
 //! The compressed bytes are valid, and differ from those of the real gzip.
 
-use crate::terminal::is_terminal;
-use crate::usage::CommandLine;
-use crate::whole_input::{Input, WholeInput};
 use podlab_guest_common::gzip::{GzipError, compress, decompress};
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Errno, File, Node};
 use podlab_machine::guest::{CommandError, Context, Guest};
+
+use crate::terminal::is_terminal;
+use crate::usage::CommandLine;
+use crate::whole_input::{Input, WholeInput};
 
 /// An exit code and its message.
 type Failure = (i32, String);

@@ -1,12 +1,13 @@
 //! `install`: copies files or makes directories, and sets their permissions.
 
-use crate::files::{destination, make_directories};
-use crate::permissions::parse_owner;
-use crate::usage::{CommandLine, fail_usage};
 use podlab_guest_common::file_mode::{apply_mode, is_mode};
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Errno, Node, path};
 use podlab_machine::guest::Context;
+
+use crate::files::{destination, make_directories};
+use crate::permissions::parse_owner;
+use crate::usage::{CommandLine, fail_usage};
 
 /// What the installed files get.
 #[derive(Clone, Copy)]

@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
+use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Step};
+
 use super::not_found;
 use crate::run::Completed;
 use crate::usage::{CommandLine, Usage};
-use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Step};
 
 /// Source: man(1), "Exit Status".
 const NO_PAGE: i32 = 16;

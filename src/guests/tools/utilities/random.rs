@@ -1,14 +1,15 @@
 //! `shuf`, `uuidgen` and `mktemp`. Their chance comes from the machine's state, so a run that is
 //! repeated gives the same results.
 
-use crate::run::Completed;
-use crate::usage::{CommandLine, fail_usage, usage_error};
-use crate::whole_input::{Input, WholeInput};
 use podlab_engine::SortedMap;
 use podlab_engine::random::{Seed, Stream};
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::{CommandError, Context, Guest};
 use podlab_machine::image::executable::Flavour;
+
+use crate::run::Completed;
+use crate::usage::{CommandLine, fail_usage, usage_error};
+use crate::whole_input::{Input, WholeInput};
 
 /// The most numbers that `shuf -i` prints. podlab's own limit.
 const NUMBERS_MAX: u64 = 100_000;

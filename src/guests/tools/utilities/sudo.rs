@@ -6,13 +6,14 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::not_found;
-use crate::run::Completed;
-use crate::usage::CommandLine;
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Step, boxed_or_message};
 use podlab_machine::kernel::container::Environment;
 use podlab_machine::kernel::environment::Variables;
+
+use super::not_found;
+use crate::run::Completed;
+use crate::usage::CommandLine;
 
 const SECURE_PATH: &str = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/snap/bin";
 

@@ -1,12 +1,13 @@
 //! `tree`: shows directories as a tree, in the order of the C locale. Judged by tree 2.1.0.
 
-use crate::ls::{FileInfo, child_path, lstat};
-use crate::usage::CommandLine;
 use podlab_engine::Sort;
 use podlab_guest_common::pattern::matches;
 use podlab_machine::fs::View;
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::guest::Context;
+
+use crate::ls::{FileInfo, child_path, lstat};
+use crate::usage::CommandLine;
 
 /// An entry that is still to be printed.
 struct Branch {

@@ -3,11 +3,11 @@
 use std::net::IpAddr;
 
 use podlab_engine::SortedMap;
+use podlab_machine::http::split_url;
 use regex::{Regex, RegexBuilder};
 
 use super::rewrite::{condition, map_pattern};
 use super::syntax::Directive;
-use podlab_machine::http::split_url;
 
 /// The first words of directives that change nothing that podlab shows, up to an underscore.
 const TUNING: &str = "absolute accept aio charset chunked client connection debug default directio disable env error etag events \

@@ -10,10 +10,6 @@ mod workers;
 
 use std::sync::Arc;
 
-use self::config::{Config, listen_port, listens_with, ports, upstream};
-use self::route::{Action, Route, State, error_page};
-use self::syntax::{Directive, system_error};
-use super::addresses::{Addresses, is_loopback};
 use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_guest_common::calls::Calls;
 use podlab_guest_common::connection::Received;
@@ -28,6 +24,11 @@ use podlab_machine::kernel::run::Step;
 use podlab_machine::ready;
 use podlab_machine::security::Syscall;
 use podlab_machine::signal::Signal;
+
+use self::config::{Config, listen_port, listens_with, ports, upstream};
+use self::route::{Action, Route, State, error_page};
+use self::syntax::{Directive, system_error};
+use super::addresses::{Addresses, is_loopback};
 
 /// Typical times from the start to the first accepted connection, and for a small file.
 const STARTUP: SimDuration = SimDuration::from_millis(50);

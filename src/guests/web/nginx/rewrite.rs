@@ -1,12 +1,13 @@
 //! `rewrite`, `if`, `set`, `break`, `return` and `map`. Source:
 //! nginx.org/en/docs/http/ngx_http_rewrite_module.html.
 
-use super::route::{Detour, Route, error_page, last_arg};
-use super::syntax::Directive;
 use podlab_machine::cri::HttpResponse;
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::GuestContext;
 use podlab_machine::http::split_target;
+
+use super::route::{Detour, Route, error_page, last_arg};
+use super::syntax::Directive;
 
 /// Why the directives of a block were not run to their end.
 pub(super) enum Stop {

@@ -5,13 +5,14 @@
 
 use std::collections::BTreeMap;
 
-use super::config::{Config, listens_with, ports};
-use super::rewrite::Stop;
-use super::syntax::Directive;
 use podlab_machine::cri::{HttpRequest, HttpResponse};
 use podlab_machine::fs::{Errno, path};
 use podlab_machine::guest::{GuestContext, format_time};
 use podlab_machine::http::{decode_path, reason_phrase, split_target};
+
+use super::config::{Config, listens_with, ports};
+use super::rewrite::Stop;
+use super::syntax::Directive;
 
 /// Source: `NGX_HTTP_MAX_URI_CHANGES`.
 const REDIRECTS_MAX: usize = 10;

@@ -3,13 +3,14 @@
 
 use std::sync::Arc;
 
-use super::config::Config;
-use super::log;
 use podlab_engine::CauseId;
 use podlab_guest_common::users::user_names;
 use podlab_machine::guest::GuestContext;
 use podlab_machine::kernel::process::{Body, ExitStatus, HostPid, SignalSet};
 use podlab_machine::signal::Signal;
+
+use super::config::Config;
+use super::log;
 
 /// podlab's own limits, which keep many Pods on large nodes cheap.
 const AUTO_MAX: u64 = 4;

@@ -1,12 +1,13 @@
 //! The choice of a server from a pool, by weighted round robin, and the health checks that it rests
 //! on.
 
-use super::super::addresses::Addresses;
-use super::settings::{Check, Member, Pool, Settings};
 use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_guest_common::connection::Connection;
 use podlab_machine::cri::{HttpRequest, RAW_TCP};
 use podlab_machine::guest::GuestContext;
+
+use super::super::addresses::Addresses;
+use super::settings::{Check, Member, Pool, Settings};
 
 /// podlab's own limit.
 const INTERVAL_MIN: SimDuration = SimDuration::from_millis(100);

@@ -1,10 +1,11 @@
 //! One request on its way through the rules.
 
-use super::settings::{Action, Condition, Rule, Text, Value};
 use podlab_machine::cri::{HttpRequest, HttpResponse};
 use podlab_machine::fs::{Errno, path};
 use podlab_machine::guest::GuestContext;
 use podlab_machine::http::{decode_path, split_target};
+
+use super::settings::{Action, Condition, Rule, Text, Value};
 
 /// Ends rules that double a path or a header again and again. Source: `LimitRequestLine` of httpd.
 const FIELD_MAX: usize = 8_190;

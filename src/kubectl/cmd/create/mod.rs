@@ -4,14 +4,13 @@
 
 use std::ops::Deref;
 
-use serde_json::{Value, json};
-
-use super::raw::{self, Write};
 use podlab_apiserver::{Body, Verb};
 use podlab_model::Kind;
 use podlab_printers::manifest as printed;
+use serde_json::{Value, json};
 
 use super::apply::with_last_applied;
+use super::raw::{self, Write};
 use crate::failure::Failure;
 use crate::flags::{Args, FlagSet, FlagSpec, Flags, Text, flags};
 use crate::manifests::{FileFlags, ValidateFlag};

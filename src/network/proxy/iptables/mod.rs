@@ -9,9 +9,10 @@ mod table;
 
 use std::net::{IpAddr, SocketAddr};
 
+use podlab_engine::SortedSet;
+
 use super::chain::iptables_hash;
 use super::ports::ProgrammedPort;
-use podlab_engine::SortedSet;
 use table::Rule;
 pub use table::Table;
 

@@ -3,6 +3,9 @@
 
 use std::sync::Arc;
 
+use podlab_engine::{Seed, SortedMap, SortedSet, Stream};
+use podlab_model::Kind;
+use podlab_model::core::Taint;
 use serde_json::{Value, json};
 
 use crate::budgets::Budgets;
@@ -12,9 +15,6 @@ use crate::fixture::{NodeFixture, PodFixture, node, object, pod};
 use crate::framework::{CycleState, FitError, PostFilterOutcome, Profile};
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
-use podlab_engine::{Seed, SortedMap, SortedSet, Stream};
-use podlab_model::Kind;
-use podlab_model::core::Taint;
 
 const ZONE: &str = "topology.kubernetes.io/zone";
 const HOST: &str = "kubernetes.io/hostname";

@@ -1,15 +1,15 @@
 //! Evaluates all nodes at once, with counts that are kept between cycles.
 
-use crate::counts::{BulkContext, Counter, Domains, Entries, Mask, Tallies, Tally, Weights};
-use crate::demand::Constraint;
-use crate::framework::{Bulk, Rejection};
-use crate::node_info::NodeInfo;
-use crate::pod_info::PodInfo;
 use podlab_model::Meta;
 
 use super::scoring::{held_on, normalize, part};
 use super::weight::normalizing_weight;
 use super::{HOSTNAME, PodTopologySpread, REASON, REASON_LABEL, has_all_labels, includes};
+use crate::counts::{BulkContext, Counter, Domains, Entries, Mask, Tallies, Tally, Weights};
+use crate::demand::Constraint;
+use crate::framework::{Bulk, Rejection};
+use crate::node_info::NodeInfo;
+use crate::pod_info::PodInfo;
 
 /// [`score_by_host`] needs fewer zones than this, and fewer Pods on each host.
 const CASES_MAX: usize = 16;

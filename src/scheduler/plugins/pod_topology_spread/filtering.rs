@@ -2,16 +2,16 @@
 //!
 //! Models `filtering.go`.
 
+use podlab_engine::SortedMap;
+use podlab_model::Meta;
+
 use super::scoring::held_on;
+use super::{PodTopologySpread, REASON, REASON_LABEL, has_all_labels, includes};
 use crate::demand::Constraint;
 use crate::framework::{CycleState, Filter, PreFilter, PreFilterOutcome, Rejection};
 use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
-use podlab_engine::SortedMap;
-use podlab_model::Meta;
-
-use super::{PodTopologySpread, REASON, REASON_LABEL, has_all_labels, includes};
 
 /// The constraints of the Pod, with the Pod counts of their domains.
 #[derive(Clone)]

@@ -12,14 +12,14 @@ mod filtering;
 mod scoring;
 mod weight;
 
+use podlab_model::{Meta, well_known};
+
+use super::{node_affinity, taint_toleration};
 use crate::demand::Constraint;
 use crate::framework::{Bulk, ClusterEvent, Enqueue, Filter, Hint, Plugin, PreFilter, Score};
 use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
-use podlab_model::{Meta, well_known};
-
-use super::{node_affinity, taint_toleration};
 
 pub const REASON: &str = "node(s) didn't match pod topology spread constraints";
 /// The node does not have the topology label.

@@ -2,15 +2,15 @@
 
 use std::sync::Arc;
 
-use crate::framework::Rejection;
-use crate::pod_info::PodInfo;
-use crate::volumes::Volumes;
 use podlab_model::claim::name_for;
 use podlab_model::core::{PersistentVolume, PersistentVolumeClaim, Volume};
 use podlab_model::storage::StorageClass;
 use podlab_model::{Meta, well_known};
 
 use super::REASON_UNBOUND;
+use crate::framework::Rejection;
+use crate::pod_info::PodInfo;
+use crate::volumes::Volumes;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct ClaimSet {

@@ -6,7 +6,6 @@
 
 use std::sync::Arc;
 
-use crate::node_info::NodeInfo;
 use podlab_engine::Sort;
 use podlab_model::core::{
     PersistentVolume, PersistentVolumeClaim, PersistentVolumeClaimSpec, TopologySelectorTerm,
@@ -16,6 +15,7 @@ use podlab_model::{Meta, Quantity, Selector};
 
 use super::claims::Delayed;
 use super::{SELECTED_NODE, reaches};
+use crate::node_info::NodeInfo;
 
 /// Classes with this provisioner do not create volumes.
 const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";

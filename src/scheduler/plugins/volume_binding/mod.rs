@@ -9,6 +9,10 @@
 mod claims;
 mod matching;
 
+use podlab_model::core::{ObjectReference, PersistentVolume, PersistentVolumeClaim};
+use podlab_model::node_selector::NodeTerms;
+use podlab_model::{Kind, Meta, Object, well_known};
+
 use crate::framework::{
     ClusterEvent, CycleState, Enqueue, Filter, Hint, Plugin, PreBind, PreFilter, PreFilterOutcome,
     Rejection, Reserve, VolumeReservation,
@@ -17,10 +21,6 @@ use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
 use crate::volumes::Volumes;
-use podlab_model::core::{ObjectReference, PersistentVolume, PersistentVolumeClaim};
-use podlab_model::node_selector::NodeTerms;
-use podlab_model::{Kind, Meta, Object, well_known};
-
 use claims::{ClaimSet, is_bound};
 use matching::{Found, find};
 

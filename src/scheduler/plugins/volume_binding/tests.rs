@@ -1,13 +1,12 @@
 //! Tests of VolumeBinding with missing, unbound, bound and waiting claims.
 
+use podlab_model::Kind;
 use serde_json::{Value, json};
 
+use super::*;
 use crate::fixture::{message, node, object, place, pod, snapshot};
 use crate::framework::Reserve;
 use crate::snapshot::Snapshot;
-use podlab_model::Kind;
-
-use super::*;
 
 fn two_nodes() -> Snapshot {
     snapshot(

@@ -10,11 +10,10 @@ mod rack;
 mod server;
 pub(super) mod summary;
 
-use ratatui::buffer::Buffer;
-use ratatui::layout::Rect;
-
 use podlab_explain::diagnosis::Subject;
 use podlab_session::hall::{Hall, Unit};
+use ratatui::buffer::Buffer;
+use ratatui::layout::Rect;
 
 use super::fault::FaultPalette;
 use super::{Screen, ScreenName};

@@ -6,10 +6,9 @@
 mod paint;
 mod sheet;
 
-use ratatui::layout::Rect;
-
 use podlab_scenario::pages::Pages;
 use podlab_scenario::{Lesson, LessonAction};
+use ratatui::layout::Rect;
 
 use super::story_pane::text_area;
 use super::ui_command::UiCommand;

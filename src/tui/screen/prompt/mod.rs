@@ -8,11 +8,10 @@ mod keys;
 mod page;
 mod suggestion;
 
-use ratatui::buffer::Buffer;
-use ratatui::layout::{Position, Rect};
-
 use podlab_scenario::LessonAction;
 use podlab_terminal::{ShellState, Terminal};
+use ratatui::buffer::Buffer;
+use ratatui::layout::{Position, Rect};
 
 use super::ui_command::{ShellCommand, TimeCommand, UiCommand};
 use super::{BESIDE_MIN, Cover, Screen, ScreenName, instruction};

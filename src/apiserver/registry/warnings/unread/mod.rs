@@ -9,11 +9,10 @@ mod tests;
 use std::fmt;
 use std::sync::{Arc, LazyLock};
 
-use serde_json::Value;
-
 use podlab_engine::SortedSet;
 use podlab_model::api_types::{Cardinality, Field, Fields, META, MessageId, Type};
 use podlab_model::{Kind, Object};
+use serde_json::Value;
 
 use crate::request::{Body, Request};
 use table::Row;

@@ -3,6 +3,13 @@
 
 use std::sync::Arc;
 
+use podlab_guest_common::escape::quote_always;
+use podlab_guest_common::glob::expand_path;
+use podlab_guest_common::pattern;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::HostPid;
+use podlab_model::limits::SHELL_TEXT_BYTES;
+
 use super::Matches;
 use super::request::{Call, Request, unquote};
 use super::spec::{Action, Flag, Flags, Spec};
@@ -14,12 +21,6 @@ use crate::readline::scanner::Scanner;
 use crate::state::Variable;
 use crate::step::Flow;
 use crate::{Shell, parse};
-use podlab_guest_common::escape::quote_always;
-use podlab_guest_common::glob::expand_path;
-use podlab_guest_common::pattern;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::process::HostPid;
-use podlab_model::limits::SHELL_TEXT_BYTES;
 
 const REPLY: &str = "COMPREPLY";
 /// With this status a function says that it has installed a specification, to be tried instead.

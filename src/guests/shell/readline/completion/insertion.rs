@@ -1,14 +1,15 @@
 //! Puts the only completion into the line, or what all have in common, and lists them.
 
+use podlab_engine::Sort;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::HostPid;
+
 use super::Matches;
 use super::request::{Request, Role};
 use super::spec::Flag;
 use crate::Shell;
 use crate::readline::editor::Editor;
 use crate::readline::listing::Label;
-use podlab_engine::Sort;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::process::HostPid;
 
 /// Source: bash's `default_filename_quote_characters`, and what its `sh_backslash_quote` adds once
 /// one of those is there.

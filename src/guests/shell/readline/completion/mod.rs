@@ -14,6 +14,9 @@ pub(crate) mod spec;
 
 use std::sync::Arc;
 
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::HostPid;
+
 use self::generation::Generation;
 use self::request::{Request, Role};
 use self::spec::{Action, Flag, Flags, Spec, Subject};
@@ -23,8 +26,6 @@ use super::editor::Editor;
 use super::scanner::Joint;
 use super::session::Next;
 use crate::Shell;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::process::HostPid;
 
 /// The possible completions of a word, and how to insert them.
 #[derive(Clone, Debug, Default)]

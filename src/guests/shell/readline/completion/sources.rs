@@ -1,16 +1,17 @@
 //! The names that the shell itself can offer: of files, commands, variables, users and so on.
 
+use podlab_machine::fs::path;
+use podlab_machine::fs::view::NodeRef;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::HostPid;
+use podlab_machine::signal::Signal;
+
 use super::spec::Action;
 use crate::Shell;
 use crate::builtin::bash_builtins;
 use crate::parse::name_length;
 use crate::start::read_script;
 use crate::state::Variable;
-use podlab_machine::fs::path;
-use podlab_machine::fs::view::NodeRef;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::process::HostPid;
-use podlab_machine::signal::Signal;
 
 /// Source: `compgen -k` of bash 5.2.
 const KEYWORDS: &str = "if then else elif fi case esac for select while until do done in function \

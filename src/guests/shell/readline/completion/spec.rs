@@ -2,9 +2,10 @@
 
 use std::sync::Arc;
 
-use crate::State;
 use podlab_engine::SortedMap;
 use podlab_machine::fs::path;
+
+use crate::State;
 
 pub(crate) type Specs = SortedMap<Subject, Arc<Spec>>;
 

@@ -3,7 +3,6 @@
 use std::cmp::Ordering;
 use std::sync::Arc;
 
-use super::select::expression_of;
 use podlab_engine::Sort;
 use sqlparser::ast::{
     Expr, LimitClause, Offset, OrderBy, OrderByKind, OrderBySort, SelectItem, Spanned,
@@ -14,9 +13,9 @@ use sqlparser::tokenizer::Location;
 use super::catalog::Row;
 use super::error::SqlError;
 use super::expr::ExprNode;
-
 use super::plan::Planner;
 use super::relation::{Relation, fold_case};
+use super::select::expression_of;
 use super::select::{Ctes, Output};
 use super::session::Session;
 use super::types::SqlType;

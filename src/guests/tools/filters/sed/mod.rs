@@ -9,16 +9,17 @@ mod script;
 
 pub use run::Sed;
 
+use podlab_guest_common::escaped_bytes;
+use podlab_machine::guest::{CommandError, Context, Guest};
+use podlab_machine::image::executable::Flavour;
+use podlab_machine::options::Arguments;
+
 use super::invocation::{Invocation, values_of};
 use super::{Demand, Filter};
 use crate::run::Completed;
 use crate::sed_in_place::edit_in_place;
 use crate::usage::{CommandLine, with_arguments};
 use crate::whole_input::read_option_file;
-use podlab_guest_common::escaped_bytes;
-use podlab_machine::guest::{CommandError, Context, Guest};
-use podlab_machine::image::executable::Flavour;
-use podlab_machine::options::Arguments;
 
 /// Starts `sed`, which is a filter unless it has the option `-i`.
 pub(crate) fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {

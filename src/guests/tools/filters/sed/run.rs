@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
+use podlab_guest_common::escaped_bytes;
+use podlab_machine::image::executable::Flavour;
+
 use super::command::{Action, Address, Command, RangeEnd};
 use super::replace::substitute;
 use super::script::parse_script;
-use podlab_guest_common::escaped_bytes;
-use podlab_machine::image::executable::Flavour;
 
 /// Execution yields after this many commands, because a script may loop forever.
 const COMMANDS_PER_SLICE: usize = 2_000;

@@ -1,12 +1,12 @@
 //! The parser of `sed` scripts.
 
 use podlab_engine::SortedMap;
+use podlab_machine::image::executable::Flavour;
 use regex::Regex;
 
 use super::command::{Action, Address, Command, RangeEnd};
 use super::replace;
 use crate::posix_regex::{Syntax, translate_regex};
-use podlab_machine::image::executable::Flavour;
 
 struct Parser<'t> {
     rest: &'t str,

@@ -3,12 +3,13 @@
 //! Source: curl 8.5.0, `src/tool_formparse.c` and `lib/mime.c`. **Not modelled.** Nested parts,
 //! several files in one field, `headers=` and `encoder=`.
 
-use super::settings::option_error;
-use super::{Error, Version, warning};
-use crate::usage::CommandLine;
 use podlab_engine::fnv;
 use podlab_engine::random::Seed;
 use podlab_machine::fs::path::base_name;
+
+use super::settings::option_error;
+use super::{Error, Version, warning};
+use crate::usage::CommandLine;
 
 const BOUNDARY_DASHES: usize = 24;
 

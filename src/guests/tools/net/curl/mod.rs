@@ -15,6 +15,12 @@ mod write_out;
 use std::collections::VecDeque;
 use std::net::{Ipv4Addr, SocketAddr};
 
+use podlab_engine::{SimDuration, SimTime};
+use podlab_guest_common::stdio::terminal;
+use podlab_machine::cri::HttpResponse;
+use podlab_machine::guest::{Guest, GuestContext, Step};
+use podlab_machine::kernel::Kernel;
+
 use self::settings::{Job, Settings};
 use super::CONNECT_TIMEOUT;
 use super::exchange::{Deadlines, Event, Exchange, Transcript};
@@ -22,11 +28,6 @@ use super::url::{Url, UrlError};
 use crate::interface::{Interface, interfaces};
 use crate::usage::CommandLine;
 use crate::whole_input::InputReader;
-use podlab_engine::{SimDuration, SimTime};
-use podlab_guest_common::stdio::terminal;
-use podlab_machine::cri::HttpResponse;
-use podlab_machine::guest::{Guest, GuestContext, Step};
-use podlab_machine::kernel::Kernel;
 
 pub(crate) const TRY_HELP: &str = "curl: try 'curl --help' or 'curl --manual' for more information";
 

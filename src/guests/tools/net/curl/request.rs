@@ -3,12 +3,13 @@
 
 use std::net::IpAddr;
 
+use podlab_machine::cri::HttpRequest;
+use podlab_machine::fs::path::base_name;
+
 use super::settings::{Destination, Job, Settings};
 use super::{Attempt, Error};
 use crate::net::basic_authorization;
 use crate::net::url::Url;
-use podlab_machine::cri::HttpRequest;
-use podlab_machine::fs::path::base_name;
 
 impl Settings {
     /// The URL of a job, with what `-G` and `-T` add to it.

@@ -1,15 +1,16 @@
 //! What `curl` does with the outcome of a request: verifies, follows, prints, saves or fails.
 
-use super::settings::{Destination, Job};
-use super::{Attempt, Error, Session};
-use crate::net::exchange::{Exchange, Failure};
-use crate::net::{is_redirect, make_parents};
-use crate::whole_input::write_file;
 use podlab_engine::SimTime;
 use podlab_machine::cri::{HttpResponse, VerifyError};
 use podlab_machine::guest::GuestContext;
 use podlab_machine::http::{format_head, format_request};
 use podlab_machine::kernel::descriptor::OpenMode;
+
+use super::settings::{Destination, Job};
+use super::{Attempt, Error, Session};
+use crate::net::exchange::{Exchange, Failure};
+use crate::net::{is_redirect, make_parents};
+use crate::whole_input::write_file;
 
 /// curl appends this to every verification failure. Source: curl, `src/tool_operate.c`,
 /// `CURL_CA_CERT_ERRORMSG`.

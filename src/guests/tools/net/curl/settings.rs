@@ -3,15 +3,16 @@
 use std::collections::VecDeque;
 use std::net::IpAddr;
 
+use podlab_engine::SimDuration;
+use podlab_machine::cri::Certificate;
+use podlab_machine::image::spec::parse_duration;
+use podlab_model::limits::TOOL_INPUT_BYTES;
+
 use super::form::{Field, Form};
 use super::glob::UrlPattern;
 use super::{Error, TRY_HELP, Version, warning};
 use crate::usage::{CommandLine, Given};
 use crate::whole_input::Input;
-use podlab_engine::SimDuration;
-use podlab_machine::cri::Certificate;
-use podlab_machine::image::spec::parse_duration;
-use podlab_model::limits::TOOL_INPUT_BYTES;
 
 /// The default of `--max-redirs`.
 const REDIRECTS: u32 = 50;

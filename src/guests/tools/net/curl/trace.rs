@@ -5,13 +5,14 @@
 
 use std::net::{IpAddr, SocketAddr};
 
+use podlab_machine::cri::{Certificate, HttpRequest, HttpResponse, VerifyError};
+use podlab_machine::guest::format_time;
+use podlab_machine::http::{format_head, format_request};
+
 use super::response::openssl_error;
 use super::settings::{Destination, Job};
 use super::{Attempt, Error, Session, Version};
 use crate::net::url::Url;
-use podlab_machine::cri::{Certificate, HttpRequest, HttpResponse, VerifyError};
-use podlab_machine::guest::format_time;
-use podlab_machine::http::{format_head, format_request};
 
 impl Session {
     pub(super) fn info(&mut self, text: &str) {

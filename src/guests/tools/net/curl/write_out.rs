@@ -1,10 +1,11 @@
 //! `curl -w`, which prints even if the transfer has failed.
 
+use podlab_engine::{SimDuration, SimTime};
+
 use super::settings::Destination;
 use super::{Error, Session, Transfer};
 use crate::net::is_redirect;
 use crate::net::url::Url;
-use podlab_engine::{SimDuration, SimTime};
 
 /// The variables of curl 8.5.0 that podlab has no value for.
 const NOT_MODELLED: &str = "certs conn_id ftp_entry_path header_json http_connect json local_ip \

@@ -10,15 +10,16 @@ mod settings;
 use std::collections::VecDeque;
 use std::net::{IpAddr, SocketAddr};
 
+use podlab_engine::SimTime;
+use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Step, format_time};
+use podlab_machine::kernel::descriptor::OpenMode;
+
 use self::settings::{Settings, Verbosity};
 use super::CONNECT_TIMEOUT;
 use super::exchange::{Deadlines, Event, Exchange, Transcript};
 use super::url::{Url, UrlError};
 use crate::usage::CommandLine;
 use crate::whole_input::write_file;
-use podlab_engine::SimTime;
-use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Step, format_time};
-use podlab_machine::kernel::descriptor::OpenMode;
 
 /// Why a download has failed, by its exit code. Source: wget(1), "Exit Status".
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

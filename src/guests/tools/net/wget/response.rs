@@ -1,16 +1,17 @@
 //! What GNU `wget` does with the outcome of a request: verifies, follows, saves or tries again.
 
+use podlab_engine::{SimDuration, SimTime};
+use podlab_machine::cri::{HttpResponse, VerifyError};
+use podlab_machine::guest::GuestContext;
+use podlab_machine::http::{format_head, reason_phrase};
+use podlab_machine::kernel::descriptor::OpenMode;
+
 use super::settings::Verbosity;
 use super::{Download, Next, Problem, Wget, clock, exists};
 use crate::memory::human_size;
 use crate::net::exchange::Failure;
 use crate::net::{is_redirect, make_parents};
 use crate::whole_input::write_file;
-use podlab_engine::{SimDuration, SimTime};
-use podlab_machine::cri::{HttpResponse, VerifyError};
-use podlab_machine::guest::GuestContext;
-use podlab_machine::http::{format_head, reason_phrase};
-use podlab_machine::kernel::descriptor::OpenMode;
 
 const AWAITING: &str = "HTTP request sent, awaiting response... ";
 

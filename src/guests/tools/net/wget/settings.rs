@@ -1,13 +1,14 @@
 //! What the command line of GNU `wget` asks for, and the requests that follow from it.
 
-use crate::net::basic_authorization;
-use crate::net::url::Url;
-use crate::usage::CommandLine;
 use podlab_engine::SimDuration;
 use podlab_machine::cri::{Certificate, HttpRequest};
 use podlab_machine::guest::{CommandError, GuestContext};
 use podlab_machine::http::{decode_path, parse_header, split_target};
 use podlab_machine::image::spec::parse_duration;
+
+use crate::net::basic_authorization;
+use crate::net::url::Url;
+use crate::usage::CommandLine;
 
 /// The defaults of `--tries`, `--max-redirect`, `--read-timeout` and `--waitretry`. Source: wget(1).
 const TRIES: u32 = 20;

@@ -2,13 +2,14 @@
 
 use std::cmp::Reverse;
 
+use podlab_engine::{SimDuration, Sort, SortedMap};
+use podlab_machine::http::split_url;
+use podlab_machine::image::spec::parse_duration;
+
 use super::super::lines::{Line, is_among};
 use super::super::settings::{
     ALWAYS, Action, Check, Condition, Member, NEVER, Pool, Rule, Settings, Text, Value,
 };
-use podlab_engine::{SimDuration, Sort, SortedMap};
-use podlab_machine::http::split_url;
-use podlab_machine::image::spec::parse_duration;
 
 /// Caddy runs directives in this order, not in that of the file. Source:
 /// caddyserver.com/docs/caddyfile/directives.

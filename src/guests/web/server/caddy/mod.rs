@@ -3,11 +3,6 @@
 
 mod directives;
 
-use self::directives::Reader;
-use super::Dialect;
-use super::lines::{self, DEPTH_MAX, Line};
-use super::settings::{ALWAYS, Condition, Rule, Settings, Site, Value};
-use crate::addresses::is_loopback;
 use podlab_engine::Sort;
 use podlab_guest_common::connection::Received;
 use podlab_guest_common::server::Started;
@@ -15,6 +10,12 @@ use podlab_machine::cri::HttpResponse;
 use podlab_machine::flags::Flags;
 use podlab_machine::guest::GuestContext;
 use podlab_machine::signal::Signal;
+
+use self::directives::Reader;
+use super::Dialect;
+use super::lines::{self, DEPTH_MAX, Line};
+use super::settings::{ALWAYS, Condition, Rule, Settings, Site, Value};
+use crate::addresses::is_loopback;
 
 const USAGE: &str =
     "podlab models of caddy only run, validate, reload, stop, file-server and reverse-proxy";

@@ -4,12 +4,6 @@ mod route;
 
 use std::net::IpAddr;
 
-use serde_json::Value as Json;
-
-use super::Dialect;
-use super::lines::is_among;
-use super::settings::{ALWAYS, Action, Check, Member, Pool, Rule, Settings, Site, Text, Value};
-use crate::addresses::is_loopback;
 use podlab_engine::SimDuration;
 use podlab_guest_common::connection::Received;
 use podlab_guest_common::server::Started;
@@ -18,6 +12,12 @@ use podlab_machine::flags::Flags;
 use podlab_machine::guest::GuestContext;
 use podlab_machine::image::spec::parse_duration;
 use podlab_machine::signal::Signal;
+use serde_json::Value as Json;
+
+use super::Dialect;
+use super::lines::is_among;
+use super::settings::{ALWAYS, Action, Check, Member, Pool, Rule, Settings, Site, Text, Value};
+use crate::addresses::is_loopback;
 
 /// The default `timeout` of a route.
 const TIMEOUT: SimDuration = SimDuration::from_secs(15);

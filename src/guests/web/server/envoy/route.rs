@@ -2,12 +2,12 @@
 
 use std::cmp::Reverse;
 
+use podlab_engine::{SimDuration, Sort};
+use podlab_machine::image::spec::parse_duration;
 use serde_json::Value as Json;
 
 use super::super::settings::{Action, Condition, Pool, Rule, Settings, Text, Value};
 use super::{list, note_other_fields, number, string};
-use podlab_engine::{SimDuration, Sort};
-use podlab_machine::image::spec::parse_duration;
 
 /// Stands for `timeout: 0s`, which means none.
 const LONG_TIMEOUT: SimDuration = SimDuration::from_secs(3_600);

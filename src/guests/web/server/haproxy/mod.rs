@@ -4,16 +4,17 @@
 mod acl;
 mod proxy;
 
-use self::proxy::Proxy;
-use super::Dialect;
-use super::lines::{self, Line, is_among};
-use super::settings::{ALWAYS, Action, Rule, Settings, Site};
 use podlab_guest_common::server::Started;
 use podlab_machine::cri::HttpResponse;
 use podlab_machine::flags::Flags;
 use podlab_machine::guest::GuestContext;
 use podlab_machine::http::reason_phrase;
 use podlab_machine::signal::Signal;
+
+use self::proxy::Proxy;
+use super::Dialect;
+use super::lines::{self, Line, is_among};
+use super::settings::{ALWAYS, Action, Rule, Settings, Site};
 
 const OTHER_SECTIONS: &str =
     "global resolvers peers userlist mailers cache program ring http-errors crt-store log-forward";

@@ -1,13 +1,14 @@
 //! The keywords of a `defaults`, `frontend`, `backend` or `listen` section.
 
+use podlab_engine::SimDuration;
+use podlab_machine::image::spec::parse_duration;
+
 use super::super::lines::{Line, after, is_among};
 use super::super::settings::{
     ALWAYS, Action, Check, Condition, Member, Pool, Rule, Settings, Text, Value,
 };
 use super::acl::{Acls, text};
 use crate::addresses::is_loopback;
-use podlab_engine::SimDuration;
-use podlab_machine::image::spec::parse_duration;
 
 const TUNING: &str = "backlog capture compression description enabled fullconn hash-type http-reuse id log log-tag maxconn no option timeout";
 const NOT_MODELLED: &str = "balance cookie declare disabled email-alert errorfile errorfiles errorloc external-check filter http-after-response \

@@ -1,14 +1,15 @@
 //! The directives of httpd's main server or of a virtual host.
 
+use podlab_engine::{SimDuration, Sort};
+use podlab_machine::fs::path;
+use podlab_machine::http::split_url;
+
 use super::super::lines::Line;
 use super::super::settings::{
     ALWAYS, Action, Condition, Member, Pool, Rule, Settings, Text, Value,
 };
 use super::syntax::{TUNING, begins_with_any, syntax_error};
 use super::{SERVER_ROOT, rewrite};
-use podlab_engine::{SimDuration, Sort};
-use podlab_machine::fs::path;
-use podlab_machine::http::split_url;
 
 /// The default of `Timeout`.
 const TIMEOUT: SimDuration = SimDuration::from_secs(60);

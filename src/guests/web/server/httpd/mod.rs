@@ -4,12 +4,6 @@ mod host;
 mod rewrite;
 mod syntax;
 
-use self::host::Host;
-use self::syntax::{Reader, syntax_error};
-use super::Dialect;
-use super::lines::Line;
-use super::settings::{ALWAYS, Rule, Settings, Site, Value};
-use crate::addresses::is_loopback;
 use podlab_guest_common::server::Started;
 use podlab_machine::cri::HttpResponse;
 use podlab_machine::flags::Flags;
@@ -17,6 +11,13 @@ use podlab_machine::fs::path;
 use podlab_machine::guest::GuestContext;
 use podlab_machine::http::reason_phrase;
 use podlab_machine::signal::Signal;
+
+use self::host::Host;
+use self::syntax::{Reader, syntax_error};
+use super::Dialect;
+use super::lines::Line;
+use super::settings::{ALWAYS, Rule, Settings, Site, Value};
+use crate::addresses::is_loopback;
 
 /// `HTTPD_PREFIX` of the image.
 const SERVER_ROOT: &str = "/usr/local/apache2";

@@ -1,12 +1,13 @@
 //! The files of httpd: sections, includes, and which module each directive needs.
 
-use super::super::lines::{self, DEPTH_MAX, Line};
-use super::SERVER_ROOT;
 use podlab_engine::SortedSet;
 use podlab_guest_common::glob::expand_path;
 use podlab_machine::fs::path;
 use podlab_machine::guest::GuestContext;
 use podlab_machine::kernel::environment::Variables;
+
+use super::super::lines::{self, DEPTH_MAX, Line};
+use super::SERVER_ROOT;
 
 /// podlab's own limit.
 const FILES_MAX: usize = 256;
