@@ -6,7 +6,7 @@ mod judge;
 use std::collections::BTreeSet;
 use std::fs;
 
-use proc_macro::{TokenStream, TokenTree};
+use proc_macro::{Delimiter, TokenStream, TokenTree};
 
 use judge::Judge;
 
@@ -18,9 +18,14 @@ const VARIABLES: [&str; 6] = [GATE, "KUBECTL", "HELM", "JQ", "PODLAB_POSTGRES", 
 
 /// `#[needs(kubectl, helm)]`: the test is ignored, with the reason, on a machine that lacks one of
 /// them. `gate` stands for the further seeds and sweeps that only `.ci/run` has the time for.
+///
+/// # Panics
+/// Unless `#[test]` comes after it. One that comes before has made the test already, and nothing
+/// can have it ignored any more.
 #[proc_macro_attribute]
 #[expect(clippy::disallowed_methods, reason = "tests look at the machine that they run on")]
 pub fn needs(needs: TokenStream, test: TokenStream) -> TokenStream {
+    assert!(has_test_attribute(test.clone()), "write #[needs] above #[test]");
     let reason = identifiers(needs).filter_map(|need| reason_to_ignore(&need)).next();
 
     let mut output = match reason {
@@ -90,6 +95,15 @@ fn lessons() -> BTreeSet<String> {
 
     assert!(!lessons.is_empty(), "{folder} has no lesson");
     lessons
+}
+
+fn has_test_attribute(item: TokenStream) -> bool {
+    item.into_iter().any(|token| match token {
+        TokenTree::Group(group) if group.delimiter() == Delimiter::Bracket => {
+            identifiers(group.stream()).any(|word| word == "test")
+        }
+        _ => false,
+    })
 }
 
 fn identifiers(tokens: TokenStream) -> impl Iterator<Item = String> {

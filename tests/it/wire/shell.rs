@@ -11,8 +11,8 @@ use crate::workstation::sh;
 const LINES: &str = include_str!("shell_lines.sh");
 const SEPARATOR: &str = "-- next line --\n";
 
-#[test]
 #[needs(gate, bash, kubectl, helm, jq)]
+#[test]
 fn the_real_tools_and_the_workstation_agree_line_by_line() {
     let lines: Vec<&str> = LINES.lines().filter(|line| !line.starts_with('#')).collect();
     assert!(lines.len() >= 200);
