@@ -14,7 +14,7 @@ const USAGE = `Usage: node web/build.mjs [--quick] [--debug] [--url=ADDRESS] [FO
 
 Builds the site into FOLDER (default: target/site).
   --quick         compress in seconds instead of a minute; the download is a quarter larger
-  --debug         do not optimise the module; it compiles in a third of the time, and is too large to publish
+  --debug         do not optimise the module; it compiles in less than half the time, and is too large to publish
   --url=ADDRESS   where the site will be; some chats show the picture of a link only if they are told`;
 const TARGET = "wasm32-unknown-unknown";
 // The limits on nesting in scripts and expressions need more than the default of 1 MiB.
