@@ -32,6 +32,12 @@ jobs:
           persist-credentials: false
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --target wasm32-unknown-unknown
       - run: node web/build.mjs "--url=https://$GITHUB_REPOSITORY_OWNER.github.io/${GITHUB_REPOSITORY#*/}/"
+      - name: Compare the module with its budget
+        run: |
+          . .ci/budgets
+          bytes=$(wc -c <target/wasm32-unknown-unknown/web/podlab_web.wasm)
+          echo "RELEASE_MODULE_BYTES: $bytes of $RELEASE_MODULE_BYTES"
+          [ "$bytes" -le "$RELEASE_MODULE_BYTES" ]
       - run: PODLAB_SITE=target/site node web/tests/page.test.mjs
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
