@@ -35,7 +35,7 @@
 //! | [`apiserver`] | the Kubernetes API; the only client of etcd |
 //! | [`client`] | what every component holds: informer, work queue, recorder, lease lock |
 //! | [`machine`] | the computer under the kubelet: kernel, files, images, container runtime; it knows no program |
-//! | `guests`, with a crate in each of its folders | what runs on a machine: the shell, tools, databases, web servers. Each is a [`Guest`](machine::guest::Guest), and comes to the kernel in the [`Registry`](machine::guest::Registry) of the catalogue that `cluster` hands in |
+//! | `guests`, with a crate in each of its folders | what runs on a machine: the shell, tools, databases, web servers. Each is a [`Guest`](machine::guest::Guest), and comes to the kernel in the [`Registry`](machine::guest::Registry) of the catalogue that `cluster` hands in. Only this crate and `web/` depend on all of them: they [link](podlab_guests::link) them |
 //! | [`scheduler`] [`controllers`] [`kubelet`] [`network`] [`storage`] [`monitoring`] | one file per plugin, controller, duty; they never import each other |
 //! | [`kubectl`] | the kubectl verbs, as resumable programs |
 //! | `guests/helm` | helm, which waits as a kubectl verb does |
@@ -103,6 +103,8 @@ pub use podlab_scheduler as scheduler;
 pub use podlab_session as session;
 pub use podlab_storage as storage;
 pub use podlab_wire as wire;
+
+podlab_guests::link!();
 
 /// The app: keys in, frames out.
 pub mod tui {

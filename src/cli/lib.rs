@@ -208,3 +208,6 @@ fn dispatch(
         }
     }
 }
+
+#[cfg(test)]
+podlab_guests::link!();

@@ -1,6 +1,5 @@
 //! Cluster boot: builds the machines and processes of a spec and schedules their start.
 
-use std::borrow::Borrow;
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -60,7 +59,7 @@ impl Cluster {
     /// If the spec is invalid.
     pub fn boot(
         mut spec: ClusterSpec,
-        catalogue: Arc<impl Borrow<Catalogue>>,
+        catalogue: Arc<Catalogue>,
         seed: Seed,
         recording: Recording,
     ) -> Result<Self, SpecError> {
@@ -72,14 +71,14 @@ impl Cluster {
             spec.network.get_or_insert_default();
         }
 
-        let catalogue: &Catalogue = (*catalogue).borrow();
-        let catalogue = Arc::new(if spec.profile.is_some() {
-            catalogue.with_public_stand_ins()
+        let catalogue = if spec.profile.is_some() {
+            Arc::new(catalogue.with_public_stand_ins())
         } else if spec.stand_in_images {
-            catalogue.with_stand_ins()
+            Arc::new(catalogue.with_stand_ins())
         } else {
-            catalogue.clone()
-        });
+            catalogue
+        };
+
         let mut cluster = Self {
             now: spec.start_time(),
             agenda: Agenda::new(),

@@ -40,3 +40,6 @@ pub use service_backends::{Backend, PortState, ServiceBackends, service_backends
 pub use status_summary::AbsentComponent;
 pub use timed_event::TimedEvent;
 pub use why::{Why, WhyLink};
+
+#[cfg(test)]
+podlab_guests::link!();

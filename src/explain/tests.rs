@@ -5,6 +5,7 @@ use std::sync::Arc;
 use podlab_cluster::{Cluster, ClusterSpec, Input, NodePool};
 use podlab_engine::trace::Recording;
 use podlab_engine::{Seed, SimDuration};
+use podlab_machine::Catalogue;
 
 use crate::pod_termination::pod_terminations;
 use crate::{CauseDetail, PodTermination, TerminationEvent};
@@ -48,7 +49,7 @@ fn cluster_after(line: &str) -> Cluster {
         nodes: vec![NodePool { count: 1, ..NodePool::default() }],
         ..ClusterSpec::default()
     };
-    let catalogue = Arc::new(podlab_guests::catalogue().unwrap());
+    let catalogue = Arc::new(Catalogue::built_in().unwrap());
     let mut cluster = Cluster::boot(spec, catalogue, Seed(1), Recording::On).unwrap();
     cluster.run_until(cluster.now() + SimDuration::from_secs(25));
 

@@ -23,3 +23,6 @@ pub use generator::lesson_of_seed;
 pub use shrink::shrink;
 pub use step::{Step, parse_script};
 pub use trial::{Finding, Outcome, Plan, play};
+
+#[cfg(test)]
+podlab_guests::link!();

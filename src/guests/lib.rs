@@ -21,27 +21,30 @@
 //!
 //! A new tool is a file in one of them, and a line in that crate's `COMMANDS`, which also says
 //! which images have it. A crate that stands higher adds its own with [`Registry::with_commands`],
-//! and makes a catalogue with [`Catalogue::new`].
-
-pub mod compat;
-
-use std::sync::OnceLock;
+//! and makes a catalogue with [`Catalogue::new`](podlab_machine::Catalogue::new).
+//!
+//! Only the top crates depend on this one; see [`link!`].
 
 use podlab_guest_program::Program;
 use podlab_guest_shell::Shell;
 use podlab_guest_tools::ToolProcess;
-use podlab_machine::Catalogue;
 use podlab_machine::guest::{Finished, Guest, GuestContext, Launch, Registry};
 use podlab_machine::image::Executable;
 use podlab_machine::image::spec::{BuiltinKind, DataServerKind};
 
-/// The images that come with podlab, with all guests. They are parsed once.
+#[doc(hidden)]
+pub use {inventory, podlab_machine::guest::LinkedGuests};
+
+/// Makes [`registry`] the guests of a program, and so of its
+/// [`Catalogue::built_in`](podlab_machine::Catalogue::built_in).
 ///
-/// # Errors
-/// Names the invalid file. A test parses them all.
-pub fn catalogue() -> Result<Catalogue, String> {
-    static READ: OnceLock<Result<Catalogue, String>> = OnceLock::new();
-    READ.get_or_init(|| Catalogue::new(registry()).with_built_in_images()).clone()
+/// It stands in the top crate, and under `#[cfg(test)]` in a crate whose tests run containers. It
+/// cannot stand here: WebAssembly's linker drops a library that nothing names.
+#[macro_export]
+macro_rules! link {
+    () => {
+        $crate::inventory::submit!($crate::LinkedGuests($crate::registry));
+    };
 }
 
 #[must_use]
@@ -100,6 +103,9 @@ fn start_builtin(kind: BuiltinKind, ctx: &mut GuestContext<'_, '_>) -> Box<dyn G
     };
     started.unwrap_or_else(|status| Box::new(Finished(status.code())))
 }
+
+#[cfg(test)]
+link!();
 
 #[cfg(test)]
 mod tests;

@@ -86,7 +86,7 @@ impl<'d> Draft<'d> {
             "faults": nodes.faults(),
         });
 
-        let catalogue = podlab_guests::catalogue().expect("a test reads the catalogue");
+        let catalogue = Catalogue::built_in().expect("a test reads the catalogue");
         let uses = images::uses(dump, workloads);
         let replaced = SortedSet::new();
         let descriptions = images::describe(&uses, &catalogue, &replaced);

@@ -3,13 +3,14 @@
 
 use podlab_engine::SimTime;
 
-use crate::Machine;
-use crate::cri::{MachineEventKind, SandboxId};
+use crate::cri::{ContainerId, MachineConfig, MachineEventKind, SandboxId};
 use crate::fs::File;
 use crate::guest::{self, Guest};
 use crate::image::executable::Flavour;
 use crate::image::spec::DataServerKind;
+use crate::kernel::Shared;
 use crate::kernel::process::{Body, ExitStatus, WaitReason};
+use crate::{Catalogue, Machine};
 
 #[deprecated(note = "renamed to `MachineEventKind`")]
 pub type Happening = MachineEventKind;
@@ -87,7 +88,53 @@ impl File {
     }
 }
 
+impl Shared {
+    /// `first_id` separates this machine's ids from those of other machines.
+    #[deprecated(note = "use `Machine::with_main_process`, which lends a whole kernel")]
+    #[must_use]
+    pub fn new(config: &MachineConfig, first_id: u64) -> Self {
+        Self::boot(config, first_id, &Catalogue::default())
+    }
+}
+
+/// Lets [`Machine::monitor`] return a type that the kernel cannot name. The crate of Prometheus has
+/// the only implementation, from which callers infer `M`.
+pub trait MonitorAccess<M> {
+    fn get(&self, id: ContainerId) -> Option<&M>;
+
+    fn change<R>(
+        &mut self,
+        now: SimTime,
+        id: ContainerId,
+        act: impl FnOnce(&mut M) -> R,
+    ) -> Option<R>;
+}
+
 impl Machine {
+    /// The state of a Prometheus container.
+    #[deprecated(note = "use `get::<Program>` on the body of `Machine::main_process`")]
+    #[must_use]
+    pub fn monitor<M>(&self, id: ContainerId) -> Option<&M>
+    where
+        Self: MonitorAccess<M>,
+    {
+        MonitorAccess::get(self, id)
+    }
+
+    /// Mutable access to that state, which is created at the first call.
+    #[deprecated(note = "use `Machine::with_main_process`")]
+    pub fn with_monitor<M, R>(
+        &mut self,
+        now: SimTime,
+        id: ContainerId,
+        act: impl FnOnce(&mut M) -> R,
+    ) -> Option<R>
+    where
+        Self: MonitorAccess<M>,
+    {
+        self.change(now, id, act)
+    }
+
     #[deprecated(note = "renamed to `listening_ports`")]
     pub fn listening(&self, sandbox: SandboxId) -> Vec<u16> {
         self.listening_ports(sandbox)

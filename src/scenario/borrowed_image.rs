@@ -28,7 +28,7 @@ pub(super) fn complete(images: &mut [ImageSpec], document: &Value) -> Result<(),
         }
 
         // A mistake in an earlier image is reported when the cluster is built.
-        let mut catalogue = podlab_guests::catalogue().expect("a test reads the built-in images");
+        let mut catalogue = Catalogue::built_in().expect("a test reads the built-in images");
         let _reported_later = catalogue.overlay(images[..index].to_vec());
 
         let base = base(&own["from"], &catalogue, format!("/spec/images/{index}/from"))?;
@@ -131,7 +131,7 @@ mod tests {
 
     #[test]
     fn every_known_image_can_be_borrowed_as_it_is() {
-        for image in podlab_guests::catalogue().unwrap().iter() {
+        for image in Catalogue::built_in().unwrap().iter() {
             assert_eq!(merge(&image.spec, &json!({})), *image.spec, "{}", image.reference);
         }
     }

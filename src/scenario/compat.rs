@@ -4,8 +4,7 @@ impl crate::Scenario {
     /// # Errors
     /// When an image of the scenario cannot be laid over the catalogue.
     #[deprecated(note = "renamed to `image_catalogue`")]
-    pub fn catalogue(&self) -> Result<std::sync::Arc<podlab_guests::compat::Catalogue>, String> {
-        let catalogue = std::sync::Arc::unwrap_or_clone(self.image_catalogue()?);
-        Ok(std::sync::Arc::new(catalogue.into()))
+    pub fn catalogue(&self) -> Result<std::sync::Arc<podlab_machine::Catalogue>, String> {
+        self.image_catalogue()
     }
 }

@@ -79,3 +79,6 @@ pub use step_progress::{Answer, GoalState, Miss, Mistake, StepProgress};
 pub use test::{Check, Report, test};
 pub use text::{Language, Text};
 pub use unmet::Unmet;
+
+#[cfg(test)]
+podlab_guests::link!();

@@ -265,7 +265,7 @@ impl Scenario {
     /// # Errors
     /// When an image of the scenario cannot be laid over the catalogue.
     pub fn image_catalogue(&self) -> Result<Arc<Catalogue>, String> {
-        let mut catalogue = podlab_guests::catalogue()?;
+        let mut catalogue = Catalogue::built_in()?;
         catalogue.overlay(self.spec().images.clone())?;
         catalogue.set_behaviours(&self.spec().behaviours);
         Ok(Arc::new(catalogue))

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use podlab_cluster::{Cluster, ClusterSpec, Input, NodePool, SpecError};
 use podlab_engine::trace::Recording;
 use podlab_engine::{Seed, SimDuration, SimTime};
+use podlab_machine::Catalogue;
 use podlab_model::Pod;
 use podlab_model::apps::ReplicaSet;
 use podlab_scenario::Scenario;
@@ -54,7 +55,7 @@ impl Bench {
             ..ClusterSpec::default()
         };
 
-        let catalogue = podlab_guests::catalogue().map_err(SpecError::Images)?;
+        let catalogue = Catalogue::built_in().map_err(SpecError::Images)?;
         let mut cluster = Cluster::boot(spec, Arc::new(catalogue), Seed(1), Recording::Off)?;
         cluster.run_until(SimTime::ZERO + BOOT);
         Ok(Self { cluster, pods: 0 })

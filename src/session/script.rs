@@ -11,7 +11,7 @@ pub use podlab_machine::Signal;
 use podlab_machine::fs::Directory;
 pub use podlab_machine::image::Dialect;
 use podlab_machine::{
-    ContainerConfig, ContainerId, Ledger, LogLine, LogStream, Machine, MachineConfig,
+    Catalogue, ContainerConfig, ContainerId, Ledger, LogLine, LogStream, Machine, MachineConfig,
     MachineEventKind, Mount, MountSource, SandboxConfig, VolumeHandle, VolumeOptions,
 };
 
@@ -62,7 +62,7 @@ impl Script {
     /// # Errors
     /// When the container cannot be started.
     pub fn run(&self) -> Result<Vec<TimedScriptEvent>, String> {
-        let catalogue = Arc::new(podlab_guests::catalogue()?);
+        let catalogue = Arc::new(Catalogue::built_in()?);
         let mut machine = Machine::new(MachineConfig::worker("node-1"), catalogue);
         let id = self.start(&mut machine)?;
 

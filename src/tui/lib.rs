@@ -61,3 +61,6 @@ pub use screen::ui_command::UiCommand;
 
 #[cfg(test)]
 mod tests;
+
+#[cfg(test)]
+podlab_guests::link!();

@@ -55,3 +55,6 @@ pub use podlab_apiserver::endpoints::{accept, body, discovery, path, protobuf, q
 
 #[expect(deprecated, reason = "the released path has to resolve")]
 pub use compat::gate;
+
+#[cfg(test)]
+podlab_guests::link!();

@@ -1,7 +1,9 @@
 //! Checks of source conventions: dependencies between crates, file length and module docs.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use podlab::engine::Sort;
 
@@ -62,6 +64,23 @@ fn components_never_use_each_other() {
         }
     }
     assert_no_violations(&violations);
+}
+
+/// So that an edit of awk, jq or nginx recompiles its crate and the top, and nothing between.
+#[test]
+fn only_the_top_depends_on_the_programs_of_containers() {
+    let mut cargo = Command::new(env!("CARGO"));
+    cargo.args(["tree", "--workspace", "--offline", "--locked", "--edges=normal", "--prefix=none"]);
+    for name in ["tools", "jq", "screen", "web", "apps", "admin"] {
+        cargo.arg(format!("--invert=podlab-guest-{name}"));
+    }
+    let output = cargo.current_dir(root()).output().unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+
+    let tree = String::from_utf8(output.stdout).unwrap();
+    let names = tree.lines().filter_map(|line| Some(line.split_once(' ')?.0));
+    let above: BTreeSet<_> = names.filter(|name| !name.starts_with("podlab-guest-")).collect();
+    assert_eq!(above, BTreeSet::from(["podlab", "podlab-guests", "podlab-web"]));
 }
 
 #[test]

@@ -21,6 +21,8 @@ use std::cell::RefCell;
 
 use runtime::Runtime;
 
+podlab_guests::link!();
+
 thread_local! {
     /// The request, then the response or the message of a panic.
     static BUFFER: RefCell<Vec<u8>> = const { RefCell::new(Vec::new()) };

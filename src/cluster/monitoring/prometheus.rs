@@ -46,7 +46,7 @@ impl PrometheusServers {
     pub(super) fn monitors<'a>(&'a self, nodes: &'a Nodes) -> impl Iterator<Item = &'a Monitor> {
         let placements = self.processes.iter().map(|process| process.placement);
         placements
-            .filter_map(|Placement { node, container }| nodes[node].machine.monitor(container))
+            .filter_map(|Placement { node, container }| nodes[node].machine.prometheus(container))
     }
 
     pub(super) fn start(&mut self, placement: Placement, machines: &mut Machines<'_>) {
@@ -70,7 +70,7 @@ impl PrometheusServers {
 
         let machine = &mut targets.machines.nodes[node].machine;
         let mut log_lines = self.processes[index].load_config_if_due(machine, now);
-        let jobs = machine.monitor(container).map(Monitor::jobs).unwrap_or_default();
+        let jobs = machine.prometheus(container).map(Monitor::jobs).unwrap_or_default();
         let mut scrapes = Vec::new();
         for job in jobs {
             let results = exporters::scrape(&job, node, targets);
@@ -78,7 +78,7 @@ impl PrometheusServers {
         }
 
         let machine = &mut targets.machines.nodes[node].machine;
-        let ingested = machine.with_monitor(now, container, |monitor| {
+        let ingested = machine.with_prometheus(now, container, |monitor| {
             (monitor.ingest(scrapes, now), monitor.interval(), monitor.memory_bytes())
         });
         let Some(((lines, alerts), interval, memory_bytes)) = ingested else { return };
@@ -136,7 +136,8 @@ impl Process {
         let file = &self.config_file;
         let (_, config) =
             machine.read_matching_files(now, container, file).pop().unwrap_or_default();
-        let patterns = machine.with_monitor(now, container, |monitor| monitor.rule_files(&config));
+        let patterns =
+            machine.with_prometheus(now, container, |monitor| monitor.rule_files(&config));
         let rule_files = patterns
             .iter()
             .flatten()
@@ -144,7 +145,9 @@ impl Process {
             .collect();
 
         machine
-            .with_monitor(now, container, |monitor| monitor.load((file, &config), rule_files, now))
+            .with_prometheus(now, container, |monitor| {
+                monitor.load((file, &config), rule_files, now)
+            })
             .unwrap_or_default()
     }
 }

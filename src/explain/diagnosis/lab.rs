@@ -10,6 +10,7 @@ use podlab_cluster::workstation::ScriptInput;
 use podlab_cluster::{Cluster, ClusterSpec, Fault, Input, NodePool};
 use podlab_engine::trace::Recording;
 use podlab_engine::{Seed, SimDuration};
+use podlab_machine::Catalogue;
 
 use super::{Change, Culprit, Message, Outcome, Root, Subject, TEXTS, Texts, Trial, Value};
 
@@ -86,7 +87,7 @@ impl Lab {
         };
         change(&mut spec);
 
-        let catalogue = Arc::new(podlab_guests::catalogue().unwrap());
+        let catalogue = Arc::new(Catalogue::built_in().unwrap());
         let mut lab =
             Self { cluster: Cluster::boot(spec, catalogue, Seed(1), Recording::On).unwrap() };
         lab.wait(25);

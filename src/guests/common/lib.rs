@@ -12,6 +12,7 @@ pub mod glob;
 pub mod gzip;
 pub mod json;
 pub mod long_poll;
+pub mod missing_tools;
 pub mod pattern;
 pub mod resolve;
 pub mod server;

@@ -4,14 +4,16 @@ use std::any::Any;
 use std::sync::Arc;
 
 use podlab_engine::SimTime;
-use podlab_machine::Signal;
-use podlab_machine::cri::{HttpRequest, SignalOutcome, SocketId};
+use podlab_machine::compat::MonitorAccess;
+use podlab_machine::cri::{ContainerId, HttpRequest, SignalOutcome, SocketId};
 use podlab_machine::guest::{Guest, GuestContext, Launch, Reply, Step};
 use podlab_machine::image::spec::DataServerKind;
 use podlab_machine::image::{Executable, ProgramSpec};
 use podlab_machine::kernel::{HostPid, Kernel};
+use podlab_machine::{Machine, Signal};
 
-use crate::Program;
+use crate::prometheus::Monitor;
+use crate::{Monitors, Program};
 
 impl Program {
     #[deprecated(note = "use `Program::load`")]
@@ -96,5 +98,20 @@ impl Guest for LateServer {
 
     fn held_bytes(&self) -> u64 {
         self.server.as_ref().map_or(0, |server| server.held_bytes())
+    }
+}
+
+impl MonitorAccess<Monitor> for Machine {
+    fn get(&self, id: ContainerId) -> Option<&Monitor> {
+        self.prometheus(id)
+    }
+
+    fn change<R>(
+        &mut self,
+        now: SimTime,
+        id: ContainerId,
+        act: impl FnOnce(&mut Monitor) -> R,
+    ) -> Option<R> {
+        self.with_prometheus(now, id, act)
     }
 }

@@ -9,10 +9,10 @@ use crate::prometheus::Monitor;
 /// Extends [`Machine`], which knows no program itself.
 pub trait Monitors {
     /// The state of a Prometheus container.
-    fn monitor(&self, id: ContainerId) -> Option<&Monitor>;
+    fn prometheus(&self, id: ContainerId) -> Option<&Monitor>;
 
     /// Mutable access to that state, which is created at the first call.
-    fn with_monitor<R>(
+    fn with_prometheus<R>(
         &mut self,
         now: SimTime,
         id: ContainerId,
@@ -21,11 +21,11 @@ pub trait Monitors {
 }
 
 impl Monitors for Machine {
-    fn monitor(&self, id: ContainerId) -> Option<&Monitor> {
+    fn prometheus(&self, id: ContainerId) -> Option<&Monitor> {
         self.main_process(id)?.body.get::<Program>()?.monitor()
     }
 
-    fn with_monitor<R>(
+    fn with_prometheus<R>(
         &mut self,
         now: SimTime,
         id: ContainerId,

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use podlab_engine::{CauseId, SimDuration, SimTime};
-use podlab_machine::Machine;
 use podlab_machine::cri::*;
 use podlab_machine::signal::Signal;
+use podlab_machine::{Catalogue, Machine};
 
 /// A machine, its clock, and the events emitted so far.
 #[derive(Clone)]
@@ -17,7 +17,7 @@ pub(crate) struct Bench {
 
 impl Bench {
     pub(crate) fn new() -> Self {
-        let catalogue = Arc::new(crate::catalogue().unwrap());
+        let catalogue = Arc::new(Catalogue::built_in().unwrap());
         let machine = Machine::new(MachineConfig::worker("node-1"), catalogue);
         Self { machine, now: SimTime::ZERO, events: Vec::new() }
     }

@@ -80,7 +80,7 @@ fn a_guest_from_outside_runs_in_pipes_and_is_copied_with_its_machine() {
 
 #[test]
 fn the_files_of_every_image_fit_in_with_the_tools() {
-    let catalogue = crate::catalogue().unwrap();
+    let catalogue = Catalogue::built_in().unwrap();
     let mut specs: Vec<_> = catalogue.iter().map(|image| (*image.spec).clone()).collect();
     specs.dedup_by(|one, other| one.name == other.name && one.tags == other.tags);
 

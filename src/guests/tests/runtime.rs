@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use podlab_engine::{CauseId, SimTime};
-use podlab_machine::Machine;
 use podlab_machine::cri::*;
 use podlab_machine::signal::Signal;
+use podlab_machine::{Catalogue, Machine};
 
 use super::bench::Bench;
 
@@ -148,7 +148,7 @@ fn pulls_take_their_time_and_fail_with_containerds_words() {
 
 #[test]
 fn a_thousand_idle_machines_are_cheap_to_start_and_to_copy() {
-    let catalogue = Arc::new(crate::catalogue().unwrap());
+    let catalogue = Arc::new(Catalogue::built_in().unwrap());
     let mut machine = Machine::new(MachineConfig::worker("node-1"), catalogue);
     machine.preload_image("nginx:1.27").unwrap();
     for _ in 0..30 {

@@ -51,4 +51,3 @@ pub use compat::filter;
 pub use run::ToolProcess;
 
 pub use table::COMMANDS;
-pub use utilities::not_found::advice_for_missing;

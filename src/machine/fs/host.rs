@@ -43,7 +43,7 @@ const OS_RELEASE: &str = "PRETTY_NAME=\"Ubuntu 24.04.1 LTS\"\nNAME=\"Ubuntu\"\nV
 
 /// The files of a machine that has just been set up, with the tools of the catalogue's guests.
 #[must_use]
-pub fn root_filesystem(name: &str, catalogue: &Catalogue) -> Directory {
+pub fn root_with_tools(name: &str, catalogue: &Catalogue) -> Directory {
     static COMMON: OnceLock<Directory> = OnceLock::new();
     let mut root = COMMON.get_or_init(common_files).clone();
     for (file, text) in [
@@ -108,7 +108,7 @@ mod tests {
 
     #[test]
     fn a_machine_has_a_name_and_a_place_for_its_pods() {
-        let files = root_filesystem("node-1", &Catalogue::default());
+        let files = root_with_tools("node-1", &Catalogue::default());
         let Some(Node::File(name)) = files.get(&["etc", "hostname"]) else { panic!("no name") };
         assert_eq!(**name.bytes(), *b"node-1\n");
         assert!(matches!(files.get(&["var", "lib", "kubelet", "pods"]), Some(Node::Directory(_))));

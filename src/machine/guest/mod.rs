@@ -11,6 +11,7 @@
 
 mod command;
 mod context;
+mod linked;
 mod output;
 mod registry;
 mod service;
@@ -20,6 +21,7 @@ use std::fmt::Debug;
 
 pub use self::command::{CommandError, Context, INNER_NEWLINE, run_immediate};
 pub use self::context::{GuestContext, format_instant, format_time, unix_millis, write_line};
+pub use self::linked::LinkedGuests;
 pub use self::output::Output;
 pub use self::registry::{Command, Installed, Launch, Registry, Run, boxed, boxed_or_message};
 pub use self::service::{ComponentUpdate, Service};

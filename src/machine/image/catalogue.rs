@@ -1,7 +1,7 @@
 //! The catalogue: every image that exists in the simulated registries, shared by all machines.
 
 use std::collections::BTreeSet;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use podlab_engine::{SortedMap, SortedSet, hex};
 use podlab_model::from_value;
@@ -55,7 +55,7 @@ pub struct Image {
 }
 
 /// All images of all registries, with the guests that run in them. A clone is cheap.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub struct Catalogue {
     repositories: Arc<SortedMap<String, Repository>>,
     /// What unknown images are made from; they are missing without it.
@@ -165,15 +165,42 @@ impl Repository {
     }
 }
 
+/// No images, and the guests of this program.
+impl Default for Catalogue {
+    fn default() -> Self {
+        Self::new(Registry::linked().unwrap_or_default())
+    }
+}
+
 impl Catalogue {
     /// A catalogue without images. Those that are added get the tools of `guests`.
     #[must_use]
     pub fn new(guests: Registry) -> Self {
-        let node_programs = host::programs(&guests);
-        Self { guests: Arc::new(guests), node_programs, ..Self::default() }
+        Self {
+            repositories: Arc::default(),
+            stand_in: None,
+            withheld: Arc::default(),
+            is_like_internet: false,
+            behaviours: Arc::default(),
+            node_programs: host::programs(&guests),
+            guests: Arc::new(guests),
+        }
     }
 
-    /// Adds the images that come with podlab. `podlab_guests::catalogue` does so once for all.
+    /// The images that come with podlab, with the guests of this program. They are parsed once.
+    ///
+    /// # Errors
+    /// Names the invalid file, or says that the program has no guests.
+    pub fn built_in() -> Result<Self, String> {
+        static READ: OnceLock<Result<Catalogue, String>> = OnceLock::new();
+        let read = READ.get_or_init(|| {
+            let guests = Registry::linked().ok_or("no guests; add `podlab_guests::link!();`")?;
+            Self::new(guests).with_built_in_images()
+        });
+        read.clone()
+    }
+
+    /// Adds the images that come with podlab.
     ///
     /// # Errors
     /// Names the invalid file. A test parses them all.

@@ -80,14 +80,14 @@ const SYSTEM_PIDS: u32 = 1_000;
 impl Shared {
     /// `first_id` separates this machine's ids from those of other machines.
     #[must_use]
-    pub fn new(config: &MachineConfig, first_id: u64, catalogue: &Catalogue) -> Self {
+    pub(crate) fn boot(config: &MachineConfig, first_id: u64, catalogue: &Catalogue) -> Self {
         Self {
             name: Arc::clone(&config.name),
             processors: config.cpu_milli.div_ceil(1_000),
             agenda: Agenda::new(),
             events: Vec::new(),
             volumes: Volumes::default(),
-            host: host::root_filesystem(&config.name, catalogue),
+            host: host::root_with_tools(&config.name, catalogue),
             disk: Disk::new(config.disk_bytes),
             settings: KernelSettings::default(),
             memory_capacity: config.memory_bytes,

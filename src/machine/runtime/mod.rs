@@ -21,7 +21,6 @@ pub mod terminated;
 pub mod usage;
 pub mod volumes;
 
-use std::borrow::Borrow;
 use std::sync::Arc;
 
 use podlab_engine::{SimTime, SortedMap, VecMap, fnv};
@@ -76,15 +75,11 @@ pub struct Machine {
 impl Machine {
     /// A computer that has just been switched on. It runs the guests of the catalogue.
     #[must_use]
-    pub fn new(config: MachineConfig, catalogue: Arc<impl Borrow<Catalogue>>) -> Self {
-        Self::boot(config, Arc::new((*catalogue).borrow().clone()))
-    }
-
-    fn boot(config: MachineConfig, catalogue: Arc<Catalogue>) -> Self {
+    pub fn new(config: MachineConfig, catalogue: Arc<Catalogue>) -> Self {
         // Ids of different machines must differ: the machine's name decides where its numbers
         // begin.
         let first = fnv::hash_64a(config.name.as_bytes()) << 24 >> 1;
-        let shared = Shared::new(&config, first, &catalogue);
+        let shared = Shared::boot(&config, first, &catalogue);
 
         Self {
             config: Arc::new(config),

@@ -3,6 +3,7 @@
 
 use podlab_cluster::Cluster;
 use podlab_engine::SortedSet;
+use podlab_guest_common::missing_tools::advice_for_missing;
 use podlab_machine::Catalogue;
 use podlab_machine::image::Reference;
 
@@ -99,7 +100,7 @@ impl Lint<'_> {
 
             // The learner's shell keeps functions and aliases from one command to the next.
             self.named.extend(
-                outline.commands.iter().filter(|it| programs::advice(it).is_none()).cloned(),
+                outline.commands.iter().filter(|it| advice_for_missing(it).is_none()).cloned(),
             );
             for call in &outline.calls {
                 self.call(file, entry.line, call, false);
@@ -114,7 +115,7 @@ impl Lint<'_> {
         let words: Vec<Option<&str>> = words.collect();
         let Some(Some(name)) = words.first() else { return };
 
-        let advice = programs::advice(name);
+        let advice = advice_for_missing(name);
         let is_unknown =
             advice.is_some() || !may_be_defined && !name.contains('/') && !name.starts_with('-');
         if is_unknown

@@ -1,4 +1,4 @@
-//! Which commands the learner's machine has, and which podlab is known to lack.
+//! Which commands the learner's machine has.
 
 use podlab_cluster::Cluster;
 use podlab_guest_shell::builtin::is_builtin;
@@ -10,9 +10,4 @@ pub(super) fn exists(name: &str, cluster: &Cluster) -> bool {
     let is_in = |folder: &&str| cluster.workstation().has_file(&format!("{folder}/{name}"));
     let is_name = !name.contains('/') && !matches!(name, "" | "..");
     is_builtin(name, Dialect::Bash) || is_name && FOLDERS.iter().any(is_in)
-}
-
-/// For a tool or a product that podlab does not have: what to use instead, which may be nothing.
-pub(super) fn advice(name: &str) -> Option<&'static str> {
-    podlab_guest_tools::advice_for_missing(name)
 }

@@ -4,6 +4,7 @@
 //! may be meant for an editor or for a file that a later command names.
 
 use podlab_cluster::Cluster;
+use podlab_guest_common::missing_tools::advice_for_missing;
 use podlab_guest_shell::parse::Parser;
 use podlab_guest_words::Word;
 use podlab_kubectl::words::quoted;
@@ -251,7 +252,7 @@ fn is_command(line: &str, cluster: &Cluster) -> bool {
 
     // These are far more often output.
     let is_word = matches!(first, "yes" | "[") || Word::from_name(first).is_some();
-    let is_program = programs::exists(first, cluster) || programs::advice(first).is_some();
+    let is_program = programs::exists(first, cluster) || advice_for_missing(first).is_some();
     is_assignment || first.starts_with("./") || KEYWORDS.contains(&first) || is_program && !is_word
 }
 

@@ -7,6 +7,7 @@ use podlab_engine::SortedSet;
 use podlab_guest_shell::builtin::is_builtin;
 use podlab_guest_shell::parse::{self, Parser, SyntaxError};
 use podlab_guest_words::Word;
+use podlab_machine::Catalogue;
 use podlab_machine::fs::{Node, host};
 use podlab_machine::image::Dialect;
 use podlab_model::suggest;
@@ -20,8 +21,7 @@ use crate::spec::Step;
 
 /// The programs of a new workstation.
 static PROGRAMS: LazyLock<SortedSet<String>> = LazyLock::new(|| {
-    let catalogue = podlab_machine::Catalogue::new(podlab_guests::registry());
-    let root = host::root_filesystem("workstation", &catalogue);
+    let root = host::root_with_tools("workstation", &Catalogue::default());
     let Some(Node::Directory(folder)) = root.get(&["usr", "bin"]) else {
         unreachable!("every machine has /usr/bin");
     };

@@ -167,3 +167,38 @@ fn a_listening_tool_accepts_a_connection() {
 fn the_catalogue_of_a_scenario_has_the_released_type() {
     let _: fn(&Scenario) -> Result<Arc<Catalogue>, String> = Scenario::catalogue;
 }
+
+#[test]
+fn the_catalogue_is_one_type_and_its_default_has_the_tools() {
+    let machine = Machine::new(MachineConfig::worker("node-1"), Arc::default());
+    let catalogue: &Arc<Catalogue> = machine.catalogue();
+
+    assert_eq!(catalogue.iter().count(), 0);
+    assert!(machine.host_files().get(&["usr", "bin", "awk"]).is_some());
+}
+
+#[test]
+fn a_kernel_lends_its_shared_state() {
+    fn next_pid(shared: &mut Shared) -> HostPid {
+        shared.allocate_pid()
+    }
+
+    let mut parts = Parts::new("busybox");
+    let init = parts.init;
+    assert!(next_pid(parts.kernel().shared) > init);
+}
+
+#[test]
+fn a_machine_has_the_monitor_of_a_prometheus_container() {
+    let catalogue = Arc::new(Catalogue::built_in().unwrap());
+    let mut machine = Machine::new(MachineConfig::worker("node-1"), catalogue);
+    let image = "prom/prometheus:v3.5.0";
+    machine.preload_image(image).unwrap();
+    let sandbox = machine.run_sandbox(NOW, SandboxConfig::default(), CauseId::NONE).unwrap();
+    let config = ContainerConfig { image: image.into(), ..ContainerConfig::default() };
+    let container = machine.create_container(NOW, sandbox, config, CauseId::NONE).unwrap();
+    machine.start_container(NOW, container, CauseId::NONE).unwrap();
+
+    assert_eq!(machine.with_monitor(NOW, container, |monitor| monitor.series_count()), Some(0));
+    assert!(machine.monitor(container).unwrap().rules().is_empty());
+}

@@ -8,6 +8,7 @@ mod report;
 use std::sync::Arc;
 
 use podlab_engine::SimDuration;
+use podlab_guest_common::missing_tools::advice_for_missing;
 use podlab_model::core::Event;
 use podlab_model::{Meta, Pod};
 
@@ -334,7 +335,7 @@ fn missing_tools(script: &Source, player: &Player) -> Vec<Problem> {
     let names = asking.filter_map(|call| call.words.last()?.as_deref());
 
     let missing = names.filter(|name| {
-        programs::advice(name).is_some() && !programs::exists(name, &player.cluster)
+        advice_for_missing(name).is_some() && !programs::exists(name, &player.cluster)
     });
     missing
         .map(|name| Problem::new(&script.file, "", &format!("{name}: command not found")))
