@@ -39,6 +39,17 @@ fn the_first_frame_does_not_wait_for_the_cluster() {
 }
 
 #[test]
+fn enter_is_said_to_start_the_first_lesson_only_while_that_is_selected() {
+    for keys in ["down", "tab tab"] {
+        let mut app = home();
+        assert_shows(&mut app, "the first lesson starts from scratch");
+
+        frame(&mut app, keys, LARGE);
+        assert_shows(&mut app, "choose with the arrows and enter");
+    }
+}
+
+#[test]
 fn a_node_fails_requests_are_lost_a_pod_moves_and_it_all_begins_again() {
     let mut app = home();
     for expected in [

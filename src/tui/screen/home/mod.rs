@@ -259,7 +259,11 @@ impl Screen for Home {
         }
 
         let is_new = context.lesson_list.progress.scenarios.is_empty();
-        let welcome = context.text(if is_new { "home-first" } else { "home-welcome" });
+        let is_at_first_lesson = self.cursor == 0
+            && self.search.is_empty()
+            && selected.is_some_and(|index| matches!(rows[index], Row::Lesson(..)));
+        let welcome = if is_new && is_at_first_lesson { "home-first" } else { "home-welcome" };
+        let welcome = context.text(welcome);
         text::put_at(buffer, areas.welcome, (1, 0), &welcome, context.style(Meaning::Key));
     }
 }
