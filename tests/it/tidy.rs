@@ -117,20 +117,31 @@ fn a_file_says_what_it_is_and_stays_small() {
     assert_no_violations(&violations);
 }
 
-/// Such an assertion would never be checked.
+/// The manifest of the crate that a source file belongs to.
+fn manifest_of(source: &Path) -> PathBuf {
+    let mut manifests = source.ancestors().map(|folder| folder.join("Cargo.toml"));
+    manifests.find(|manifest| manifest.is_file()).unwrap()
+}
+
+/// Otherwise such an assertion would never be checked, or would be published with the site.
 #[test]
-fn a_crate_without_debug_assertions_has_none() {
-    let manifest = fs::read_to_string(root().join("Cargo.toml")).unwrap();
-    let crates: Vec<_> = manifest
-        .lines()
-        .filter_map(|line| line.strip_prefix("podlab-")?.strip_suffix(".debug-assertions = false"))
-        .collect();
-    assert!(!crates.is_empty());
+fn a_crate_with_debug_assertions_has_them_on_in_tests_and_off_in_the_module() {
+    let workspace = fs::read_to_string(root().join("Cargo.toml")).unwrap();
+    let table = |name: &str| workspace.split("\n[").find(|table| table.starts_with(name)).unwrap();
 
     let mut violations = Vec::new();
-    for path in crates.iter().flat_map(|name| sources(&root().join("src").join(name))) {
-        if fs::read_to_string(&path).unwrap().contains("debug_assert") {
-            violations.push(format!("{} has a debug assertion; use `assert!`", path.display()));
+    for path in [sources(&root().join("src")), sources(&root().join("web/src"))].concat() {
+        if !fs::read_to_string(&path).unwrap().contains("debug_assert") {
+            continue;
+        }
+
+        let manifest = fs::read_to_string(manifest_of(&path)).unwrap();
+        let name = manifest.split("name = ").nth(1).unwrap().split('"').nth(1).unwrap();
+        for (profile, is_on) in [("profile.dev.package]", true), ("profile.web.package]", false)] {
+            let line = format!("{name}.debug-assertions = {is_on}");
+            if !table(profile).lines().any(|own| own == line) {
+                violations.push(format!("{}: add `{line}` to [{profile}", path.display()));
+            }
         }
     }
     assert_no_violations(&violations);
@@ -141,9 +152,7 @@ fn a_crate_without_debug_assertions_has_none() {
 fn a_crate_without_a_test_binary_has_no_unit_test() {
     let mut violations = Vec::new();
     for path in sources(&root().join("src")) {
-        let mut manifests = path.ancestors().map(|folder| folder.join("Cargo.toml"));
-        let manifest = manifests.find(|manifest| manifest.is_file()).unwrap();
-
+        let manifest = manifest_of(&path);
         let has_no_binary = fs::read_to_string(&manifest).unwrap().contains("\ntest = false");
         if has_no_binary && fs::read_to_string(&path).unwrap().contains("#[test]") {
             violations.push(format!(
