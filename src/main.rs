@@ -3,9 +3,7 @@
 use std::io::{self, BufWriter, Write};
 use std::process::ExitCode;
 
-/// Clusters are made of millions of small objects. A debug build keeps the system's allocator,
-/// which is faster than an unoptimised mimalloc.
-#[cfg(not(debug_assertions))]
+/// Clusters are made of millions of small objects.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
