@@ -54,7 +54,7 @@ def attempts():
 
 
 INPUTS = {
-    "yaml": [*literals("src/model/yaml/tests.rs"), *(path.read_bytes() for path in ROOT.glob("src/printers/**/*.yaml"))],
+    "yaml": [*literals("src/yaml/tests.rs"), *(path.read_bytes() for path in ROOT.glob("src/printers/**/*.yaml"))],
     "shell": with_choice(
         [*re.split(r"(?m)^###.*\n", read("tests/it/shell/scripts/*.sh")), *literals("src/guests/shell/**/tests.rs"), *literals("src/guests/tests/shell.rs")]
     ),

@@ -9,6 +9,15 @@ use podlab_machine::fs::Directory;
 pub mod machine {
     pub use podlab_machine::*;
 
+    /// Container images, defined as data.
+    pub mod image {
+        pub use podlab_machine::image::*;
+
+        pub mod document {
+            pub use podlab_model::yaml::plain::read;
+        }
+    }
+
     /// The in-memory file system.
     pub mod fs {
         pub use podlab_machine::fs::*;

@@ -26,6 +26,7 @@
 //! | crate | what it is |
 //! |---|---|
 //! | [`engine`] | a discrete-event engine that has never heard of Kubernetes |
+//! | `yaml` | YAML, read and written as kubectl does it; the crates above know it as [`model::yaml`] |
 //! | [`model`] | the API objects and what they mean; the only crate that names the wire types |
 //! | `x509` | keys, certificates and their requests, for `openssl`, kubeadm, the signer and helm |
 //! | [`etcd`] | keys, revisions, transactions, leases, and the Raft group that replicates them |

@@ -6,8 +6,7 @@
 
 use std::fmt;
 
-/// Bytes of one YAML or JSON text, counted with its aliases written out.
-pub const DOCUMENT_BYTES: usize = 64 << 20;
+pub use podlab_yaml::limits::{DOCUMENT_BYTES, DOCUMENT_VALUES};
 
 /// The files and folders, at any depth, in a folder that podlab is given.
 pub const FOLDER_ENTRIES: usize = 20_000;
@@ -17,10 +16,6 @@ pub const IMPORTED_PODS: usize = 3_000;
 
 /// Bytes of all the files beside a lesson that it names. Each attempt holds them.
 pub const BUNDLE_BYTES: usize = 16 << 20;
-
-/// Values (scalars, keys, lists and mappings) of one YAML or JSON text, counted with its aliases
-/// written out.
-pub const DOCUMENT_VALUES: usize = 2_000_000;
 
 /// The stored bytes of one file. What follows takes up room on the simulated disk, and reads as
 /// zeros.

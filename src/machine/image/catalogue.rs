@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 
 use podlab_engine::{SortedMap, SortedSet, hex};
-use podlab_model::from_value;
+use podlab_model::{from_value, yaml};
 use sha2::{Digest, Sha256};
 
 use super::behaviour::Behaviour;
@@ -12,7 +12,7 @@ use super::reference::Reference;
 use super::root::build_root;
 use super::spec::ImageSpec;
 use super::tags::with_tag;
-use super::{document, mirror, stand_in};
+use super::{mirror, stand_in};
 use crate::cri::ImageInfo;
 use crate::fs::{Directory, host};
 use crate::guest::Registry;
@@ -234,7 +234,7 @@ impl Catalogue {
     /// # Errors
     /// The message includes the line or field path.
     pub fn read(text: &str) -> Result<Vec<ImageSpec>, String> {
-        from_value(document::read(text)?).map_err(|error| error.to_string())
+        from_value(yaml::plain::read(text)?).map_err(|error| error.to_string())
     }
 
     /// Adds images, replacing existing tags.

@@ -9,7 +9,6 @@
 
 mod behaviour;
 pub mod catalogue;
-pub mod document;
 pub mod executable;
 mod mirror;
 pub mod reference;

@@ -10,7 +10,7 @@
 //! scanner errors (they come from `granit_parser`).
 //!
 //! Reading order: [`span`], `documents`, `builder`, `resolve`, `budget`, `loss`, [`error`],
-//! [`writer`], [`mod@highlight`].
+//! [`writer`], [`mod@highlight`]. The image catalogue has simpler rules, those of [`plain`].
 
 mod budget;
 mod builder;
@@ -18,7 +18,10 @@ mod documents;
 pub mod error;
 pub mod highlight;
 mod json;
+pub mod json_error;
+pub mod limits;
 mod loss;
+pub mod plain;
 mod resolve;
 pub mod span;
 pub mod writer;
@@ -63,12 +66,12 @@ pub struct Duplicate {
 ///
 /// # Errors
 /// kubectl's message, with the position in the file; or podlab's own for a text beyond its
-/// [limits](crate::limits).
+/// [limits].
 pub fn read(file: &str, text: &str) -> Result<Vec<Document>, ReadError> {
     Reader::default().read(file, text)
 }
 
-/// Reads texts like [`read`], and records each [`Loss`]. The [limits](crate::limits) apply to all
+/// Reads texts like [`read`], and records each [`Loss`]. The [limits] apply to all
 /// texts of one reader together.
 #[derive(Clone, Debug, Default)]
 pub struct Reader {

@@ -6,7 +6,7 @@ use jiff::civil::Date;
 use regex::{Captures, Regex};
 
 use super::Writer;
-use crate::yaml::resolve;
+use crate::resolve;
 
 /// Lines fold at the next blank after this column.
 const COLUMN_MAX: usize = 80;

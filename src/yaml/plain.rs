@@ -1,4 +1,4 @@
-//! Catalogue files: YAML to JSON values. Only what such files need: no tags, no anchors.
+//! The files of the image catalogue, as JSON values. Only what they need: no tags, no anchors.
 
 use granit_parser::{Event, Parser, ScalarStyle, StrInput};
 use serde_json::{Map, Value};
