@@ -10,9 +10,10 @@ import { chromium } from "playwright-core";
 const SUB_PATH = "/courses/podlab/";
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".svg": "image/svg+xml", ".png": "image/png" };
 
-export function findChromium() {
-  const names = ["chromium", "google-chrome", "chromium-browser"];
-  const candidates = process.env.PATH.split(path.delimiter).flatMap((folder) => names.map((name) => path.join(folder, name)));
+/** @param {{isWhole?: boolean}} needs whether it takes more than the headless shell, which costs a fifth less time */
+export function findChromium({ isWhole = false } = {}) {
+  const names = [...(isWhole ? [] : ["chromium-headless-shell"]), "chromium", "google-chrome", "chromium-browser"];
+  const candidates = names.flatMap((name) => process.env.PATH.split(path.delimiter).map((folder) => path.join(folder, name)));
   return process.env.CHROMIUM ?? candidates.find(fs.existsSync) ?? assert.fail("no Chromium in PATH; set CHROMIUM");
 }
 

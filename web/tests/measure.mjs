@@ -1,14 +1,14 @@
 // Prints the browser's figures of docs/performance.md for the site that PODLAB_SITE names.
 
 import { call } from "../page/module.js";
-import { visit } from "./harness.mjs";
+import { findChromium, visit } from "./harness.mjs";
 import { instantiateModule, PARTS } from "./site-module.mjs";
 
 const KEYS = 100;
 
 for (const [part, { bytes }] of Object.entries(PARTS)) console.log(`${part} part of the module: ${(bytes / 1e6).toFixed(2)} MB`);
 
-await visit({}, async ({ page, url, press }) => {
+await visit({ executablePath: findChromium({ isWhole: true }) }, async ({ page, url, press }) => {
   // Times are taken in the page, from the last key (or the navigation) until the text is in the document.
   await page.addInitScript(() => {
     let start = 0;

@@ -5,11 +5,13 @@ import fs from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { test } from "node:test";
-import { visit } from "./harness.mjs";
+import { findChromium, visit } from "./harness.mjs";
 import { PARTS, readFromSite } from "./site-module.mjs";
 
 const SOLUTION = "set resources deployment web --requests=cpu=250m";
 const PHONE = { viewport: { width: 390, height: 780 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true, colorScheme: "light" };
+// The headless shell cannot install a page as an app.
+const INSTALLING = { executablePath: findChromium({ isWhole: true }) };
 // 128 MB, in pages of WebAssembly.
 const SMALL_MEMORY = { args: ["--disable-gpu", "--js-flags=--wasm-max-mem-pages=2000"] };
 
@@ -24,7 +26,7 @@ spec:
 `;
 
 test("a lesson is played by keyboard from home to solved, with a reload in the middle and no server after it", () =>
-  visit({}, async ({ context, page, url, sees, press, picture, stopServer }) => {
+  visit(INSTALLING, async ({ context, page, url, sees, press, picture, stopServer }) => {
     await page.goto(url);
     await sees("Scenarios");
     await picture("home");
@@ -327,6 +329,7 @@ test("the site's own lessons and those of a dropped folder are listed first, and
 
 test("dropped files: progress is merged, a scenario's words stay text, a damaged or endless one gets a message", () =>
   visit({}, async ({ page, url, sees, drop, picture }) => {
+    await page.clock.install();
     await page.goto(url);
     await sees("Scenarios");
     await drop("progress.json", '\ufeff{"scenarios": {"hello-pod": {"stepsDone": 3, "isSolved": true, "bestSeconds": 60}}}');
@@ -344,7 +347,11 @@ test("dropped files: progress is merged, a scenario's words stay text, a damaged
     assert.equal(await page.locator("img").count(), 0);
 
     await drop("endless.yaml", scenario("settle: 100000h\n  steps: [{say: Never}]"));
-    await sees(/did not answer for 20 seconds|ran out of memory/);
+    const notice = page.locator("#notice").filter({ hasText: /did not answer for 20 seconds|ran out of memory/, visible: true });
+    for (let seconds = 0; !(await notice.isVisible()); seconds++) {
+      assert.ok(seconds < 60, "the page waits for ever");
+      await page.clock.runFor(1000);
+    }
     await page.locator("#loading").waitFor({ state: "hidden" });
     await sees("Hello <img");
   }));
