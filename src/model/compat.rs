@@ -17,7 +17,8 @@ impl LazyPodStatus {
 
 /// Field access that allocates unseen: `pod.metadata.name`, `pod.status.conditions`.
 ///
-/// An impl cannot be deprecated. Clippy does not see these, so the gate fails on any use in podlab.
+/// An impl cannot be deprecated. Clippy does not see these, so the gate fails on any use outside
+/// podlab's tests.
 #[cfg(not(clippy))]
 mod implicit_expansion {
     use std::ops::{Deref, DerefMut};
