@@ -29,7 +29,11 @@ fn the_tables_in_the_docs_have_the_values_of_the_code() {
         format!("processes of a Pod | {} |", limits::POD_PROCESSES),
         format!("more than {} Pods", limits::PODS_PER_NODE),
     ];
-    let constants = include_str!("../../../src/model/limits.rs").matches("\npub const ").count();
+    let sources = concat!(
+        include_str!("../../../src/model/limits.rs"),
+        include_str!("../../../src/yaml/limits.rs")
+    );
+    let constants = sources.matches("\npub const ").count();
     assert_eq!(rows.len(), constants, "every limit needs a row");
 
     for limit in Limit::ALL {
