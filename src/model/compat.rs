@@ -17,8 +17,7 @@ impl LazyPodStatus {
 
 /// Field access that allocates unseen: `pod.metadata.name`, `pod.status.conditions`.
 ///
-/// An impl cannot be deprecated. Clippy does not see these, so the gate fails on any use outside
-/// podlab's tests.
+/// An impl cannot be deprecated. Clippy does not see these, so the gate fails on any use in podlab.
 #[cfg(not(clippy))]
 mod implicit_expansion {
     use std::ops::{Deref, DerefMut};
