@@ -38,8 +38,8 @@ pub use {inventory, podlab_machine::guest::LinkedGuests};
 /// Makes [`registry`] the guests of a program, and so of its
 /// [`Catalogue::built_in`](podlab_machine::Catalogue::built_in).
 ///
-/// It stands in the top crate, and under `#[cfg(test)]` in a crate whose tests run containers. It
-/// cannot stand here: WebAssembly's linker drops a library that nothing names.
+/// Call it in the top crate, and under `#[cfg(test)]` in a crate whose tests run containers. This
+/// crate cannot call it for them: WebAssembly's linker drops a library that nothing refers to.
 #[macro_export]
 macro_rules! link {
     () => {

@@ -10,7 +10,7 @@ import { chromium } from "playwright-core";
 const SUB_PATH = "/courses/podlab/";
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".svg": "image/svg+xml", ".png": "image/png" };
 
-/** @param {{isWhole?: boolean}} needs whether it takes more than the headless shell, which costs a fifth less time */
+/** @param {{isWhole?: boolean}} needs `isWhole` skips the headless shell, which is faster but lacks some features */
 export function findChromium({ isWhole = false } = {}) {
   const names = [...(isWhole ? [] : ["chromium-headless-shell"]), "chromium", "google-chrome", "chromium-browser"];
   const candidates = names.flatMap((name) => process.env.PATH.split(path.delimiter).map((folder) => path.join(folder, name)));
