@@ -20,8 +20,8 @@
 //! ```
 //!
 //! # The crates, lowest layer first
-//! Each folder of `src/` is a crate: `src/engine` is `podlab-engine`, and `podlab::engine` here. A
-//! crate uses only what stands above it in this list; its `Cargo.toml` says what.
+//! Each folder of `src/` is a crate: `src/engine` is `podlab-engine`. A crate uses only what stands
+//! above it in this list; its `Cargo.toml` says what.
 //!
 //! | crate | what it is |
 //! |---|---|
@@ -71,8 +71,10 @@
 //! | a screen | a file in [`tui::screen`] | [`tui::screen::ScreenName`], its keys in [`tui::keymap`] |
 //! | something that is not as in Kubernetes | a row in [`model::fidelity`] | `docs/fidelity.md` |
 //!
-//! What a released version had, and podlab no longer uses, lives in the `compat` module of its
-//! crate. This crate's puts `podlab::machine` together again from the kernel and its guests.
+//! # What is exported
+//! This crate exports what podlab 0.3 did, as `podlab::engine` and so on, and nothing that is
+//! newer. `exports.rs` lists the names. What a released version had, and podlab no longer uses,
+//! lives in the `compat` module of its crate.
 //!
 //! # What is never here
 //! - No component calls another: they write objects, others notice by watch.
@@ -82,43 +84,8 @@
 //! - No screen changes anything: drawing takes `&Session`.
 
 mod compat;
+mod exports;
 
-pub use compat::machine;
-pub use podlab_apiserver as apiserver;
-pub use podlab_class_server as class_server;
-pub use podlab_classroom as classroom;
-pub use podlab_cli as cli;
-pub use podlab_client as client;
-pub use podlab_cluster as cluster;
-pub use podlab_controllers as controllers;
-pub use podlab_engine as engine;
-pub use podlab_etcd as etcd;
-pub use podlab_kubectl as kubectl;
-pub use podlab_kubelet as kubelet;
-pub use podlab_model as model;
-pub use podlab_monitoring as monitoring;
-pub use podlab_network as network;
-pub use podlab_printers as printers;
-pub use podlab_scenario as scenario;
-pub use podlab_scheduler as scheduler;
-pub use podlab_session as session;
-pub use podlab_storage as storage;
-pub use podlab_wire as wire;
+pub use exports::*;
 
 podlab_guests::link!();
-
-/// The app: keys in, frames out.
-pub mod tui {
-    pub use podlab_tui::*;
-
-    #[deprecated(note = "moved to `cli::event_loop` and `cli::play`")]
-    pub mod run {
-        pub use podlab_cli::event_loop::{InputSource as Hands, Keyboard, Next, run};
-        pub use podlab_cli::play::{Options, app};
-    }
-
-    #[deprecated(note = "moved to `cli::terminal`")]
-    pub mod terminal {
-        pub use podlab_cli::terminal::TerminalGuard as Screen;
-    }
-}

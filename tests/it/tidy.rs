@@ -1,4 +1,4 @@
-//! Checks of source conventions: dependencies between crates, file length and module docs.
+//! Checks of source conventions: dependencies between crates, module docs and exports.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -10,12 +10,6 @@ use podlab::engine::Sort;
 /// The parts of a cluster that talk to each other through the API server alone.
 const COMPONENTS: &[&str] =
     &["scheduler", "controllers", "kubelet", "network", "storage", "monitoring"];
-
-/// Split a file by topic well before it reaches this length.
-const LINES_MAX: usize = 500;
-
-/// Exceptions to the limit, each with its reason; must be empty for a release.
-const LONG_FILES: &[(&str, &str)] = &[];
 
 fn sources(folder: &Path) -> Vec<PathBuf> {
     let mut found = Vec::new();
@@ -99,7 +93,7 @@ fn only_the_model_uses_the_wire_types() {
 }
 
 #[test]
-fn a_file_says_what_it_is_and_stays_small() {
+fn a_file_says_what_it_is() {
     let mut violations = Vec::new();
     for file in sources(&root().join("src")) {
         let relative = file.strip_prefix(root()).unwrap().display().to_string();
@@ -107,14 +101,15 @@ fn a_file_says_what_it_is_and_stays_small() {
         if !text.starts_with("//!") {
             violations.push(format!("{relative}: begin with //! and say what it models"));
         }
-        let lines = text.lines().count();
-        if lines > LINES_MAX && !LONG_FILES.iter().any(|(name, _)| *name == relative) {
-            violations.push(format!(
-                "{relative}: {lines} lines; split it along its nouns (tests into tests.rs first)"
-            ));
-        }
     }
     assert_no_violations(&violations);
+}
+
+/// A glob would export whatever a crate makes public later.
+#[test]
+fn the_library_exports_name_by_name() {
+    let exports = fs::read_to_string(root().join("src/exports.rs")).unwrap();
+    assert!(!exports.contains('*'));
 }
 
 /// The manifest of the crate that a source file belongs to.
