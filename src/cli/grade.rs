@@ -11,7 +11,7 @@ use unicode_width::UnicodeWidthStr;
 use podlab_engine::SimDuration;
 use podlab_printers::tabwriter::Spacing;
 use podlab_scenario::{Language, Scenario};
-use podlab_session::grade::{GoalGrade, Grade, to_csv};
+use podlab_session::grade::{GoalGrade, Grade, recorded_result, to_csv};
 
 use super::failure::Failure;
 use super::grade_process::Job;
@@ -88,9 +88,13 @@ pub fn grade(
     Ok(if grades.iter().any(|grade| grade.error.is_some()) { NOT_MET } else { 0 })
 }
 
-/// The details serve only the page.
+/// Of the details, only what the attempt has recorded is printed. The others serve the page.
 fn json_line(grade: &Grade) -> String {
-    format!("{}\n", serde_json::json!(Grade { details: None, ..grade.clone() }))
+    let mut line = serde_json::json!(Grade { details: None, ..grade.clone() });
+    if let Some(recorded) = recorded_result(grade) {
+        line["recorded"] = serde_json::json!(recorded);
+    }
+    format!("{line}\n")
 }
 
 /// The file of one attempt.
@@ -173,7 +177,7 @@ fn table(grades: &[Grade]) -> String {
         let cells = [
             grade.person.clone(),
             grade.lesson.clone(),
-            format!("{}/{}", grade.points, grade.points_max),
+            points(grade),
             last.map_or_else(
                 || "-".to_owned(),
                 |seconds| SimDuration::from_secs(seconds).to_string(),
@@ -186,6 +190,14 @@ fn table(grades: &[Grade]) -> String {
         rows.push(cells.map(|cell| cell.replace(char::is_control, " ")));
     }
     align(&rows)
+}
+
+fn points(grade: &Grade) -> String {
+    let verified = format!("{}/{}", grade.points, grade.points_max);
+    match recorded_result(grade) {
+        Some(recorded) => format!("{verified} ({} recorded)", recorded.points),
+        None => verified,
+    }
 }
 
 /// The sum of `count` over all goals.

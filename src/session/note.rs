@@ -39,6 +39,12 @@ impl Note {
         }
     }
 
+    /// Whether the app gives this input by itself, without the learner doing anything.
+    pub(crate) fn is_apps_own(input: &Input) -> bool {
+        matches!(input, Input::TerminalSize { .. } | Input::WordReply(_))
+            || matches!(Self::of(input), Some(Self::Evaluate | Self::Stay))
+    }
+
     pub(crate) fn to_input(self) -> Input {
         match self {
             Self::Evaluate => Input::Note(EVALUATE.to_owned()),

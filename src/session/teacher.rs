@@ -79,10 +79,7 @@ impl Session {
     /// itself. So a teacher who only watches leaves no trace.
     pub(super) fn begin_turn_for(&mut self, input: &Input) {
         let Some(author) = self.author else { return };
-        let is_apps_own = matches!(input, Input::TerminalSize { .. } | Input::WordReply(_))
-            || matches!(Note::of(input), Some(Note::Evaluate | Note::Stay));
-
-        if !is_apps_own && self.last_turn() != author {
+        if !Note::is_apps_own(input) && self.last_turn() != author {
             self.journal_and_apply(Note::Turn(author).to_input());
         }
     }

@@ -2,7 +2,7 @@
 
 use podlab_engine::Sort;
 use podlab_scenario::Language;
-use podlab_session::grade::{GoalGrade, GoalResult, Grade};
+use podlab_session::grade::{GoalGrade, GoalResult, Grade, recorded_result};
 
 use super::{Words, captions, escaped};
 
@@ -15,6 +15,8 @@ const COLUMNS: [Words; 6] = [
     Words("Wrong answers", "錯誤做法", "错误做法"),
 ];
 
+const RECORDED: Words = Words("recorded, not verified", "紀錄所載，未經驗證", "记录所载，未经验证");
+
 /// One table for each lesson.
 pub(super) fn tables(grades: &[Grade], language: Language) -> String {
     let mut grades: Vec<&Grade> = grades.iter().collect();
@@ -25,7 +27,7 @@ pub(super) fn tables(grades: &[Grade], language: Language) -> String {
     for lesson in grades.chunk_by(|one, other| one.lesson == other.lesson) {
         let details = lesson.iter().find_map(|grade| grade.details.as_ref());
         let title = details.map_or(&lesson[0].lesson, |details| &details.title);
-        let rows: String = lesson.iter().copied().map(result_row).collect();
+        let rows: String = lesson.iter().map(|grade| result_row(grade, language)).collect();
         tables += &format!(
             "<h2>{}</h2><table><thead><tr>{captions}</tr></thead>\n{rows}</table>",
             escaped(title)
@@ -34,13 +36,13 @@ pub(super) fn tables(grades: &[Grade], language: Language) -> String {
     tables
 }
 
-fn result_row(grade: &Grade) -> String {
+fn result_row(grade: &Grade, language: Language) -> String {
     let wrong: Vec<&str> =
         grade.goals.iter().flat_map(|goal| &goal.wrong_answers).map(String::as_str).collect();
 
     let cells = [
         format!("<a href=\"./{}\">{}</a>", escaped(&grade.file), escaped(&grade.person)),
-        format!("{}/{}", grade.points, grade.points_max),
+        points(grade, language),
         format!(
             "{}<em>{}</em>",
             grade.goals.iter().map(goal_line).collect::<String>(),
@@ -55,6 +57,15 @@ fn result_row(grade: &Grade) -> String {
         escaped(&wrong.join(", ")),
     ];
     format!("<tr><td>{}</td></tr>\n", cells.join("</td><td>"))
+}
+
+fn points(grade: &Grade, language: Language) -> String {
+    let mut cell = format!("{}/{}", grade.points, grade.points_max);
+    if let Some(recorded) = recorded_result(grade) {
+        let label = RECORDED.get(language);
+        cell += &format!("<div><em>{}/{} {label}</em></div>", recorded.points, grade.points_max);
+    }
+    cell
 }
 
 fn goal_line(goal: &GoalGrade) -> String {

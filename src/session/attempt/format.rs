@@ -13,9 +13,14 @@ use podlab_cluster::Input;
 use podlab_engine::SimDuration;
 use podlab_scenario::Scenario;
 
+use super::key_run::{RunError, RunLine};
+use super::recorded::GoalEntry;
+
 const FORMAT: &str = "podlab.dev/attempt";
-/// Version 2 adds the inputs of the workstation, so it reads version 1 as it is.
-const VERSION: u32 = 2;
+/// Each version only adds to the one before, so the earlier ones are read as they are.
+pub const VERSION: u32 = 3;
+/// A run of keys is much smaller on disk than in memory, so the size of a file is not limit enough.
+const ENTRIES_MAX: usize = 2_000_000;
 
 pub(super) type Files = Arc<BTreeMap<String, String>>;
 
@@ -46,7 +51,25 @@ pub struct ClassRecord {
     pub answers: BTreeMap<usize, usize>,
 }
 
-/// Every other line.
+/// How keystrokes are written.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum KeyLayout {
+    /// A line for each, which every version can read.
+    #[default]
+    Lines,
+    Runs,
+}
+
+impl KeyLayout {
+    /// The shortest layout that a version of the format has.
+    #[must_use]
+    pub fn of_version(version: u32) -> Self {
+        if version >= 3 { Self::Runs } else { Self::Lines }
+    }
+}
+
+/// Every other line, or one key of a run.
 #[derive(Default, Serialize, Deserialize)]
 pub(super) struct Entry {
     /// Since the learner's arrival.
@@ -56,6 +79,9 @@ pub(super) struct Entry {
     pub files: Option<Files>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub input: Option<Input>,
+    /// The goals whose result has changed.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub goals: Vec<GoalEntry>,
     #[serde(default, skip_serializing_if = "Not::not")]
     pub paused: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -95,8 +121,12 @@ pub(super) enum HeaderError {
 pub(super) enum EntryError {
     #[error("{0}: damaged line: {1}")]
     Damaged(usize, serde_json::Error),
+    #[error("{0}: damaged line: {1}")]
+    DamagedRun(usize, RunError),
     #[error("{0}: `at` is earlier than in the line before")]
     OutOfOrder(usize),
+    #[error("{0}: an attempt may have {ENTRIES_MAX} inputs at most")]
+    TooMany(usize),
 }
 
 impl Header {
@@ -134,7 +164,7 @@ impl Header {
 
     #[must_use]
     pub fn line(&self) -> String {
-        serde_json::to_string(self).expect("all keys are strings or numbers") + "\n"
+        json_line(self)
     }
 }
 
@@ -147,21 +177,66 @@ impl Entry {
         for (line, number) in
             lines.lines().zip(first_number..).filter(|(line, _)| !line.trim().is_empty())
         {
-            let entry: Self =
-                serde_json::from_str(line).map_err(|error| EntryError::Damaged(number, error))?;
-
-            if entries.back().is_some_and(|before| entry.at < before.at) {
-                return Err(EntryError::OutOfOrder(number));
+            for entry in Self::parse_line(line, number)? {
+                if entries.back().is_some_and(|before| entry.at < before.at) {
+                    return Err(EntryError::OutOfOrder(number));
+                }
+                entries.push_back(entry);
             }
-            entries.push_back(entry);
+
+            if entries.len() > ENTRIES_MAX {
+                return Err(EntryError::TooMany(number));
+            }
         }
 
         Ok(entries)
     }
 
-    pub(super) fn line(&self) -> String {
-        serde_json::to_string(self).expect("all keys are strings") + "\n"
+    fn parse_line(line: &str, number: usize) -> Result<Vec<Self>, EntryError> {
+        let error = match serde_json::from_str(line) {
+            Ok(entry) => return Ok(vec![entry]),
+            Err(error) => error,
+        };
+
+        match serde_json::from_str::<RunLine>(line) {
+            Ok(run) => run.into_entries().map_err(|error| EntryError::DamagedRun(number, error)),
+            Err(of_run) if line.contains("\"keyRun\"") => Err(EntryError::Damaged(number, of_run)),
+            Err(_) => Err(EntryError::Damaged(number, error)),
+        }
     }
+
+    /// Whether it has the fields that are read from the last line only.
+    pub(super) fn is_clock(&self) -> bool {
+        self.paused || self.step.is_some() || self.finished
+    }
+
+    pub(super) fn line(&self) -> String {
+        json_line(self)
+    }
+
+    pub(super) fn lines<'e>(
+        entries: impl IntoIterator<Item = &'e Self>,
+        layout: KeyLayout,
+    ) -> String {
+        let entries: Vec<&Self> = entries.into_iter().collect();
+        let mut rest = &entries[..];
+
+        let mut lines = String::new();
+        while let Some(first) = rest.first() {
+            let run = if layout == KeyLayout::Runs { RunLine::leading(rest) } else { None };
+            let (line, count) = match run {
+                Some((run, count)) => (json_line(&run), count),
+                None => (first.line(), 1),
+            };
+            lines += &line;
+            rest = &rest[count..];
+        }
+        lines
+    }
+}
+
+fn json_line(value: &impl Serialize) -> String {
+    serde_json::to_string(value).expect("all keys are strings or numbers") + "\n"
 }
 
 impl Summary {

@@ -4,6 +4,9 @@
 mod crash;
 mod fingerprint;
 mod format;
+mod key_run;
+mod lines;
+mod recorded;
 mod recorder;
 mod replay;
 mod store;
@@ -17,9 +20,11 @@ use podlab_scenario::{Scenario, load_stored};
 
 pub use crash::{Crash, Position, Recovery, TakenInput, Witness, text_up_to_crash};
 use format::Entry;
-pub use format::{ClassRecord, Header, Summary, complete_lines, scenario_hash};
+pub use format::{ClassRecord, Header, KeyLayout, Summary, VERSION, complete_lines, scenario_hash};
+pub use lines::{WorkWatch, last_work, with_layout, without_last_input};
+pub use recorded::{RecordedGoal, RecordedResult};
 pub use recorder::{Change, Recorder};
-pub use replay::Replay;
+pub use replay::{Replay, unverified_result};
 pub use store::{AttemptStore, Ending};
 
 /// All that is needed to replay a session: its scenario, its seed and the learner's inputs.
@@ -71,14 +76,13 @@ impl Attempt {
     /// The lines after the first, without those that only say that time has passed.
     #[must_use]
     pub fn lines(&self) -> String {
-        let mut lines = String::new();
-        for (entry, number) in self.entries.iter().zip(1..) {
-            // The last line stays in any case: it says where the attempt ends.
-            if entry.input.is_some() || entry.files.is_some() || number == self.entries.len() {
-                lines += &entry.line();
-            }
-        }
-        lines
+        // The last line stays in any case: it says where the attempt ends.
+        let kept = self.entries.iter().zip(1..).filter(|(entry, number)| {
+            let has_news =
+                entry.input.is_some() || entry.files.is_some() || !entry.goals.is_empty();
+            has_news || *number == self.entries.len()
+        });
+        Entry::lines(kept.map(|(entry, _)| entry), KeyLayout::of_version(self.header.version))
     }
 
     /// The text to share: without the learner's name, the name of the scenario's file, and

@@ -6,7 +6,8 @@ use podlab_cluster::Input;
 use podlab_engine::SimTime;
 
 use super::fingerprint::Fingerprint;
-use super::format::{Entry, Files, Header};
+use super::format::{Entry, Files, Header, KeyLayout};
+use super::recorded::GoalRecord;
 use crate::session::{Branch, Session};
 
 /// Remembers how much of a session it has recorded.
@@ -15,6 +16,7 @@ pub struct Recorder {
     branch: Branch,
     journal_len: usize,
     files: Files,
+    goals: GoalRecord,
     fingerprint: Fingerprint,
     is_paused: bool,
     step: usize,
@@ -40,6 +42,7 @@ impl Recorder {
             || !Arc::ptr_eq(&self.files, &session.files)
             || self.is_paused != session.pace.is_paused()
             || self.step != session.lesson.shown()
+            || !self.goals.changes(&session.lesson).is_empty()
     }
 
     pub fn record(&mut self, session: &Session) -> Change {
@@ -49,18 +52,24 @@ impl Recorder {
             *self = Self { branch: session.branch.clone(), files, ..Self::default() };
         }
 
-        let mut inputs = String::new();
+        let mut entries = Vec::new();
         let new = session.journal.entries().iter().enumerate().skip(self.journal_len);
         // The replay makes the inputs of the timeline by itself.
         for (_, entry) in new.filter(|(index, _)| !session.timeline_entries.contains(index)) {
             let mut input = entry.input.clone();
             let files = take_files_and_cookies(&mut input).and_then(|files| self.if_changed(files));
-            inputs += &Entry { files, input: Some(input), ..self.entry(session, entry.at) }.line();
+            entries.push(Entry { files, input: Some(input), ..self.entry(session, entry.at) });
         }
 
         // Files may also change without an input, in the editor.
         if let files @ Some(_) = self.if_changed(Arc::clone(&session.files)) {
-            inputs += &Entry { files, ..self.entry(session, session.present()) }.line();
+            entries.push(Entry { files, ..self.entry(session, session.present()) });
+        }
+
+        let goals = self.goals.changes(&session.lesson);
+        if !goals.is_empty() {
+            self.goals.add(&goals);
+            entries.push(Entry { goals, ..self.entry(session, session.present()) });
         }
 
         self.journal_len = session.journal.len();
@@ -73,6 +82,7 @@ impl Recorder {
             finished: session.lesson.is_finished(),
             ..self.entry(session, session.present())
         };
+        let inputs = Entry::lines(&entries, KeyLayout::Runs);
         Change { is_from_start, inputs, clock: clock.line() }
     }
 

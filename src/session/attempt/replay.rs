@@ -10,6 +10,7 @@ use podlab_scenario::Scenario;
 use super::Attempt;
 use super::fingerprint::Fingerprint;
 use super::format::{Entry, Files};
+use super::recorded::{GoalRecord, RecordedResult};
 use crate::note::Note;
 use crate::session::{Session, SessionError};
 use crate::teacher::{Author, TeachersShare};
@@ -26,6 +27,7 @@ pub struct Replay {
     fingerprint: Fingerprint,
     agrees_until: SimDuration,
     has_diverged: bool,
+    recorded_goals: GoalRecord,
     teachers_share: TeachersShare,
 }
 
@@ -43,6 +45,7 @@ impl Attempt {
             fingerprint: Fingerprint::default(),
             agrees_until: SimDuration::ZERO,
             has_diverged: false,
+            recorded_goals: GoalRecord::default(),
             teachers_share: TeachersShare::default(),
         })
     }
@@ -139,6 +142,7 @@ impl Replay {
             None => {}
         }
 
+        self.recorded_goals.add(&entry.goals);
         if let Some(files) = entry.files {
             self.files = files;
         }
@@ -165,4 +169,10 @@ impl Replay {
         }
         session.submit(input);
     }
+}
+
+/// What the attempt has recorded, if that is more than its replay has reached so far.
+#[must_use]
+pub fn unverified_result(replay: &Replay) -> Option<RecordedResult> {
+    replay.recorded_goals.beyond(&replay.session.lesson)
 }

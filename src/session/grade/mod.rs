@@ -8,7 +8,7 @@ use podlab_scenario::{GoalState, Language, Lesson, Miss};
 use serde::{Deserialize, Serialize};
 
 pub use self::csv::{csv_text, to_csv};
-use super::attempt::{Attempt, ClassRecord, scenario_hash};
+use super::attempt::{Attempt, ClassRecord, RecordedResult, scenario_hash, unverified_result};
 use super::session::{Session, SessionError};
 use super::teacher::TeachersShare;
 use actions::Actions;
@@ -50,6 +50,8 @@ pub struct Details {
     pub teachers_steps: Vec<usize>,
     /// The names of the wrong answers that the teacher has caused.
     pub teachers_wrong_answers: Vec<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    recorded: Option<RecordedResult>,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -141,20 +143,35 @@ impl Grade {
         });
         let shortfalls = if diverged.is_none() { shortfalls(lesson, language) } else { Vec::new() };
 
-        let notes = [Vec::from_iter(divergence), limit_notes(session), teachers_notes, shortfalls];
-
         let score = lesson.score();
         let teachers_points = teachers_steps.iter().map(|step| lesson.points_earned(step - 1));
+        let teachers_points = teachers_points.fold(0, u32::saturating_add);
+        // The record says nothing about the goals of another text of the lesson.
+        let sha256 = scenario_hash(&session.scenario().text);
+        let recorded =
+            unverified_result(&replay).filter(|_| sha256 == scenario_hash(&header.scenario));
+        let recorded = recorded.map(|recorded| RecordedResult {
+            points: recorded.points.saturating_sub(teachers_points),
+            ..recorded
+        });
+
+        let notes = [
+            Vec::from_iter(divergence),
+            Vec::from_iter(recorded.as_ref().map(|it| recorded_note(it, score.points_max))),
+            limit_notes(session),
+            teachers_notes,
+            shortfalls,
+        ];
         Ok(Self {
             person: class.person,
             lesson: session.scenario().name().to_owned(),
-            sha256: scenario_hash(&session.scenario().text),
+            sha256,
             seed: header.seed,
             // A lesson without goals is never solved.
             solved: !goals.is_empty()
                 && goals.iter().all(|goal| goal.result == GoalResult::Reached),
             finished: lesson.is_finished(),
-            points: teachers_points.fold(score.points, u32::saturating_sub),
+            points: score.points.saturating_sub(teachers_points),
             points_max: score.points_max,
             seconds: session.elapsed().as_secs(),
             goals,
@@ -166,6 +183,7 @@ impl Grade {
                 questions,
                 teachers_steps,
                 teachers_wrong_answers,
+                recorded,
             }),
             ..Self::default()
         })
@@ -176,6 +194,21 @@ impl Grade {
     pub fn remarks(&self) -> String {
         self.error.clone().unwrap_or_else(|| self.notes.join("; "))
     }
+}
+
+/// What the attempt has recorded, if that is more than the grade. Nothing has verified it.
+#[must_use]
+pub fn recorded_result(grade: &Grade) -> Option<&RecordedResult> {
+    grade.details.as_ref()?.recorded.as_ref()
+}
+
+fn recorded_note(recorded: &RecordedResult, points_max: u32) -> String {
+    let goals = recorded.goals.iter().map(|goal| match goal.reached_seconds {
+        Some(seconds) => format!("step {} reached after {seconds} s", goal.step),
+        None => format!("step {} in part", goal.step),
+    });
+    let goals = goals.collect::<Vec<_>>().join(", ");
+    format!("recorded, not verified: {} of {points_max} points, with {goals}", recorded.points)
 }
 
 fn limit_notes(session: &Session) -> Vec<String> {

@@ -1,19 +1,22 @@
 //! Writes the open session to an [`AttemptStore`] as it happens.
 
 use podlab_session::Session;
-use podlab_session::attempt::{AttemptStore, Header, Recorder};
+use podlab_session::attempt::{AttemptStore, Header, KeyLayout, Recorder, with_layout};
 
 /// Inputs are written at once, the passing of time this often.
 const CLOCK_INTERVAL_MICROS: u64 = 400_000;
-/// The attempt is rewritten when its outdated clock lines are longer than this and than the rest.
-const OUTDATED_BYTES_MIN: usize = 16 * 1024;
+/// Appended lines are mostly outdated clock lines and single keys. The attempt is rewritten without
+/// that waste when they are longer than this, and than an eighth of the rest.
+const APPENDED_BYTES_MIN: usize = 16 * 1024;
 
 #[derive(Default)]
 pub(super) struct Autosave {
     recorder: Recorder,
-    /// The attempt without its clock line.
+    /// The attempt as it was last rewritten, without its clock line.
     text: String,
-    outdated_bytes: usize,
+    /// The inputs since then.
+    new_inputs: String,
+    appended_bytes: usize,
     unsaved_micros: u64,
     pub(super) has_failed: bool,
 }
@@ -30,25 +33,47 @@ impl Autosave {
         if self.unsaved_micros < CLOCK_INTERVAL_MICROS && !self.recorder.has_news(session) {
             return None;
         }
-
-        let change = self.recorder.record(session);
-        if change.is_from_start {
-            self.text = Header::new(session.scenario(), session.seed()).line();
-        }
-        self.text += &change.inputs;
         self.unsaved_micros = 0;
 
         // After a failed write the store may end in a partial line, so appending is not safe.
-        let is_wasteful = self.outdated_bytes > self.text.len().max(OUTDATED_BYTES_MIN);
-        let written = if change.is_from_start || self.has_failed || is_wasteful {
-            self.outdated_bytes = 0;
-            store.replace(&format!("{}{}", self.text, change.clock))
-        } else {
-            self.outdated_bytes += change.clock.len();
-            store.append(&(change.inputs + &change.clock))
-        };
+        let is_wasteful = self.appended_bytes > (self.text.len() / 8).max(APPENDED_BYTES_MIN);
+        let written = self.write(session, store, self.has_failed || is_wasteful);
 
         let had_failed = std::mem::replace(&mut self.has_failed, written.is_err());
         written.err().filter(|_| !had_failed)
+    }
+
+    /// Writes the attempt for the last time, without its outdated lines.
+    pub(super) fn close(
+        mut self,
+        session: &Session,
+        store: &mut dyn AttemptStore,
+    ) -> Result<(), String> {
+        self.write(session, store, true)
+    }
+
+    fn write(
+        &mut self,
+        session: &Session,
+        store: &mut dyn AttemptStore,
+        rewrites: bool,
+    ) -> Result<(), String> {
+        let change = self.recorder.record(session);
+        if change.is_from_start {
+            self.text = Header::new(session.scenario(), session.seed()).line() + &change.inputs;
+            self.new_inputs.clear();
+        } else {
+            self.new_inputs += &change.inputs;
+        }
+
+        if change.is_from_start || rewrites {
+            self.text += &with_layout(&std::mem::take(&mut self.new_inputs), KeyLayout::Runs);
+            self.appended_bytes = 0;
+            return store.replace(&format!("{}{}", self.text, change.clock));
+        }
+
+        let lines = change.inputs + &change.clock;
+        self.appended_bytes += lines.len();
+        store.append(&lines)
     }
 }
