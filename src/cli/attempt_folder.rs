@@ -10,7 +10,7 @@ use std::sync::Arc;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 use podlab_engine::Sort;
-use podlab_session::attempt::{AttemptStore, Ending, Witness};
+use podlab_session::attempt::{AttemptStore, Ending, Witness, WorkWatch};
 
 use super::attempt_file;
 use super::crash_notes::{CrashNotes, CrashWatch};
@@ -20,7 +20,7 @@ use super::held_file::HeldFile;
 const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_');
 
 /// An attempt that is continued gets a new number, so that two running apps never write the same
-/// file.
+/// file. So does one that is worked on while another is the latest.
 pub struct AttemptFolder {
     folder: PathBuf,
     notes: Option<CrashNotes>,
@@ -32,10 +32,15 @@ pub struct AttemptFolder {
     /// The path of the open attempt, once it is written.
     path: Option<PathBuf>,
     file: Option<HeldFile>,
+    /// The text of a copy of another app's attempt. It is written only once the learner works on
+    /// it, so that a look from a second window leaves nothing behind.
+    untouched_copy: Option<String>,
+    work: WorkWatch,
     watch: Option<Arc<CrashWatch>>,
 }
 
 struct Replayed {
+    ending: Ending,
     /// `None` if the file has to stay: another app plays it, or it shows a bug.
     continued: Option<Continued>,
     watch: Option<Arc<CrashWatch>>,
@@ -65,6 +70,8 @@ impl AttemptFolder {
             continued: None,
             path: None,
             file: None,
+            untouched_copy: None,
+            work: WorkWatch::default(),
             watch: None,
         }
     }
@@ -164,6 +171,24 @@ impl AttemptFolder {
         }
     }
 
+    /// Whether another app has written an attempt at this lesson with a higher number.
+    fn is_overtaken(&self) -> bool {
+        self.path.is_some() && self.latest_path(&self.lesson) != self.path
+    }
+
+    /// Lets the next write begin a file with the next number, and remove the present one.
+    fn leave_file(&mut self) {
+        let held = self.path.take().zip(self.file.take());
+        self.continued = held.map(|(path, file)| Continued { path, file });
+    }
+
+    fn save(&mut self, text: &str) -> Result<(), String> {
+        self.untouched_copy = None;
+        self.write(text).map_err(|error| format!("{}: {error}", self.folder.display()))?;
+        self.note_saved();
+        Ok(())
+    }
+
     fn note_saved(&self) {
         if let (Some(watch), Some(path)) = (&self.watch, &self.path) {
             watch.saved_as(path);
@@ -204,7 +229,10 @@ impl AttemptStore for AttemptFolder {
         lesson.clone_into(&mut self.lesson);
 
         let (continued, replay_watch) = match self.replayed.take() {
-            Some(Replayed { continued, watch }) => (continued, watch),
+            Some(Replayed { ending, continued, watch }) => {
+                self.untouched_copy = (ending == Ending::StillOpen).then(String::new);
+                (continued, watch)
+            }
             None if is_continued => (self.hold_latest(lesson).ok().flatten(), None),
             None => (None, None),
         };
@@ -219,12 +247,35 @@ impl AttemptStore for AttemptFolder {
     }
 
     fn replace(&mut self, text: &str) -> Result<(), String> {
-        self.write(text).map_err(|error| format!("{}: {error}", self.folder.display()))?;
-        self.note_saved();
-        Ok(())
+        let is_work = self.work.on_replace(text);
+        if let Some(copy) = self.untouched_copy.as_mut().filter(|_| !is_work) {
+            text.clone_into(copy);
+            return Ok(());
+        }
+
+        if is_work && self.is_overtaken() {
+            self.leave_file();
+        }
+        self.save(text)
     }
 
     fn append(&mut self, lines: &str) -> Result<(), String> {
+        let is_work = self.work.on_append(lines);
+        if let Some(mut copy) = self.untouched_copy.take() {
+            copy += lines;
+            if is_work {
+                return self.save(&copy);
+            }
+            self.untouched_copy = Some(copy);
+            return Ok(());
+        }
+
+        if is_work && let Some(path) = self.path.as_ref().filter(|_| self.is_overtaken()) {
+            let saved = attempt_file::read(path).map_err(|error| format!("{error:#}"))?;
+            self.leave_file();
+            return self.save(&(saved + lines));
+        }
+
         let (path, held) =
             self.path.as_ref().zip(self.file.as_mut()).expect("`replace` comes first");
         held.file
@@ -241,26 +292,27 @@ impl AttemptStore for AttemptFolder {
         self.continued = None;
         self.path = None;
         self.file = None;
+        self.untouched_copy = None;
+        self.work = WorkWatch::default();
     }
 
     fn begin_replay(&mut self, lesson: &str, text: &str) -> Ending {
         self.cancel_replay();
 
-        let (ending, replayed) = match self.hold_latest(lesson) {
+        let replayed = match self.hold_latest(lesson) {
             Ok(Some(held)) if attempt_file::read(&held.path).is_ok_and(|now| now == text) => {
                 let (ending, watch) =
                     self.notes.as_ref().map(|notes| notes.watch_replay(lesson, &held.path)).unzip();
                 let ending = ending.unwrap_or(Ending::Closed);
                 let continued = Some(held).filter(|_| !matches!(ending, Ending::Crashed(_)));
-                (ending, Replayed { continued, watch })
+                Replayed { ending, continued, watch }
             }
             // Another app holds the file, or has written to it since it was read.
-            Ok(_) => (Ending::StillOpen, Replayed { continued: None, watch: None }),
+            Ok(_) => Replayed { ending: Ending::StillOpen, continued: None, watch: None },
             // It cannot be written, so it is not ours to remove.
-            Err(_) => (Ending::Closed, Replayed { continued: None, watch: None }),
+            Err(_) => Replayed { ending: Ending::Closed, continued: None, watch: None },
         };
-        self.replayed = Some(replayed);
-        ending
+        self.replayed.insert(replayed).ending
     }
 
     fn cancel_replay(&mut self) {

@@ -177,8 +177,12 @@ impl CrashWatch {
     pub(crate) fn saved_as(&self, attempt: &Path) {
         let mut state = self.state();
         state.unsaved.clear();
-        if state.attempt.is_none() {
-            state.attempt = Some(attempt.to_owned());
+        if state.attempt.as_deref() != Some(attempt) {
+            // The attempt has got another number, and its note moves with it.
+            if let Some(before) = state.attempt.replace(attempt.to_owned()) {
+                state.note = None;
+                drop(fs::remove_file(self.notes.note_path(&before)));
+            }
             state.note = self.notes.write(attempt, Note::Open).ok();
             // Left by an attempt of the same name that the user has deleted.
             drop(fs::remove_file(self.notes.note_path(attempt).with_extension("jsonl")));

@@ -23,7 +23,7 @@ use crate::screen::home::PreviewPlace;
 use crate::screen::ui_command::UiCommand;
 use crate::screen_context::ScreenContext;
 use crate::state::active_session::ActiveSession;
-use crate::state::attempts::{Attempts, Opening};
+use crate::state::attempts::{Attempts, Continuation, Opening};
 use crate::state::command_line;
 use crate::state::console::{ConsoleOutput, Origin};
 use crate::state::lesson_list::LessonList;
@@ -46,6 +46,8 @@ pub(crate) struct Ui {
     pub(super) attempts: Attempts,
     /// While it is there, ticks advance it and the app takes no keys but those that cancel it.
     pub(super) loading: Option<Loading>,
+    /// What starting over plays, if the open attempt has an older text of its lesson.
+    newer_lesson: Option<Arc<Scenario>>,
     /// The API server for the real kubectl, and the user's shell.
     pub(super) host: Box<dyn HostServices>,
     pub(super) area: Rect,
@@ -79,6 +81,7 @@ impl Ui {
             preferences: Preferences::default(),
             attempts: Attempts::default(),
             loading: None,
+            newer_lesson: None,
             host: Box::new(NoHostServices),
             area: Rect::new(0, 0, 80, 24),
             class_rows: 0,
@@ -263,7 +266,8 @@ impl Ui {
             }
             UiCommand::Restart => {
                 if let Some(session) = self.session() {
-                    self.execute(UiCommand::Begin(Arc::clone(session.scenario())));
+                    let scenario = self.newer_lesson.as_ref().unwrap_or(session.scenario());
+                    self.execute(UiCommand::Begin(Arc::clone(scenario)));
                 }
             }
             UiCommand::Leave if self.ends_on_leave => self.is_over = true,
@@ -364,6 +368,7 @@ impl Ui {
             !self.attempts.is_viewing && self.lesson_list.open_at(session.scenario().name());
 
         self.sessions_opened += 1;
+        self.newer_lesson = None;
         self.preview.close();
         let active = self.active.insert(ActiveSession::new(session));
         active.preferences = self.preferences;
@@ -378,19 +383,22 @@ impl Ui {
 
     pub(super) fn play(&mut self, scenario: Arc<Scenario>) -> Result<(), String> {
         let scenario = self.sized(&scenario).map_err(|error| error.to_string())?;
-        let unreadable = match self.attempts.continue_at(&scenario, self.start.seed) {
-            Ok(Some(loading)) => {
-                self.begin_loading(loading);
+        let why_anew = match self.attempts.continue_at(&scenario, self.start.seed) {
+            Ok(Continuation::Replaying(mut loading)) => {
+                loading.current = Some(scenario);
+                self.begin_loading(*loading);
                 return Ok(());
             }
-            Ok(None) => None,
-            Err(error) => Some(error),
+            Ok(Continuation::Nothing) => None,
+            Ok(Continuation::OtherSeed(seed)) => {
+                Some(self.locale.with("attempt-other-seed", &[("seed", seed.to_string().into())]))
+            }
+            // A damaged attempt must not keep the learner from the lesson.
+            Err(error) => Some(self.locale.with("attempt-unreadable", &[("error", error.into())])),
         };
 
-        // A damaged attempt must not keep the learner from the lesson.
         self.open(scenario).map_err(|error| error.to_string())?;
-        if let Some(error) = unreadable {
-            let text = self.locale.with("attempt-unreadable", &[("error", error.into())]);
+        if let Some(text) = why_anew {
             self.notifier.show(text, Meaning::Warning);
         }
         Ok(())
@@ -404,7 +412,11 @@ impl Ui {
         Ok(())
     }
 
-    pub(super) fn begin_loading(&mut self, loading: Loading) {
+    pub(super) fn begin_loading(&mut self, mut loading: Loading) {
+        if loading.current.is_none() {
+            // A lesson from a file need not be in the list.
+            loading.current = self.lesson_list.find(loading.lesson_name()).ok();
+        }
         self.loading = Some(loading);
         self.is_dirty = true;
         self.advance_loading();
@@ -418,6 +430,7 @@ impl Ui {
 
         let loaded = loading.finish(self.start.speed, &self.locale);
         self.attach(loaded.session, loaded.opening);
+        self.newer_lesson = loaded.newer;
         if let Some((text, meaning)) = loaded.message {
             self.notifier.show(text, meaning);
         }

@@ -1,10 +1,10 @@
 //! The learner's stored attempts: writes the open one, and finds those that can be continued.
 
 use podlab_engine::SimDuration;
-use podlab_scenario::{Scenario, catalog};
+use podlab_scenario::Scenario;
 use podlab_session::Session;
 use podlab_session::attempt::{
-    Attempt, AttemptStore, Ending, Position, Recovery, Summary, complete_lines,
+    Attempt, AttemptStore, Ending, Position, Recovery, Summary, complete_lines, last_work,
 };
 
 use super::autosave::Autosave;
@@ -41,6 +41,15 @@ struct StoredAttempt {
     text: String,
 }
 
+/// Whether an attempt can be continued.
+pub(crate) enum Continuation {
+    Replaying(Box<Loading>),
+    /// There is no unfinished attempt, or only one without work that has another text or seed.
+    Nothing,
+    /// The unfinished attempt has this seed, and the learner has asked for another.
+    OtherSeed(u64),
+}
+
 impl Attempts {
     /// Uses this store from now on, and adds its attempts to the lesson list.
     pub(crate) fn keep_in(&mut self, store: Box<dyn AttemptStore>, lesson_list: &mut LessonList) {
@@ -53,21 +62,26 @@ impl Attempts {
         self.store = Some(store);
     }
 
-    /// Begins to replay the unfinished attempt at a scenario, if it fits the scenario and the seed.
+    /// Begins to replay the unfinished attempt at a scenario. An attempt has its own copy of the
+    /// text, so neither an update of podlab nor an edit of the file costs the learner any work.
     pub(crate) fn continue_at(
         &mut self,
         scenario: &Scenario,
         seed: u64,
-    ) -> Result<Option<Loading>, String> {
-        // An author who has edited a file wants to see the change. An update of podlab must not
-        // cost a learner anything.
-        let is_built_in = catalog::has(scenario);
-        let stored =
-            self.unfinished(scenario.name())?.filter(|StoredAttempt { attempt, .. }| {
-                attempt.header.seed == seed
-                    && (is_built_in || attempt.scenario.text == scenario.text)
-            });
-        stored.map(|stored| self.replay(scenario.name(), stored)).transpose()
+    ) -> Result<Continuation, String> {
+        let Some(stored) = self.unfinished(scenario.name())? else {
+            return Ok(Continuation::Nothing);
+        };
+
+        let stored_seed = stored.attempt.header.seed;
+        let is_same = stored_seed == seed && stored.attempt.scenario.text == scenario.text;
+        Ok(if !is_same && last_work(&stored.text).is_none() {
+            Continuation::Nothing
+        } else if stored_seed != seed {
+            Continuation::OtherSeed(stored_seed)
+        } else {
+            Continuation::Replaying(Box::new(self.replay(scenario.name(), stored)?))
+        })
     }
 
     /// Begins to replay the unfinished attempt at a lesson, with the attempt's own scenario and
@@ -149,7 +163,7 @@ impl Attempts {
         session: &Session,
         lesson_list: &mut LessonList,
     ) -> Option<String> {
-        self.autosave.take()?;
+        let autosave = self.autosave.take()?;
         let store = self.store.as_mut()?;
 
         let lesson = session.present_lesson();
@@ -157,8 +171,7 @@ impl Attempts {
             Summary { at: session.elapsed(), step: lesson.shown(), finished: lesson.is_finished() };
         lesson_list.set_attempt(session.scenario().name(), Some(summary));
 
-        // A new `Autosave` rewrites the whole attempt, without its outdated lines.
-        let error = Autosave::default().save(session, &mut **store, 0);
+        let error = autosave.close(session, &mut **store).err();
         store.end();
         error
     }

@@ -1,8 +1,11 @@
 //! An attempt that is being replayed, a slice with each tick, so that the app can show its
 //! progress.
 
+use std::sync::Arc;
+
+use podlab_scenario::{Scenario, Size};
 use podlab_session::Session;
-use podlab_session::attempt::Replay;
+use podlab_session::attempt::{Replay, scenario_hash, unverified_result};
 
 use super::attempts::Opening;
 use crate::locale::{Locale, minutes_and_seconds};
@@ -13,18 +16,26 @@ pub(crate) struct Loading {
     opening: Opening,
     /// The text id of a warning that takes the place of the usual message at the end.
     warning: Option<&'static str>,
+    /// The lesson as it is today. The attempt has its own copy, which may be older.
+    pub(crate) current: Option<Arc<Scenario>>,
 }
 
 pub(crate) struct Loaded {
     pub(crate) session: Session,
     pub(crate) opening: Opening,
+    /// The lesson as it is today, if that differs from the session's.
+    pub(crate) newer: Option<Arc<Scenario>>,
     /// Tells the user where the session stands.
     pub(crate) message: Option<(String, Meaning)>,
 }
 
 impl Loading {
     pub(crate) fn new(replay: Replay, opening: Opening, warning: Option<&'static str>) -> Self {
-        Self { replay, opening, warning }
+        Self { replay, opening, warning, current: None }
+    }
+
+    pub(crate) fn lesson_name(&self) -> &str {
+        self.replay.session().scenario().name()
     }
 
     pub(crate) fn percent(&self) -> u64 {
@@ -38,8 +49,9 @@ impl Loading {
 
     /// `speed` is in thousandths of real time.
     pub(crate) fn finish(self, speed: u64, locale: &Locale) -> Loaded {
-        let Self { replay, mut opening, warning } = self;
+        let Self { replay, mut opening, warning, current } = self;
         let diverged = replay.diverged_after();
+        let unverified = unverified_result(&replay);
 
         let mut session = replay.finish();
         session.cancel_all_requests();
@@ -49,21 +61,44 @@ impl Loading {
             session.look_at(at.map_or(session.present(), |at| session.arrived_at() + at));
         }
 
-        let (id, time, meaning) = match (warning, diverged, opening) {
+        let newer = current.filter(|current| {
+            opening == Opening::Continued && !is_same_lesson(session.scenario(), current)
+        });
+        let (id, time, mut meaning) = match (warning, diverged, opening) {
             (Some(id), _, _) => (id, session.elapsed(), Meaning::Warning),
             (None, Some(at), _) => ("attempt-diverged", at, Meaning::Warning),
             (None, None, Opening::Viewed(_)) => {
                 ("attempt-viewed", session.elapsed(), Meaning::Accent)
             }
-            (None, None, _) => ("attempt-continued", session.elapsed(), Meaning::Accent),
+            _ if newer.is_some() => ("attempt-continued-older", session.elapsed(), Meaning::Accent),
+            _ => ("attempt-continued", session.elapsed(), Meaning::Accent),
         };
-        let text = locale.with(id, &[("time", minutes_and_seconds(time).into())]);
-        let message = (opening != Opening::New).then_some((text, meaning));
+        let mut sentences = vec![locale.with(id, &[("time", minutes_and_seconds(time).into())])];
+
+        if let Some(recorded) = &unverified {
+            let points_max = session.present_lesson().score().points_max;
+            let values = [("points", recorded.points.into()), ("max", points_max.into())];
+            sentences.push(locale.with("attempt-recorded", &values));
+            meaning = Meaning::Warning;
+        }
+
+        if newer.is_some() && warning.is_none() {
+            sentences.push(locale.text("attempt-older-text"));
+        }
+        let message = (opening != Opening::New).then(|| (sentences.join(" "), meaning));
 
         // The file that was recorded by another version stays as it is, for grading.
-        if diverged.is_some() && opening == Opening::Continued {
+        if (diverged.is_some() || unverified.is_some()) && opening == Opening::Continued {
             opening = Opening::New;
         }
-        Loaded { session, opening, message }
+        Loaded { session, opening, newer, message }
     }
+}
+
+/// Whether two scenarios have the same text, apart from line ends and the size of the cluster.
+fn is_same_lesson(one: &Arc<Scenario>, other: &Arc<Scenario>) -> bool {
+    let small = |scenario: &Arc<Scenario>| {
+        scenario.in_size(Size::Small).ok().map(|small| scenario_hash(&small.text))
+    };
+    one.text == other.text || small(one).is_some_and(|one| Some(one) == small(other))
 }

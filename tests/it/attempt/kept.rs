@@ -4,16 +4,18 @@ use std::cell::Cell;
 use std::fs;
 use std::path::Path;
 use std::rc::Rc;
+use std::sync::Arc;
 
 use podlab::cli::attempt_folder::AttemptFolder;
 use podlab::engine::{Seed, Sort};
+use podlab::scenario::load;
 use podlab::session::attempt::{AttemptStore, Summary};
 use podlab::tui::App;
 
 use super::{SAMPLE, replay};
 use crate::harness::{Terminal, assert_shows, at_home, keys_in, podlab, press, sweep};
 
-fn started(folder: &Path) -> App {
+pub(super) fn started(folder: &Path) -> App {
     let mut app = at_home();
     app.keep_attempts_in(Box::new(AttemptFolder::new(folder.to_owned())));
     app
@@ -59,9 +61,85 @@ fn two_apps_in_one_lesson_keep_an_attempt_each_and_a_damaged_one_is_left_alone()
         .collect();
     assert!(
         texts[0] == "{damaged\n"
-            && keys_in(&texts[1]).contains("get first")
-            && keys_in(&texts[2]).contains("get second")
+            && keys_in(&texts[1]).contains("get second")
+            && keys_in(&texts[2]).contains("get first")
     );
+}
+
+fn latest_keys(folder: &Path, lesson: &str) -> String {
+    keys_in(&AttemptFolder::new(folder.to_owned()).latest(lesson).unwrap().unwrap())
+}
+
+#[test]
+fn a_look_from_a_second_window_leaves_nothing_behind() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut first = started(folder.path());
+    press(&mut first, "enter ; 'echo before' enter");
+
+    let mut second = started(folder.path());
+    assert_shows(&mut second, "enter wait:100ms", "This is a copy");
+    press(&mut first, "'echo after' enter");
+    first.close_attempt();
+    press(&mut second, "wait:2s");
+    second.close_attempt();
+
+    assert_eq!(names(folder.path()), ["hello-pod-1.jsonl"]);
+    assert_eq!(latest_keys(folder.path(), "hello-pod"), "echo before\recho after\r");
+}
+
+#[test]
+fn the_window_that_was_worked_in_last_has_the_latest_attempt() {
+    let folder = tempfile::tempdir().unwrap();
+    let latest = || latest_keys(folder.path(), "hello-pod");
+    let mut first = started(folder.path());
+    press(&mut first, "enter ; 'echo both' enter wait:1s");
+    let mut second = started(folder.path());
+
+    press(&mut second, "enter wait:100ms ; 'echo second' enter wait:1s");
+    press(&mut first, "wait:1s");
+    assert_eq!(latest(), "echo both\recho second\r");
+
+    press(&mut first, "'echo first' enter wait:1s");
+    assert_eq!(latest(), "echo both\recho first\r");
+
+    // A rewind is work too, and closing is not.
+    press(&mut second, "esc { r");
+    first.close_attempt();
+    assert_eq!((latest().as_str(), names(folder.path()).len()), ("echo both\r", 2));
+}
+
+#[test]
+fn a_file_that_was_edited_resumes_its_attempt_and_starts_over_with_the_new_text() {
+    let folder = tempfile::tempdir().unwrap();
+    let playing = |greeting: &str| {
+        let text = include_str!("../classroom/lesson.yaml").replace("Welcome", greeting);
+        let mut app = started(folder.path());
+        app.play(Arc::new(load("lesson.yaml", &text).unwrap())).unwrap();
+        app.finish_loading();
+        app
+    };
+
+    // An attempt in which nothing was done has nothing to lose.
+    assert_shows(&mut playing("Draft"), "wait:1s", "Draft.");
+    assert_shows(&mut playing("Hello"), "down enter", "Hello.");
+
+    let mut app = playing("Howdy");
+    let screen = press(&mut app, "");
+    assert!(screen.contains("Hello.") && screen.contains("a newer text"), "{screen}");
+    assert_shows(&mut app, ": 'restart' enter", "Howdy.");
+}
+
+#[test]
+#[cfg(unix)] // `Terminal` needs perl.
+fn another_seed_begins_a_new_attempt_and_says_so() {
+    let folder = tempfile::tempdir().unwrap();
+    Terminal::start(folder.path(), "play hello-pod --seed 7")
+        .sees("Goals")
+        .types(";create configmap one\r")
+        .sees("one created");
+
+    Terminal::start(folder.path(), "play hello-pod").sees("the seed 7");
+    assert_eq!(names(&folder.path().join("attempts")).len(), 2);
 }
 
 /// While it is full, it takes the first half of what is appended.

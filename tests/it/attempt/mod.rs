@@ -2,6 +2,8 @@
 
 mod grade;
 mod kept;
+mod key_runs;
+mod recorded;
 
 use podlab::cluster::{Fault, Input};
 use podlab::engine::SimDuration;
@@ -118,8 +120,8 @@ fn a_damaged_attempt_is_refused_with_its_line() {
     let error = |text: &str| Attempt::parse("a.jsonl", text).err().unwrap();
     assert_eq!(error(""), "a.jsonl:1: this is no attempt of podlab");
     assert_eq!(
-        error(&SAMPLE.replace("\"version\":1", "\"version\":3")),
-        "a.jsonl:1: an attempt of version 3 needs a newer podlab"
+        error(&SAMPLE.replace("\"version\":1", "\"version\":4")),
+        "a.jsonl:1: an attempt of version 4 needs a newer podlab"
     );
     assert_eq!(
         error(&SAMPLE.replace("1500000", "5")),

@@ -5,6 +5,7 @@ use podlab::cluster::Input;
 use podlab::tui::screenshot::{Keys, run_keys};
 use podlab::tui::theme::Theme;
 use podlab::tui::{App, picture};
+use podlab_session::attempt::{KeyLayout, complete_lines, with_layout};
 
 pub(crate) fn at_home() -> App {
     app(
@@ -22,8 +23,10 @@ pub(crate) fn at_home() -> App {
 
 /// The keys that an attempt has sent to the workstation's terminals.
 pub(crate) fn keys_in(attempt: &str) -> String {
+    let (_header, lines) = complete_lines(attempt).split_once('\n').unwrap();
+
     let mut keys = Vec::new();
-    for line in podlab::session::attempt::complete_lines(attempt).lines() {
+    for line in with_layout(lines, KeyLayout::Lines).lines() {
         let mut entry: serde_json::Value = serde_json::from_str(line).unwrap();
         if let Ok(Input::Keys { bytes, .. }) = serde_json::from_value(entry["input"].take()) {
             keys.extend(bytes);

@@ -1,5 +1,5 @@
-//! What released versions of podlab wrote opens whole. The files in `d709d36/` were written by that
-//! commit and never change.
+//! What released versions of podlab wrote opens whole. The files in each folder were written by the
+//! commit of that name and never change.
 
 mod machine;
 mod paths;
@@ -14,14 +14,68 @@ use podlab::session::Progress;
 use podlab::session::attempt::{Attempt, scenario_hash};
 
 use crate::classroom::server::Server;
-use crate::harness::{Terminal, podlab, program};
+use crate::harness::{Terminal, keys_in, podlab, program};
 
-fn sample(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/it/released/d709d36").join(name)
+#[derive(Clone, Copy)]
+struct Release {
+    commit: &'static str,
+    attempts: usize,
+    /// Inputs that its attempts have between them.
+    inputs: &'static [&'static str],
+    class_code: &'static str,
+    /// A command for the saved seat, and what it prints of the seat's earlier work.
+    at_the_seat: (&'static str, &'static str),
 }
 
-fn read(name: &str) -> String {
-    fs::read_to_string(sample(name)).unwrap()
+const V0_2: Release = Release {
+    commit: "d709d36",
+    attempts: 12,
+    inputs: &[
+        "\"edited\"",
+        "\"typed\"",
+        "\"fault\"",
+        "\"interrupt\"",
+        "exec -it",
+        "\"ssh node-1\"",
+        "hand in",
+    ],
+    class_code: "786T3Q",
+    at_the_seat: ("get pod hello -o name", "pod/hello\n"),
+};
+
+const V0_3: Release = Release {
+    commit: "dd9b91ed",
+    attempts: 6,
+    inputs: &[
+        "\"terminalSize\"",
+        "vim greeter",
+        "helm install",
+        "ssh node-1",
+        "ssh ckad",
+        "check\r",
+    ],
+    class_code: "26R4HQ",
+    at_the_seat: ("get secret flag -o name", "secret/flag\n"),
+};
+
+impl Release {
+    fn sample(self, name: &str) -> PathBuf {
+        Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/it/released").join(self.commit).join(name)
+    }
+
+    fn read(self, name: &str) -> String {
+        fs::read_to_string(self.sample(name)).unwrap()
+    }
+
+    /// A data folder with its progress and one of its attempts.
+    fn data_folder(self, attempt: &str) -> tempfile::TempDir {
+        let data = tempfile::tempdir().unwrap();
+        fs::create_dir(data.path().join("attempts")).unwrap();
+        for name in ["progress.json", &format!("attempts/{attempt}.jsonl")] {
+            fs::copy(self.sample(name), data.path().join(name)).unwrap();
+        }
+        data
+    }
 }
 
 /// Without the notes, which tell of lessons that were reworded since.
@@ -47,13 +101,15 @@ fn without_last_cell(row: &str) -> &str {
 }
 
 #[test]
-fn twelve_attempts_are_graded_as_they_were() {
-    let (code, printed) = podlab(&sample(""), "grade attempts -o json --timeout 10m");
+fn attempts_are_graded_as_they_were() {
+    for release in [V0_2, V0_3] {
+        let (code, printed) = podlab(&release.sample(""), "grade attempts -o json --timeout 10m");
 
-    assert_eq!(code, 0, "{printed}");
-    assert_eq!(grades(&printed).len(), 12);
-    for (now, then) in grades(&printed).iter().zip(grades(&read("grades.jsonl"))) {
-        assert_eq!(*now, then);
+        assert_eq!(code, 0, "{printed}");
+        assert_eq!(grades(&printed).len(), release.attempts);
+        for (now, then) in grades(&printed).iter().zip(grades(&release.read("grades.jsonl"))) {
+            assert_eq!(*now, then);
+        }
     }
 }
 
@@ -64,75 +120,78 @@ fn every_input_of_the_attempts_is_read() {
         lines.filter(|line| line.get("input").is_some() || line.get("files").is_some()).collect()
     };
 
-    let mut all = String::new();
-    for entry in fs::read_dir(sample("attempts")).unwrap() {
-        let text = fs::read_to_string(entry.unwrap().path()).unwrap();
-        assert_eq!(inputs(&Attempt::parse("sample", &text).unwrap().lines()), inputs(&text));
-        all += &text;
-    }
+    for release in [V0_2, V0_3] {
+        let mut all = String::new();
+        for entry in fs::read_dir(release.sample("attempts")).unwrap() {
+            let text = fs::read_to_string(entry.unwrap().path()).unwrap();
+            assert_eq!(inputs(&Attempt::parse("sample", &text).unwrap().lines()), inputs(&text));
+            all += &(keys_in(&text) + &text);
+        }
 
-    for kind in [
-        "\"edited\"",
-        "\"typed\"",
-        "\"fault\"",
-        "\"interrupt\"",
-        "exec -it",
-        "\"ssh node-1\"",
-        "hand in",
-    ] {
-        assert!(all.contains(kind), "no sample has {kind}");
+        for kind in release.inputs {
+            assert!(all.contains(kind), "no sample of {} has {kind}", release.commit);
+        }
     }
 }
 
 #[test]
 fn progress_opens_whole_and_a_lesson_goes_on() {
-    let stored: Value = serde_json::from_str(&read("progress.json")).unwrap();
-    let progress = Progress::from_json(&read("progress.json")).unwrap();
-    assert_eq!(serde_json::to_value(&progress).unwrap(), stored);
+    for (release, attempt, time) in [(V0_2, "hello-pod-1", "0:28"), (V0_3, "hello-pod-2", "1:08")] {
+        let stored: Value = serde_json::from_str(&release.read("progress.json")).unwrap();
+        let progress = Progress::from_json(&release.read("progress.json")).unwrap();
+        assert_eq!(serde_json::to_value(&progress).unwrap(), stored);
 
-    let data = tempfile::tempdir().unwrap();
-    fs::create_dir(data.path().join("attempts")).unwrap();
-    for name in ["progress.json", "attempts/hello-pod-1.jsonl"] {
-        fs::copy(sample(name), data.path().join(name)).unwrap();
+        let data = release.data_folder(attempt);
+        Terminal::start(data.path(), "play hello-pod").sees(&format!("You are back at {time}"));
+
+        let kept = fs::read_to_string(data.path().join("progress.json")).unwrap();
+        let kept = Progress::from_json(&kept).unwrap();
+        for (name, record) in progress.scenarios.iter().filter(|(name, _)| *name != "hello-pod") {
+            assert_eq!(kept.scenarios[name], *record);
+        }
     }
-    Terminal::start(data.path(), "play hello-pod").sees("You are back at 0:28");
+}
 
-    let kept = Progress::from_json(&fs::read_to_string(data.path().join("progress.json")).unwrap())
+#[test]
+fn a_half_done_exam_goes_on_although_its_number_now_draws_other_tasks() {
+    let data = V0_2.data_folder("exam-ckad-3-1");
+    let path = data.path().join("attempts/exam-ckad-3-1.jsonl");
+    let whole = fs::read_to_string(&path).unwrap();
+    let lines = whole.split_inclusive('\n');
+    fs::write(&path, String::from_iter(lines.take_while(|line| !line.contains("lesson: hand in"))))
         .unwrap();
-    assert_eq!(kept.scenarios["quorum"], progress.scenarios["quorum"]);
+
+    Terminal::start(data.path(), "play exam-ckad-3").sees("You are back at").sees("a newer text");
 }
 
 #[test]
 fn a_class_goes_on_with_its_results_and_its_seats() {
-    let data = tempfile::tempdir().unwrap();
-    fs::copy(sample("classroom.db"), data.path().join("classroom.db")).unwrap();
+    for release in [V0_2, V0_3] {
+        let data = tempfile::tempdir().unwrap();
+        fs::copy(release.sample("classroom.db"), data.path().join("classroom.db")).unwrap();
 
-    let server = Server::start(data.path(), &[]);
-    assert_eq!(server.printed("Code"), "786T3Q");
-    assert_eq!(
-        results(&server.page("Results", "results.csv")),
-        results(&read("class-results.csv"))
-    );
+        let server = Server::start(data.path(), &[]);
+        assert_eq!(server.printed("Code"), release.class_code);
+        assert_eq!(
+            results(&server.page("Results", "results.csv")),
+            results(&release.read("class-results.csv"))
+        );
 
-    // A device keeps a seat under the address and the code of its class.
-    let name = scenario_hash(&format!("{} 786T3Q", server.printed("Address")));
-    fs::create_dir(data.path().join("classes")).unwrap();
-    fs::copy(sample("seat.json"), data.path().join(format!("classes/{}.json", &name[..16])))
-        .unwrap();
-    fs::write(data.path().join("typed"), "get pod hello -o name\n").unwrap();
+        // A device keeps a seat under the address and the code of its class.
+        let name = scenario_hash(&format!("{} {}", server.printed("Address"), release.class_code));
+        let seat = data.path().join(format!("classes/{}.json", &name[..16]));
+        fs::create_dir(data.path().join("classes")).unwrap();
+        fs::copy(release.sample("seat.json"), seat).unwrap();
+        let (command, expected) = release.at_the_seat;
+        fs::write(data.path().join("typed"), format!("{command}\n")).unwrap();
 
-    let output = Command::new(program())
-        .args([
-            "join",
-            server.printed("Address"),
-            "786T3Q",
-            "--plain",
-            "--fingerprint",
-            server.printed("Certificate"),
-        ])
-        .env("PODLAB_DATA", data.path())
-        .stdin(Stdio::from(fs::File::open(data.path().join("typed")).unwrap()))
-        .output()
-        .unwrap();
-    assert!(String::from_utf8_lossy(&output.stdout).contains("pod/hello\n"), "{output:?}");
+        let output = Command::new(program())
+            .args(["join", server.printed("Address"), release.class_code, "--plain"])
+            .args(["--fingerprint", server.printed("Certificate")])
+            .env("PODLAB_DATA", data.path())
+            .stdin(Stdio::from(fs::File::open(data.path().join("typed")).unwrap()))
+            .output()
+            .unwrap();
+        assert!(String::from_utf8_lossy(&output.stdout).contains(expected), "{output:?}");
+    }
 }
