@@ -15,8 +15,8 @@ use podlab_classroom::class::Class;
 use podlab_classroom::event::{Event, no_such_seat};
 use podlab_classroom::programme::Wish;
 use podlab_classroom::protocol::{
-    JoinRequest, JoinResponse, PODLAB_VERSION, Refusal, Request, SeatAction, SeatId, TeacherAction,
-    normalized,
+    EARLIER_PODLAB_VERSION, JoinRequest, JoinResponse, PODLAB_VERSION, Refusal, Request,
+    SeatAction, SeatId, TeacherAction, normalized,
 };
 use podlab_classroom::recovery::{Known, Mark, Repair, Stamp};
 use podlab_classroom::transcript::SPLICE_BYTES_MAX;
@@ -141,7 +141,8 @@ fn checked_name(given: &str) -> Result<String, Refusal> {
 impl Server {
     pub(super) async fn join(&self, address: IpAddr, body: Body) -> Result<String, Refusal> {
         let request: JoinRequest = parse(&read_body(body, JOIN_BYTES_MAX).await?)?;
-        if request.podlab.is_some_and(|version| version != PODLAB_VERSION) {
+        let known = [PODLAB_VERSION, EARLIER_PODLAB_VERSION];
+        if request.podlab.is_some_and(|version| !known.contains(&version.as_str())) {
             return Err(Refusal::new(
                 409,
                 format!(

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use podlab_scenario::{Scenario, load_stored};
 use podlab_session::Session;
-use podlab_session::attempt::{Attempt, Recorder, Replay};
+use podlab_session::attempt::{Attempt, KeyLayout, Recorder, Replay, with_layout};
 
 use super::handout::Disclosed;
 use super::protocol::{
@@ -15,6 +15,11 @@ use super::protocol::{
 };
 use super::transcript::{Position, Transcript};
 use super::trial::{StartTrialProcess, Trial, Verdict};
+
+/// Keys are sent as they are typed, a line for each. After this many bytes of such lines they are
+/// joined into runs. Whoever follows the seat takes that for a rewind and replays it again, so it
+/// must be rare.
+const UNJOINED_BYTES_MAX: usize = 128 * 1024;
 
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
@@ -39,6 +44,9 @@ pub struct AttemptCopy {
     trial: Option<Trial>,
     #[serde(skip)]
     has_dropped_input: bool,
+    /// What the server can read. It is saved, since a seat may go on without a connection.
+    #[serde(default)]
+    key_layout: KeyLayout,
 }
 
 /// What the client does with its copy.
@@ -47,7 +55,11 @@ enum Phase {
     #[default]
     Unopened,
     Following(Box<Follower>),
-    Playing(Recorder),
+    Playing {
+        recorder: Box<Recorder>,
+        /// Up to here, the keys of the local transcript are joined into runs.
+        joined_bytes: usize,
+    },
     Damaged,
 }
 
@@ -76,7 +88,12 @@ pub enum Update {
 impl AttemptCopy {
     /// Merges a view into `slot`, or creates the copy there. `own` holds this client's IDs, the
     /// current one first.
-    pub(super) fn receive(slot: &mut Option<Self>, view: AttemptView, own: &[ClientId]) {
+    pub(super) fn receive(
+        slot: &mut Option<Self>,
+        view: AttemptView,
+        own: &[ClientId],
+        key_layout: KeyLayout,
+    ) {
         match slot {
             Some(copy) if copy.id == view.id => copy.merge(view, own),
             // Any other view answers a request about an attempt that was dropped meanwhile.
@@ -96,10 +113,15 @@ impl AttemptCopy {
                     has_new_texts: false,
                     trial: None,
                     has_dropped_input: false,
+                    key_layout,
                 };
                 slot.insert(copy).merge(view, own);
             }
             _ => {}
+        }
+
+        if let Some(copy) = slot {
+            copy.key_layout = key_layout;
         }
     }
 
@@ -183,7 +205,7 @@ impl AttemptCopy {
 
     #[must_use]
     pub fn is_playing(&self) -> bool {
-        matches!(self.phase, Phase::Playing(_))
+        matches!(self.phase, Phase::Playing { .. })
     }
 
     #[must_use]
@@ -213,7 +235,7 @@ impl AttemptCopy {
     /// Records what the learner has done, and with `is_clock_due` the passing of time too. Returns
     /// whether it has.
     pub fn record(&mut self, session: &Session, is_clock_due: bool) -> bool {
-        let Phase::Playing(recorder) = &mut self.phase else { return false };
+        let Phase::Playing { recorder, joined_bytes } = &mut self.phase else { return false };
         let status = Status::of(session.present_lesson(), self.status.instructions_done);
         let has_news = recorder.has_news(session) || status != self.status;
         if !(has_news || is_clock_due && self.is_latest) {
@@ -221,10 +243,20 @@ impl AttemptCopy {
         }
 
         let change = recorder.record(session);
+        let inputs = &mut self.local.inputs;
         if change.is_from_start {
-            self.local.inputs.clear();
+            inputs.clear();
         }
-        self.local.inputs += &change.inputs;
+        *inputs += &with_layout(&change.inputs, self.key_layout);
+
+        if change.is_from_start {
+            *joined_bytes = inputs.len();
+        } else if inputs.len() - *joined_bytes > UNJOINED_BYTES_MAX {
+            let joined = with_layout(&inputs[*joined_bytes..], self.key_layout);
+            inputs.replace_range(*joined_bytes.., &joined);
+            *joined_bytes = inputs.len();
+        }
+
         self.local.clock = change.clock;
         self.status = status;
         true
@@ -281,10 +313,10 @@ impl AttemptCopy {
 
         let has_new_texts = std::mem::take(&mut self.has_new_texts);
         let follower = match &mut self.phase {
-            Phase::Playing(_) if has_new_texts => {
+            Phase::Playing { .. } if has_new_texts => {
                 return Ok(Some(Update::Texts(read_lesson(&self.scenario)?)));
             }
-            Phase::Playing(_) | Phase::Damaged => return Ok(None),
+            Phase::Playing { .. } | Phase::Damaged => return Ok(None),
             Phase::Unopened => {
                 let follower = Follower::start(&self.scenario, self.seed, transcript)?;
                 self.phase = Phase::Following(Box::new(follower));
@@ -319,7 +351,7 @@ impl AttemptCopy {
             return Ok(Some(Update::Show(session)));
         }
 
-        self.phase = Phase::Playing(Recorder::default());
+        self.phase = Phase::Playing { recorder: Box::default(), joined_bytes: 0 };
         if let Some(trial) = &mut self.trial {
             trial.stop();
         }

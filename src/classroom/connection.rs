@@ -4,6 +4,8 @@
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
+use podlab_session::attempt::KeyLayout;
+
 use super::programme::Wish;
 use super::recovery::{Known, Stamp};
 
@@ -70,6 +72,8 @@ pub(super) struct Connection {
     refusal: Option<(Channel, String)>,
     /// Whether the server does not know the secret. Nothing is sent any more.
     pub is_rejected: bool,
+    /// What the server can read.
+    pub key_layout: KeyLayout,
 }
 
 /// What a reply means for the client.
@@ -118,6 +122,7 @@ impl Connection {
             failures: 0,
             refusal: None,
             is_rejected: false,
+            key_layout: KeyLayout::default(),
         }
     }
 
@@ -177,6 +182,7 @@ impl Connection {
         }
 
         self.known.mark = Some(stamp.mark);
+        self.key_layout = KeyLayout::of_version(stamp.attempt_version);
         if stamp.has_fallen_back {
             // The answer to a request that is still under way may refer to the lost history.
             self.is_outdated = self.is_busy;

@@ -15,8 +15,8 @@ use super::protocol::{
     AttemptId, ClientId, Order, Refusal, SeatAction, SeatId, TeacherAction, Upload,
 };
 
-/// All inputs of one seat. A lesson takes a few kilobytes, or some hundred with the real kubectl.
-const SEAT_BYTES_MAX: usize = 4 << 20;
+/// The inputs of one attempt: some 20,000 typed commands.
+const ATTEMPT_BYTES_MAX: usize = 4 << 20;
 const CLOCK_BYTES_MAX: usize = 200;
 
 #[derive(Serialize, Deserialize)]
@@ -41,6 +41,47 @@ pub enum Event {
     LessonAdded(Arc<ClassLesson>),
 }
 
+/// How much all attempts of a seat may hold together. The log has the uploads that were refused too,
+/// so each event has to be applied with the limit of the server that wrote it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct SeatLimit {
+    bytes: usize,
+}
+
+impl SeatLimit {
+    pub const CURRENT: Self = Self { bytes: 32 << 20 };
+    /// In versions 1 and 2 of the log.
+    pub const BEFORE_VERSION_3: Self = Self { bytes: 4 << 20 };
+
+    /// [`Class::apply`] with this limit.
+    ///
+    /// # Errors
+    /// Why the event has no effect.
+    pub fn apply(self, class: &mut Class, now: u64, event: Event) -> Result<(), Refusal> {
+        class.apply_within(self, now, event)
+    }
+
+    fn check(self, seat: &Seat, upload: &Upload) -> Result<(), Refusal> {
+        let Upload { number, splice, .. } = upload;
+        let present = seat.attempts[*number].transcript.inputs.len();
+        let wanted = present.min(splice.keep) + splice.text.len();
+        let all: usize = seat.attempts.iter().map(|it| it.transcript.inputs.len()).sum();
+
+        let (what, bytes) = if wanted > ATTEMPT_BYTES_MAX || splice.clock.len() > CLOCK_BYTES_MAX {
+            ("attempt", ATTEMPT_BYTES_MAX)
+        } else if all - present + wanted > self.bytes {
+            ("seat", self.bytes)
+        } else {
+            return Ok(());
+        };
+        let message = format!(
+            "Your work no longer reaches the teacher: this {what} has the limit of {} MB of inputs. Rewind to go on.",
+            bytes >> 20
+        );
+        Err(Refusal::new(413, message))
+    }
+}
+
 #[must_use]
 pub fn no_such_seat() -> Refusal {
     Refusal::new(401, "This seat does not exist in the class. Join again with the class's code.")
@@ -54,6 +95,10 @@ impl Class {
     /// # Errors
     /// Why the event has no effect.
     pub fn apply(&mut self, now: u64, event: Event) -> Result<(), Refusal> {
+        self.apply_within(SeatLimit::CURRENT, now, event)
+    }
+
+    fn apply_within(&mut self, limit: SeatLimit, now: u64, event: Event) -> Result<(), Refusal> {
         self.version += 1;
         match event {
             Event::Joined { name, secret, nonce, seats_max } => {
@@ -66,9 +111,9 @@ impl Class {
             Event::Seen(seat) => self.changed_seat(seat)?.set_seen(now),
             Event::Seat(seat, client, action) => {
                 self.changed_seat(seat)?.set_seen(now);
-                self.seat_action(now, seat, client, action)?;
+                self.seat_action(limit, now, seat, client, action)?;
             }
-            Event::Teacher(client, action) => self.teacher_action(now, client, action)?,
+            Event::Teacher(client, action) => self.teacher_action(limit, now, client, action)?,
             Event::Replayed { id, is_finished, mistakes } => {
                 let attempts = &mut self.notified_seat(id.seat)?.attempts;
                 let disclosed =
@@ -141,6 +186,7 @@ impl Class {
 
     fn seat_action(
         &mut self,
+        limit: SeatLimit,
         now: u64,
         id: SeatId,
         client: ClientId,
@@ -157,7 +203,7 @@ impl Class {
                 // A hand that is up already keeps its place in the queue.
                 seat.hand_since = is_up.then(|| seat.hand_since.unwrap_or(now));
             }
-            SeatAction::Upload(upload) => self.upload(now, id, client, upload)?,
+            SeatAction::Upload(upload) => self.upload(limit, now, id, client, upload)?,
         }
         Ok(())
     }
@@ -165,28 +211,19 @@ impl Class {
     /// An upload from a client that is out of date is no error: the answer brings it up to date.
     fn upload(
         &mut self,
+        limit: SeatLimit,
         now: u64,
         id: SeatId,
         client: ClientId,
         upload: Upload,
     ) -> Result<(), Refusal> {
         self.check_open(now)?;
-        let Upload { number, splice, mut status } = upload;
-        let attempt = self.attempt(AttemptId { seat: id, number }).ok_or_else(no_such_attempt)?;
-        let lesson = Arc::clone(&self.lessons[attempt.lesson]);
-        let dropped = attempt.transcript.inputs.len().saturating_sub(splice.keep);
+        let attempt = self.attempt(AttemptId { seat: id, number: upload.number });
+        let lesson = Arc::clone(&self.lessons[attempt.ok_or_else(no_such_attempt)?.lesson]);
 
         let seat = self.changed_seat(id)?;
-        let stored: usize =
-            seat.attempts.iter().map(|attempt| attempt.transcript.inputs.len()).sum();
-        if stored - dropped + splice.text.len() > SEAT_BYTES_MAX
-            || splice.clock.len() > CLOCK_BYTES_MAX
-        {
-            return Err(Refusal::new(
-                413,
-                "This seat has sent 4 MB of inputs, the limit. Rewind to go on.",
-            ));
-        }
+        limit.check(seat, &upload)?;
+        let Upload { number, splice, mut status } = upload;
 
         // A splice for another revision is a repeat, or comes too late.
         let is_writer = seat.writer() == Some(client);
@@ -218,6 +255,7 @@ impl Class {
 
     fn teacher_action(
         &mut self,
+        limit: SeatLimit,
         now: u64,
         client: ClientId,
         action: TeacherAction,
@@ -255,7 +293,7 @@ impl Class {
                 self.screen = screen;
                 self.broadcast_version = self.version;
             }
-            TeacherAction::Upload(seat, upload) => self.upload(now, seat, client, upload)?,
+            TeacherAction::Upload(seat, upload) => self.upload(limit, now, seat, client, upload)?,
             TeacherAction::End => {
                 self.ends_at = self.ends_at.min(now);
                 self.broadcast_version = self.version;

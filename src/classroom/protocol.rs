@@ -13,6 +13,9 @@ use super::transcript::{Delta, Position, Splice};
 
 /// Only the same version replays the same inputs to the same history.
 pub const PODLAB_VERSION: &str = env!("CARGO_PKG_VERSION");
+/// What the releases up to 0.3 call themselves. They may join a class, since its server reads all
+/// that they write.
+pub const EARLIER_PODLAB_VERSION: &str = "0.1.0";
 
 pub const JOIN_PATH: &str = "api/join";
 pub const SEAT_PATH: &str = "api/seat";

@@ -11,7 +11,7 @@
 use serde::{Deserialize, Serialize};
 
 use podlab_engine::SortedMap;
-use podlab_session::attempt::scenario_hash;
+use podlab_session::attempt::{self, scenario_hash};
 
 use super::class::{Class, Seat};
 use super::event::no_such_seat;
@@ -82,6 +82,10 @@ pub struct Stamp {
     pub receipt: Option<SignedReceipt>,
     /// For a teacher: the last of its orders that the class has.
     pub(super) last_serial: u64,
+    /// The latest version of attempts that the server can grade. Servers that do not say so know
+    /// no runs of keys.
+    #[serde(default)]
+    pub(super) attempt_version: u32,
     /// Unless the client has it as it is now.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub programme: Option<ProgrammeView>,
@@ -164,6 +168,7 @@ impl Class {
             has_fallen_back: known.mark.is_some_and(|mark| !self.has_passed(mark)),
             receipt: None,
             last_serial: self.teachers.get(&client).map_or(0, |teacher| teacher.last_serial),
+            attempt_version: attempt::VERSION,
             programme: None,
         }
     }

@@ -183,7 +183,12 @@ impl SeatClient {
         let receipt = stamp.and_then(|stamp| stamp.receipt);
         let is_claimed = view.attempt.writer == Some(self.ids[0]);
         let id = view.attempt.id;
-        AttemptCopy::receive(&mut self.attempt, view.attempt, &self.ids);
+        AttemptCopy::receive(
+            &mut self.attempt,
+            view.attempt,
+            &self.ids,
+            self.connection.key_layout,
+        );
         if receipt.is_some() && self.attempt.as_ref().is_some_and(|attempt| attempt.id == id) {
             self.connection.known.receipt = receipt;
         }

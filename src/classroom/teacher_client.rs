@@ -299,7 +299,12 @@ impl TeacherClient {
 
         if let Some(attempt) = view.attempt.filter(|attempt| Some(attempt.id.seat) == self.watched)
         {
-            AttemptCopy::receive(&mut self.attempt, attempt, &[self.id]);
+            AttemptCopy::receive(
+                &mut self.attempt,
+                attempt,
+                &[self.id],
+                self.connection.key_layout,
+            );
         }
         // The seat has begun another lesson; watching it anew brings that attempt.
         if self.attempt.as_ref().is_some_and(|attempt| !attempt.is_latest) {

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use podlab_engine::SimDuration;
 use podlab_scenario::load;
-use podlab_session::attempt::{Attempt, Replay};
+use podlab_session::attempt::{self, Attempt, Replay};
 
 use super::transcript::Transcript;
 
@@ -215,10 +215,6 @@ fn crash_to_retry(run: Run, failure: TrialFailure, will_be_played: bool) -> Resu
 }
 
 fn without_last_input(transcript: &Transcript) -> Transcript {
-    let before_last = transcript.complete_inputs().trim_end().rfind('\n').map_or(0, |end| end + 1);
-    Transcript {
-        inputs: transcript.inputs[..before_last].to_owned(),
-        clock: String::new(),
-        ..*transcript
-    }
+    let inputs = attempt::without_last_input(transcript.complete_inputs());
+    Transcript { inputs, clock: String::new(), ..*transcript }
 }

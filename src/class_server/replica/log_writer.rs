@@ -15,7 +15,7 @@ use podlab_classroom::programme::Change;
 use podlab_classroom::protocol::{Order, Refusal, TeacherAction};
 use podlab_classroom::recovery::WriterId;
 
-use super::record::{Batch, Record, decode, encode};
+use super::record::{Batch, Record, decode, encode, seat_limit};
 use super::{Replica, Setback, Submission, Work};
 use crate::database::{Database, Row, RowHead, Target};
 use crate::secret::random_number;
@@ -318,7 +318,7 @@ impl LogWriter {
             Record::Batch(_) if *number != self.last_row.number + 1 => return Ok(Vec::new()),
             Record::Batch(batch) => {
                 self.event_bytes += body.len();
-                batch.apply(class)
+                batch.apply(class, seat_limit(row))
             }
         };
         self.last_row = RowHead::of(*number, body);

@@ -4,7 +4,7 @@ use anyhow::{Context, Result, bail};
 use serde::{Deserialize, Serialize};
 
 use podlab_classroom::class::Class;
-use podlab_classroom::event::Event;
+use podlab_classroom::event::{Event, SeatLimit};
 use podlab_classroom::programme::Change;
 use podlab_classroom::protocol::Refusal;
 use podlab_classroom::recovery::{Repair, WriterId};
@@ -12,9 +12,9 @@ use podlab_classroom::recovery::{Repair, WriterId};
 use crate::database::Row;
 
 /// The first line of every row; `docs/classroom.md` describes the format.
-const FORMAT: &str = "podlab.dev/class 2\n";
-/// Version 2 only adds to it, so it is read in the same way.
-const FORMAT_1: &str = "podlab.dev/class 1\n";
+const FORMAT: &str = "podlab.dev/class 3\n";
+/// Later versions only add to these, so they are read in the same way.
+const EARLIER_FORMATS: [&str; 2] = ["podlab.dev/class 1\n", "podlab.dev/class 2\n"];
 
 /// The body of a row. It is generic so that writing can borrow and reading can own.
 #[derive(Serialize, Deserialize)]
@@ -45,10 +45,16 @@ pub(super) fn encode(record: &Record<&Class, &Batch>) -> String {
 }
 
 pub(super) fn decode((number, body): &Row) -> Result<Record<Box<Class>, Batch>> {
-    let Some(json) = body.strip_prefix(FORMAT).or_else(|| body.strip_prefix(FORMAT_1)) else {
+    let mut formats = EARLIER_FORMATS.into_iter().chain([FORMAT]);
+    let Some(json) = formats.find_map(|format| body.strip_prefix(format)) else {
         bail!("the class was written by a newer podlab")
     };
     serde_json::from_str(json).with_context(|| format!("row {number} of the class is damaged"))
+}
+
+/// The limit of the server that wrote a row.
+pub(super) fn seat_limit((_, body): &Row) -> SeatLimit {
+    if body.starts_with(FORMAT) { SeatLimit::CURRENT } else { SeatLimit::BEFORE_VERSION_3 }
 }
 
 impl Batch {
@@ -57,10 +63,10 @@ impl Batch {
     }
 
     /// Returns the outcomes of the repairs, then those of the events, then those of the changes.
-    pub(super) fn apply(self, class: &mut Class) -> Vec<Result<(), Refusal>> {
+    pub(super) fn apply(self, class: &mut Class, limit: SeatLimit) -> Vec<Result<(), Refusal>> {
         let mut outcomes: Vec<_> =
             self.repairs.into_iter().map(|repair| class.repair(self.at, repair)).collect();
-        outcomes.extend(self.events.into_iter().map(|event| class.apply(self.at, event)));
+        outcomes.extend(self.events.into_iter().map(|event| limit.apply(class, self.at, event)));
         outcomes.extend(self.changes.into_iter().map(|change| class.change(self.at, change)));
         class.end_batch(self.writer);
         outcomes

@@ -78,7 +78,7 @@ fn every_handout_has_the_cluster_and_the_goals_of_its_lesson() {
 }
 
 #[test]
-fn version_1_of_a_class_and_of_a_saved_seat_opens_and_a_seat_has_four_megabytes() {
+fn version_1_of_a_class_and_of_a_saved_seat_opens_and_an_attempt_has_four_megabytes() {
     assert_eq!(SavedSeat::parse(include_str!("seat-version-1.json")).unwrap().secret.len(), 16);
     let mut rows = include_str!("class-version-1.jsonl")
         .lines()

@@ -5,6 +5,7 @@ mod deployment;
 mod entrance;
 #[cfg(unix)] // The tests start PostgreSQL through `sh`.
 mod failover;
+mod homework;
 mod load;
 mod own_pace;
 mod panics;
