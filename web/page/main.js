@@ -11,6 +11,8 @@ import { browserLanguage, text, translatePage } from "./texts.js";
 
 /** How far a lesson is rewound after the first, second and third crash in a row. After the fourth it is closed. */
 const REWIND_SECONDS = [null, 1, 60];
+/** The start of the key under which a lesson's attempt is kept when another takes its place. */
+const REPLACED_PREFIX = "replaced-attempt:";
 /** Crashes that are further apart are not in a row. */
 const CRASH_INTERVAL_MILLIS = 120_000;
 
@@ -76,6 +78,7 @@ function onResponse(response) {
   $("#export-attempt").disabled = $("#link").disabled = lesson === null;
   if (["title", "language", "isFinished", "nextLesson", "isViewing"].some((field) => response[field] !== previous[field])) showLesson();
 
+  for (const [name, attempt] of Object.entries(response.replacedAttempts)) store(REPLACED_PREFIX + name, attempt);
   for (const [name, attempt] of Object.entries(response.attempts)) keepAttempt(name, attempt);
   if (response.seat) keep(classroom.SEAT_KEY, response.seat);
   // A module that has crashed meanwhile drops the reply.
@@ -89,10 +92,13 @@ function onResponse(response) {
   }
 }
 
-/** The attempt that a new one replaces stays until the next is replaced, in case this podlab could not read it. */
+/** If the storage is full, the attempts that were replaced make room for the one that is being played. */
 function keepAttempt(lesson, attempt) {
-  const stored = load(attemptKey(lesson));
-  if (stored && !stored.startsWith(attempt.slice(0, attempt.indexOf("\n")))) store("replaced-attempt", stored);
+  if (store(attemptKey(lesson), attempt)) return;
+  for (const name of Object.keys(loadAll(REPLACED_PREFIX))) {
+    store(REPLACED_PREFIX + name, null);
+    if (store(attemptKey(lesson), attempt)) return;
+  }
   keep(attemptKey(lesson), attempt);
 }
 

@@ -176,6 +176,8 @@ pub(crate) struct Response {
     pub(crate) calls: Vec<Call>,
     /// To be stored, by lesson; only those that have changed.
     pub(crate) attempts: BTreeMap<String, String>,
+    /// Attempts that those replace, and whose work is in no other; by lesson.
+    pub(crate) replaced_attempts: BTreeMap<String, String>,
     /// To be stored; only when it has changed.
     pub(crate) seat: Option<String>,
     /// To be stored; only when it has changed.

@@ -87,6 +87,7 @@ impl Runtime {
             has_unsaved_work: self.app.has_unsaved_work() || self.app.has_unsent_inputs(),
             calls: take(&mut page.calls),
             attempts: take(&mut page.changed_attempts),
+            replaced_attempts: take(&mut page.replaced_attempts),
             seat: page.changed_seat.take(),
             progress,
             ..response
@@ -146,7 +147,7 @@ impl Runtime {
             Request::Open { name, at } => self.open(&name, at)?,
             Request::OpenFile { file, text } => {
                 let scenario = load(&file, &text).map_err(|error| error.to_string())?;
-                self.app.load(Attempt::new(Arc::new(scenario), START.seed), Opening::New)?;
+                self.app.play(Arc::new(scenario))?;
             }
             Request::OpenFolder { name, files } => self.open_folder(&name, files)?,
             Request::Resume { attempt, rewind_seconds } => self.resume(&attempt, rewind_seconds)?,
@@ -192,7 +193,7 @@ impl Runtime {
             [] => Err(format!(
                 "{name}: there is no lesson in it, and no Killercoda scenario on Kubernetes"
             )),
-            [only] => self.app.load(Attempt::new(only.clone()?, START.seed), Opening::New),
+            [only] => self.app.play(only.clone()?),
             _ => {
                 self.app.go_home();
                 self.app.replace_lessons(lessons);

@@ -123,6 +123,30 @@ test("a second part that broke off is fetched again, and without it the attempt 
     problems.length = 0;
   }));
 
+test("attempts of earlier releases go on, and one that replays differently is set aside", () =>
+  visit({}, async ({ page, url, sees }) => {
+    const released = (name) => fs.readFileSync(new URL(`../../tests/it/released/${name}.jsonl`, import.meta.url), "utf8");
+    const stored = (key) => page.evaluate((key) => localStorage.getItem(`podlab:${key}`), key);
+    const different = released("dd9b91ed/attempts/helm-1").replace(/"history":\d+/g, '"history":1');
+    await page.goto(url);
+    await sees("Scenarios");
+    await page.evaluate(
+      (attempts) => attempts.forEach(([lesson, text]) => localStorage.setItem(`podlab:attempt:${lesson}`, text)),
+      [["hello-pod", released("d709d36/attempts/hello-pod-1")], ["helm", different]],
+    );
+    await page.reload();
+    await sees("Scenarios");
+
+    await page.goto(`${url}#hello-pod`);
+    await sees("This lesson has a newer text");
+    assert.match(await stored("attempt:hello-pod"), /"version":3[^]*"atTerminal"/);
+    assert.equal(await stored("replaced-attempt:hello-pod"), null);
+
+    await page.goto(`${url}#helm`);
+    await sees("simulates the attempt differently");
+    assert.equal(await stored("replaced-attempt:helm"), different);
+  }));
+
 test("an attempt waits at home, and travels as a file and as a link without replacing the reader's own", () =>
   visit({}, async ({ page, url, sees, press, drop, picture }) => {
     await page.goto(`${url}#pending-cpu`);
