@@ -8,7 +8,7 @@ use std::fmt;
 use podlab_cluster::Fault;
 use podlab_engine::SimDuration;
 
-use super::script::{Call, ScriptReader, calls_in};
+use super::script::{Effect, ScriptReader, to_bash};
 
 /// An example of each command, and what it does.
 pub(super) const COMMANDS: &[(&str, &str)] = &[
@@ -78,12 +78,12 @@ impl Command {
     /// Whether it may change the cluster or a file, and does not only look, wait or answer.
     #[must_use]
     pub fn changes_something(&self) -> bool {
-        match self {
-            Self::Kubectl(line) => !podlab_kubectl::commands::is_read_only(line),
-            Self::Fault(_) | Self::Write { .. } => true,
-            Self::Shell(text) => calls_in(text).iter().any(changes_something),
-            _ => false,
+        if matches!(self, Self::Wait(_)) {
+            return false;
         }
+        // Which Pod is meant makes no difference.
+        let bash = to_bash(self, &|_| Ok("pod".to_owned()));
+        !bash.is_ok_and(|bash| Effect::of(&bash) < Effect::Change)
     }
 
     /// Reads a script, as [`ScriptReader::read_file`] does.
@@ -92,15 +92,6 @@ impl Command {
     /// The first line that is no command.
     pub fn parse_script(text: &str) -> Result<Vec<Self>, CommandError> {
         ScriptReader::default().read_file(text)
-    }
-}
-
-/// What other programs do to files cannot be told from their names.
-fn changes_something(call: &Call) -> bool {
-    match call.name() {
-        Some("kubectl" | "k") => !podlab_kubectl::commands::is_read_only(&call.line_with("x")),
-        Some("fault" | "write" | "ssh" | "scp" | "helm" | "dcim" | "docker" | "podman") => true,
-        _ => false,
     }
 }
 

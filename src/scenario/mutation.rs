@@ -9,7 +9,6 @@ use super::assessment::AssessmentKind;
 use super::command::Command;
 use super::run::{Run, RunError};
 use super::scenario::Scenario;
-use super::script::only_looks;
 use super::spec::Solution;
 use super::step_progress::GoalState;
 use super::test::SOLVED_WITHIN;
@@ -34,8 +33,7 @@ pub fn weaknesses(scenario: &Arc<Scenario>, seed: u64) -> Result<Vec<String>, Ru
         for (number, line) in lines.iter().enumerate() {
             // The mutant skips this command and runs the rest.
             let mut mutant = run.clone();
-            let skipped = mutant.skip(line).filter(Command::changes_something);
-            if let Some(command) = skipped.filter(|_| !only_looks(line)) {
+            if let Some(command) = mutant.skip(line).filter(Command::changes_something) {
                 mutant.run_all(&lines[number + 1..])?;
                 if mutant.run_until_solved(SOLVED_WITHIN) {
                     let place = scenario.place(&format!("/spec/solutions/{index}/run/{number}"));

@@ -5,16 +5,10 @@
 use podlab_cluster::kubectl::SCRIPTED_INVOCATIONS;
 use podlab_cluster::{Cluster, Input};
 use podlab_engine::{Cause, SimTime};
-use podlab_kubectl::commands::is_read_only;
 use podlab_machine::fs::{Directory, Node};
 
 use super::lesson::Lesson;
-
-/// The commands of helm that change a release. Source: `helm --help`.
-const HELM_CHANGES: [&str; 4] = ["install", "upgrade", "rollback", "uninstall"];
-
-/// The commands of docker and podman that make an image or a container.
-const DOCKER_CHANGES: [&str; 5] = ["build", "tag", "push", "load", "run"];
+use super::script::Effect;
 
 /// Where a learner keeps files. The workstation writes to the others when a shell starts.
 const WORK_FOLDERS: [&str; 5] = ["root", "tmp", "opt", "home", "srv"];
@@ -98,14 +92,14 @@ fn is_changed(before: Option<&Node>, after: Option<&Node>) -> bool {
 
 fn is_change(cause: &Cause) -> bool {
     match (cause.verb, &*cause.actor) {
-        ("run", "kubectl") => !is_read_only(&cause.text),
-        ("run", "dcim") => !is_read_only(&format!("dcim {}", cause.text)),
-        ("run", "helm") => cause.text.split(' ').any(|word| HELM_CHANGES.contains(&word)),
-        ("run", "docker" | "podman") => {
-            cause.text.split(' ').any(|word| DOCKER_CHANGES.contains(&word))
+        ("run", program @ ("kubectl" | "helm" | "docker" | "podman" | "dcim")) => {
+            Effect::of(&format!("{program} {}", cause.text)) == Effect::Change
         }
-        // What is done on a node cannot be told from here.
-        ("run", "ssh") => true,
+        // The text is a host and its script. What is typed after a login cannot be told from here.
+        ("run", "ssh") => cause
+            .text
+            .split_once(' ')
+            .is_none_or(|(_, script)| Effect::of(script) == Effect::Change),
         // Of a client outside the cluster, only writes are recorded.
         (_, actor) => actor.ends_with(" (outside)"),
     }

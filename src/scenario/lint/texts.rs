@@ -80,20 +80,14 @@ impl Lint<'_> {
         let scenario = self.scenario;
         let lines = scenario.spec().solutions.iter().flat_map(|solution| &solution.run);
         for line in lines {
-            let line = match Command::parse(line) {
-                Ok(Command::Kubectl(line)) => line,
-                Ok(command @ Command::Shell(_)) if command.changes_something() => {
-                    command.to_string()
-                }
+            let line = match Command::parse(line).ok().filter(Command::changes_something) {
+                Some(Command::Kubectl(line) | Command::Shell(line)) => line,
                 _ => continue,
             };
-            let changes = !["get", "describe", "logs", "events", "top", "explain"]
-                .iter()
-                .any(|verb| line.starts_with(verb));
             let is_leaked = Language::ALL
                 .iter()
                 .any(|language| text.has(*language) && text.get(*language).contains(&line));
-            if changes && is_leaked && line.len() >= LEAK_MIN {
+            if is_leaked && line.len() >= LEAK_MIN {
                 let hint =
                     "the third hint may give the whole answer, the first two must not".to_owned();
                 self.error(

@@ -13,7 +13,7 @@ use podlab_model::yaml;
 
 use super::document::{Content, Document, Marker, Snippet};
 use super::programs;
-use crate::script::only_looks;
+use crate::script::{Effect, only_looks};
 
 const EDITORS: [&str; 5] = ["vi", "vim", "nano", "emacs", "code"];
 const KEYWORDS: [&str; 5] = ["for", "while", "until", "if", "case"];
@@ -366,7 +366,5 @@ fn manifest(text: &str, file: Option<&str>) -> Piece {
 
 /// Whether a command cannot bring a check any closer.
 pub(super) fn changes_nothing(command: &str) -> bool {
-    let is_alone = !command.contains(['>', ';', '&', '|', '\n']);
-    let program = command.split(' ').next().unwrap_or(command);
-    is_alone && matches!(program, "cd" | "sleep") || only_looks(command)
+    Effect::of(command) < Effect::Change
 }

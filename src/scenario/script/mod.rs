@@ -4,20 +4,20 @@
 //! an operator of the shell and without a variable that the script has set. Its words are taken
 //! literally: `$HOME`, `*` and `{a,b}` stay as they are. Everything else is [`Command::Shell`].
 //!
-//! Reading order: `reader`, `simple`, `outline`, `looking`.
+//! Reading order: `reader`, `simple`, `outline`, `effect`.
 //!
 //! [`Command::Shell`]: crate::Command::Shell
 
+mod effect;
 mod endless;
-mod looking;
 mod outline;
 mod reader;
 mod simple;
 #[cfg(test)]
 mod tests;
 
+pub use effect::{Effect, only_looks};
 pub use endless::{has_word, is_endless};
-pub use looking::only_looks;
 pub(crate) use outline::Call;
 pub use reader::ScriptReader;
 pub(crate) use reader::{calls_in, outline_of};

@@ -2,8 +2,6 @@
 
 use podlab_cluster::Cluster;
 use podlab_engine::SimDuration;
-use podlab_kubectl::completion::complete;
-use podlab_kubectl::ssh::is_ssh;
 use podlab_kubectl::words;
 use podlab_model::{Kind, ObjectKey, Pod};
 use podlab_scenario::script::only_looks;
@@ -26,7 +24,7 @@ pub(super) fn lines(
     let output = terminal.output(command);
     let status = command.ending.and_then(|ending| ending.status);
     let was_refused = status == Some(NOT_FOUND) || status == Some(1) && is_refusal(&output);
-    if was_refused && !command.has_got_keys || only_looks(&with_kubectl(&command.line)) {
+    if was_refused && !command.has_got_keys || only_looks(&command.line) {
         return Some(Vec::new());
     }
 
@@ -63,14 +61,6 @@ pub(super) fn lines(
 
 fn without_kubectl(line: &str) -> &str {
     line.strip_prefix("kubectl ").or(line.strip_prefix("k ")).unwrap_or(line)
-}
-
-/// At the prompt the word `kubectl` may be left out.
-fn with_kubectl(line: &str) -> String {
-    let first = line.split(' ').next().unwrap_or_default();
-    let verbs = complete(first, first.len(), "", &|_, _| Vec::new());
-    let is_implied = verbs.iter().any(|verb| verb == first) && !is_ssh(line);
-    if is_implied { format!("kubectl {line}") } else { line.to_owned() }
 }
 
 /// `object` is as kubectl reports it: `deployment.apps/web`.

@@ -3,11 +3,12 @@
 use std::sync::Arc;
 
 use podlab_engine::{SimTime, Sort};
-use podlab_scenario::words::Word;
+use podlab_scenario::script::Effect;
 use podlab_session::Input;
 use podlab_session::teacher::Author;
+use podlab_terminal::{Command, Terminal};
 
-use super::story_commands;
+use super::node_shell;
 use crate::action::ClassCommand;
 use crate::locale::minutes_and_seconds;
 use crate::screen::ui_command::UiCommand;
@@ -16,9 +17,6 @@ use crate::wording::fault_effect;
 
 /// Of more deeds, only the last are listed.
 const DEEDS_MAX: usize = 8;
-/// The programs that only look, beside the read-only commands of kubectl.
-const LOOKING: [&str; 11] =
-    ["ls", "cd", "pwd", "clear", "history", "less", "man", "help", "watch", "explain", "exit"];
 
 /// A command or a fault that has changed something.
 pub(crate) struct Deed {
@@ -35,14 +33,10 @@ pub(crate) fn deeds(context: &ScreenContext<'_>) -> Vec<Deed> {
 
     let teachers_turns = session.teachers_turns();
     let mut deeds: Vec<(SimTime, String)> = Vec::new();
-    for command in active.commands() {
-        let has_failed =
-            command.ending.is_some_and(|ending| ending.status.is_some_and(|it| it != 0));
-        let line = command.line.lines().next().unwrap_or_default().trim();
-        if !has_failed && changes_something(line) && !teachers_turns.contain(command.started_at) {
-            deeds.push((command.started_at, line.to_owned()));
-        }
+    for terminal in active.screens() {
+        deeds.extend(terminal.commands().iter().flat_map(|command| changes(terminal, command)));
     }
+    deeds.retain(|(at, _)| !teachers_turns.contain(*at));
     for (author, entry) in session.authored_inputs() {
         if let (Author::Learner, Input::Fault(fault)) = (author, &entry.input) {
             let name = context.text(fault_effect::caption(fault));
@@ -60,15 +54,21 @@ pub(crate) fn deeds(context: &ScreenContext<'_>) -> Vec<Deed> {
     last.into_iter().map(deed).collect()
 }
 
-fn changes_something(line: &str) -> bool {
-    let Some(program) = line.split_whitespace().next() else { return false };
-    let is_own_word = Word::from_name(program).is_some_and(|word| word != Word::Fault);
-    let only_prints = program == "cat" && !line.contains(['>', '|']) || line.ends_with("--help");
+/// A command with its instant, if it has changed something. For a login, those that were typed on
+/// the node.
+fn changes(terminal: &Terminal, command: &Command) -> Vec<(SimTime, String)> {
+    if let Some(host) = node_shell::login_host(&command.line) {
+        let typed = terminal.replies(command).into_iter();
+        let changing = typed.filter(|(_, line)| Effect::of(line) == Effect::Change);
+        return changing.map(|(at, line)| (at, format!("{host}: {line}"))).collect();
+    }
 
-    !is_own_word
-        && !only_prints
-        && !LOOKING.contains(&program)
-        && !story_commands::is_read_only(line)
+    let has_failed = command.ending.is_some_and(|ending| ending.status.is_some_and(|it| it != 0));
+    if has_failed || Effect::of(&command.line) < Effect::Change {
+        return Vec::new();
+    }
+    let first_line = command.line.lines().next().unwrap_or_default();
+    vec![(command.started_at, first_line.trim().to_owned())]
 }
 
 /// The lesson that follows a finished one.

@@ -1,5 +1,6 @@
 //! The commands in the text of a lesson, which the prompt suggests.
 
+use podlab_scenario::script::only_looks;
 use podlab_scenario::spec::Step;
 use podlab_session::Session;
 
@@ -12,12 +13,6 @@ const PROGRAMS: [&str; 19] = [
     "kubectl", "k", "helm", "vi", "vim", "nano", "cat", "ssh", "scp", "dcim", "watch", "openssl",
     "jq", "yq", "sed", "curl", "export", "docker", "podman",
 ];
-/// Commands that change nothing.
-const READ_ONLY: [&str; 7] =
-    ["curl ", "get ", "describe ", "logs ", "events", "top ", "rollout status "];
-const READ_ONLY_DCIM: [&str; 5] =
-    ["dcim status", "dcim racks", "dcim servers", "dcim repairs", "dcim help"];
-const READ_ONLY_IN_CONTAINER: [&str; 6] = [" ls", " cat", " env", " wget", " curl", " ps"];
 
 /// A command for the workstation.
 struct StoryCommand {
@@ -61,14 +56,14 @@ pub(crate) fn keeps_step(context: &ScreenContext<'_>) -> bool {
     }
 
     // The end of a lesson waits only for a look at what a command has done.
-    let mut from_change = commands.iter().skip_while(|command| is_read_only(&command.line));
-    from_change.any(|command| is_read_only(&command.line))
+    let mut from_change = commands.iter().skip_while(|command| only_looks(&command.line));
+    from_change.any(|command| only_looks(&command.line))
 }
 
 /// Whether the story has a command that changes something, and that was not run yet.
 pub(crate) fn has_change_left(context: &ScreenContext<'_>) -> bool {
     let commands = for_workstation(context);
-    commands.iter().any(|command| !is_read_only(&command.line) && !is_done(context, command))
+    commands.iter().any(|command| !only_looks(&command.line) && !is_done(context, command))
 }
 
 fn present_host(context: &ScreenContext<'_>) -> Option<String> {
@@ -110,7 +105,7 @@ fn for_workstation(context: &ScreenContext<'_>) -> Vec<StoryCommand> {
     }));
 
     if lesson.is_behind() {
-        commands.retain(|command| is_read_only(&command.line));
+        commands.retain(|command| only_looks(&command.line));
     }
     commands
 }
@@ -137,7 +132,7 @@ pub fn next(context: &ScreenContext<'_>, typed: &str) -> Option<usize> {
         .map(|place| place + 1);
     let again = behind.filter(|place| {
         commands.get(*place).is_some_and(|next| {
-            extends(&next.line, typed) && !is_read_only(&next.line) && next.on_node.is_empty()
+            extends(&next.line, typed) && !only_looks(&next.line) && next.on_node.is_empty()
         })
     });
 
@@ -246,16 +241,5 @@ fn skipped_commands(context: &ScreenContext<'_>, step: &Step) -> Vec<StoryComman
     let Some(last) = commands.iter().rposition(|command| is_done(context, command)) else {
         return Vec::new();
     };
-    commands.into_iter().skip(last + 1).filter(|command| is_read_only(&command.line)).collect()
-}
-
-pub(super) fn is_read_only(command: &str) -> bool {
-    let command = command_line::without_kubectl(command);
-    if command.contains(" --dry-run") {
-        return true;
-    }
-    match command.strip_prefix("exec ").and_then(|rest| rest.split_once(" --")) {
-        Some((_, inside)) => READ_ONLY_IN_CONTAINER.iter().any(|word| inside.starts_with(word)),
-        None => READ_ONLY.iter().chain(&READ_ONLY_DCIM).any(|word| command.starts_with(word)),
-    }
+    commands.into_iter().skip(last + 1).filter(|command| only_looks(&command.line)).collect()
 }

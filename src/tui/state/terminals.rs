@@ -72,8 +72,13 @@ impl ActiveSession {
 
     /// The commands of all terminals, also of closed ones.
     pub(crate) fn commands(&self) -> impl Iterator<Item = &Command> {
+        self.screens().flat_map(Terminal::commands)
+    }
+
+    /// The screens of all terminals, also of those whose shell has ended.
+    pub(crate) fn screens(&self) -> impl Iterator<Item = &Terminal> {
         let workstation = self.session.cluster().workstation();
         let terminals = (0..TERMINALS_MAX).filter_map(move |number| workstation.terminal(number));
-        terminals.flat_map(|terminal| terminal.screen().commands())
+        terminals.map(|terminal| terminal.screen())
     }
 }

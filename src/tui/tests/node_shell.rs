@@ -97,3 +97,19 @@ fn keys_of_other_screens_never_type_into_the_shell_of_a_node() {
     expect(&mut app, "esc : 'nodes' enter e", &["[2 "]);
     expect(&mut app, "f3", &["[1 ", "# cat /etc/hostname  (right"]);
 }
+
+#[test]
+fn the_end_lists_what_has_changed_something_also_on_a_node() {
+    let mut app = app(Language::English, plain());
+    app.attach(START.clone());
+    app.settle();
+    let looks = "'echo hi' enter 'helm list' enter 'cd /tmp' enter";
+    let on_node = "'ssh master-1' enter 'hostname' enter 'touch again' enter 'exit' enter";
+    let changes = "'ls > made.txt' enter 'create namespace tea' enter";
+
+    let keys = format!("enter ; {looks} {on_node} {changes} esc");
+    let shown = expect(&mut app, &keys, &["What you did"]);
+    let timed = shown.lines().filter_map(|row| row.strip_prefix("│  0:"));
+    let listed: Vec<&str> = timed.map(|row| row[3..].trim_end_matches([' ', '│', '┃'])).collect();
+    assert_eq!(listed, ["master-1: touch again", "ls > made.txt", "create namespace tea"]);
+}
