@@ -3,7 +3,7 @@
 use std::ops::Deref;
 use std::sync::Arc;
 
-use podlab_engine::{SimTime, VecMap};
+use podlab_engine::{SimTime, SortedMap};
 
 use super::errno::Errno;
 use crate::image::Executable;
@@ -88,12 +88,12 @@ pub struct Directory {
 /// Shared between clones until one of them writes. A lazy directory is built at the first read.
 #[derive(Clone, Debug)]
 enum Entries {
-    Stored(Arc<VecMap<Arc<str>, Node>>),
+    Stored(Arc<SortedMap<Arc<str>, Node>>),
     Lazy(Lazy<Entries>),
 }
 
 impl Entries {
-    fn make_mut(&mut self) -> &mut VecMap<Arc<str>, Node> {
+    fn make_mut(&mut self) -> &mut SortedMap<Arc<str>, Node> {
         match self {
             Self::Stored(entries) => Arc::make_mut(entries),
             Self::Lazy(_) => {
@@ -105,7 +105,7 @@ impl Entries {
 }
 
 impl Deref for Entries {
-    type Target = Arc<VecMap<Arc<str>, Node>>;
+    type Target = Arc<SortedMap<Arc<str>, Node>>;
 
     fn deref(&self) -> &Self::Target {
         match self {
@@ -142,7 +142,7 @@ impl File {
         self.len() == 0
     }
 
-    /// The stored bytes, without the unstored trailing zeros.
+    /// The stored bytes, without the zeros at the end that [`View::read`](super::View::read) adds.
     #[must_use]
     pub fn bytes(&self) -> Arc<Vec<u8>> {
         match &self.content {
@@ -275,8 +275,9 @@ impl Directory {
         if rest.is_empty() {
             return Ok(entries.insert(first.as_ref().into(), node));
         }
-        let next =
-            entries.get_or_insert_with(first.as_ref().into(), || Node::Directory(Self::default()));
+        let next = entries
+            .entry(first.as_ref().into())
+            .or_insert_with(|| Node::Directory(Self::default()));
         match next {
             Node::Directory(next) => next.put(rest, node),
             _ => Err(Errno::NotDirectory),
