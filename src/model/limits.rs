@@ -27,6 +27,9 @@ pub const OUTPUT_BYTES: usize = 16 << 20;
 /// Bytes that a tool such as `sort` holds to work on its whole input.
 pub const TOOL_INPUT_BYTES: u64 = 32 << 20;
 
+/// Bytes of the files that a command such as `tar` or `kubectl` reads whole, by their true lengths.
+pub const READ_BYTES: u64 = 64 << 20;
+
 /// Words that a shell makes of one brace expansion, and arguments of one command.
 pub const SHELL_WORDS: usize = 1_000_000;
 

@@ -5,6 +5,7 @@
 //! links, sockets and named pipes, extended attributes, locks.
 
 mod census;
+pub mod content;
 pub mod device;
 pub mod errno;
 pub mod host;

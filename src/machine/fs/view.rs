@@ -6,9 +6,9 @@ use std::sync::Arc;
 use podlab_engine::{SimTime, SortedSet};
 
 use super::errno::Errno;
-use super::path;
 use super::tree::{Directory, File, Node};
 use super::volume::Volumes;
+use super::{content, path};
 use crate::cri::{Mount, MountSource, VolumeHandle};
 use crate::security::Confinement;
 
@@ -423,13 +423,10 @@ impl View<'_> {
         }
     }
 
+    /// All bytes of a file. It fails with [`Errno::TooLong`] for one that is longer than
+    /// [`READ_BYTES`](podlab_model::limits::READ_BYTES).
     pub fn read(&self, path: &str) -> Result<Arc<Vec<u8>>, Errno> {
-        match self.find(path)? {
-            NodeRef::File(file) if !self.has_permission(file.meta, 4) => Err(Errno::Denied),
-            NodeRef::File(file) => self.check_profile(path, 'r').map(|()| file.bytes()),
-            NodeRef::Directory(_) => Err(Errno::IsDirectory),
-            NodeRef::Link(_) => Err(Errno::NotFound),
-        }
+        content::whole(path, content::open(self, path)?).map_err(|_| Errno::TooLong)
     }
 
     /// The names in a folder, mount points included, sorted.

@@ -4,13 +4,15 @@ use std::sync::Arc;
 
 use jiff::Timestamp;
 use podlab_engine::{CauseId, SimTime};
+use podlab_model::limits::FILE_BYTES;
 use podlab_model::time::EPOCH_UNIX_SECONDS;
 
 use super::Output;
 use crate::cri::MachineEventKind;
-use crate::fs::{Errno, File, Node, View, path};
+use crate::fs::{Errno, File, Node, View, content, path};
 use crate::kernel::Kernel;
 use crate::kernel::container::Environment;
+use crate::kernel::limits::loses_bytes;
 use crate::kernel::process::{HostPid, Process};
 
 /// The guest's process and kernel, borrowed for one step.
@@ -152,9 +154,15 @@ impl<'k, 'm> GuestContext<'k, 'm> {
         path::absolute(&self.cwd(), file)
     }
 
+    /// All bytes of a file. If it is too large for podlab, the process is told so on its standard
+    /// error, and the error is [`Errno::TooLong`].
     pub fn read(&mut self, file: &str) -> Result<Arc<Vec<u8>>, Errno> {
-        let file = self.absolute_path(file);
-        self.view()?.read(&file)
+        let path = self.absolute_path(file);
+        let bytes = content::whole(file, content::open(&self.view()?, &path)?);
+        bytes.map_err(|refusal| {
+            self.kernel.explain_limit(&refusal.to_string());
+            Errno::TooLong
+        })
     }
 
     /// Without a byte order mark.
@@ -178,7 +186,13 @@ impl<'k, 'm> GuestContext<'k, 'm> {
 
     pub fn append(&mut self, file: &str, bytes: &[u8]) -> Result<(), Errno> {
         let file = self.absolute_path(file);
-        self.view()?.write(&file, None, bytes).map(|_| ())
+        let end = self.view()?.write(&file, None, bytes)?;
+
+        // A server that appends to its log hears of it only once.
+        if end.saturating_sub(bytes.len() as u64) <= FILE_BYTES && loses_bytes(bytes, end) {
+            self.kernel.explain_unstored(&file);
+        }
+        Ok(())
     }
 
     /// The entry names of a directory.

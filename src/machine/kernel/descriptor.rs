@@ -3,11 +3,12 @@
 use std::sync::Arc;
 
 use super::Kernel;
+use super::limits::loses_bytes;
 pub use super::pipe::Pipe;
 use super::process::{HostPid, WaitReason};
 use crate::cri::{ContainerId, ExecId, LogStream};
 use crate::fs::view::NodeRef;
-use crate::fs::{Errno, View, device};
+use crate::fs::{Errno, View, content, device};
 use podlab_model::limits::FILE_BYTES;
 
 /// The kernel's parameters, which root on the machine itself may write.
@@ -28,6 +29,8 @@ pub struct PipeId(pub u64);
 pub struct OpenFile {
     pub kind: OpenKind,
     references: u32,
+    /// Whether its writer has been told that the file does not store all that it is given.
+    has_lost_bytes: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -113,7 +116,7 @@ impl Kernel<'_> {
         }
 
         let id = OpenId(self.shared.allocate_id());
-        self.sandbox.open.insert(id, OpenFile { kind, references: 1 });
+        self.sandbox.open.insert(id, OpenFile { kind, references: 1, has_lost_bytes: false });
         id
     }
 
@@ -305,22 +308,11 @@ impl Kernel<'_> {
         let view = self.view(handle.container, handle.user).ok_or(Errno::NotFound)?;
         // The path of a handle already includes the `chroot` directory.
         let view = View { base: Arc::default(), ..view };
-        let bytes = view.read(&handle.path)?;
-        let length = match view.find(&handle.path) {
-            Ok(NodeRef::File(file)) => file.len().max(bytes.len() as u64),
-            _ => bytes.len() as u64,
-        };
-        let start = handle.offset.min(length);
-        let count = (length - start).min(limit as u64) as usize;
+        let file = content::open(&view, &handle.path)?;
+        let start = handle.offset.min(file.len());
+        let chunk = content::part(file, start, limit);
 
-        // The zeros at the end of a file are not stored.
-        let stored =
-            usize::try_from(start).ok().and_then(|start| bytes.get(start..)).unwrap_or(&[]);
-        let mut chunk = vec![0; count];
-        let stored = &stored[..stored.len().min(count)];
-        chunk[..stored.len()].copy_from_slice(stored);
-
-        self.seek(id, start + count as u64);
+        self.seek(id, start + chunk.len() as u64);
         Ok(if chunk.is_empty() { ReadOutcome::Eof } else { ReadOutcome::Bytes(chunk) })
     }
 
@@ -418,7 +410,13 @@ impl Kernel<'_> {
 
         // The first write may copy what the file shared with another, or store its zeros.
         self.shared.activity += end.saturating_sub(handle.offset).min(FILE_BYTES);
-        self.explain_if_unstored(&handle.path, bytes, end);
+        if let Some(open) = self.sandbox.open.get_mut(&id)
+            && !open.has_lost_bytes
+            && loses_bytes(bytes, end)
+        {
+            open.has_lost_bytes = true;
+            self.explain_unstored(&handle.path);
+        }
 
         self.seek(id, end);
         Ok(WriteOutcome::Bytes(bytes.len()))
@@ -490,7 +488,7 @@ impl Kernel<'_> {
 /// Checks, creates or truncates the file, as `mode` requires.
 fn apply_open_mode(view: &mut View<'_>, path: &str, mode: OpenMode) -> Result<(), Errno> {
     match mode {
-        OpenMode::Read => view.read(path).map(|_| ()),
+        OpenMode::Read => content::open(view, path).map(drop),
         OpenMode::NoClobber if matches!(view.find(path), Ok(NodeRef::File(_))) => {
             Err(Errno::Exists)
         }

@@ -112,15 +112,16 @@ impl Kernel<'_> {
         ));
     }
 
-    /// Speaks up if `bytes`, written up to the offset `end`, are the first that a file does not
-    /// store.
-    pub(super) fn explain_if_unstored(&mut self, path: &str, bytes: &[u8], end: u64) {
-        let start = end.saturating_sub(bytes.len() as u64);
-        if start <= FILE_BYTES && FILE_BYTES < end && bytes.iter().any(|byte| *byte != 0) {
-            let size = FILE_BYTES >> 20;
-            self.explain_limit(&format!(
-                "only the first {size} MiB of {path} are stored; the rest reads as zeros"
-            ));
-        }
+    pub(crate) fn explain_unstored(&mut self, path: &str) {
+        let size = FILE_BYTES >> 20;
+        self.explain_limit(&format!(
+            "only the first {size} MiB of {path} are stored; the rest reads as zeros"
+        ));
     }
+}
+
+/// Whether some of `bytes`, written up to the offset `end`, will not be read back.
+pub(crate) fn loses_bytes(bytes: &[u8], end: u64) -> bool {
+    let unstored = end.saturating_sub(FILE_BYTES).min(bytes.len() as u64) as usize;
+    bytes[bytes.len() - unstored..].iter().any(|byte| *byte != 0)
 }

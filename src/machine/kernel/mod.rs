@@ -23,7 +23,7 @@ pub mod mount_table;
 mod permission;
 mod pipe;
 pub mod process;
-mod procfs;
+pub(crate) mod procfs;
 pub mod run;
 pub mod sandbox;
 pub mod settings;

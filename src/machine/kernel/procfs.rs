@@ -305,7 +305,8 @@ impl Kernel<'_> {
 }
 
 /// Whether a path, absolute or relative to the root, leads into `/proc` or `/sys`.
-fn is_generated(path: &str) -> bool {
+#[must_use]
+pub fn is_generated(path: &str) -> bool {
     matches!(path.trim_start_matches(['/', '.']).split('/').next(), Some("proc" | "sys"))
 }
 

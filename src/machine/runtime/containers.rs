@@ -10,7 +10,7 @@ use crate::cri::{
     LogLine, MachineEvent, MachineEventKind, MountSource, ProcessInfo, RuntimeError, SandboxId,
     SignalRecord, SignalSender,
 };
-use crate::fs::{File, Node, path};
+use crate::fs::{File, Node, content, path};
 use crate::image::Image;
 use crate::kernel::container::{Container, Log};
 use crate::kernel::environment::Variables;
@@ -280,11 +280,9 @@ impl Machine {
         let parts = path::parts("/", path.unwrap_or(DEFAULT_TERMINATION_FILE));
         let Some(Node::File(file)) = container.root.get(&parts) else { return String::new() };
 
-        let bytes = file.bytes();
-
         // The end of a long message is kept, as the kubelet does.
-        let start = bytes.len().saturating_sub(TERMINATION_MESSAGE_MAX);
-        String::from_utf8_lossy(&bytes[start..]).into_owned()
+        let start = file.len().saturating_sub(TERMINATION_MESSAGE_MAX as u64);
+        String::from_utf8_lossy(&content::part(file, start, TERMINATION_MESSAGE_MAX)).into_owned()
     }
 
     /// Runs a command in a running container. Completes with [`MachineEventKind::ExecFinished`],
