@@ -48,6 +48,30 @@ impl OutputQueue {
 
 /// A process that buffers more input than this runs out of memory. podlab's own limit.
 const BUFFER_MAX: usize = 32 << 20;
+const READ_SIZE: usize = 4_096;
+
+/// The longest line that is buffered. podlab's own limit.
+pub const LINE_MAX: usize = 8 << 20;
+
+/// Checks the unfinished line that the running process holds.
+///
+/// # Errors
+/// The step that ends the process, after a message.
+pub fn check_line_length(bytes: usize, kernel: &mut Kernel<'_>) -> Result<(), Step> {
+    check_length(bytes, LINE_MAX, "one line", kernel)
+}
+
+fn check_length(bytes: usize, max: usize, what: &str, kernel: &mut Kernel<'_>) -> Result<(), Step> {
+    if bytes <= max {
+        return Ok(());
+    }
+
+    let size = max >> 20;
+    kernel.explain_limit(&format!(
+        "a command holds at most {size} MiB of {what}, which is podlab's own limit"
+    ));
+    Err(Step::Exit(ExitStatus::OomKilled))
+}
 
 /// A buffered reader on a file descriptor.
 #[derive(Clone, Debug, Default)]
@@ -55,6 +79,8 @@ pub struct LineReader {
     /// Defaults to 0, stdin.
     fd: i32,
     bytes: Vec<u8>,
+    /// The length of the prefix of `bytes` known to hold no newline.
+    searched: usize,
     is_eof: bool,
 }
 
@@ -93,7 +119,9 @@ impl LineReader {
         kernel: &mut Kernel<'_>,
     ) -> Result<Option<String>, Step> {
         loop {
-            if let Some(end) = self.bytes.iter().position(|byte| *byte == b'\n') {
+            let from = std::mem::take(&mut self.searched);
+            if let Some(length) = self.bytes[from..].iter().position(|byte| *byte == b'\n') {
+                let end = from + length;
                 let line: Vec<u8> = self.bytes.drain(..=end).collect();
                 return Ok(Some(String::from_utf8_lossy(&line[..end]).into_owned()));
             }
@@ -101,6 +129,7 @@ impl LineReader {
                 let last = std::mem::take(&mut self.bytes);
                 return Ok((!last.is_empty()).then(|| String::from_utf8_lossy(&last).into_owned()));
             }
+            self.searched = self.bytes.len();
             self.fill_buffer(host, kernel)?;
         }
     }
@@ -111,15 +140,15 @@ impl LineReader {
         while !self.is_eof {
             self.fill_buffer(host, kernel)?;
         }
+        self.searched = 0;
         Ok(std::mem::take(&mut self.bytes))
     }
 
     fn fill_buffer(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<(), Step> {
-        if self.bytes.len() > BUFFER_MAX {
-            return Err(Step::Exit(ExitStatus::OomKilled));
-        }
-        match descriptor(self.fd, host, kernel).map(|open| kernel.read(open, 4_096)) {
+        check_length(self.bytes.len(), BUFFER_MAX, "its input", kernel)?;
+        match descriptor(self.fd, host, kernel).map(|open| kernel.read(open, READ_SIZE)) {
             Some(Ok(ReadOutcome::Bytes(bytes))) => self.bytes.extend(bytes),
+            Some(Ok(ReadOutcome::Zeros)) => self.bytes.extend_from_slice(&[0; READ_SIZE]),
             Some(Ok(ReadOutcome::WouldBlock(pipe))) => {
                 return Err(Step::Wait(WaitReason::Pipe(pipe), None));
             }

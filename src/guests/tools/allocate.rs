@@ -1,9 +1,12 @@
 //! `dd`, `fallocate` and `truncate`: create zero-filled files, which is enough to fill a disk.
 
-use podlab_machine::fs::Errno;
+use podlab_machine::fs::view::NodeRef;
+use podlab_machine::fs::{Errno, Meta, Node, View, content};
 use podlab_machine::guest::Context;
 use podlab_machine::image::spec::parse_bytes;
 use podlab_machine::options::Arguments;
+
+use crate::paced::{EachOperand, Planned, run_to_end};
 
 /// `4k`, `10M`, `1G`, in powers of 1024.
 pub(super) fn parse_size(text: &str) -> Option<u64> {
@@ -22,6 +25,10 @@ pub(super) fn parse_size(text: &str) -> Option<u64> {
 /// `fallocate -l size file`, `truncate -s size file…`. podlab has no sparse files, so `truncate`
 /// also allocates the space.
 pub fn fallocate(context: &mut Context<'_, '_>) -> i32 {
+    run_to_end(plan_fallocate(context), context)
+}
+
+pub(crate) fn plan_fallocate(context: &mut Context<'_, '_>) -> Planned<EachOperand> {
     let is_fallocate = context.name() == "fallocate";
     let arguments = Arguments::parse(&context.argv[1..], "lso");
     let wanted = arguments.value(if is_fallocate { 'l' } else { 's' });
@@ -33,36 +40,46 @@ pub fn fallocate(context: &mut Context<'_, '_>) -> i32 {
             (None, false) => "you must specify either '--size' or '--reference'".to_owned(),
         };
         context.print_error(&text);
-        return 1;
+        return Err(1);
     };
 
-    let mut status = 0;
-    for operand in &arguments.operands {
-        let file = context.path(operand);
+    Ok(EachOperand::new(&arguments.operands, move |operand, context, pace| {
+        let path = context.path(operand);
         let result = context.view().and_then(|mut view| {
-            let length = match view.find(&file) {
-                Ok(podlab_machine::fs::view::NodeRef::File(found)) => found.len(),
-                _ => 0,
-            };
-            if length > size && !is_fallocate {
-                view.truncate(&file)?;
-                return view.write_zeros(&file, size).map(|written| written == size);
+            if !is_fallocate {
+                pace.count_bytes(shorten(&mut view, &path, size)?);
             }
-            view.touch(&file)?;
-            let missing = size.saturating_sub(length);
-            view.write_zeros(&file, missing).map(|written| written == missing)
+            lengthen(&mut view, &path, size)
         });
+        let Err(error) = result else { return 0 };
 
-        if let Some(error) =
-            result.map_or_else(Some, |is_done| (!is_done).then_some(Errno::NoSpace))
-        {
-            let text =
-                if is_fallocate { "fallocate failed".to_owned() } else { operand.to_string() };
-            context.print_error(&format!("{text}: {error}"));
-            status = 1;
-        }
+        let text = if is_fallocate { "fallocate failed" } else { operand };
+        context.print_error(&format!("{text}: {error}"));
+        1
+    }))
+}
+
+/// Cuts a file that is longer than `size` down to what it stores of its first `size` bytes. Returns
+/// how many bytes that has copied.
+fn shorten(view: &mut View<'_>, path: &str, size: u64) -> Result<usize, Errno> {
+    let Ok(NodeRef::File(file)) = view.find(path) else { return Ok(0) };
+    if file.len() <= size {
+        return Ok(0);
     }
-    status
+
+    let kept = content::part(file, 0, size.min(file.bytes().len() as u64) as usize);
+    let meta = Meta { modified: view.now, ..file.meta };
+    view.put_node(path, Node::File(content::file_of(&kept, meta)))?;
+    Ok(kept.len())
+}
+
+/// Creates a file if it is missing, and adds zeros until it has `size` bytes.
+fn lengthen(view: &mut View<'_>, path: &str, size: u64) -> Result<(), Errno> {
+    view.touch(path)?;
+    let NodeRef::File(file) = view.find(path)? else { return Err(Errno::IsDirectory) };
+
+    let missing = size.saturating_sub(file.len());
+    if view.write_zeros(path, missing)? == missing { Ok(()) } else { Err(Errno::NoSpace) }
 }
 
 /// `dd if=/dev/zero of=file bs=1M count=10`: fills a disk with zeros that are not stored.

@@ -1,33 +1,82 @@
 //! `cp` and `mv`.
 
+use std::sync::Arc;
+
 use podlab_machine::fs::view::NodeRef;
-use podlab_machine::fs::{Errno, Meta, Node, View, path};
-use podlab_machine::guest::Context;
+use podlab_machine::fs::{Errno, Meta, Node, View, content, path};
+use podlab_machine::guest::{Context, Pace, Step};
 use podlab_machine::image::executable::Flavour;
 
 use super::files::destination;
+use crate::paced::{FileWork, Planned, run_to_end};
 use crate::usage::{CommandLine, fail_usage};
+
+/// A running `cp` or `mv`.
+#[derive(Clone, Debug)]
+pub(crate) struct Transfers {
+    line: Arc<CommandLine>,
+    is_move: bool,
+    /// Those that have not been started, the next one last.
+    sources: Vec<String>,
+    target: String,
+    current: Option<Transfer>,
+    status: i32,
+}
+
+/// The copying or moving of one source.
+#[derive(Clone, Debug)]
+struct Transfer {
+    source: String,
+    /// The new name, for messages.
+    name: String,
+    /// The next one last.
+    tasks: Vec<Task>,
+}
+
+#[derive(Clone, Debug)]
+enum Task {
+    Move {
+        from: String,
+        to: String,
+        node: Node,
+    },
+    Copy {
+        to: String,
+        node: Node,
+    },
+    /// Gives a directory that has been made and filled what it takes over from its source.
+    Finish {
+        to: String,
+        source: Meta,
+    },
+}
 
 /// `cp [-r] source… target`
 pub fn cp(context: &mut Context<'_, '_>) -> i32 {
-    transfer_all(context, false)
+    run_to_end(plan_cp(context), context)
 }
 
 /// `mv source… target`
 pub fn mv(context: &mut Context<'_, '_>) -> i32 {
-    transfer_all(context, true)
+    run_to_end(plan_mv(context), context)
 }
 
-fn transfer_all(context: &mut Context<'_, '_>, is_move: bool) -> i32 {
+pub(crate) fn plan_cp(context: &mut Context<'_, '_>) -> Planned<Transfers> {
+    plan(context, false)
+}
+
+pub(crate) fn plan_mv(context: &mut Context<'_, '_>) -> Planned<Transfers> {
+    plan(context, true)
+}
+
+fn plan(context: &mut Context<'_, '_>, is_move: bool) -> Planned<Transfers> {
     let line = CommandLine::of(context);
     let (sources, target) = match (&line.operands[..], line.value("-t")) {
-        ([], _) => return fail_usage("missing file operand", context),
+        ([], _) => return Err(fail_usage("missing file operand", context)),
         (all, Some(directory)) => (all, directory),
         ([only], None) => {
-            return fail_usage(
-                &format!("missing destination file operand after '{only}'"),
-                context,
-            );
+            let text = format!("missing destination file operand after '{only}'");
+            return Err(fail_usage(&text, context));
         }
         ([sources @ .., target], None) => (sources, target.as_str()),
     };
@@ -37,35 +86,78 @@ fn transfer_all(context: &mut Context<'_, '_>, is_move: bool) -> i32 {
         let directory = context.path(target);
         if let Err(error) = context.view().and_then(|view| view.list(&directory)) {
             context.print_error(&format!("target '{target}': {error}"));
-            return 1;
+            return Err(1);
         }
     }
 
-    let mut status = 0;
-    for source in sources {
-        match transfer(context, source, target, is_move, &line) {
-            Ok(Some(name)) if line.has("-v") => {
-                let verb = if is_move && context.flavour == Flavour::Gnu { "renamed " } else { "" };
-                context.print_line(&format!("{verb}'{source}' -> '{name}'"));
-            }
-            Ok(_) => {}
-            Err(message) => {
-                context.print_error(&message);
-                status = 1;
-            }
-        }
-    }
-    status
+    let sources = sources.iter().rev().cloned().collect();
+    let target = target.to_owned();
+    Ok(Transfers { line: Arc::new(line), is_move, sources, target, current: None, status: 0 })
 }
 
-/// Copies or moves one source and returns its new name, unless it is left alone. The error is the message to print.
-fn transfer(
+impl FileWork for Transfers {
+    fn advance(&mut self, context: &mut Context<'_, '_>, _: &mut Pace) -> Result<(), Step> {
+        // A move follows its checks without a pause, in which the source could change.
+        let transfer = match self.current.take() {
+            Some(transfer) => Ok(Some(transfer)),
+            None => {
+                let source = self.sources.pop().ok_or(Step::exit(self.status))?;
+                prepare(context, &source, &self.target, self.is_move, &self.line)
+            }
+        };
+
+        match transfer.and_then(|it| it.map_or(Ok(None), |it| self.go_on(it, context))) {
+            Ok(transfer) => self.current = transfer,
+            Err(message) => {
+                context.print_error(&message);
+                self.status = 1;
+            }
+        }
+        Ok(())
+    }
+}
+
+impl Transfers {
+    /// Does the next task, and returns the transfer unless that was its last. The error is the
+    /// message to print.
+    fn go_on(
+        &self,
+        mut transfer: Transfer,
+        context: &mut Context<'_, '_>,
+    ) -> Result<Option<Transfer>, String> {
+        let Transfer { source, name, tasks } = &mut transfer;
+        let is_gnu = context.flavour == Flavour::Gnu;
+        let preserves = self.line.has("-a") || self.line.has("-p");
+        let preserved = if preserves { Preserved::All } else { Preserved::Nothing };
+
+        if let Some(task) = tasks.pop() {
+            let done = context.view().and_then(|mut view| task.run(&mut view, preserved, tasks));
+            done.map_err(|error| match (is_gnu, self.is_move) {
+                (true, true) => format!("cannot move '{source}' to '{name}': {error}"),
+                (true, false) => format!("cannot create regular file '{name}': {error}"),
+                (false, _) => format!("can't create '{name}': {error}"),
+            })?;
+        }
+        if !tasks.is_empty() {
+            return Ok(Some(transfer));
+        }
+
+        if self.line.has("-v") {
+            let verb = if self.is_move && is_gnu { "renamed " } else { "" };
+            context.print_line(&format!("{verb}'{source}' -> '{name}'"));
+        }
+        Ok(None)
+    }
+}
+
+/// Checks one source; `None` if it is left alone. The error is the message to print.
+fn prepare(
     context: &mut Context<'_, '_>,
     source: &str,
     target: &str,
     is_move: bool,
     line: &CommandLine,
-) -> Result<Option<String>, String> {
+) -> Result<Option<Transfer>, String> {
     let is_recursive = is_move || line.has("-r") || line.has("-a");
     let is_gnu = context.flavour == Flavour::Gnu;
     let from = context.path(source);
@@ -94,7 +186,7 @@ fn transfer(
     if from == to {
         // rename(2) onto itself succeeds, and busybox's mv makes no check of its own.
         return if is_move && !is_gnu {
-            Ok(Some(name))
+            Ok(Some(Transfer { source: source.to_owned(), name, tasks: Vec::new() }))
         } else {
             Err(format!("'{source}' and '{name}' are the same file"))
         };
@@ -116,7 +208,9 @@ fn transfer(
         return if given.key == "-n" { Ok(None) } else { Err(refusal) };
     }
 
-    if !is_move && context.view().is_ok_and(|view| view.read(&from) == Err(Errno::Denied)) {
+    if !is_move
+        && context.view().is_ok_and(|view| content::open(&view, &from) == Err(Errno::Denied))
+    {
         let action = if is_gnu {
             format!("cannot open '{source}' for reading")
         } else {
@@ -125,19 +219,8 @@ fn transfer(
         return Err(format!("{action}: {}", Errno::Denied));
     }
 
-    let preserved =
-        if line.has("-a") || line.has("-p") { Preserved::All } else { Preserved::Nothing };
-    let placed = context.view().and_then(|mut view| {
-        if is_move { view.put_node(&to, node) } else { copy(&mut view, &to, node, preserved) }
-    });
-    let moved = placed
-        .and_then(|()| if is_move { context.view()?.remove(&from).map(drop) } else { Ok(()) });
-
-    moved.map(|()| Some(name.clone())).map_err(|error| match (is_gnu, is_move) {
-        (true, true) => format!("cannot move '{source}' to '{name}': {error}"),
-        (true, false) => format!("cannot create regular file '{name}': {error}"),
-        (false, _) => format!("can't create '{name}': {error}"),
-    })
+    let task = if is_move { Task::Move { from, to, node } } else { Task::Copy { to, node } };
+    Ok(Some(Transfer { source: source.to_owned(), name, tasks: vec![task] }))
 }
 
 /// What a copy takes over of the owner, mode and time of its source.
@@ -147,33 +230,52 @@ enum Preserved {
     All,
 }
 
-/// Merges into the target directory if it already exists.
-fn copy(view: &mut View<'_>, to: &str, node: Node, preserved: Preserved) -> Result<(), Errno> {
-    let present = meta_at(view, to);
-    match node {
-        Node::File(mut file) => {
-            let mode = file.meta.mode & 0o777 & !view.umask;
-            let group = view.group_for_new_file(to);
-            let fresh = Meta { mode, owner: view.user, group, modified: view.now };
-            file.meta = meta_of_copy(file.meta, present.unwrap_or(fresh), preserved, view);
-            view.put_node(to, Node::File(file))
-        }
-        Node::Directory(directory) => {
-            if present.is_none() {
-                // Its owner must be able to fill it, whatever mode it has in the end.
-                view.make_directory(to, directory.meta.mode & 0o777 | 0o700)?;
+impl Task {
+    /// Adds the tasks that follow from it to `tasks`.
+    fn run(
+        self,
+        view: &mut View<'_>,
+        preserved: Preserved,
+        tasks: &mut Vec<Self>,
+    ) -> Result<(), Errno> {
+        match self {
+            Self::Move { from, to, node } => {
+                view.put_node(&to, node)?;
+                view.remove(&from).map(drop)
             }
-            for (name, node) in directory.iter() {
-                copy(view, &path::absolute(to, name), node.clone(), preserved)?;
+            Self::Copy { to, node: Node::File(mut file) } => {
+                let mode = file.meta.mode & 0o777 & !view.umask;
+                let group = view.group_for_new_file(&to);
+                let fresh = Meta { mode, owner: view.user, group, modified: view.now };
+                let target = meta_at(view, &to).unwrap_or(fresh);
+                file.meta = meta_of_copy(file.meta, target, preserved, view);
+                view.put_node(&to, Node::File(file))
             }
+            // It merges into a directory that exists.
+            Self::Copy { to, node: Node::Directory(directory) } => {
+                if meta_at(view, &to).is_none() {
+                    // Its owner must be able to fill it, whatever mode it has in the end.
+                    view.make_directory(&to, directory.meta.mode & 0o777 | 0o700)?;
+                    tasks.push(Self::Finish { to: to.clone(), source: directory.meta });
+                }
 
-            // A seccomp profile may forbid chmod, so it is called only if something differs.
-            let Some(made) = meta_at(view, to).filter(|_| present.is_none()) else { return Ok(()) };
-            let mode = made.mode & (directory.meta.mode | !0o700);
-            let meta = meta_of_copy(directory.meta, Meta { mode, ..made }, preserved, view);
-            if meta == made { Ok(()) } else { view.set_meta(to, |own| *own = meta) }
+                let first = tasks.len();
+                for (name, node) in directory.iter() {
+                    tasks.push(Self::Copy { to: path::absolute(&to, name), node: node.clone() });
+                }
+                tasks[first..].reverse();
+                Ok(())
+            }
+            Self::Copy { to, node: link @ Node::Link(_) } => view.put_node(&to, link),
+            Self::Finish { to, source } => {
+                let Some(made) = meta_at(view, &to) else { return Ok(()) };
+                let mode = made.mode & (source.mode | !0o700);
+                let meta = meta_of_copy(source, Meta { mode, ..made }, preserved, view);
+
+                // A seccomp profile may forbid chmod, so it is called only if something differs.
+                if meta == made { Ok(()) } else { view.set_meta(&to, |own| *own = meta) }
+            }
         }
-        link @ Node::Link(_) => view.put_node(to, link),
     }
 }
 

@@ -1,107 +1,101 @@
 //! `du`: disk usage of files and directories.
 
-use podlab_machine::fs::{Errno, View};
-use podlab_machine::guest::Context;
+use podlab_machine::guest::{Context, Pace, Step};
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::options::Arguments;
 
-use super::ls::child_path;
-use super::ls::{FileInfo, lstat};
+use super::ls::{child_path, lstat};
 use super::memory::human_size;
+use crate::paced::{FileWork, Planned, run_to_end};
 
-struct Entry {
+/// A running `du`.
+#[derive(Clone, Debug)]
+pub(crate) struct Du {
+    letters: String,
+    max_depth: usize,
+    /// The directories that are being summed up, the innermost last. The first one stands for the
+    /// command line.
+    open: Vec<OpenDirectory>,
+    status: i32,
+}
+
+#[derive(Clone, Debug)]
+struct OpenDirectory {
     name: String,
-    depth: usize,
-    is_directory: bool,
+    /// The paths of the entries that are not counted yet, the next one last.
+    unvisited: Vec<String>,
     bytes: u64,
 }
 
 /// `du [-a] [-b] [-c] [-d depth] [-h] [-m] [-s] path…`
 pub fn du(context: &mut Context<'_, '_>) -> i32 {
-    let arguments = Arguments::parse(&context.argv[1..], "d");
-    let has = |letter: char| arguments.letters.contains(letter);
-    let is_gnu = context.flavour == Flavour::Gnu;
-    let max_depth = if has('s') { 0 } else { arguments.number('d').unwrap_or(usize::MAX) };
-
-    let here = [".".to_owned()];
-    let operands = if arguments.operands.is_empty() { &here[..] } else { &arguments.operands };
-    let mut status = 0;
-    let mut total = 0;
-    for operand in operands {
-        let file = context.path(operand);
-        let size_of_file: fn(&FileInfo) -> u64 =
-            if has('b') { |row| row.size } else { FileInfo::disk_usage };
-        match context.view().and_then(|view| walk(&view, &file, operand, size_of_file)) {
-            Ok(entries) => {
-                // The operand itself comes last and holds the sum.
-                total += entries.last().map_or(0, |entry| entry.bytes);
-                let is_shown = |entry: &&Entry| {
-                    entry.depth == 0
-                        || (entry.depth <= max_depth && (entry.is_directory || has('a')))
-                };
-                for entry in entries.iter().filter(is_shown) {
-                    context.print_line(&format!(
-                        "{}\t{}",
-                        format_size(entry.bytes, &arguments.letters, is_gnu),
-                        entry.name
-                    ));
-                }
-            }
-            Err(error) => {
-                let text =
-                    if is_gnu { format!("cannot access '{operand}'") } else { operand.clone() };
-                context.print_error(&format!("{text}: {error}"));
-                status = 1;
-            }
-        }
-    }
-
-    if has('c') {
-        context.print_line(&format!("{}\ttotal", format_size(total, &arguments.letters, is_gnu)));
-    }
-    status
+    run_to_end(plan(context), context)
 }
 
-/// Lists a tree in post-order. The size of a directory includes its contents.
-fn walk(
-    view: &View<'_>,
-    file: &str,
-    name: &str,
-    size_of_file: fn(&FileInfo) -> u64,
-) -> Result<Vec<Entry>, Errno> {
-    let mut pending = vec![(file.to_owned(), name.to_owned(), 0)];
-    let mut found = Vec::new();
-    while let Some((file, name, depth)) = pending.pop() {
-        let row = match lstat(view, &file, &name) {
+pub(crate) fn plan(context: &mut Context<'_, '_>) -> Planned<Du> {
+    let arguments = Arguments::parse(&context.argv[1..], "d");
+    let is_summary = arguments.letters.contains('s');
+    let max_depth = if is_summary { 0 } else { arguments.number('d').unwrap_or(usize::MAX) };
+
+    let mut unvisited: Vec<String> = arguments.operands.into_iter().rev().collect();
+    if unvisited.is_empty() {
+        unvisited.push(".".to_owned());
+    }
+    let all = OpenDirectory { name: "total".to_owned(), unvisited, bytes: 0 };
+    Ok(Du { letters: arguments.letters, max_depth, open: vec![all], status: 0 })
+}
+
+impl FileWork for Du {
+    fn advance(&mut self, context: &mut Context<'_, '_>, _: &mut Pace) -> Result<(), Step> {
+        if let Some(name) = self.open.last_mut().and_then(|directory| directory.unvisited.pop()) {
+            self.visit(name, context);
+            return Ok(());
+        }
+
+        let OpenDirectory { name, bytes, .. } = self.open.pop().ok_or(Step::exit(self.status))?;
+        let is_total = self.open.is_empty();
+        self.add(&name, bytes, !is_total || self.letters.contains('c'), context);
+        Ok(())
+    }
+}
+
+impl Du {
+    fn visit(&mut self, name: String, context: &mut Context<'_, '_>) {
+        let is_operand = self.open.len() == 1;
+        let path = context.path(&name);
+        let row = match context.view().and_then(|view| lstat(&view, &path, &name)) {
             Ok(row) => row,
-            Err(error) if depth == 0 => return Err(error),
+            Err(error) if is_operand => {
+                let is_gnu = context.flavour == Flavour::Gnu;
+                let text = if is_gnu { format!("cannot access '{name}'") } else { name };
+                context.print_error(&format!("{text}: {error}"));
+                self.status = 1;
+                return;
+            }
             // The path exists only because something is mounted below it.
-            Err(_) => continue,
+            Err(_) => return,
         };
 
-        let is_directory = row.kind == 'd';
-        if is_directory {
-            let inner = view.list(&file).unwrap_or_default();
-            pending.extend(
-                inner
-                    .iter()
-                    .map(|inner| (child_path(&file, inner), child_path(&name, inner), depth + 1)),
-            );
+        let bytes = if self.letters.contains('b') { row.size } else { row.disk_usage() };
+        if row.kind != 'd' {
+            return self.add(&name, bytes, is_operand || self.letters.contains('a'), context);
         }
-        found.push(Entry { bytes: size_of_file(&row), name, depth, is_directory });
+
+        let names = context.view().and_then(|view| view.list(&path)).unwrap_or_default();
+        let unvisited = names.iter().rev().map(|inner| child_path(&name, inner)).collect();
+        self.open.push(OpenDirectory { name, unvisited, bytes });
     }
 
-    // Reversing puts each directory after its contents.
-    found.reverse();
-
-    // `sums[depth]` collects the entries seen so far of the directory that is still to come.
-    let mut sums: Vec<u64> = Vec::new();
-    for entry in &mut found {
-        sums.resize(sums.len().max(entry.depth + 2), 0);
-        entry.bytes += std::mem::take(&mut sums[entry.depth + 1]);
-        sums[entry.depth] += entry.bytes;
+    /// Adds an entry to the directory that it is in.
+    fn add(&mut self, name: &str, bytes: u64, has_line: bool, context: &mut Context<'_, '_>) {
+        if has_line && self.open.len().saturating_sub(1) <= self.max_depth {
+            let size = format_size(bytes, &self.letters, context.flavour == Flavour::Gnu);
+            context.print_line(&format!("{size}\t{name}"));
+        }
+        if let Some(directory) = self.open.last_mut() {
+            directory.bytes = directory.bytes.saturating_add(bytes);
+        }
     }
-    Ok(found)
 }
 
 fn format_size(bytes: u64, letters: &str, is_gnu: bool) -> String {

@@ -7,58 +7,50 @@ use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
 
 use crate::ls::child_path;
+use crate::paced::{EachOperand, Planned, run_to_end};
 use crate::usage::{CommandLine, fail_usage};
 
 /// Applies an action to every operand and reports each failure. The status is 1 if any failed.
-fn for_each_operand(
-    context: &mut Context<'_, '_>,
-    busybox: &str,
-    gnu: &str,
-    action: impl FnMut(&mut Context<'_, '_>, &str) -> Result<(), Errno>,
-) -> i32 {
-    let (_, operands) = context.options();
-    for_each_path(&operands, context, (busybox, gnu), action)
-}
-
-/// Like [`for_each_operand`], with explicit operands.
 fn for_each_path(
-    operands: &[&str],
+    operands: &[impl AsRef<str>],
     context: &mut Context<'_, '_>,
-    (busybox, gnu): (&str, &str),
-    mut action: impl FnMut(&mut Context<'_, '_>, &str) -> Result<(), Errno>,
-) -> i32 {
+    (busybox, gnu): (&'static str, &'static str),
+    action: impl Fn(&mut Context<'_, '_>, &str) -> Result<(), Errno> + Send + Sync + 'static,
+) -> Planned<EachOperand> {
     if operands.is_empty() {
         let what = if context.name() == "touch" { "file operand" } else { "operand" };
-        return fail_usage(&format!("missing {what}"), context);
+        return Err(fail_usage(&format!("missing {what}"), context));
     }
 
-    let mut status = 0;
-    for operand in operands {
+    Ok(EachOperand::new(operands, move |operand, context, _| {
         // An empty operand would otherwise resolve to the working directory.
         let result =
             if operand.is_empty() { Err(Errno::NotFound) } else { action(context, operand) };
-        if let Err(error) = result {
-            let template = if context.flavour == Flavour::Busybox { busybox } else { gnu };
-            context.print_error(&format!("{}: {error}", template.replace("{}", operand)));
-            status = 1;
-        }
-    }
-    status
+        let Err(error) = result else { return 0 };
+
+        let template = if context.flavour == Flavour::Busybox { busybox } else { gnu };
+        context.print_error(&format!("{}: {error}", template.replace("{}", operand)));
+        1
+    }))
 }
 
 /// `mkdir [-pv] [-m mode] path…`
 pub fn mkdir(context: &mut Context<'_, '_>) -> i32 {
+    run_to_end(plan_mkdir(context), context)
+}
+
+pub(crate) fn plan_mkdir(context: &mut Context<'_, '_>) -> Planned<EachOperand> {
     let line = CommandLine::of(context);
     if let Some(text) = line.value("-m").filter(|text| !is_mode(text)) {
         context.print_error(&format!("invalid mode '{text}'"));
-        return 1;
+        return Err(1);
     }
     let mode = line.value("-m").map(|text| apply_mode(0o777, text));
-    let operands: Vec<&str> = line.operands.iter().map(String::as_str).collect();
+    let operands = line.operands.clone();
 
     // busybox's wording, then GNU's.
     let templates = ("can't create directory '{}'", "cannot create directory '{}'");
-    for_each_path(&operands, context, templates, |context, name| {
+    for_each_path(&operands, context, templates, move |context, name| {
         let file = context.path(name);
         let made = if line.has("-p") {
             make_directories(name, context)?
@@ -107,7 +99,12 @@ pub(crate) fn make_directories<'n>(
 
 /// `rmdir path…`
 pub fn rmdir(context: &mut Context<'_, '_>) -> i32 {
-    for_each_operand(context, "'{}'", "failed to remove '{}'", |context, name| {
+    run_to_end(plan_rmdir(context), context)
+}
+
+pub(crate) fn plan_rmdir(context: &mut Context<'_, '_>) -> Planned<EachOperand> {
+    let (_, operands) = context.options();
+    for_each_path(&operands, context, ("'{}'", "failed to remove '{}'"), |context, name| {
         let file = context.path(name);
         let mut view = context.view()?;
         match view.find(&file)? {
@@ -120,17 +117,21 @@ pub fn rmdir(context: &mut Context<'_, '_>) -> i32 {
 
 /// `rm [-dfrv] path…`
 pub fn rm(context: &mut Context<'_, '_>) -> i32 {
+    run_to_end(plan_rm(context), context)
+}
+
+pub(crate) fn plan_rm(context: &mut Context<'_, '_>) -> Planned<EachOperand> {
     let (letters, mut operands) = context.options();
     let is_recursive = letters.contains(['r', 'R']);
     let is_forced = letters.contains('f');
     // `rm -f ""` succeeds, as it does for any missing file.
     operands.retain(|operand| !is_forced || !operand.is_empty());
     if is_forced && operands.is_empty() {
-        return 0;
+        return Err(0);
     }
 
     let templates = ("can't remove '{}'", "cannot remove '{}'");
-    for_each_path(&operands, context, templates, |context, name| {
+    for_each_path(&operands, context, templates, move |context, name| {
         let file = context.path(name);
         let mut view = context.view()?;
         let place = view.resolve_link(&file)?;
@@ -175,8 +176,12 @@ fn print_removed(name: &str, node: &Node, context: &mut Context<'_, '_>) {
 
 /// `touch [-c] path…`
 pub fn touch(context: &mut Context<'_, '_>) -> i32 {
-    let (letters, _) = context.options();
-    for_each_operand(context, "{}", "cannot touch '{}'", |context, name| {
+    run_to_end(plan_touch(context), context)
+}
+
+pub(crate) fn plan_touch(context: &mut Context<'_, '_>) -> Planned<EachOperand> {
+    let (letters, operands) = context.options();
+    for_each_path(&operands, context, ("{}", "cannot touch '{}'"), move |context, name| {
         let file = context.path(name);
         let mut view = context.view()?;
         if letters.contains('c') && view.find(&file).is_err() { Ok(()) } else { view.touch(&file) }

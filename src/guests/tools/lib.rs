@@ -25,6 +25,7 @@ mod modules;
 pub mod mounts;
 pub mod net;
 pub mod netstat;
+mod paced;
 mod perl_regex;
 pub mod permissions;
 mod posix_regex;

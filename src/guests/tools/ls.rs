@@ -8,12 +8,13 @@ use podlab_engine::Sort;
 use podlab_guest_common::users::{NamesById, group_names, user_names};
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Errno, Meta, View, path};
-use podlab_machine::guest::{CommandError, Context};
+use podlab_machine::guest::{CommandError, Context, Pace, Step};
 use podlab_machine::image::executable::Flavour;
 use podlab_model::time::EPOCH_UNIX_SECONDS;
 
 use super::memory::human_size;
 use crate::ls_layout::Layout;
+use crate::paced::{FileWork, Planned, run_to_end};
 use crate::stat::inode;
 use crate::usage::{CommandLine, fail_usage};
 
@@ -21,6 +22,7 @@ use crate::usage::{CommandLine, fail_usage};
 const BLOCK_SIZE: u64 = 4_096;
 
 /// A file as `ls`, `stat` and `du` show it.
+#[derive(Clone, Debug)]
 pub(super) struct FileInfo {
     pub(super) name: String,
     /// `-`, `d`, `l`
@@ -39,6 +41,7 @@ impl FileInfo {
 }
 
 /// The options of a listing.
+#[derive(Clone, Debug)]
 struct Listing {
     letters: String,
     layout: Layout,
@@ -47,16 +50,30 @@ struct Listing {
     groups: NamesById,
 }
 
+/// A running `ls`. It looks at all operands, prints the files among them, and then the directories.
+#[derive(Clone, Debug)]
+pub(crate) struct Ls {
+    listing: Listing,
+    /// Those that have not been looked at, the next one last.
+    operands: Vec<String>,
+    files: Vec<FileInfo>,
+    /// The names of those that are still to be listed, the next one last.
+    directories: Vec<String>,
+    has_titles: bool,
+    has_printed: bool,
+    status: i32,
+}
+
 /// `ls [-aACdFhilLnprRStU1] path…`
 pub fn ls(context: &mut Context<'_, '_>) -> i32 {
+    run_to_end(plan(context), context)
+}
+
+pub(crate) fn plan(context: &mut Context<'_, '_>) -> Planned<Ls> {
     let line = CommandLine::of(context);
-    let layout = match Layout::new(&line, context) {
-        Ok(layout) => layout,
-        Err(text) => return fail_usage(&text, context),
-    };
+    let layout = Layout::new(&line, context).map_err(|text| fail_usage(&text, context))?;
     let letters: String =
         line.options.iter().filter_map(|given| given.key.chars().nth(1)).collect();
-    let operands: Vec<&str> = line.operands.iter().map(String::as_str).collect();
 
     let container =
         context.kernel.sandbox.processes.get(&context.host).and_then(|process| process.container);
@@ -69,84 +86,88 @@ pub fn ls(context: &mut Context<'_, '_>) -> i32 {
         };
     let listing = Listing { letters, layout, flavour: context.flavour, users, groups };
 
-    let operands = if operands.is_empty() { vec!["."] } else { operands };
-    let is_one_of_many = operands.len() > 1;
-    let mut files = Vec::new();
-    let mut directories = Vec::new();
-    let mut status = 0;
-    for operand in operands {
-        let full = context.path(operand);
+    let mut operands: Vec<String> = line.operands.into_iter().rev().collect();
+    if operands.is_empty() {
+        operands.push(".".to_owned());
+    }
+    Ok(Ls {
+        has_titles: operands.len() > 1 || listing.has('R'),
+        listing,
+        operands,
+        files: Vec::new(),
+        directories: Vec::new(),
+        has_printed: false,
+        status: 0,
+    })
+}
+
+impl FileWork for Ls {
+    fn advance(&mut self, context: &mut Context<'_, '_>, pace: &mut Pace) -> Result<(), Step> {
+        let Some(operand) = self.operands.pop() else {
+            let directory = self.directories.pop().ok_or(Step::exit(self.status))?;
+            self.list_directory(&directory, context, pace);
+            return Ok(());
+        };
+
+        self.look_at(operand, context);
+        if self.operands.is_empty() {
+            self.directories.stable_sort_by(|one, other| other.cmp(one));
+            self.listing.sort(&mut self.files);
+            context.print(&self.listing.format_rows(&self.files));
+            self.has_printed = !self.files.is_empty();
+        }
+        Ok(())
+    }
+}
+
+impl Ls {
+    fn look_at(&mut self, operand: String, context: &mut Context<'_, '_>) {
+        let listing = &self.listing;
+        let full = context.path(&operand);
         let found = context.view().and_then(|view| {
-            let row = listing.file_info(&view, &full, operand)?;
+            let row = listing.file_info(&view, &full, &operand)?;
             Ok((row, view.find(&full).is_ok_and(is_directory)))
         });
+
         match found {
             // The long format shows a link itself; the short format follows it.
             Ok((row, true))
                 if !listing.has('d')
                     && (row.kind == 'd' || !listing.has('l') || operand.ends_with('/')) =>
             {
-                directories.push((full, operand.to_owned()));
+                self.directories.push(operand);
             }
-            Ok((row, _)) => files.push(row),
-            Err(error) => {
-                let (code, text) = listing.access_error(operand, error);
-                status = code;
-                context.print_error(&text);
-            }
+            Ok((row, _)) => self.files.push(row),
+            Err(error) => self.fail(&operand, error, context),
         }
     }
 
-    listing.sort(&mut files);
-    context.print(&listing.format_rows(&files));
-    let has_title = is_one_of_many || listing.has('R');
-    status.max(list_directories(directories, has_title, files.is_empty(), &listing, context))
-}
+    fn list_directory(&mut self, name: &str, context: &mut Context<'_, '_>, pace: &mut Pace) {
+        let gap = if std::mem::replace(&mut self.has_printed, true) { "\n" } else { "" };
+        let title = if self.has_titles { format!("{gap}{name}:\n") } else { String::new() };
 
-/// Takes the path and the name of each, and returns the exit code. `is_first` says that nothing has
-/// been printed yet.
-fn list_directories(
-    mut directories: Vec<(String, String)>,
-    has_title: bool,
-    mut is_first: bool,
-    listing: &Listing,
-    context: &mut Context<'_, '_>,
-) -> i32 {
-    let mut status = 0;
-    // A stack, so the order is reversed; with `-R` what lies below is listed next.
-    directories.stable_sort_by(|one, other| other.1.cmp(&one.1));
-    while let Some((full, name)) = directories.pop() {
-        let title = if has_title {
-            format!("{}{name}:\n", if is_first { "" } else { "\n" })
-        } else {
-            String::new()
+        let listing = &self.listing;
+        let full = context.path(name);
+        let rows = match context.view().and_then(|view| listing.read_directory(&view, &full)) {
+            Ok(rows) => rows,
+            Err(error) => return self.fail(name, error, context),
         };
-        is_first = false;
+        pace.count_files(rows.len());
 
-        match context.view().and_then(|view| listing.read_directory(&view, &full)) {
-            Ok(rows) => {
-                if listing.has('R') {
-                    let inner = rows
-                        .iter()
-                        .rev()
-                        .filter(|row| row.kind == 'd' && row.name != "." && row.name != "..");
-                    directories.extend(
-                        inner.map(|row| {
-                            (child_path(&full, &row.name), child_path(&name, &row.name))
-                        }),
-                    );
-                }
-                context.print(&(title + &listing.total_line(&rows) + &listing.format_rows(&rows)));
-            }
-            Err(error) => {
-                let (code, text) = listing.access_error(&name, error);
-                status = code;
-                context.print_error(&text);
-            }
+        // What lies below is listed next.
+        if listing.has('R') {
+            let inner = rows.iter().rev().filter(|row| row.kind == 'd');
+            let inner = inner.filter(|row| row.name != "." && row.name != "..");
+            self.directories.extend(inner.map(|row| child_path(name, &row.name)));
         }
+        context.print(&(title + &listing.total_line(&rows) + &listing.format_rows(&rows)));
     }
 
-    status
+    fn fail(&mut self, name: &str, error: Errno, context: &mut Context<'_, '_>) {
+        let (code, text) = self.listing.access_error(name, error);
+        self.status = code;
+        context.print_error(&text);
+    }
 }
 
 fn is_directory(found: NodeRef<'_>) -> bool {

@@ -11,6 +11,7 @@ use crate::usage::CommandLine;
 /// The blanks between columns.
 const GAP: usize = 2;
 
+#[derive(Clone, Debug)]
 pub(crate) struct Layout {
     /// The width to fill with columns; `None` for one name to a line.
     width: Option<usize>,

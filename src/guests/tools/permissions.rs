@@ -1,41 +1,49 @@
 //! `chmod` and `chown`: file modes and ownership.
 
+use std::collections::VecDeque;
+
 use podlab_guest_common::file_mode::{apply_mode, is_mode};
-use podlab_machine::fs::tree::Meta;
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Errno, View};
-use podlab_machine::guest::Context;
+use podlab_machine::guest::{Context, Pace, Step};
 use podlab_machine::image::executable::Flavour;
 
+use crate::ls::child_path;
+use crate::paced::{FileWork, Planned, run_to_end};
 use crate::usage::{CommandLine, fail_usage};
 
 /// `chmod [-R] mode path…`: octal, or `+x` and the like.
 pub fn chmod(context: &mut Context<'_, '_>) -> i32 {
+    run_to_end(plan_chmod(context), context)
+}
+
+pub(crate) fn plan_chmod(context: &mut Context<'_, '_>) -> Planned<MetaChange> {
     let line = CommandLine::of(context);
     let [mode, files @ ..] = &line.operands[..] else {
-        return fail_usage("missing operand", context);
+        return Err(fail_usage("missing operand", context));
     };
     if files.is_empty() {
-        return fail_usage(&format!("missing operand after '{mode}'"), context);
+        return Err(fail_usage(&format!("missing operand after '{mode}'"), context));
     }
     if !is_mode(mode) {
         let colon = if context.flavour == Flavour::Gnu { ":" } else { "" };
-        return fail_usage(&format!("invalid mode{colon} '{mode}'"), context);
+        return Err(fail_usage(&format!("invalid mode{colon} '{mode}'"), context));
     }
 
-    let change = |meta: &mut Meta| meta.mode = apply_mode(meta.mode, mode);
-    change_each(context, files, line.has("-R"), "permissions", &|view, file| {
-        view.set_meta(file, change)
-    })
+    Ok(MetaChange::new(files, &line, "permissions", Change::Mode(mode.clone())))
 }
 
 /// `chown [-R] user[:group] path…`, by number or by name.
 pub fn chown(context: &mut Context<'_, '_>) -> i32 {
+    run_to_end(plan_chown(context), context)
+}
+
+pub(crate) fn plan_chown(context: &mut Context<'_, '_>) -> Planned<MetaChange> {
     change_owner(context, "ownership", parse_owner)
 }
 
 /// `chgrp [-R] group path…`
-pub(crate) fn chgrp(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn plan_chgrp(context: &mut Context<'_, '_>) -> Planned<MetaChange> {
     change_owner(context, "group", |context, group| {
         let found = parse_owner(context, &format!(":{group}"));
         found.map_err(|text| text.replacen("':", "'", 1))
@@ -48,27 +56,25 @@ pub(crate) type Owner = (Option<u32>, Option<u32>);
 /// `what` is the word for the change in error messages.
 fn change_owner(
     context: &mut Context<'_, '_>,
-    what: &str,
+    what: &'static str,
     parse: fn(&mut Context<'_, '_>, &str) -> Result<Owner, String>,
-) -> i32 {
+) -> Planned<MetaChange> {
     let line = CommandLine::of(context);
     let [owner, files @ ..] = &line.operands[..] else {
-        return fail_usage("missing operand", context);
+        return Err(fail_usage("missing operand", context));
     };
     if files.is_empty() {
-        return fail_usage(&format!("missing operand after '{owner}'"), context);
+        return Err(fail_usage(&format!("missing operand after '{owner}'"), context));
     }
 
-    let (user, group) = match parse(context, owner) {
+    let owner = match parse(context, owner) {
         Ok(found) => found,
         Err(text) => {
             context.print_error(&text);
-            return 1;
+            return Err(1);
         }
     };
-    change_each(context, files, line.has("-R"), what, &|view, file| {
-        view.set_owner(file, user, group)
-    })
+    Ok(MetaChange::new(files, &line, what, Change::Owner(owner)))
 }
 
 /// Resolves `user:group` to a UID and GID in this container; `user:` selects the user's primary
@@ -119,54 +125,74 @@ fn lookup_id(text: &str, name: &str, field: usize) -> Result<Option<u32>, ()> {
     found.or_else(|| name.parse().ok()).map(Some).ok_or(())
 }
 
-fn change_each(
-    context: &mut Context<'_, '_>,
-    operands: &[String],
+#[derive(Clone, Debug)]
+enum Change {
+    Mode(String),
+    Owner(Owner),
+}
+
+/// A running `chmod`, `chown` or `chgrp`.
+#[derive(Clone, Debug)]
+pub(crate) struct MetaChange {
+    change: Change,
+    /// The word for the change in error messages.
+    what: &'static str,
     is_recursive: bool,
-    what: &str,
-    change: &dyn Fn(&mut View<'_>, &str) -> Result<(), Errno>,
-) -> i32 {
-    let mut status = 0;
-    for operand in operands {
-        let absolute = context.path(operand);
-        let result = context.view().map(|mut view| {
-            let files = if is_recursive { walk(&view, &absolute) } else { vec![absolute.clone()] };
-            files.into_iter().map(|file| (change(&mut view, &file), file)).collect::<Vec<_>>()
+    operands: VecDeque<String>,
+    /// What has been found below the current operand and is still to be changed.
+    below: VecDeque<String>,
+    status: i32,
+}
+
+impl MetaChange {
+    fn new(operands: &[String], line: &CommandLine, what: &'static str, change: Change) -> Self {
+        let operands = operands.iter().cloned().collect();
+        let is_recursive = line.has("-R");
+        Self { change, what, is_recursive, operands, below: VecDeque::new(), status: 0 }
+    }
+
+    fn apply(&mut self, name: &str, path: &str, view: &mut View<'_>) -> Result<(), Errno> {
+        // A folder is listed first, because its new mode may forbid that.
+        if self.is_recursive
+            && let Ok(names) = view.list(path)
+        {
+            self.below.extend(names.iter().map(|inner| child_path(name, inner)));
+        }
+
+        match &self.change {
+            Change::Mode(mode) => view.set_meta(path, |it| it.mode = apply_mode(it.mode, mode)),
+            Change::Owner((user, group)) => view.set_owner(path, *user, *group),
+        }
+    }
+}
+
+impl FileWork for MetaChange {
+    fn advance(&mut self, context: &mut Context<'_, '_>, _: &mut Pace) -> Result<(), Step> {
+        let is_operand = self.below.is_empty();
+        let next = self.below.pop_front().or_else(|| self.operands.pop_front());
+        let name = next.ok_or(Step::exit(self.status))?;
+
+        let path = context.path(&name);
+        let result = context.view().and_then(|mut view| {
+            let is_skipped = !is_operand && is_link(&view, &path);
+            if is_skipped { Ok(()) } else { self.apply(&name, &path, &mut view) }
         });
 
-        for (error, file) in result
-            .unwrap_or_default()
-            .into_iter()
-            .filter_map(|(done, file)| Some((done.err()?, file)))
-        {
-            let name = file.replacen(&absolute, operand, 1);
+        if let Err(error) = result {
             context.print_error(&match (context.flavour, error) {
                 (Flavour::Busybox, _) => format!("{name}: {error}"),
                 (Flavour::Gnu, Errno::NotFound) => format!("cannot access '{name}': {error}"),
-                (Flavour::Gnu, _) => format!("changing {what} of '{name}': {error}"),
+                (Flavour::Gnu, _) => format!("changing {} of '{name}': {error}", self.what),
             });
-            status = 1;
+            self.status = 1;
         }
+        Ok(())
     }
-    status
 }
 
-/// A path and all its descendants, except symbolic links.
-fn walk(view: &View<'_>, path: &str) -> Vec<String> {
-    let is_link = |path: &String| {
-        view.resolve_link(path)
-            .is_ok_and(|place| matches!(view.node_at(&place), Some(NodeRef::Link(_))))
-    };
-    let mut all = vec![path.to_owned()];
-    let mut next = 0;
-    while let Some(folder) = all.get(next).map(|path| path.trim_end_matches('/').to_owned()) {
-        let names = view.list(&all[next]).unwrap_or_default();
-        all.extend(
-            names.iter().map(|name| format!("{folder}/{name}")).filter(|path| !is_link(path)),
-        );
-        next += 1;
-    }
-    all
+fn is_link(view: &View<'_>, path: &str) -> bool {
+    view.resolve_link(path)
+        .is_ok_and(|place| matches!(view.node_at(&place), Some(NodeRef::Link(_))))
 }
 
 fn read_or_empty(context: &mut Context<'_, '_>, file: &str) -> String {

@@ -4,18 +4,22 @@ use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Errno, path};
 use podlab_machine::guest::Context;
 
+use crate::paced::{EachOperand, Planned, run_to_end};
 use crate::usage::{CommandLine, fail_usage};
 
 /// `readlink [-efmn] path…`, `realpath [-emqs] path…`
 pub fn readlink(context: &mut Context<'_, '_>) -> i32 {
+    run_to_end(plan(context), context)
+}
+
+pub(crate) fn plan(context: &mut Context<'_, '_>) -> Planned<EachOperand> {
     let line = CommandLine::of(context);
     if line.operands.is_empty() {
-        return fail_usage("missing operand", context);
+        return Err(fail_usage("missing operand", context));
     }
 
     let is_realpath = context.name() == "realpath";
-    let mut status = 0;
-    for operand in &line.operands {
+    Ok(EachOperand::new(&line.operands.clone(), move |operand, context, _| {
         let target = if is_realpath || line.last_of(&["-f", "-e", "-m"]).is_some() {
             real_path(operand, &line, context)
         } else {
@@ -30,11 +34,11 @@ pub fn readlink(context: &mut Context<'_, '_>) -> i32 {
                 if is_realpath && !line.has("-q") {
                     context.print_error(&format!("{operand}: {error}"));
                 }
-                status = 1;
+                return 1;
             }
         }
-    }
-    status
+        0
+    }))
 }
 
 fn link_target(name: &str, context: &mut Context<'_, '_>) -> Result<String, Errno> {

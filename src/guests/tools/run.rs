@@ -25,7 +25,7 @@ use crate::job::Seq;
 /// The memory that every tool uses, in bytes.
 const TOOL_MEMORY: u64 = 400 << 10;
 /// Each line costs this many extra bytes: a logger manages half a million lines per second.
-const LINE_WEIGHT: usize = 100;
+const LINE_WEIGHT: u64 = 100;
 /// The CPU time of a read and a write, in microseconds.
 const SYSCALL_COST: u64 = 5;
 /// Bytes that are processed line by line cost this many times as much.
@@ -45,6 +45,9 @@ pub struct ToolProcess {
     /// Bytes written just before a wait, which are charged with the work after it.
     deferred_bytes: u64,
     unwritten: Output,
+    /// How much has been written of the stream of `unwritten` that a full pipe has held back.
+    /// Removing it after each write would take quadratic time.
+    flushed_bytes: usize,
 }
 
 #[derive(Clone, Debug)]
@@ -64,6 +67,7 @@ impl ToolProcess {
             uncharged_bytes: 0,
             deferred_bytes: 0,
             unwritten: Output::default(),
+            flushed_bytes: 0,
         }
     }
 
@@ -248,23 +252,31 @@ impl ToolProcess {
         for (descriptor, bytes) in [(2, stderr), (1, stdout)] {
             let process = kernel.sandbox.processes.get(&host);
             let open = process.and_then(|process| process.descriptors.get(&descriptor)).copied();
-            while !bytes.is_empty() {
-                match open.ok_or(Errno::BadDescriptor).and_then(|open| kernel.write(open, bytes)) {
+            if bytes.is_empty() {
+                continue;
+            }
+
+            let mut failure = None;
+            while failure.is_none() && self.flushed_bytes < bytes.len() {
+                let rest = &bytes[self.flushed_bytes..];
+                match open.ok_or(Errno::BadDescriptor).and_then(|open| kernel.write(open, rest)) {
                     Ok(WriteOutcome::Bytes(count)) => {
-                        let lines = count_lines(&bytes[..count]);
-                        self.uncharged_bytes += (count + lines * LINE_WEIGHT) as u64;
-                        bytes.drain(..count);
+                        let lines = count_lines(&rest[..count]);
+                        self.uncharged_bytes += count as u64 + lines as u64 * LINE_WEIGHT;
+                        self.flushed_bytes += count;
                     }
                     Ok(WriteOutcome::WouldBlock(pipe)) => {
                         return Ok(Some(Step::Wait(WaitReason::Pipe(pipe), None)));
                     }
-                    // There is nowhere to report that an error message cannot be written.
-                    Err(error) if descriptor == 2 && error != Errno::BrokenPipe => bytes.clear(),
-                    Err(error) => {
-                        bytes.clear();
-                        return Err(error);
-                    }
+                    Err(error) => failure = Some(error),
                 }
+            }
+
+            bytes.clear();
+            self.flushed_bytes = 0;
+            // There is nowhere to report that an error message cannot be written.
+            if let Some(error) = failure.filter(|it| descriptor == 1 || *it == Errno::BrokenPipe) {
+                return Err(error);
             }
         }
         Ok(None)

@@ -2,17 +2,26 @@
 
 use podlab_guest_common::escaped_bytes;
 use podlab_machine::fs::Errno;
-use podlab_machine::guest::Context;
+use podlab_machine::guest::{Context, FileReader, GuestContext, Pace, ReadError};
 use podlab_machine::image::executable::Flavour;
+use podlab_machine::kernel::descriptor::OpenMode;
 use podlab_machine::options::{Arguments, Syntax};
+use podlab_model::limits::FILE_BYTES;
 
 use crate::filters::sed::{self, Sed};
+use crate::paced::{EachOperand, Planned, run_to_end};
+use crate::run::LINE_COST_FACTOR;
+use crate::whole_input::write_file;
 
 /// A script that loops for more rounds than this on one file is abandoned.
 const ROUNDS_MAX: usize = 2_000;
 
 /// `sed -i[suffix]`; `None` when the command line has no such option.
 pub fn edit_in_place(context: &mut Context<'_, '_>) -> Option<i32> {
+    plan(context).map(|work| run_to_end(work, context))
+}
+
+pub(crate) fn plan(context: &mut Context<'_, '_>) -> Option<Planned<EachOperand>> {
     let syntax = Syntax { with_value: "e", with_optional_value: "i", ..Syntax::default() };
     let arguments = Arguments::parse_with(&context.argv[1..], &syntax);
     let suffix = arguments.value('i')?;
@@ -22,30 +31,28 @@ pub fn edit_in_place(context: &mut Context<'_, '_>) -> Option<i32> {
         Ok(sed) => sed,
         Err(message) => {
             context.print_error(&message);
-            return Some(1);
+            return Some(Err(1));
         }
     };
 
-    let mut status = 0;
-    for file in files {
-        match edit_file(&file, &suffix, sed.clone(), context) {
-            Ok(Outcome::Edited) => {}
+    Some(Ok(EachOperand::new(&files, move |file, context, pace| {
+        let text = match edit_file(file, &suffix, sed.clone(), context, pace) {
+            Ok(Outcome::Edited) => return 0,
             Ok(Outcome::Abandoned) => {
                 context.print_error(&format!(
                     "podlab gave up on the script, which loops or grows; {file} is unchanged"
                 ));
-                status = 1;
+                return 1;
             }
-            Err(error) => {
-                context.print_error(&match error {
-                    Errno::NotFound => format!("can't read {file}: {error}"),
-                    error => format!("couldn't edit {file}: {error}"),
-                });
-                status = if context.flavour == Flavour::Gnu { 2 } else { 1 };
+            Err(ReadError::System(error @ Errno::NotFound)) => {
+                format!("can't read {file}: {error}")
             }
-        }
-    }
-    Some(status)
+            Err(ReadError::System(error)) => format!("couldn't edit {file}: {error}"),
+            Err(ReadError::TooLarge(refusal)) => refusal.to_string(),
+        };
+        context.print_error(&text);
+        if context.flavour == Flavour::Gnu { 2 } else { 1 }
+    })))
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,10 +66,12 @@ fn edit_file(
     suffix: &str,
     mut sed: Sed,
     context: &mut Context<'_, '_>,
-) -> Result<Outcome, Errno> {
-    let path = context.path(file);
-    let mut view = context.view()?;
-    let before = view.read(&path)?;
+    pace: &mut Pace,
+) -> Result<Outcome, ReadError> {
+    // Of a longer file, the result could not be stored.
+    let ctx = &mut GuestContext::new(context.host, context.kernel);
+    let before = FileReader::new(FILE_BYTES).read(file, ctx)?;
+    pace.count_bytes(before.len() * LINE_COST_FACTOR as usize);
     let text = escaped_bytes::decode(&before);
 
     let mut out = Vec::new();
@@ -89,12 +98,10 @@ fn edit_file(
     }
 
     if !suffix.is_empty() {
-        let copy = format!("{path}{suffix}");
-        view.truncate(&copy)?;
-        view.write(&copy, None, &before)?;
+        write_file(&format!("{file}{suffix}"), OpenMode::Write, &before, ctx)?;
     }
-    view.truncate(&path)?;
-    view.write(&path, None, &out).map(|_| Outcome::Edited)
+    write_file(file, OpenMode::Write, &out, ctx)?;
+    Ok(Outcome::Edited)
 }
 
 /// Resumes a suspended script for as long as `rounds` stays within the limit.

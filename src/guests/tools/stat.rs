@@ -8,12 +8,17 @@ use podlab_machine::options::{Arg, Parser};
 use podlab_model::time::EPOCH_UNIX_SECONDS;
 
 use super::ls::{FileInfo, format_mode, lstat};
+use crate::paced::{EachOperand, Planned, run_to_end};
 
 /// Bytes in what `stat` calls a block.
 const SECTOR: u64 = 512;
 
 /// `stat [-c format] file…`
 pub fn stat(context: &mut Context<'_, '_>) -> i32 {
+    run_to_end(plan(context), context)
+}
+
+pub(crate) fn plan(context: &mut Context<'_, '_>) -> Planned<EachOperand> {
     let mut format = None;
     let mut files = Vec::new();
     let mut follows = false;
@@ -33,32 +38,32 @@ pub fn stat(context: &mut Context<'_, '_>) -> i32 {
 
     if files.is_empty() {
         context.print_error("missing operand");
-        return 1;
+        return Err(1);
     }
 
-    let mut status = 0;
-    for file in files {
-        let full = context.path(&file);
+    let format = format.unwrap_or(DEFAULT_FORMAT).to_owned();
+    Ok(EachOperand::new(&files, move |file, context, _| {
+        let full = context.path(file);
         // A trailing slash names the directory that a link points to.
         let follows = follows || file.ends_with('/');
         let found = context.view().and_then(|view| {
             let path = if follows { view.canonical(&full)? } else { full };
-            lstat(&view, &path, &file)
+            lstat(&view, &path, file)
         });
         match found {
             Ok(info) => {
-                let text = expand_format(format.unwrap_or(DEFAULT_FORMAT), &info, context);
+                let text = expand_format(&format, &info, context);
                 context.print_line(&text);
+                0
             }
             Err(error) => {
                 let words =
                     if context.flavour == Flavour::Gnu { "cannot statx" } else { "can't stat" };
                 context.print_error(&format!("{words} '{file}': {error}"));
-                status = 1;
+                1
             }
         }
-    }
-    status
+    }))
 }
 
 const DEFAULT_FORMAT: &str = "  File: %N\n  Size: %s\tBlocks: %b IO Block: 4096   %F\nDevice: 0,48\tInode: %i Links: 1\nAccess: (%4a/%A)  Uid: (%5u/%8U)   Gid: (%5g/%8G)\nAccess: %x\nModify: %y\nChange: %z";

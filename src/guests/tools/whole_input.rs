@@ -1,16 +1,22 @@
 //! The guest of a tool that reads all of its inputs before it does anything.
 
+use std::collections::VecDeque;
+use std::sync::Arc;
+
 use podlab_guest_common::stdio::LineReader;
 use podlab_machine::fs::Errno;
-use podlab_machine::guest::{Context, Guest, GuestContext, Step};
-use podlab_machine::image::executable::Flavour;
-use podlab_machine::kernel::descriptor::{OpenMode, WriteOutcome};
-use podlab_machine::kernel::process::ExitStatus;
-use podlab_machine::ready;
+use podlab_machine::fs::content::TooLarge;
+use podlab_machine::guest::{
+    Context, FileReader, Guest, GuestContext, Pace, ReadError, Step, write_line,
+};
+use podlab_machine::kernel::descriptor::{OpenId, OpenMode, WriteOutcome};
 use podlab_model::limits::TOOL_INPUT_BYTES;
 
-use crate::run::take_output;
+use crate::paced::{self, FileWork};
 use crate::usage::CommandLine;
+
+/// The exit code after a refusal. With `diff` and `cmp`, 1 would mean that the files differ.
+pub(crate) const REFUSED: i32 = 2;
 
 /// A file that has been read.
 #[derive(Clone, Debug)]
@@ -23,49 +29,67 @@ pub(crate) struct Input {
 /// Reads files, pipes and terminals to their ends, one after the other.
 #[derive(Clone, Debug)]
 pub(crate) struct InputReader {
-    names: Vec<String>,
-    reader: Option<LineReader>,
+    unread: VecDeque<String>,
+    stream: Option<LineReader>,
+    pub(crate) files: FileReader,
     inputs: Vec<Input>,
-    held_bytes: u64,
 }
 
 impl InputReader {
     pub(crate) fn new(names: Vec<String>) -> Self {
-        Self { names, reader: None, inputs: Vec::new(), held_bytes: 0 }
+        let files = FileReader::new(TOOL_INPUT_BYTES);
+        Self { unread: names.into(), stream: None, files, inputs: Vec::new() }
     }
 
     /// The error is the step to take until all is read.
     pub(crate) fn read(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<Vec<Input>, Step> {
-        while let Some(name) = self.names.get(self.inputs.len()) {
-            let bytes = if is_stream(&ctx.absolute_path(name)) || name == "-" {
-                match self.reader.take().map_or_else(|| open(name, ctx), Ok) {
-                    Ok(reader) => {
-                        Ok(self.reader.insert(reader).read_to_end(ctx.host, ctx.kernel)?)
-                    }
-                    Err(error) => Err(error),
-                }
-            } else {
-                ctx.read(name).map(|bytes| bytes.to_vec())
-            };
-
-            self.reader = None;
-            self.held_bytes += bytes.as_ref().map_or(0, |bytes| bytes.len() as u64);
-            if self.held_bytes > TOOL_INPUT_BYTES {
-                ctx.kernel.explain_limit("a tool has read more than podlab stores");
-                return Err(Step::Exit(ExitStatus::OomKilled));
-            }
-            self.inputs.push(Input { name: name.clone(), bytes });
+        while let Some(input) = self.read_next(ctx)? {
+            self.inputs.push(input);
         }
-
-        self.names.clear();
         Ok(std::mem::take(&mut self.inputs))
+    }
+
+    /// `None` after the last input. The error is the step to take until one is read.
+    pub(crate) fn read_next(
+        &mut self,
+        ctx: &mut GuestContext<'_, '_>,
+    ) -> Result<Option<Input>, Step> {
+        self.files.pace.pause(ctx.host, ctx.kernel)?;
+        let Some(name) = self.unread.front().cloned() else { return Ok(None) };
+
+        let bytes = if is_stream(&ctx.absolute_path(&name)) || name == "-" {
+            match self.stream.take().map_or_else(|| open(&name, ctx), Ok) {
+                Ok(stream) => {
+                    let bytes = self.stream.insert(stream).read_to_end(ctx.host, ctx.kernel)?;
+                    self.files.hold(&name, bytes.len() as u64).map_err(|it| refuse(&it, ctx))?;
+                    Ok(bytes)
+                }
+                Err(error) => Err(error),
+            }
+        } else {
+            match self.files.read(&name, ctx) {
+                Ok(bytes) => Ok(Arc::unwrap_or_clone(bytes)),
+                Err(ReadError::System(error)) => Err(error),
+                Err(ReadError::TooLarge(refusal)) => return Err(refuse(&refusal, ctx)),
+            }
+        };
+
+        self.stream = None;
+        self.unread.pop_front();
+        Ok(Some(Input { name, bytes }))
     }
 }
 
-/// Whether a file has to be opened. Others are not, because an open file takes one of the numbers
-/// from which the machine names its containers, and saved attempts depend on those.
+/// Says that podlab does not read a file, and returns the step that ends the tool.
+pub(crate) fn refuse(refusal: &TooLarge, ctx: &mut GuestContext<'_, '_>) -> Step {
+    write_line(ctx.host, 2, &format!("podlab: {refusal}"), ctx.kernel);
+    Step::exit(REFUSED)
+}
+
+/// Whether the content of a file comes from the kernel, and not from a tree of files.
 fn is_stream(path: &str) -> bool {
-    path.starts_with("/proc/") || (path.starts_with("/dev/") && path != "/dev/null")
+    let is_device = path.starts_with("/dev/") && !path.starts_with("/dev/shm/");
+    is_device || path.starts_with("/proc/") || path.starts_with("/sys/")
 }
 
 fn open(name: &str, ctx: &mut GuestContext<'_, '_>) -> Result<LineReader, Errno> {
@@ -76,6 +100,11 @@ fn open(name: &str, ctx: &mut GuestContext<'_, '_>) -> Result<LineReader, Errno>
     let open = ctx.kernel.open_path(ctx.host, &path, OpenMode::Read)?;
     let number = ctx.kernel.install_descriptor(ctx.host, open).ok_or(Errno::BadDescriptor)?;
     Ok(LineReader::from_fd(number))
+}
+
+/// The operands of a tool, or else standard input.
+pub(crate) fn operands_or_input(line: &CommandLine) -> Vec<String> {
+    if line.operands.is_empty() { vec!["-".to_owned()] } else { line.operands.clone() }
 }
 
 /// A file that an option names, such as the patterns of `grep -f`.
@@ -94,29 +123,36 @@ pub(crate) fn read_option_file(
 pub(crate) fn write_file(
     name: &str,
     mode: OpenMode,
-    mut bytes: &[u8],
+    bytes: &[u8],
     ctx: &mut GuestContext<'_, '_>,
 ) -> Result<(), Errno> {
     let path = ctx.absolute_path(name);
     if !is_stream(&path) {
-        let mut view = ctx.view()?;
         if mode != OpenMode::Append {
-            view.truncate(&path)?;
+            ctx.view()?.truncate(&path)?;
         }
-        return view.write(&path, None, bytes).map(drop);
+        return ctx.append(&path, bytes);
     }
 
     let open = ctx.kernel.open_path(ctx.host, &path, mode)?;
-    let mut result = Ok(());
-    while !bytes.is_empty() && result.is_ok() {
-        match ctx.kernel.write(open, bytes) {
-            Ok(WriteOutcome::Bytes(count)) if count > 0 => bytes = &bytes[count..],
-            Ok(_) => result = Err(Errno::Again),
-            Err(error) => result = Err(error),
-        }
-    }
+    let result = write_all(open, bytes, ctx);
     ctx.kernel.release(open);
     result
+}
+
+/// A pipe must have room for all of it.
+pub(crate) fn write_all(
+    open: OpenId,
+    mut bytes: &[u8],
+    ctx: &mut GuestContext<'_, '_>,
+) -> Result<(), Errno> {
+    while !bytes.is_empty() {
+        match ctx.kernel.write(open, bytes)? {
+            WriteOutcome::Bytes(count) if count > 0 => bytes = &bytes[count..],
+            _ => return Err(Errno::Again),
+        }
+    }
+    Ok(())
 }
 
 /// The work of a tool. It returns the exit code.
@@ -124,8 +160,6 @@ type Run = fn(&CommandLine, Vec<Input>, &mut Context<'_, '_>) -> i32;
 
 #[derive(Clone, Debug)]
 pub(crate) struct WholeInput {
-    name: String,
-    flavour: Flavour,
     line: CommandLine,
     reader: InputReader,
     run: Run,
@@ -134,8 +168,7 @@ pub(crate) struct WholeInput {
 impl WholeInput {
     /// A tool that reads its operands, or else standard input.
     pub(crate) fn of_operands(context: &Context<'_, '_>, run: Run) -> Box<dyn Guest> {
-        let operands = CommandLine::of(context).operands;
-        Self::of_files(if operands.is_empty() { vec!["-".into()] } else { operands }, context, run)
+        Self::of_files(operands_or_input(&CommandLine::of(context)), context, run)
     }
 
     pub(crate) fn of_files(
@@ -143,29 +176,18 @@ impl WholeInput {
         context: &Context<'_, '_>,
         run: Run,
     ) -> Box<dyn Guest> {
-        Box::new(Self {
-            name: context.name().to_owned(),
-            flavour: context.flavour,
-            line: CommandLine::of(context),
-            reader: InputReader::new(files),
-            run,
-        })
+        let line = CommandLine::of(context);
+        paced::guest(Self { line, reader: InputReader::new(files), run }, context)
     }
 }
 
-impl Guest for WholeInput {
-    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
-        let inputs = ready!(self.reader.read(ctx));
-        let argv = [self.name.clone()];
-        let env = ctx.env();
-
-        let mut context = Context::new(ctx.kernel, ctx.host, &argv, self.flavour, env);
-        let code = (self.run)(&self.line, inputs, &mut context);
-        ctx.out = take_output(&mut context);
-        Step::exit(code)
+impl FileWork for WholeInput {
+    fn advance(&mut self, context: &mut Context<'_, '_>, _: &mut Pace) -> Result<(), Step> {
+        let inputs = self.reader.read(&mut GuestContext::new(context.host, context.kernel))?;
+        Err(Step::exit((self.run)(&self.line, inputs, context)))
     }
 
     fn held_bytes(&self) -> u64 {
-        self.reader.held_bytes
+        self.reader.files.held_bytes()
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use podlab_machine::guest::{CommandError, Context};
+use podlab_machine::guest::{CommandError, Context, GuestContext};
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::options::{Arg, Parser};
 
@@ -66,8 +66,7 @@ fn parse_options(context: &mut Context<'_, '_>) -> Result<Options, CommandError>
                 options.variables.push((name.to_owned(), value.to_owned()));
             }
             'f' => {
-                let file = context.path(value);
-                let text = context.view().and_then(|view| view.read(&file));
+                let text = GuestContext::new(context.host, context.kernel).read(value);
                 let text = text.map_err(|error| (2, format!("cannot open {value} ({error})")))?;
 
                 // Several files make one program.

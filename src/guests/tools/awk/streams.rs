@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use podlab_engine::SortedMap;
+use podlab_guest_common::stdio::check_line_length;
 use podlab_machine::fs::{Errno, path};
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::container::Environment;
@@ -78,6 +79,7 @@ impl Reader {
                 Ok(ReadOutcome::Bytes(bytes)) => {
                     self.bytes.drain(..self.at);
                     self.at = 0;
+                    check_line_length(self.bytes.len(), kernel)?;
                     self.bytes.extend(bytes);
                 }
                 Ok(ReadOutcome::WouldBlock(pipe)) => {
@@ -95,6 +97,9 @@ impl Reader {
 
         let rest = &self.bytes[self.at..];
         let found = match separator {
+            // A long record is searched again after each read, and `contains` is fast.
+            RecordSeparator::Byte(delimiter) if !rest.contains(delimiter) => None,
+            RecordSeparator::Paragraph if !rest.contains(&b'\n') => None,
             RecordSeparator::Byte(delimiter) => {
                 rest.iter().position(|byte| byte == delimiter).map(|at| (at, at + 1))
             }

@@ -2,14 +2,18 @@
 
 use md5::Md5;
 use podlab_engine::hex;
-use podlab_machine::guest::{CommandError, Context, Guest};
+use podlab_machine::guest::{
+    CommandError, Context, FileReader, Guest, GuestContext, Pace, ReadError, Step,
+};
+use podlab_model::limits::READ_BYTES;
 use sha1::{Digest as _, Sha1};
 use sha2::{Digest as _, Sha256, Sha512};
 
 use super::invocation::Invocation;
 use super::{Demand, Effect, Filter, Profile, print_line};
+use crate::paced::{self, FileWork};
 use crate::usage::CommandLine;
-use crate::whole_input::{Input, WholeInput};
+use crate::whole_input::{Input, InputReader, operands_or_input};
 
 #[derive(Clone, Debug)]
 enum Digest {
@@ -49,74 +53,114 @@ impl Digest {
 }
 
 pub(crate) fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
-    if CommandLine::of(context).has("-c") {
-        return Ok(WholeInput::of_operands(context, check));
+    let line = CommandLine::of(context);
+    if !line.has("-c") {
+        return super::start::<Checksum>(context);
     }
-    super::start::<Checksum>(context)
+
+    let lists = InputReader::new(operands_or_input(&line));
+    let check = Check { line, lists, entries: Vec::new(), wrong: 0, unread: 0, status: 0 };
+    Ok(paced::guest(check, context))
 }
 
 /// `-c`, in the words of GNU.
-fn check(line: &CommandLine, lists: Vec<Input>, context: &mut Context<'_, '_>) -> i32 {
-    let mut status = 0;
-    for Input { name, bytes } in lists {
-        let checked = match bytes {
-            Ok(bytes) => check_list(&name, &String::from_utf8_lossy(&bytes), line, context),
-            Err(error) => Err(format!("{name}: {error}")),
-        };
-        if let Err(text) = checked {
-            if !line.has("--status") {
-                context.print_error(&text);
-            }
-            status = 1;
-        }
-    }
-    status
+#[derive(Clone, Debug)]
+struct Check {
+    line: CommandLine,
+    lists: InputReader,
+    /// What is left of the current list, the next entry last.
+    entries: Vec<Entry>,
+    /// The files of the current list that have another sum, and those that could not be read.
+    wrong: usize,
+    unread: usize,
+    status: i32,
 }
 
-fn check_list(
-    name: &str,
-    list: &str,
-    line: &CommandLine,
-    context: &mut Context<'_, '_>,
-) -> Result<(), String> {
-    let length = 2 * Digest::new(context.name()).finish().len();
-    let entries = list.lines().filter_map(|entry| entry.split_once(' '));
-    let entries: Vec<_> = entries.filter(|(sum, _)| sum.len() == length).collect();
-    if entries.is_empty() {
-        let name = if name == "-" { "'standard input'" } else { name };
-        return Err(format!("{name}: no properly formatted checksum lines found"));
+#[derive(Clone, Debug)]
+struct Entry {
+    sum: String,
+    file: String,
+}
+
+impl FileWork for Check {
+    fn advance(&mut self, context: &mut Context<'_, '_>, pace: &mut Pace) -> Result<(), Step> {
+        let outcome = match self.entries.pop() {
+            Some(entry) => {
+                self.check(&entry, context, pace);
+                if self.entries.is_empty() { self.end_list() } else { Ok(()) }
+            }
+            None => {
+                let ctx = &mut GuestContext::new(context.host, context.kernel);
+                let list = self.lists.read_next(ctx)?.ok_or(Step::exit(self.status))?;
+                self.begin_list(list, context.name())
+            }
+        };
+
+        if let Err(text) = outcome {
+            if !self.line.has("--status") {
+                context.print_error(&text);
+            }
+            self.status = 1;
+        }
+        Ok(())
+    }
+}
+
+impl Check {
+    fn begin_list(&mut self, Input { name, bytes }: Input, tool: &str) -> Result<(), String> {
+        let bytes = bytes.map_err(|error| format!("{name}: {error}"))?;
+        let length = 2 * Digest::new(tool).finish().len();
+
+        for line in String::from_utf8_lossy(&bytes).lines().rev() {
+            if let Some((sum, file)) = line.split_once(' ').filter(|(sum, _)| sum.len() == length) {
+                let file = file.strip_prefix([' ', '*']).unwrap_or(file);
+                self.entries.push(Entry { sum: sum.to_owned(), file: file.to_owned() });
+            }
+        }
+
+        if self.entries.is_empty() {
+            let name = if name == "-" { "'standard input'" } else { &name };
+            return Err(format!("{name}: no properly formatted checksum lines found"));
+        }
+        Ok(())
     }
 
-    let mut wrong = 0;
-    let mut unread = 0;
-    for (sum, file) in entries {
-        let file = file.strip_prefix([' ', '*']).unwrap_or(file);
-        let path = context.path(file);
-        let verdict = match context.view().and_then(|view| view.read(&path)) {
+    fn check(&mut self, entry: &Entry, context: &mut Context<'_, '_>, pace: &mut Pace) {
+        let Entry { sum, file } = entry;
+        let ctx = &mut GuestContext::new(context.host, context.kernel);
+        let verdict = match FileReader::new(READ_BYTES).read(file, ctx) {
             Ok(bytes) => {
+                pace.count_bytes(bytes.len());
                 let mut digest = Digest::new(context.name());
                 digest.update(&bytes);
+
                 let is_intact = hex::encode(&digest.finish()).eq_ignore_ascii_case(sum);
-                wrong += usize::from(!is_intact);
+                self.wrong += usize::from(!is_intact);
                 if is_intact { "OK" } else { "FAILED" }
             }
             Err(error) => {
-                context.print_error(&format!("{file}: {error}"));
-                unread += 1;
+                context.print_error(&match error {
+                    ReadError::System(error) => format!("{file}: {error}"),
+                    ReadError::TooLarge(refusal) => refusal.to_string(),
+                });
+                self.unread += 1;
                 "FAILED open or read"
             }
         };
-        if !(line.has("--status") || (verdict == "OK" && line.has("--quiet"))) {
+
+        if !(self.line.has("--status") || (verdict == "OK" && self.line.has("--quiet"))) {
             context.print_line(&format!("{file}: {verdict}"));
         }
     }
 
-    match (wrong, unread) {
-        (0, 0) => Ok(()),
-        (0, 1) => Err("WARNING: 1 listed file could not be read".to_owned()),
-        (0, _) => Err(format!("WARNING: {unread} listed files could not be read")),
-        (1, _) => Err("WARNING: 1 computed checksum did NOT match".to_owned()),
-        _ => Err(format!("WARNING: {wrong} computed checksums did NOT match")),
+    fn end_list(&mut self) -> Result<(), String> {
+        match (std::mem::take(&mut self.wrong), std::mem::take(&mut self.unread)) {
+            (0, 0) => Ok(()),
+            (0, 1) => Err("WARNING: 1 listed file could not be read".to_owned()),
+            (0, unread) => Err(format!("WARNING: {unread} listed files could not be read")),
+            (1, _) => Err("WARNING: 1 computed checksum did NOT match".to_owned()),
+            (wrong, _) => Err(format!("WARNING: {wrong} computed checksums did NOT match")),
+        }
     }
 }
 

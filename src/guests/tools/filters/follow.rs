@@ -1,12 +1,15 @@
 //! `tail -f` and `tail -F` on files: prints their ends, then whatever is appended.
 
 use podlab_engine::SimDuration;
-use podlab_machine::guest::{Guest, GuestContext, Output, Step};
+use podlab_machine::fs::content::{self, TooLarge};
+use podlab_machine::guest::{FileReader, Guest, GuestContext, Output, Step};
 use podlab_machine::image::executable::Flavour;
+use podlab_model::limits::READ_BYTES;
 
 use super::invocation::Invocation;
 use super::lines::lines;
 use super::{Filter, head};
+use crate::whole_input::refuse;
 
 /// How often `tail -f` looks for more: the default of `tail -s`.
 pub(super) const FOLLOW_PERIOD: SimDuration = SimDuration::from_secs(1);
@@ -28,7 +31,7 @@ pub(super) struct Follow {
 struct FollowedFile {
     name: String,
     /// The bytes seen so far; `None` while the file cannot be read.
-    seen: Option<usize>,
+    seen: Option<u64>,
 }
 
 impl Follow {
@@ -47,16 +50,22 @@ impl Follow {
     }
 
     /// Prints what is new in one file.
-    fn poll(&mut self, index: usize, ctx: &mut GuestContext<'_, '_>) {
+    fn poll(
+        &mut self,
+        index: usize,
+        reader: &mut FileReader,
+        ctx: &mut GuestContext<'_, '_>,
+    ) -> Result<(), TooLarge> {
         let is_first_step = self.filter.is_some();
         let FollowedFile { name, seen } = &mut self.files[index];
         let was_missing = seen.is_none() && !is_first_step;
         if was_missing && !self.retries {
-            return;
+            return Ok(());
         }
 
-        let bytes = match ctx.read(name) {
-            Ok(bytes) => bytes,
+        let path = ctx.absolute_path(name);
+        let file = match ctx.view().and_then(|view| content::open(&view, &path).cloned()) {
+            Ok(file) => file,
             Err(error) => {
                 if is_first_step {
                     let text = head::open_error(name, error, self.flavour);
@@ -65,7 +74,7 @@ impl Follow {
                 if self.retries {
                     *seen = None;
                 }
-                return;
+                return Ok(());
             }
         };
         if was_missing {
@@ -76,8 +85,10 @@ impl Follow {
         }
 
         // A file that has shrunk is read from its beginning.
-        let new = bytes.get(seen.unwrap_or(0)..).unwrap_or(&bytes);
-        *seen = Some(bytes.len());
+        let start = seen.filter(|seen| *seen <= file.len()).unwrap_or(0);
+        reader.hold(name, file.len() - start)?;
+        let new = &content::part(&file, start, usize::MAX);
+        *seen = Some(file.len());
 
         if is_first_step || !new.is_empty() {
             self.print_title(index, &mut ctx.out);
@@ -86,6 +97,7 @@ impl Follow {
             Some(filter) => apply(filter.clone(), new, &mut ctx.out.stdout),
             None => ctx.out.stdout.extend_from_slice(new),
         }
+        Ok(())
     }
 
     fn print_title(&mut self, index: usize, out: &mut Output) {
@@ -99,8 +111,11 @@ impl Follow {
 
 impl Guest for Follow {
     fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let mut reader = FileReader::new(READ_BYTES);
         for index in 0..self.files.len() {
-            self.poll(index, ctx);
+            if let Err(refusal) = self.poll(index, &mut reader, ctx) {
+                return refuse(&refusal, ctx);
+            }
         }
         self.filter = None;
 

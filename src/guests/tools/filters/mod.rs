@@ -61,6 +61,9 @@ pub(crate) trait Filter: Any + CloneFilter + Debug + Send + Sync {
     /// Takes a line without its newline, or any run of bytes if [`Profile::takes_bytes`].
     fn on_input(&mut self, input: &[u8], out: &mut Vec<u8>) -> Demand;
 
+    /// With [`Effect::Count`]: the input, which has just had a zero byte, goes on with this many.
+    fn on_more_zeros(&mut self, _count: u64) {}
+
     /// All inputs have ended. Returns the exit code.
     fn on_end(&mut self, _out: &mut Vec<u8>) -> i32 {
         0

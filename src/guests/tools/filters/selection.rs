@@ -1,5 +1,6 @@
 //! The files below a directory that `grep -r` searches.
 
+use podlab_engine::SortedSet;
 use podlab_guest_common::pattern::matches;
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{View, path};
@@ -44,6 +45,7 @@ impl FileSelection {
     pub(super) fn expand(&self, roots: &[String], cwd: &str, view: &View<'_>) -> Vec<String> {
         let mut files = Vec::new();
         let mut pending: Vec<String> = roots.iter().rev().cloned().collect();
+        let roots: SortedSet<&String> = roots.iter().collect();
 
         while let Some(file) = pending.pop() {
             let absolute = path::absolute(cwd, &file);

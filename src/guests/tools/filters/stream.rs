@@ -6,11 +6,13 @@
 use std::sync::Arc;
 
 use podlab_engine::SimDuration;
-use podlab_machine::fs::Errno;
-use podlab_machine::guest::{Guest, GuestContext, Output, Step};
+use podlab_guest_common::stdio::LINE_MAX;
+use podlab_machine::fs::{Errno, View, content};
+use podlab_machine::guest::{Guest, GuestContext, Output, Pace, Step};
 use podlab_machine::image::executable::Flavour;
-use podlab_machine::kernel::descriptor::{OpenId, OpenMode, ReadOutcome};
+use podlab_machine::kernel::descriptor::{OpenId, OpenKind, OpenMode, ReadOutcome};
 use podlab_machine::kernel::process::{ExitStatus, WaitReason};
+use podlab_machine::ready;
 use podlab_model::limits::TOOL_INPUT_BYTES;
 
 use super::cat::Cat;
@@ -19,11 +21,9 @@ use super::invocation::{Inputs, Invocation};
 use super::{Demand, Effect, Filter, LINE_OVERHEAD, Zeros};
 use crate::endless::{self, ZEROS_READ_SIZE};
 use crate::run::{LINE_COST_FACTOR, count_lines, standard_input};
-use crate::whole_input::write_file;
+use crate::whole_input::{REFUSED, write_file};
 
 const READ_SIZE: usize = 4_096;
-/// The longest line that is buffered.
-const LINE_MAX: usize = 8 << 20;
 /// The cost of resuming a filter, such as a looping `sed` script, in bytes read.
 const RESUME_COST: u64 = 50_000;
 
@@ -47,6 +47,10 @@ pub(crate) struct Stream {
     next_file: usize,
     /// `None` before the first input, and for one that could not be opened.
     input: Option<OpenId>,
+    /// The descriptor of an input that the filter has opened itself.
+    descriptor: Option<i32>,
+    /// Empty files take time too.
+    pace: Pace,
     copies: Vec<OpenId>,
     line_buffer: Vec<u8>,
     /// The length of the prefix of `line_buffer` known to hold no newline.
@@ -89,6 +93,8 @@ impl Stream {
             inputs,
             next_file: 0,
             input: None,
+            descriptor: None,
+            pace: Pace::default(),
             copies: Vec::new(),
             line_buffer: Vec::new(),
             searched: 0,
@@ -179,7 +185,13 @@ impl Stream {
         }
 
         match ctx.kernel.read(input, READ_SIZE) {
-            Ok(ReadOutcome::Bytes(bytes)) => self.on_bytes(&bytes, ctx),
+            Ok(ReadOutcome::Bytes(bytes)) => {
+                let step = self.on_bytes(&bytes, ctx);
+                if self.filter.profile().effect == Effect::Count && bytes.last() == Some(&0) {
+                    self.filter.on_more_zeros(skip_unstored_zeros(input, ctx));
+                }
+                step
+            }
             Ok(ReadOutcome::Zeros) => self.on_zeros(ctx),
             Ok(ReadOutcome::WouldBlock(pipe)) => Step::Wait(WaitReason::Pipe(pipe), None),
             Ok(ReadOutcome::Eof) if self.inputs.follows => {
@@ -252,6 +264,16 @@ impl Stream {
 
     fn give_up_storing(&mut self, bytes: u64, ctx: &mut GuestContext<'_, '_>) -> Step {
         let name = &self.name;
+        // On a machine itself there is no memory limit to learn about.
+        if ctx.kernel.sandbox.is_login() {
+            let [line, all] = [LINE_MAX as u64 >> 20, TOOL_INPUT_BYTES >> 20];
+            ctx.out.eprintln(&format!(
+                "podlab: {name} holds at most {line} MiB of one line and {all} MiB in all, which \
+                 is podlab's own limit"
+            ));
+            return Step::exit(REFUSED);
+        }
+
         ctx.kernel.explain_limit(&format!(
             "{name} holds more than podlab stores; from here on it only takes memory"
         ));
@@ -324,6 +346,9 @@ impl Stream {
         if self.input.is_none() && self.inputs.stops_at_open_error {
             return Step::exit(self.error_code);
         }
+
+        self.pace.count_files(1);
+        ready!(self.pace.pause(ctx.host, ctx.kernel));
         Step::Again
     }
 
@@ -343,7 +368,7 @@ impl Stream {
 
         let opened = match file.as_deref() {
             None | Some("-") => standard_input(ctx.host, ctx.kernel),
-            Some(file) => open_file(file, ctx),
+            Some(file) => self.open_file(file, ctx),
         };
         self.input = opened.ok();
         if let Err(error) = opened {
@@ -357,6 +382,18 @@ impl Stream {
             let title = file.as_deref().unwrap_or("standard input");
             ctx.out.print(&format!("{gap}==> {title} <==\n"));
         }
+    }
+
+    fn open_file(&mut self, file: &str, ctx: &mut GuestContext<'_, '_>) -> Result<OpenId, Errno> {
+        if let Some(previous) = self.descriptor.take() {
+            ctx.kernel.close(ctx.host, previous);
+        }
+
+        let path = ctx.absolute_path(file);
+        let open = ctx.kernel.open_path(ctx.host, &path, OpenMode::Read)?;
+        // With a descriptor, the file is closed when the process exits.
+        self.descriptor = ctx.kernel.install_descriptor(ctx.host, open);
+        Ok(open)
     }
 
     fn report_open_error(&mut self, file: &str, error: Errno, out: &mut Output) {
@@ -374,10 +411,24 @@ impl Stream {
     }
 }
 
-fn open_file(file: &str, ctx: &mut GuestContext<'_, '_>) -> Result<OpenId, Errno> {
-    let path = ctx.absolute_path(file);
-    let open = ctx.kernel.open_path(ctx.host, &path, OpenMode::Read)?;
-    // With a descriptor, the file is closed when the process exits.
-    ctx.kernel.install_descriptor(ctx.host, open);
-    Ok(open)
+/// Moves to the end of a file of which only zeros that are not stored are left. Returns how many.
+fn skip_unstored_zeros(input: OpenId, ctx: &mut GuestContext<'_, '_>) -> u64 {
+    let kind = ctx.kernel.sandbox.open.get(&input).map(|open| open.kind.clone());
+    let Some(OpenKind::File(mut handle)) = kind else { return 0 };
+    let Some(view) = ctx.kernel.view(handle.container, handle.user) else { return 0 };
+
+    // The path of a handle already includes the `chroot` directory.
+    let view = View { base: Arc::default(), ..view };
+    let zeros = match content::open(&view, &handle.path) {
+        Ok(file) if handle.offset >= file.bytes().len() as u64 => {
+            file.len().saturating_sub(handle.offset)
+        }
+        _ => return 0,
+    };
+
+    handle.offset += zeros;
+    if let Some(open) = ctx.kernel.sandbox.open.get_mut(&input) {
+        open.kind = OpenKind::File(handle);
+    }
+    zeros
 }

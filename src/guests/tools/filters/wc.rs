@@ -46,10 +46,12 @@ impl Wc {
             }
             rows.push((Some("total".to_owned()), total));
         }
-        rows.iter().map(|(name, counts)| self.format_row(name.as_deref(), counts)).collect()
+
+        let width = self.width("lwmc".chars().filter(|letter| self.shows(*letter)).count());
+        rows.iter().map(|(name, counts)| self.format_row(name.as_deref(), counts, width)).collect()
     }
 
-    fn format_row(&self, name: Option<&str>, counts: &Counts) -> String {
+    fn format_row(&self, name: Option<&str>, counts: &Counts, width: usize) -> String {
         // In the C locale, the only one here, a character (`-m`) is a byte.
         let all =
             [('l', counts.lines), ('w', counts.words), ('m', counts.bytes), ('c', counts.bytes)];
@@ -59,7 +61,6 @@ impl Wc {
             .map(|(_, count)| count)
             .collect();
 
-        let width = self.width(shown.len());
         let columns: Vec<String> = shown.iter().map(|count| format!("{count:>width$}")).collect();
         let name = name.map(|name| format!(" {name}")).unwrap_or_default();
         format!("{}{name}\n", columns.join(" "))
@@ -109,6 +110,12 @@ impl Filter for Wc {
             self.is_in_word = !is_space;
         }
         Demand::More
+    }
+
+    fn on_more_zeros(&mut self, count: u64) {
+        if let Some((_, counts)) = self.counted.last_mut() {
+            counts.bytes += count;
+        }
     }
 
     fn on_end(&mut self, out: &mut Vec<u8>) -> i32 {

@@ -2,16 +2,17 @@
 //! zeros.
 
 use podlab_machine::fs::Errno;
-use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Step};
+use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Pace, Step};
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::descriptor::{OpenId, OpenKind, OpenMode, ReadOutcome};
 use podlab_machine::kernel::process::WaitReason;
+use podlab_machine::ready;
 use podlab_model::limits::TOOL_INPUT_BYTES;
 
 use crate::allocate::{self, dd_operand, parse_size};
 use crate::endless::{self, BURN_MICROS, ZEROS_READ_SIZE};
 use crate::run::{Completed, standard_input};
-use crate::whole_input::write_file;
+use crate::whole_input::write_all;
 
 /// How many bytes `dd` copies to `/dev/null` in a microsecond. podlab's own figure.
 const DISCARDED_PER_MICRO: u64 = 10_000;
@@ -136,13 +137,22 @@ impl Guest for DeviceCopy {
 struct BlockCopy {
     input: OpenId,
     /// `None` for standard output.
-    target: Option<String>,
+    target: Option<Target>,
+    /// What has been read of a record that takes several reads.
+    record_bytes: u64,
+    pace: Pace,
     block_size: u64,
     /// `None` without `count`.
     records_max: Option<u64>,
     whole_records: u64,
     partial_records: u64,
     is_quiet: bool,
+}
+
+#[derive(Clone, Debug)]
+struct Target {
+    name: String,
+    open: OpenId,
 }
 
 impl BlockCopy {
@@ -167,15 +177,20 @@ impl BlockCopy {
             }
         };
 
-        let target = dd_operand(argv, "of");
-        if let Some(name) = target {
-            let ctx = &mut GuestContext::new(host, context.kernel);
-            write_file(name, OpenMode::Write, &[], ctx).map_err(|error| failure(name, error))?;
+        let mut target = None;
+        if let Some(name) = dd_operand(argv, "of") {
+            let path = context.path(name);
+            let open = context.kernel.open_path(host, &path, OpenMode::Write);
+            let open = open.map_err(|error| failure(name, error))?;
+            context.kernel.install_descriptor(host, open);
+            target = Some(Target { name: name.to_owned(), open });
         }
 
         Ok(Self {
             input,
-            target: target.map(str::to_owned),
+            target,
+            record_bytes: 0,
+            pace: Pace::default(),
             block_size: dd_operand(argv, "bs").and_then(parse_size).unwrap_or(512),
             records_max: dd_operand(argv, "count").and_then(parse_size),
             whole_records: 0,
@@ -186,28 +201,38 @@ impl BlockCopy {
 
     /// Reads records until the batch is full, and returns the step that follows it.
     fn read_batch(&mut self, batch: &mut Vec<u8>, ctx: &mut GuestContext<'_, '_>) -> Step {
-        let wanted = self.block_size.min(TOOL_INPUT_BYTES) as usize;
+        // The kernel hands a file over in pieces, where Linux fills a block of any size.
+        let input = ctx.kernel.sandbox.open.get(&self.input);
+        let is_file = input.is_some_and(|input| matches!(input.kind, OpenKind::File(_)));
+
         while batch.len() < ZEROS_READ_SIZE {
             if self.records_max == Some(self.whole_records + self.partial_records) {
                 return Step::exit(0);
             }
 
+            let wanted = (self.block_size - self.record_bytes).min(TOOL_INPUT_BYTES) as usize;
             let bytes = match ctx.kernel.read(self.input, wanted) {
                 Ok(ReadOutcome::Bytes(bytes)) if !bytes.is_empty() => bytes,
                 Ok(ReadOutcome::WouldBlock(pipe)) => {
                     return Step::Wait(WaitReason::Pipe(pipe), None);
                 }
-                Ok(_) => return Step::exit(0),
+                Ok(_) => {
+                    self.partial_records += u64::from(self.record_bytes > 0);
+                    return Step::exit(0);
+                }
                 Err(error) => {
                     ctx.out.eprint(&format!("dd: error reading: {error}\n"));
                     return Step::exit(1);
                 }
             };
 
-            if bytes.len() as u64 == self.block_size {
+            self.record_bytes += bytes.len() as u64;
+            if self.record_bytes == self.block_size {
                 self.whole_records += 1;
-            } else {
+                self.record_bytes = 0;
+            } else if !is_file {
                 self.partial_records += 1;
+                self.record_bytes = 0;
             }
             batch.extend(bytes);
         }
@@ -217,13 +242,15 @@ impl BlockCopy {
 
 impl Guest for BlockCopy {
     fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        ready!(self.pace.pause(ctx.host, ctx.kernel));
         let mut batch = Vec::new();
         let mut step = self.read_batch(&mut batch, ctx);
 
         match &self.target {
             None => ctx.out.stdout.extend(batch),
-            Some(name) => {
-                if let Err(error) = write_file(name, OpenMode::Append, &batch, ctx) {
+            Some(Target { name, open }) => {
+                self.pace.count_bytes(batch.len());
+                if let Err(error) = write_all(*open, &batch, ctx) {
                     ctx.out.eprint(&format!("dd: error writing '{name}': {error}\n"));
                     step = Step::exit(1);
                 }

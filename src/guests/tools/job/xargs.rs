@@ -4,6 +4,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use podlab_guest_common::escaped_bytes;
+use podlab_guest_common::stdio::check_line_length;
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Output};
 use podlab_machine::image::executable::Flavour;
@@ -131,6 +132,11 @@ impl Xargs {
             .get(&host)
             .and_then(|process| process.descriptors.get(&0))
             .copied();
+
+        // What is left of earlier reads has no delimiter.
+        let searched = self.bytes.len();
+        check_line_length(searched, kernel)?;
+
         let read = input.map_or(Ok(ReadOutcome::Eof), |input| kernel.read(input, usize::MAX));
         match read {
             Ok(ReadOutcome::Bytes(bytes)) => self.bytes.extend(bytes),
@@ -141,12 +147,11 @@ impl Xargs {
         }
 
         // Only complete lines are split, because an item may continue in the next read.
-        let end = match self.split_mode {
+        let delimiter = if let SplitMode::Byte(byte) = self.split_mode { byte } else { b'\n' };
+        let end = match self.bytes[searched..].iter().rposition(|byte| *byte == delimiter) {
             _ if self.is_eof => self.bytes.len(),
-            SplitMode::Byte(delimiter) => {
-                self.bytes.iter().rposition(|byte| *byte == delimiter).map_or(0, |at| at + 1)
-            }
-            _ => self.bytes.iter().rposition(|byte| *byte == b'\n').map_or(0, |at| at + 1),
+            Some(at) => searched + at + 1,
+            None => 0,
         };
         let piece: Vec<u8> = self.bytes.drain(..end).collect();
         let text = escaped_bytes::decode(&piece);

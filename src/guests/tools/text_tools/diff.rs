@@ -1,8 +1,7 @@
-//! `diff`: compares files or directories, in normal or unified format.
+//! `diff`: compares two files, in normal or unified format.
 
-use podlab_engine::SortedSet;
+use podlab_machine::fs::View;
 use podlab_machine::fs::view::NodeRef;
-use podlab_machine::fs::{View, path};
 use podlab_machine::guest::{CommandError, Context, format_time as time_of, unix_millis};
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::Kernel;
@@ -10,7 +9,7 @@ use podlab_machine::kernel::process::HostPid;
 use podlab_machine::options::Arguments;
 use similar::{Algorithm, DiffOp, capture_diff_slices, group_diff_ops};
 
-use super::{Input, Outcome, TextTool, absolute_path, lossy_string};
+use super::{Input, Outcome, TextTool, lossy_string};
 use crate::terminal::wants_colour;
 use crate::usage::CommandLine;
 
@@ -188,7 +187,12 @@ fn format_changes(one: &Input, two: &Input, headers: [String; 2], tool: &TextToo
 }
 
 /// The file name, to which GNU adds the mtime.
-fn file_header(text: &Input, view: Option<&View<'_>>, now: i64, tool: &TextTool) -> String {
+pub(super) fn file_header(
+    text: &Input,
+    view: Option<&View<'_>>,
+    now: i64,
+    tool: &TextTool,
+) -> String {
     if tool.flavour == Flavour::Busybox {
         return text.name.clone();
     }
@@ -200,14 +204,15 @@ fn file_header(text: &Input, view: Option<&View<'_>>, now: i64, tool: &TextTool)
 }
 
 /// Prints the result and returns whether the files differ.
-fn compare(
+pub(super) fn compare(
     one: &Input,
     two: &Input,
     headers: [String; 2],
     tool: &TextTool,
     out: &mut Vec<u8>,
 ) -> bool {
-    let found = format_changes(one, two, headers, tool);
+    let is_same = one.bytes == two.bytes;
+    let found = if is_same { Vec::new() } else { format_changes(one, two, headers, tool) };
     let differs = !found.is_empty();
 
     if tool.has('q') {
@@ -243,151 +248,6 @@ pub(super) fn diff(tool: &TextTool, kernel: &mut Kernel<'_>, host: HostPid) -> O
     let mut out = Vec::new();
     let code = i32::from(compare(one, two, headers, tool, &mut out));
     Outcome { out, code, ..Outcome::default() }
-}
-
-/// Compares two directories file by file. For a file and a directory, it selects the file of the
-/// same name in the directory and returns `None`.
-pub(super) fn diff_directories(
-    tool: &mut TextTool,
-    host: HostPid,
-    kernel: &mut Kernel<'_>,
-) -> Option<Outcome> {
-    let now = unix_millis(kernel.now);
-    let paths = [0, 1].map(|at: usize| {
-        tool.arguments.operands.get(at).map(|file| absolute_path(file, host, kernel))
-    });
-    let [Some(one), Some(two)] = paths else { return None };
-
-    let at = kernel
-        .sandbox
-        .processes
-        .get(&host)
-        .and_then(|process| Some((process.container?, process.user)))?;
-    let view = kernel.view(at.0, at.1)?;
-
-    let is_directory = |path: &str| matches!(view.find(path), Ok(NodeRef::Directory(_)));
-    let names = tool.arguments.operands.clone();
-    // `pending` is in reverse order.
-    match (is_directory(&one), is_directory(&two)) {
-        (true, true) => {}
-        (true, false) if names[1] != "-" => {
-            tool.pending[1] = same_name_within(&names[0], &names[1]);
-            return None;
-        }
-        (false, true) if names[0] != "-" => {
-            tool.pending[0] = same_name_within(&names[1], &names[0]);
-            return None;
-        }
-        _ => return None,
-    }
-
-    let mut tree = DirectoryDiff {
-        tool,
-        view: &view,
-        now,
-        roots: [&names[0], &names[1]],
-        out: Vec::new(),
-        differs: false,
-    };
-    tree.compare_directories([&one, &two], "");
-
-    let out = tree.out;
-    let code = i32::from(tree.differs);
-    Some(Outcome { out, code, ..Outcome::default() })
-}
-
-fn same_name_within(folder: &str, file: &str) -> String {
-    format!("{}/{}", folder.trim_end_matches('/'), path::base_name(file))
-}
-
-struct DirectoryDiff<'t> {
-    tool: &'t TextTool,
-    view: &'t View<'t>,
-    now: i64,
-    /// As given on the command line.
-    roots: [&'t str; 2],
-    out: Vec<u8>,
-    differs: bool,
-}
-
-impl DirectoryDiff<'_> {
-    fn print_line(&mut self, text: &str) {
-        self.out.extend_from_slice(text.as_bytes());
-        self.out.push(b'\n');
-    }
-
-    /// `below` is the path relative to both roots.
-    fn compare_directories(&mut self, paths: [&str; 2], below: &str) {
-        let lists = paths.map(|path| self.view.list(path).unwrap_or_default());
-        let names: SortedSet<_> = lists.iter().flatten().cloned().collect();
-        for name in names {
-            let inner = format!("{below}{name}");
-            let exists = [0, 1].map(|side: usize| lists[side].contains(&name));
-            let full = paths.map(|path| format!("{path}/{name}"));
-            let shown = self.roots.map(|root| format!("{}/{inner}", root.trim_end_matches('/')));
-            let is_directory = [0, 1].map(|side: usize| {
-                matches!(self.view.find(&full[side]), Ok(NodeRef::Directory(_)))
-            });
-
-            let takes_missing = self.tool.has('N') && !is_directory.contains(&true);
-            if exists != [true, true] && !takes_missing {
-                self.differs = true;
-                let side = usize::from(!exists[0]);
-                let root = self.roots[side].trim_end_matches('/');
-                let below = below.trim_end_matches('/');
-                let text = match (self.tool.flavour, below) {
-                    (Flavour::Busybox, _) => format!("Only in {root}: {inner}"),
-                    (Flavour::Gnu, "") => format!("Only in {root}: {name}"),
-                    (Flavour::Gnu, below) => format!("Only in {root}/{below}: {name}"),
-                };
-                self.print_line(&text);
-                continue;
-            }
-
-            match is_directory {
-                [true, true] if self.tool.has('r') => {
-                    self.compare_directories([&full[0], &full[1]], &format!("{inner}/"))
-                }
-                [true, true] => self
-                    .print_line(&format!("Common subdirectories: {} and {}", shown[0], shown[1])),
-                [false, false] => self.compare_files(full, shown, exists),
-                [first, _] => {
-                    self.differs = true;
-                    let kind =
-                        |is_directory| if is_directory { "a directory" } else { "a regular file" };
-                    let text = format!(
-                        "File {} is {} while file {} is {}",
-                        shown[0],
-                        kind(first),
-                        shown[1],
-                        kind(!first)
-                    );
-                    self.print_line(&text);
-                }
-            }
-        }
-    }
-
-    fn compare_files(&mut self, full: [String; 2], names: [String; 2], exists: [bool; 2]) {
-        let [one, two] = [0, 1].map(|side: usize| {
-            let bytes = self.view.read(&full[side]).map(|bytes| bytes.to_vec()).unwrap_or_default();
-            let is_missing = !exists[side] && self.tool.flavour == Flavour::Busybox;
-            let name = if is_missing { "/dev/null".to_owned() } else { names[side].clone() };
-            Input { name, path: Some(full[side].clone()), bytes }
-        });
-        let headers =
-            [&one, &two].map(|text| file_header(text, Some(self.view), self.now, self.tool));
-
-        let mut found = Vec::new();
-        let differs = compare(&one, &two, headers, self.tool, &mut found);
-        if differs && self.tool.flavour == Flavour::Gnu && !self.tool.has('q') {
-            let options = &self.tool.options;
-            self.print_line(&format!("diff {options}{} {}", one.name, two.name));
-        }
-
-        self.differs |= differs;
-        self.out.extend(found);
-    }
 }
 
 /// The option arguments, as `diff` repeats them.

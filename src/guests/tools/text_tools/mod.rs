@@ -7,21 +7,19 @@
 mod cmp;
 mod comm;
 mod diff;
+mod diff_directories;
 mod join;
 mod paste;
 mod split;
 
-use podlab_guest_common::stdio::LineReader;
-use podlab_machine::fs::view::NodeRef;
-use podlab_machine::fs::{Errno, path};
+use podlab_machine::fs::Errno;
 use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Output};
 use podlab_machine::image::executable::Flavour;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::descriptor::OpenMode;
-use podlab_machine::kernel::process::HostPid;
 use podlab_machine::kernel::run::Step;
 use podlab_machine::options::Arguments;
 use podlab_machine::ready;
+
+use crate::whole_input::InputReader;
 
 #[derive(Debug, Default)]
 struct Outcome {
@@ -47,10 +45,10 @@ pub(super) struct TextTool {
     arguments: Arguments,
     /// The option arguments, which `diff` repeats in its output.
     options: String,
-    /// Files still to read, in reverse order.
-    pending: Vec<String>,
-    reading: Option<(String, LineReader)>,
+    reader: InputReader,
     inputs: Vec<Input>,
+    /// `Some` if `diff` compares two directories.
+    directories: Option<diff_directories::Walk>,
 }
 
 fn options_with_value(name: &str) -> &'static str {
@@ -112,16 +110,17 @@ impl TextTool {
             ));
         }
 
-        pending.reverse();
+        let directories =
+            if name == "diff" { diff_directories::plan(&mut pending, context) } else { None };
         let options = diff::option_args(&context.argv[1..]);
         Ok(Self {
             name,
             flavour: context.flavour,
             arguments,
             options,
-            pending,
-            reading: None,
+            reader: InputReader::new(pending),
             inputs: Vec::new(),
+            directories,
         })
     }
 
@@ -154,80 +153,40 @@ impl TextTool {
 
 impl Guest for TextTool {
     fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
-        let (host, kernel, out) = ctx.split();
-
-        if self.name == "diff"
-            && self.reading.is_none()
-            && self.inputs.is_empty()
-            && let Some(output) = diff::diff_directories(self, host, kernel)
-        {
-            return Step::exit(self.emit(output, out));
+        if let Some(mut walk) = self.directories.take() {
+            let step = walk.advance(self, ctx);
+            self.directories = Some(walk);
+            return step;
         }
 
-        loop {
-            if let Some((name, lines)) = &mut self.reading {
-                let bytes = ready!(lines.read_to_end(host, kernel));
-                let path = (name != "-").then(|| self::absolute_path(name, host, kernel));
-                self.inputs.push(Input { name: std::mem::take(name), path, bytes });
-                self.reading = None;
-            }
-
-            let Some(name) = self.pending.pop() else { break };
-            let opened = match name.as_str() {
-                // Stdin can be read only once.
-                "-" if self.inputs.iter().any(|text| text.name == "-") => {
-                    self.inputs.push(Input { name, path: None, bytes: Vec::new() });
-                    continue;
+        while let Some(input) = ready!(self.reader.read_next(ctx)) {
+            let name = input.name;
+            match input.bytes {
+                Ok(bytes) => {
+                    let path = (name != "-").then(|| ctx.absolute_path(&name));
+                    self.inputs.push(Input { name, path, bytes });
                 }
-                "-" => Ok(LineReader::default()),
-                file => open(&absolute_path(file, host, kernel), host, kernel),
-            };
-
-            match opened {
-                Ok(lines) => self.reading = Some((name, lines)),
                 Err(error) => {
-                    let output = Outcome {
-                        err: self.cannot_read(&name, error),
-                        code: self.error_code(),
-                        ..Outcome::default()
-                    };
-                    return Step::exit(self.emit(output, out));
+                    let err = self.cannot_read(&name, error);
+                    let output = Outcome { err, code: self.error_code(), ..Outcome::default() };
+                    return Step::exit(self.emit(output, &mut ctx.out));
                 }
             }
         }
 
+        let (host, kernel, _) = ctx.split();
         let output = match &*self.name {
             "paste" => paste::paste(self),
             "comm" => comm::comm(self),
             "join" => join::join(self),
             "cmp" => cmp::cmp(self),
             "diff" => diff::diff(self, kernel, host),
-            _ => split::split(self, host, kernel),
+            _ => split::split(self, ctx),
         };
-        Step::exit(self.emit(output, out))
-    }
-}
-
-fn absolute_path(file: &str, host: HostPid, kernel: &Kernel<'_>) -> String {
-    kernel
-        .sandbox
-        .processes
-        .get(&host)
-        .map_or_else(|| file.to_owned(), |process| path::absolute(&process.cwd, file))
-}
-
-fn open(full: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<LineReader, Errno> {
-    let process = kernel.sandbox.processes.get(&host).ok_or(Errno::NoProcess)?;
-    let container = process.container;
-    let user = process.user;
-    let is_directory = container
-        .and_then(|container| kernel.view(container, user))
-        .is_some_and(|view| matches!(view.find(full), Ok(NodeRef::Directory(_))));
-    if is_directory {
-        return Err(Errno::IsDirectory);
+        Step::exit(self.emit(output, &mut ctx.out))
     }
 
-    let open = kernel.open_path(host, full, OpenMode::Read)?;
-    let number = kernel.install_descriptor(host, open).ok_or(Errno::BadDescriptor)?;
-    Ok(LineReader::from_fd(number))
+    fn held_bytes(&self) -> u64 {
+        self.reader.files.held_bytes()
+    }
 }

@@ -1,10 +1,11 @@
 //! `split`: splits a file into pieces.
 
+use podlab_machine::guest::GuestContext;
 use podlab_machine::image::units::parse_bytes;
-use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::process::HostPid;
+use podlab_machine::kernel::descriptor::OpenMode;
 
-use super::{Outcome, TextTool, absolute_path};
+use super::{Outcome, TextTool};
+use crate::whole_input::write_file;
 
 const DEFAULT_LINES: usize = 1_000;
 
@@ -28,12 +29,15 @@ fn parse_size(tool: &TextTool) -> Result<PieceSize, String> {
     Ok(PieceSize::Lines(parse_count(tool, 'l', "lines")?.unwrap_or(DEFAULT_LINES)))
 }
 
+/// It stops after the first piece that is too many.
 fn pieces(text: &[u8], size: &PieceSize) -> Vec<Vec<u8>> {
     match size {
-        PieceSize::Bytes(bytes) => text.chunks(*bytes).map(<[u8]>::to_vec).collect(),
+        PieceSize::Bytes(bytes) => {
+            text.chunks(*bytes).take(PIECES_MAX + 1).map(<[u8]>::to_vec).collect()
+        }
         PieceSize::Lines(count) => {
             let lines: Vec<&[u8]> = text.split_inclusive(|byte| *byte == b'\n').collect();
-            lines.chunks(*count).map(<[&[u8]]>::concat).collect()
+            lines.chunks(*count).take(PIECES_MAX + 1).map(<[&[u8]]>::concat).collect()
         }
         PieceSize::Parts(count) => {
             // The last piece takes what is left.
@@ -59,7 +63,7 @@ fn suffix(mut number: usize, length: usize, is_numeric: bool) -> Option<String> 
     (number == 0).then(|| letters.iter().rev().collect())
 }
 
-pub(super) fn split(tool: &TextTool, host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
+pub(super) fn split(tool: &TextTool, ctx: &mut GuestContext<'_, '_>) -> Outcome {
     let size = match parse_size(tool) {
         Ok(PieceSize::Parts(PIECES_MAX..)) => {
             return failed("podlab makes at most 10000 pieces".into());
@@ -81,21 +85,7 @@ pub(super) fn split(tool: &TextTool, host: HostPid, kernel: &mut Kernel<'_>) -> 
         };
 
         let name = format!("{prefix}{suffix}");
-        let path = absolute_path(&name, host, kernel);
-        let Some((container, user)) = kernel
-            .sandbox
-            .processes
-            .get(&host)
-            .and_then(|process| Some((process.container?, process.user)))
-        else {
-            return Outcome::default();
-        };
-
-        let written = kernel.view(container, user).map(|mut view| {
-            view.truncate(&path)?;
-            view.write(&path, None, &piece).map(|_| ())
-        });
-        if let Some(Err(error)) = written {
+        if let Err(error) = write_file(&name, OpenMode::Write, &piece, ctx) {
             return failed(format!("{name}: {error}"));
         }
     }

@@ -75,7 +75,7 @@ fn tool(name: &str) -> Option<&'static Command> {
 pub(crate) fn with_arguments<T>(
     argv: &[String],
     context: &mut Context<'_, '_>,
-    run: fn(&mut Context<'_, '_>) -> T,
+    run: impl FnOnce(&mut Context<'_, '_>) -> T,
 ) -> T {
     let env = Arc::clone(&context.env);
     let mut inner = Context::new(context.kernel, context.host, argv, context.flavour, env);

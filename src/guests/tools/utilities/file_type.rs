@@ -2,37 +2,46 @@
 
 use podlab_guest_common::gzip::is_gzip;
 use podlab_machine::fs::view::NodeRef;
-use podlab_machine::fs::{Content, Errno, File, View};
-use podlab_machine::guest::Context;
+use podlab_machine::fs::{Content, Errno, File, View, content};
+use podlab_machine::guest::{Context, Pace};
+use podlab_model::limits::FILE_BYTES;
 
+use crate::paced::{EachOperand, Planned};
 use crate::usage::CommandLine;
 
+/// How much of a file is looked at: all that can be stored of it.
+const EXAMINED_BYTES: usize = FILE_BYTES as usize;
 /// A line that is longer is worth a remark.
 const LONG_LINE: usize = 300;
 /// Where the header of a tar archive names its format.
 const TAR_MAGIC_OFFSET: usize = 257;
 
-pub(crate) fn file(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn plan(context: &mut Context<'_, '_>) -> Planned<EachOperand> {
     let line = CommandLine::of(context);
     let Some(width) = line.operands.iter().map(|name| name.len() + 1).max() else {
         context.err.extend(b"Usage: file [OPTION]... FILE...\n");
-        return 1;
+        return Err(1);
     };
 
-    for name in &line.operands {
+    Ok(EachOperand::new(&line.operands.clone(), move |name, context, pace| {
         let path = context.path(name);
-        let kind = context.view().and_then(|view| describe(&path, line.has("-L"), &view));
+        let kind = context.view().and_then(|view| describe(&path, line.has("-L"), &view, pace));
         // That a file is missing is an answer too, and no failure.
         let kind = kind.unwrap_or_else(|error| format!("cannot open `{name}' ({error})"));
         if !line.has("-b") {
             context.print(&format!("{name}:{}", " ".repeat(width - name.len())));
         }
         context.print_line(&kind);
-    }
-    0
+        0
+    }))
 }
 
-fn describe(path: &str, follows_links: bool, view: &View<'_>) -> Result<String, Errno> {
+fn describe(
+    path: &str,
+    follows_links: bool,
+    view: &View<'_>,
+    pace: &mut Pace,
+) -> Result<String, Errno> {
     let own = view.resolve_link(path)?;
     let node = view.node_at(&own).filter(|_| !follows_links).map_or_else(|| view.find(path), Ok)?;
     Ok(match node {
@@ -44,7 +53,11 @@ fn describe(path: &str, follows_links: bool, view: &View<'_>) -> Result<String, 
             "ELF 64-bit LSB executable, x86-64, version 1 (SYSV)".to_owned()
         }
         NodeRef::File(file) if file.is_empty() => "empty".to_owned(),
-        NodeRef::File(_) => describe_bytes(&view.read(path)?),
+        NodeRef::File(_) => {
+            let start = content::part(content::open(view, path)?, 0, EXAMINED_BYTES);
+            pace.count_bytes(start.len());
+            describe_bytes(&start)
+        }
     })
 }
 

@@ -4,18 +4,26 @@
 
 use podlab_guest_common::gzip::{GzipError, compress, decompress};
 use podlab_machine::fs::view::NodeRef;
-use podlab_machine::fs::{Errno, File, Node};
-use podlab_machine::guest::{CommandError, Context, Guest};
+use podlab_machine::fs::{Errno, File, Node, content};
+use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Pace, Step};
 
+use crate::paced::{self, FileWork};
 use crate::terminal::is_terminal;
 use crate::usage::CommandLine;
-use crate::whole_input::{Input, WholeInput};
+use crate::whole_input::{Input, InputReader, operands_or_input};
 
 /// An exit code and its message.
 type Failure = (i32, String);
 
 const ERROR: i32 = 1;
 const WARNING: i32 = 2;
+
+#[derive(Clone, Debug)]
+struct Gzip {
+    line: CommandLine,
+    reader: InputReader,
+    status: i32,
+}
 
 pub(crate) fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
     let line = CommandLine::of(context);
@@ -24,25 +32,35 @@ pub(crate) fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, Com
         let text = "compressed data not written to a terminal. Use -f to force compression.";
         return Err((ERROR, format!("{text}\nFor help, type: gzip -h")));
     }
-    Ok(WholeInput::of_operands(context, run))
+
+    let reader = InputReader::new(operands_or_input(&line));
+    Ok(paced::guest(Gzip { line, reader, status: 0 }, context))
 }
 
 fn unpacks(line: &CommandLine, context: &Context<'_, '_>) -> bool {
     context.name() != "gzip" || line.has("-d") || line.has("-t")
 }
 
-fn run(line: &CommandLine, inputs: Vec<Input>, context: &mut Context<'_, '_>) -> i32 {
-    let mut status = 0;
-    for input in inputs {
-        if let Err((code, text)) = convert(input, line, context) {
+impl FileWork for Gzip {
+    fn advance(&mut self, context: &mut Context<'_, '_>, pace: &mut Pace) -> Result<(), Step> {
+        let input = self.reader.read_next(&mut GuestContext::new(context.host, context.kernel))?;
+        let input = input.ok_or(Step::exit(self.status))?;
+
+        if let Err((code, text)) = convert(input, &self.line, context, pace) {
             context.err.extend(format!("{text}\n").bytes());
-            status = if status == ERROR { ERROR } else { code };
+            self.status = if self.status == ERROR { ERROR } else { code };
         }
+        self.reader.files.release();
+        Ok(())
     }
-    status
 }
 
-fn convert(input: Input, line: &CommandLine, context: &mut Context<'_, '_>) -> Result<(), Failure> {
+fn convert(
+    input: Input,
+    line: &CommandLine,
+    context: &mut Context<'_, '_>,
+    pace: &mut Pace,
+) -> Result<(), Failure> {
     let name = if input.name == "-" { "stdin" } else { &input.name };
     let bytes = input.bytes.map_err(|error| match error {
         Errno::IsDirectory => (WARNING, format!("gzip: {name} is a directory -- ignored")),
@@ -55,6 +73,7 @@ fn convert(input: Input, line: &CommandLine, context: &mut Context<'_, '_>) -> R
     let converted = if unpacks { decompress(&bytes) } else { Ok(compress(&bytes)) };
     let converted =
         converted.map_err(|error: GzipError| (ERROR, format!("\ngzip: {name}: {error}")))?;
+    pace.count_bytes(converted.len());
 
     let Some(target) = target else {
         if !line.has("-t") {
@@ -62,7 +81,7 @@ fn convert(input: Input, line: &CommandLine, context: &mut Context<'_, '_>) -> R
         }
         return Ok(());
     };
-    replace(name, &target, converted, line, context).map_err(|error| match error {
+    replace(name, &target, &converted, line, context).map_err(|error| match error {
         Errno::Exists => (WARNING, format!("gzip: {target} already exists;\tnot overwritten")),
         error => (ERROR, format!("gzip: {target}: {error}")),
     })
@@ -84,7 +103,7 @@ fn target_name(name: &str, unpacks: bool) -> Result<String, Failure> {
 fn replace(
     old: &str,
     new: &str,
-    bytes: Vec<u8>,
+    bytes: &[u8],
     line: &CommandLine,
     context: &mut Context<'_, '_>,
 ) -> Result<(), Errno> {
@@ -98,6 +117,6 @@ fn replace(
     let NodeRef::File(&File { meta, .. }) = view.find(&old)? else {
         return Err(Errno::IsDirectory);
     };
-    view.put_node(&new, Node::File(File { meta, ..File::new(bytes, meta.mode) }))?;
+    view.put_node(&new, Node::File(content::file_of(bytes, meta)))?;
     if line.has("-k") { Ok(()) } else { view.remove(&old).map(drop) }
 }

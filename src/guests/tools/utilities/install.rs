@@ -6,6 +6,7 @@ use podlab_machine::fs::{Errno, Node, path};
 use podlab_machine::guest::Context;
 
 use crate::files::{destination, make_directories};
+use crate::paced::{EachOperand, Planned};
 use crate::permissions::parse_owner;
 use crate::usage::{CommandLine, fail_usage};
 
@@ -42,40 +43,36 @@ impl Attributes {
     }
 }
 
-pub(crate) fn install(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn plan(context: &mut Context<'_, '_>) -> Planned<EachOperand> {
     let line = CommandLine::of(context);
     let (sources, target) = match (&line.operands[..], line.value("-t")) {
-        ([], _) => return fail_usage("missing file operand", context),
+        ([], _) => return Err(fail_usage("missing file operand", context)),
         (all, _) if line.has("-d") => (all, ""),
         (all, Some(directory)) => (all, directory),
         ([only], None) => {
-            return fail_usage(
-                &format!("missing destination file operand after '{only}'"),
-                context,
-            );
+            let text = format!("missing destination file operand after '{only}'");
+            return Err(fail_usage(&text, context));
         }
         ([sources @ .., target], None) => (sources, target.as_str()),
     };
 
-    let mut errors = Vec::new();
-    match Attributes::parse(&line, context) {
-        Err(text) => errors.push(text),
-        Ok(attributes) => {
-            for source in sources {
-                let result = if line.has("-d") {
-                    install_directory(source, attributes, context)
-                } else {
-                    install_file(source, target, attributes, &line, context)
-                };
-                errors.extend(result.err());
-            }
-        }
-    }
+    let attributes = Attributes::parse(&line, context).map_err(|text| fail(&text, context))?;
+    let target = target.to_owned();
+    let sources = sources.to_vec();
 
-    for text in &errors {
-        context.print_error(text);
-    }
-    i32::from(!errors.is_empty())
+    Ok(EachOperand::new(&sources, move |source, context, _| {
+        let result = if line.has("-d") {
+            install_directory(source, attributes, context)
+        } else {
+            install_file(source, &target, attributes, &line, context)
+        };
+        result.map_or_else(|text| fail(&text, context), |()| 0)
+    }))
+}
+
+fn fail(text: &str, context: &mut Context<'_, '_>) -> i32 {
+    context.print_error(text);
+    1
 }
 
 fn install_directory(

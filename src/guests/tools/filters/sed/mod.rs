@@ -17,9 +17,9 @@ use podlab_machine::options::Arguments;
 use super::invocation::{Invocation, values_of};
 use super::{Demand, Filter};
 use crate::run::Completed;
-use crate::sed_in_place::edit_in_place;
 use crate::usage::{CommandLine, with_arguments};
 use crate::whole_input::read_option_file;
+use crate::{paced, sed_in_place};
 
 /// Starts `sed`, which is a filter unless it has the option `-i`.
 pub(crate) fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
@@ -37,8 +37,9 @@ pub(crate) fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, Com
 }
 
 fn start_with_script(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
-    match edit_in_place(context) {
-        Some(code) => Ok(Completed::boxed(context, code)),
+    match sed_in_place::plan(context) {
+        Some(Ok(work)) => Ok(paced::guest(work, context)),
+        Some(Err(code)) => Ok(Completed::boxed(context, code)),
         None => super::start::<Sed>(context),
     }
 }
