@@ -10,6 +10,7 @@ use podlab_kubectl::connection::{FromServer, ToServer};
 use podlab_kubectl::system::SystemCall;
 use podlab_kubectl::{Defaults, Invocation, Reply, StreamName, Workspace, words};
 use podlab_machine::cri::{ChannelId, HttpRequest, Message, SignalOutcome, SocketId};
+use podlab_machine::fs::content::TooLarge;
 use podlab_machine::guest::{self, Context, Guest, GuestContext, Step};
 use podlab_machine::kernel::channel::Received;
 use podlab_machine::kernel::process::WaitReason;
@@ -20,6 +21,7 @@ use crate::helm::Helm;
 use crate::inputs::Inputs;
 use crate::stream::{Progress, Stream};
 use crate::system::System;
+use crate::workspace::WorkspaceReader;
 use crate::{config, files};
 
 #[derive(Clone, Debug)]
@@ -63,6 +65,7 @@ enum Program {
 enum Stage {
     ReadingInput,
     Connecting,
+    ReadingFiles(Box<WorkspaceReader>, Box<Defaults>),
     Running(Box<Invocation>),
 }
 
@@ -128,20 +131,35 @@ impl Client {
         };
         let defaults = config::apply(kubeconfig, defaults, self.channel, ctx);
 
-        let mut invocation;
-        match &mut self.program {
+        self.stage = match &mut self.program {
             Program::Kubectl => {
-                let workspace = files::workspace(&self.line, inputs, ctx);
-                invocation = Invocation::new(format!("kubectl {}", self.line), workspace, defaults)
-                    .in_process();
-                self.steps.extend(invocation.start(ctx.now()));
+                let reader = WorkspaceReader::new(&self.line, inputs, ctx);
+                Stage::ReadingFiles(Box::new(reader), Box::new(defaults))
             }
             Program::Helm(helm) => {
                 helm.inputs = Arc::new(inputs);
-                invocation = Invocation::new(self.line.as_str(), Workspace::default(), defaults);
+                let mut invocation =
+                    Invocation::new(self.line.as_str(), Workspace::default(), defaults);
                 self.steps.extend(helm.run(&mut invocation, None, ctx));
+                Stage::Running(Box::new(invocation))
             }
-        }
+        };
+    }
+
+    fn start_kubectl(
+        &mut self,
+        workspace: Result<Workspace, TooLarge>,
+        defaults: Defaults,
+        ctx: &GuestContext<'_, '_>,
+    ) {
+        let workspace = match workspace {
+            Ok(workspace) => workspace,
+            Err(refusal) => return self.steps.extend(refusal_steps(&refusal)),
+        };
+
+        let line = format!("kubectl {}", self.line);
+        let mut invocation = Invocation::new(line, workspace, defaults).in_process();
+        self.steps.extend(invocation.start(ctx.now()));
         self.stage = Stage::Running(Box::new(invocation));
     }
 
@@ -222,6 +240,13 @@ impl Client {
 
     /// Gives the invocation the next thing that has happened. An error says what to wait for.
     fn advance(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<(), Step> {
+        if let Stage::ReadingFiles(reader, defaults) = &mut self.stage {
+            let workspace = reader.read(ctx)?;
+            let defaults = (**defaults).clone();
+            self.start_kubectl(workspace, defaults, ctx);
+            return Ok(());
+        }
+
         if let Some(reply) = self.system.poll(ctx)? {
             self.resume(reply, ctx);
             return Ok(());
@@ -314,8 +339,20 @@ impl Guest for Client {
     }
 
     fn held_bytes(&self) -> u64 {
-        self.stream.as_ref().map_or(0, Stream::held_bytes)
+        match &self.stage {
+            Stage::ReadingFiles(reader, _) => reader.held_bytes(),
+            _ => self.stream.as_ref().map_or(0, Stream::held_bytes),
+        }
     }
+}
+
+/// How a command ends that has met files that podlab does not read.
+pub(crate) fn refusal_steps(refusal: &TooLarge) -> Vec<podlab_kubectl::Step> {
+    let text = format!("podlab: {refusal}\n");
+    vec![
+        podlab_kubectl::Step::Output { stream: StreamName::Stderr, text },
+        podlab_kubectl::Step::Exit { code: 1 },
+    ]
 }
 
 fn fail(message: &str, ctx: &mut GuestContext<'_, '_>) -> Step {

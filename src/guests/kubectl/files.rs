@@ -1,55 +1,8 @@
-//! Gives kubectl the files that its command line names, and writes those that it makes.
+//! Writes the files that kubectl and helm make.
 
-use std::collections::BTreeMap;
-
-use podlab_engine::{SortedSet, fnv};
-use podlab_guest_common::stdio;
-use podlab_kubectl::workspace::{self, Reading, Workspace};
+use podlab_engine::fnv;
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::GuestContext;
-
-use crate::inputs::Inputs;
-use crate::tree;
-
-pub(crate) fn workspace(
-    line: &str,
-    mut inputs: Inputs,
-    ctx: &mut GuestContext<'_, '_>,
-) -> Workspace {
-    let stdin = inputs.take("-").map(|bytes| workspace::hold(bytes).into());
-    let mut files = BTreeMap::new();
-    let mut seen = SortedSet::new();
-
-    // `cp` reads its folder itself, with owners and permissions.
-    let mut paths = workspace::named_paths(line);
-    paths.retain(|(_, reading)| *reading != Reading::Files { is_recursive: true });
-
-    while let Some((name, reading)) = paths.pop() {
-        if !seen.insert((name.clone(), reading)) {
-            continue;
-        }
-
-        if let Some(bytes) = inputs.take(&name).or_else(|| Some(ctx.read(&name).ok()?.to_vec())) {
-            let held = workspace::hold(bytes);
-            // A kustomization names further files.
-            paths.extend(reading.paths_in(&name, &held));
-            files.insert(name, held.into());
-        } else if let Ok(entries) = ctx.list(&name) {
-            files.insert(format!("{name}/"), "".into());
-            for entry in entries {
-                let path = workspace::join(&name, &entry);
-                // As in Go's `filepath.Walk`, links to folders are not followed.
-                let is_read = match ctx.list(&path) {
-                    Ok(_) => reading.is_recursive() && tree::is_folder(&path, ctx),
-                    Err(_) => reading.includes(&entry),
-                };
-                paths.extend(is_read.then_some((path, reading)));
-            }
-        }
-    }
-
-    Workspace { files, stdin, has_terminal: stdio::terminal(0, ctx.host, ctx.kernel).is_some() }
-}
 
 /// Makes a file that only its owner can read, with a number in place of the last `*`. Returns its
 /// path. Source: Go's `os.CreateTemp`.

@@ -3,12 +3,15 @@
 use std::cell::RefCell;
 use std::sync::Arc;
 
-use podlab_engine::Seed;
+use podlab_engine::{Seed, SortedMap};
 use podlab_guest_helm::{Change, FetchError, Host, Repositories};
 use podlab_kubectl::kubeconfig::Overrides;
 use podlab_kubectl::{Invocation, Reply, Session, Step};
-use podlab_machine::guest::{Context, GuestContext};
+use podlab_machine::fs::content::TooLarge;
+use podlab_machine::guest::{Context, FileReader, GuestContext, ReadError};
+use podlab_model::limits::READ_BYTES;
 
+use crate::client::refusal_steps;
 use crate::files;
 use crate::inputs::Inputs;
 
@@ -36,7 +39,7 @@ impl Helm {
     }
 
     pub(crate) fn overrides(&self, ctx: &mut GuestContext<'_, '_>) -> Overrides {
-        let host = Process { helm: self, ctx: RefCell::new(ctx) };
+        let host = Process::new(self, ctx);
         podlab_guest_helm::kubeconfig_overrides(&self.arguments, &host)
     }
 
@@ -48,20 +51,40 @@ impl Helm {
         ctx: &mut GuestContext<'_, '_>,
     ) -> Vec<Step> {
         let now = ctx.now();
-        let host = Process { helm: self, ctx: RefCell::new(ctx) };
+        let host = Process::new(self, ctx);
         let program =
             |session: &mut Session<'_>| podlab_guest_helm::run(&self.arguments, session, &host);
 
-        match reply {
+        let steps = match reply {
             Some(reply) => invocation.resume_program(reply, now, &program),
             None => invocation.start_program(now, &program),
-        }
+        };
+
+        // helm has taken such a file for missing, so what it made of that is void.
+        host.files.into_inner().refusal.as_ref().map_or(steps, refusal_steps)
     }
 }
 
 struct Process<'a, 'k, 'm> {
     helm: &'a Helm,
     ctx: RefCell<&'a mut GuestContext<'k, 'm>>,
+    files: RefCell<ReadFiles>,
+}
+
+/// What helm has read in one run.
+struct ReadFiles {
+    reader: FileReader,
+    /// helm reads many files several times, and each counts once.
+    by_path: SortedMap<String, Arc<[u8]>>,
+    refusal: Option<TooLarge>,
+}
+
+impl<'a, 'k, 'm> Process<'a, 'k, 'm> {
+    fn new(helm: &'a Helm, ctx: &'a mut GuestContext<'k, 'm>) -> Self {
+        let reader = FileReader::new(READ_BYTES);
+        let files = ReadFiles { reader, by_path: SortedMap::new(), refusal: None };
+        Self { helm, ctx: RefCell::new(ctx), files: RefCell::new(files) }
+    }
 }
 
 impl Host for Process<'_, '_, '_> {
@@ -77,7 +100,16 @@ impl Host for Process<'_, '_, '_> {
         if let Some(piped) = self.helm.inputs.get(path) {
             return Some(piped.into());
         }
-        Some(self.ctx.borrow_mut().read(path).ok()?.as_slice().into())
+
+        let files = &mut *self.files.borrow_mut();
+        if !files.by_path.contains_key(path) {
+            match files.reader.read(path, &mut self.ctx.borrow_mut()) {
+                Ok(bytes) => drop(files.by_path.insert(path.to_owned(), bytes.as_slice().into())),
+                Err(ReadError::TooLarge(refusal)) => _ = files.refusal.get_or_insert(refusal),
+                Err(ReadError::System(_)) => {}
+            }
+        }
+        files.by_path.get(path).cloned()
     }
 
     fn list(&self, path: &str) -> Option<Vec<String>> {
@@ -98,6 +130,10 @@ impl Host for Process<'_, '_, '_> {
     }
 
     fn change(&self, path: &str, change: Change<'_>) -> Result<(), String> {
+        if let Some(refusal) = &self.files.borrow().refusal {
+            return Err(refusal.to_string());
+        }
+
         let mut ctx = self.ctx.borrow_mut();
         let result = match change {
             Change::Write(bytes) => files::write(path, bytes, &mut ctx),

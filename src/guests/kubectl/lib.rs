@@ -16,6 +16,7 @@ mod inputs;
 mod stream;
 mod system;
 mod tree;
+mod workspace;
 
 use podlab_machine::guest::{Command, Installed};
 

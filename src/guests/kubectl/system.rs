@@ -9,10 +9,11 @@ use podlab_kubectl::Reply;
 use podlab_kubectl::system::{Answer, SystemCall};
 use podlab_machine::cri::{HttpRequest, SocketId, SocketOutcome};
 use podlab_machine::fs::Errno;
-use podlab_machine::guest::{GuestContext, Step};
+use podlab_machine::guest::{GuestContext, Pace, Step};
 use podlab_machine::kernel::process::{HostPid, WaitReason};
 
 use crate::download::Download;
+use crate::tree::TreeReader;
 use crate::{files, tree};
 
 /// Source: Linux, the default of `net.ipv4.ip_local_port_range`.
@@ -26,12 +27,14 @@ pub(crate) struct System {
     running: Option<(u64, Running)>,
     /// The ports, and the calls that have opened them.
     listeners: Vec<(u16, u64)>,
+    pace: Pace,
 }
 
 #[derive(Clone, Debug)]
 enum Running {
     Child(HostPid),
     Line(LineReader),
+    Tree(TreeReader),
     Download(Box<Download>),
 }
 
@@ -50,8 +53,9 @@ impl System {
                 ctx.read(&path).map(|bytes| Answer::Bytes(bytes.as_slice().into()))
             }
             SystemCall::ListFolder(path) => tree::list(&path, ctx).map(Answer::Members),
-            SystemCall::ReadTree(path) => tree::read(&path, ctx).map(Answer::Members),
             SystemCall::WriteFile { path, bytes } => {
+                self.pace.count_files(1);
+                self.pace.count_bytes(bytes.len());
                 files::write(&path, &bytes, ctx).map(|()| Answer::Done)
             }
             SystemCall::WriteTemporary { pattern, bytes } => {
@@ -78,6 +82,10 @@ impl System {
             }
 
             SystemCall::ReadLine => return self.start(id, Running::Line(LineReader::default())),
+            SystemCall::ReadTree(path) => match TreeReader::start(&path, ctx) {
+                Ok(reader) => return self.start(id, Running::Tree(reader)),
+                Err(error) => Err(error),
+            },
             SystemCall::Run(argv) => {
                 match ctx.kernel.start_child(ctx.host, &argv, ctx.env(), &[]) {
                     Ok(child) => return self.start(id, Running::Child(child)),
@@ -100,6 +108,7 @@ impl System {
 
     /// The next answer, if there is one. An error says what a call is waiting for.
     pub(crate) fn poll(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<Option<Reply>, Step> {
+        self.pace.pause(ctx.host, ctx.kernel)?;
         if let Some((id, answer)) = self.answers.pop_front() {
             return Ok(Some(Reply::System { id, answer }));
         }
@@ -113,6 +122,7 @@ impl System {
             Running::Line(reader) => {
                 Answer::Text(reader.next_line(ctx.host, ctx.kernel)?.unwrap_or_default())
             }
+            Running::Tree(reader) => reader.poll(ctx)?,
             Running::Download(download) => {
                 download.poll(ctx)?.map_or_else(Answer::Unreachable, Answer::Response)
             }

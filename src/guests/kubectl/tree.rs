@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use podlab_kubectl::system::{INPUT_BYTES, Member};
+use podlab_kubectl::system::{Answer, INPUT_BYTES, Member};
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Errno, Meta, View};
-use podlab_machine::guest::{GuestContext, unix_millis};
+use podlab_machine::guest::{FileReader, GuestContext, ReadError, Step, unix_millis};
 use podlab_model::ustar::{BLOCK_SIZE, DIRECTORY, Header, REGULAR_FILE, SYMBOLIC_LINK};
 
 /// The entries of a folder, without their content.
@@ -21,34 +21,57 @@ pub(crate) fn list(folder: &str, ctx: &mut GuestContext<'_, '_>) -> Result<Arc<[
     Ok(members.into())
 }
 
-/// The file, or the files, links and empty folders below the folder.
+/// Reads a file, or the files, links and empty folders below a folder.
 /// Source: `kubectl/pkg/cmd/cp/cp.go`, `recursiveTar`.
-pub(crate) fn read(root: &str, ctx: &mut GuestContext<'_, '_>) -> Result<Arc<[Member]>, Errno> {
-    let root = ctx.absolute_path(root);
-    let view = ctx.view()?;
-    view.find(&root)?;
+#[derive(Clone, Debug)]
+pub(crate) struct TreeReader {
+    root: String,
+    /// What follows the root in their paths, the next one last.
+    unvisited: Vec<String>,
+    members: Vec<Member>,
+    reader: FileReader,
+}
 
-    let mut members = Vec::new();
-    let mut archive_bytes = 0_usize;
-    let mut unvisited = vec![String::new()];
-    while let Some(name) = unvisited.pop() {
-        let path = format!("{root}{name}");
-        let header = header(&view, &path, name)?;
+impl TreeReader {
+    pub(crate) fn start(root: &str, ctx: &mut GuestContext<'_, '_>) -> Result<Self, Errno> {
+        let root = ctx.absolute_path(root);
+        ctx.view()?.find(&root)?;
 
-        let entries = if header.kind == DIRECTORY { view.list(&path)? } else { Vec::new() };
-        if !entries.is_empty() {
-            unvisited.extend(entries.iter().rev().map(|entry| format!("{}/{entry}", header.name)));
-            continue;
-        }
-
-        archive_bytes = archive_bytes.saturating_add(header.size).saturating_add(BLOCK_SIZE);
-        if archive_bytes > INPUT_BYTES {
-            return Err(Errno::TooLong);
-        }
-        let bytes = if header.kind == REGULAR_FILE { view.read(&path)? } else { Arc::default() };
-        members.push(Member { header, bytes });
+        // Two blocks end the archive.
+        let reader = FileReader::new((INPUT_BYTES - 2 * BLOCK_SIZE) as u64);
+        Ok(Self { root, unvisited: vec![String::new()], members: Vec::new(), reader })
     }
-    Ok(members.into())
+
+    /// The error is the step to take until all is read.
+    pub(crate) fn poll(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<Answer, Step> {
+        while let Some(name) = self.unvisited.pop() {
+            match self.visit(name, ctx) {
+                Ok(()) => self.reader.pace.pause(ctx.host, ctx.kernel)?,
+                Err(ReadError::System(error)) => return Ok(Answer::Failed(error)),
+                Err(ReadError::TooLarge(_)) => return Ok(Answer::Failed(Errno::TooLong)),
+            }
+        }
+        Ok(Answer::Members(std::mem::take(&mut self.members).into()))
+    }
+
+    fn visit(&mut self, name: String, ctx: &mut GuestContext<'_, '_>) -> Result<(), ReadError> {
+        let path = format!("{}{name}", self.root);
+        let header = header(&ctx.view()?, &path, name)?;
+
+        let entries = if header.kind == DIRECTORY { ctx.list(&path)? } else { Vec::new() };
+        if !entries.is_empty() {
+            let names = entries.iter().rev().map(|entry| format!("{}/{entry}", header.name));
+            self.unvisited.extend(names);
+            return Ok(());
+        }
+
+        let is_file = header.kind == REGULAR_FILE;
+        let bytes = if is_file { self.reader.read(&path, ctx)? } else { Arc::default() };
+        let padding = bytes.len().next_multiple_of(BLOCK_SIZE) - bytes.len();
+        self.reader.hold(&path, (BLOCK_SIZE + padding) as u64)?;
+        self.members.push(Member { header, bytes });
+        Ok(())
+    }
 }
 
 /// Whether it is a folder itself, and not a link to one.

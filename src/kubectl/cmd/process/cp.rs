@@ -152,7 +152,9 @@ fn download(
         prefix => prefix,
     };
 
-    let first_link = members.iter().find(|member| member.header.kind == SYMBOLIC_LINK);
+    // The command is replayed for each member.
+    let first_link = session
+        .once(|_| Ok(members.iter().find(|member| member.header.kind == SYMBOLIC_LINK).cloned()))?;
     session.try_each(&members, |session, member| {
         let name = &member.header.name;
         let Some(rest) = name.strip_prefix(prefix) else {
@@ -167,7 +169,7 @@ fn download(
             return Ok(());
         }
 
-        let is_first_link = first_link.is_some_and(|first| first.header.name == *name);
+        let is_first_link = first_link.as_ref().is_some_and(|first| first.header.name == *name);
         extract(session, member, &path, is_first_link.then_some(from))
     })?;
     Ok(())
