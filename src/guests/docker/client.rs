@@ -204,9 +204,8 @@ fn question(tool: Tool, line: &CommandLine) -> Option<&'static str> {
 
 fn write_file(path: &str, bytes: &[u8], ctx: &mut GuestContext<'_, '_>) -> Result<(), Errno> {
     let path = ctx.absolute_path(path);
-    let mut view = ctx.view()?;
-    view.truncate(&path)?;
-    view.write(&path, None, bytes).map(drop)
+    ctx.view()?.truncate(&path)?;
+    ctx.append(&path, bytes)
 }
 
 impl Guest for Client {

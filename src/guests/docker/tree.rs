@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use podlab_machine::fs::{Directory, Errno, Node, path};
+use podlab_machine::fs::{Directory, Errno, Node, content, path};
 
 /// Links followed before giving up; Linux allows 40.
 const LINKS_MAX: usize = 40;
@@ -36,7 +36,7 @@ pub(crate) fn find(root: &Directory, cwd: &str, name: &str) -> Result<Node, Errn
 
 pub(crate) fn read(root: &Directory, cwd: &str, name: &str) -> Result<Arc<Vec<u8>>, Errno> {
     match find(root, cwd, name)? {
-        Node::File(file) => Ok(file.bytes()),
+        Node::File(file) => content::whole(name, &file).map_err(|_| Errno::TooLong),
         _ => Err(Errno::IsDirectory),
     }
 }

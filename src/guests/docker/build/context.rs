@@ -81,6 +81,7 @@ fn from_file(call: &Call<'_>, folder: &str, file: Option<&str>) -> Result<Source
     };
 
     let found = candidates.iter().find(|path| call.find(path).is_ok()).unwrap_or(&candidates[0]);
+    call.check_length(found)?;
     let bytes = call.read(found).map(|bytes| bytes.to_vec());
     match (&bytes, call.tool, file) {
         (Err(_), Tool::Podman, None) => Err(call.tool.error(&format!(

@@ -2,8 +2,11 @@
 //!
 //! Source: the Dockerfile reference; tonistiigi/fsutil, `copy`.
 
-use podlab_guest_common::{file_mode, gzip, pattern};
+use podlab_guest_common::gzip::{self, GzipError};
+use podlab_guest_common::{file_mode, pattern};
+use podlab_machine::fs::content::{self, TooLarge};
 use podlab_machine::fs::{Directory, Errno, File, Meta, Node, path};
+use podlab_machine::guest::FileReader;
 use podlab_model::ustar;
 
 use crate::image::layer::{self, Layer};
@@ -56,35 +59,55 @@ fn matches_in(root: &Directory, folder: &str, part: &str) -> Vec<String> {
     names.map(|name| format!("{folder}/{name}")).collect()
 }
 
-/// A digest of the names, modes and contents, but not of the times.
-pub(super) fn fingerprint(items: &[Item]) -> String {
+/// The items side by side.
+fn gathered(items: &[Item]) -> Directory {
     let mut all = Directory::default();
     for (index, item) in items.iter().enumerate() {
         all.put(&[format!("{index} {}", item.name)], item.node.clone())
             .expect("it is a plain name");
     }
+    all
+}
 
-    let layer = Layer::between(&Directory::default(), &all);
+/// About what the items would take of podlab's own memory in a layer.
+pub(super) fn held_bytes(items: &[Item]) -> u64 {
+    layer::held_bytes(&Directory::default(), &gathered(items))
+}
+
+/// A digest of the names, modes and contents, but not of the times.
+pub(super) fn fingerprint(items: &[Item]) -> String {
+    let layer = Layer::between(&Directory::default(), &gathered(items));
     format!("{} {}", layer.digest, layer.size)
 }
 
 impl Item {
     /// For `ADD`: a tar archive becomes a folder, also if it is compressed.
-    pub(super) fn unpacked(self) -> Self {
-        let Node::File(file) = &self.node else { return self };
-        let bytes = file.bytes();
-        let unzipped = gzip::decompress(&bytes).ok();
+    pub(super) fn unpacked(self, reader: &mut FileReader) -> Result<Self, String> {
+        let Node::File(file) = &self.node else { return Ok(self) };
+        let start = content::part(file, 0, ustar::BLOCK_SIZE);
+        let is_tar = start.first_chunk().and_then(ustar::Header::from_block).is_some();
+        if !is_tar && !gzip::is_gzip(&start) {
+            return Ok(self);
+        }
+
+        let refusal = |error: TooLarge| format!("podlab: {error}");
+        let bytes = reader.take(&self.name, file).map_err(refusal)?;
+        let unzipped = match gzip::decompress(&bytes) {
+            Err(error @ GzipError::TooLarge) => return Err(format!("{}: {error}", self.name)),
+            other => other.ok(),
+        };
+        reader.hold(&self.name, unzipped.as_ref().map_or(0, Vec::len) as u64).map_err(refusal)?;
         let Some(members) = layer::unpack(unzipped.as_deref().unwrap_or(&bytes)) else {
-            return self;
+            return Ok(self);
         };
 
         let mut folder = Directory::default();
-        for (header, content) in members {
+        for (header, bytes) in members {
             let meta = Meta { owner: header.owner, group: header.group, ..Meta::root(header.mode) };
             let node = match header.kind {
                 ustar::DIRECTORY => Node::Directory(folder_with(meta)),
                 ustar::SYMBOLIC_LINK => Node::Link(header.link.as_str().into()),
-                _ => Node::File(File { meta, ..File::new(content, 0) }),
+                _ => Node::File(content::file_of(bytes, meta)),
             };
 
             let parts = path::parts("/", &header.name);
@@ -93,7 +116,7 @@ impl Item {
                 let _skipped = folder.put(&parts, node);
             }
         }
-        Self { node: Node::Directory(folder), is_unpacked: true, ..self }
+        Ok(Self { node: Node::Directory(folder), is_unpacked: true, ..self })
     }
 
     pub(super) fn size(&self) -> u64 {

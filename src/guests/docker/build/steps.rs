@@ -10,7 +10,9 @@ use podlab_gotemplate::text::quote;
 use podlab_guest_common::{file_mode, pattern};
 use podlab_machine::cri::{ContainerConfig, RuntimeError};
 use podlab_machine::fs::{Directory, path};
+use podlab_machine::guest::FileReader;
 use podlab_machine::guest::unix_millis;
+use podlab_model::limits::READ_BYTES;
 
 use super::copy::{self, Item, Placement};
 use super::draft::Draft;
@@ -197,6 +199,8 @@ impl Build {
         }
         self.show(call, instruction);
         let items = items?;
+        // The fingerprint takes as much memory as the layer.
+        check_total(copy::held_bytes(&items))?;
 
         let draft = self.draft();
         let flags = [("chown", &chown), ("chmod", &chmod)];
@@ -224,8 +228,10 @@ impl Build {
             keeps_owners: origin.is_some(),
             mode: chmod.as_deref(),
         };
+        let mut reader = FileReader::new(READ_BYTES);
         for item in items {
-            let item = if copy.is_add { item.unpacked() } else { item };
+            let item =
+                if copy.is_add { item.unpacked(&mut reader).map_err(Stop::new)? } else { item };
             placement.put(&mut root, &item).map_err(Stop::new)?;
         }
         self.commit(call, pending, root)
@@ -364,12 +370,16 @@ impl Build {
 /// Counts bytes that a build is about to store.
 pub(super) fn reserve(call: &mut Call<'_>, bytes: u64) -> StepResult<()> {
     let total = call.daemon.built_bytes + bytes;
-    if total > BUILT_BYTES_MAX {
+    check_total(total)?;
+    call.daemon.built_bytes = total;
+    Ok(())
+}
+
+fn check_total(bytes: u64) -> StepResult<()> {
+    if bytes > BUILT_BYTES_MAX {
         let size = BUILT_BYTES_MAX >> 20;
         return Err(Stop::new(format!("podlab: all builds together may store {size} MiB")));
     }
-
-    call.daemon.built_bytes = total;
     Ok(())
 }
 

@@ -35,6 +35,10 @@ pub(super) fn save(call: &mut Call<'_>) -> Turn {
         }
     }
 
+    if images.iter().flat_map(|saved| saved.image.layers()).any(|layer| layer.omits_zeros()) {
+        call.eprintln("podlab: the archive leaves out the zeros at the ends of large files; `load` restores them");
+    }
+
     let bytes = archive::write(layout, &images);
     match output {
         Some(file) => call.write_file(file, &bytes),
@@ -140,10 +144,13 @@ fn add(images: &mut Vec<Saved>, image: Arc<crate::image::Image>, name: Option<St
 pub(super) fn load(call: &mut Call<'_>) -> Turn {
     let (tool, invocation) = (call.tool, call.invocation);
     let bytes = match call.line.last("input") {
-        Some(file) => call.read(file).map_err(|error| {
-            let step = tool.pick("open", "faccessat");
-            tool.error(&format!("{step} {file}: {}", error.go_message()))
-        })?,
+        Some(file) => {
+            call.check_length(file)?;
+            call.read(file).map_err(|error| {
+                let step = tool.pick("open", "faccessat");
+                tool.error(&format!("{step} {file}: {}", error.go_message()))
+            })?
+        }
         None if invocation.reads_terminal => {
             return Err(tool.error(tool.pick(
                 "requested load from stdin, but stdin is empty",

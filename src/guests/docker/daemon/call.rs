@@ -5,8 +5,10 @@ use std::sync::Arc;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::cri::{Message, Registries};
 use podlab_machine::fs::{Errno, Node, path};
+use podlab_machine::guest::FileReader;
 use podlab_machine::image::Reference;
 use podlab_machine::{Catalogue, LogStream, Machine};
+use podlab_model::limits::READ_BYTES;
 
 use super::store::Store;
 use super::{ClientId, Daemon, Host, Outcome, Turn};
@@ -99,6 +101,13 @@ impl<'a> Call<'a> {
 
     pub(crate) fn read(&self, name: &str) -> Result<Arc<Vec<u8>>, Errno> {
         tree::read(self.machine.host_files(), &self.invocation.cwd, name)
+    }
+
+    /// Says in podlab's words what [`Self::read`] would only fail for.
+    pub(crate) fn check_length(&self, name: &str) -> Result<(), Failure> {
+        let Ok(Node::File(file)) = self.find(name) else { return Ok(()) };
+        let held = FileReader::new(READ_BYTES).hold(name, file.len());
+        held.map_err(|refusal| self.tool.error(&format!("podlab: {refusal}")))
     }
 
     /// `NAME=value`, or `NAME` for the client's own variable; `None` if that is not set.

@@ -1,6 +1,6 @@
 //! A layer: what one instruction has changed in the files of an image.
 
-use podlab_machine::fs::{Content, Directory, File, Meta, Node};
+use podlab_machine::fs::{Content, Directory, File, Meta, Node, content};
 use podlab_model::ustar::{BLOCK_SIZE, DIRECTORY, Header, REGULAR_FILE, SYMBOLIC_LINK};
 
 use super::digest_of;
@@ -8,6 +8,9 @@ use crate::tree;
 
 /// What an entry takes of podlab's own memory, without its content.
 const ENTRY_BYTES: u64 = 256;
+/// An archive has the zeros that its files do not store only if they are no more than these. An
+/// image can thus be of any size.
+const ARCHIVED_ZEROS_MAX: u64 = 4 << 20;
 
 #[derive(Debug)]
 pub(crate) struct Layer {
@@ -46,6 +49,10 @@ impl Layer {
     pub(crate) fn archive(&self) -> Vec<u8> {
         pack(&self.members)
     }
+
+    pub(crate) fn omits_zeros(&self) -> bool {
+        unstored_zeros(&self.members) > ARCHIVED_ZEROS_MAX
+    }
 }
 
 /// About what a layer between these trees would take of podlab's own memory.
@@ -57,7 +64,16 @@ pub(crate) fn held_bytes(before: &Directory, after: &Directory) -> u64 {
         Node::File(file) => file.bytes().len() as u64,
         _ => 0,
     };
-    members.iter().map(|(_, node)| ENTRY_BYTES + content(node)).sum()
+    let zeros = Some(unstored_zeros(&members)).filter(|zeros| *zeros <= ARCHIVED_ZEROS_MAX);
+    members.iter().map(|(_, node)| ENTRY_BYTES + content(node)).chain(zeros).sum()
+}
+
+fn unstored_zeros(members: &[(String, Node)]) -> u64 {
+    let zeros = members.iter().map(|(_, node)| match node {
+        Node::File(File { content: Content::Bytes(_, zeros), .. }) => *zeros,
+        _ => 0,
+    });
+    zeros.fold(0, u64::saturating_add)
 }
 
 fn add_changes(prefix: &str, before: &Directory, after: &Directory, all: &mut Vec<(String, Node)>) {
@@ -85,8 +101,9 @@ fn add_changes(prefix: &str, before: &Directory, after: &Directory, all: &mut Ve
     }
 }
 
-/// A tar archive. Zeros that podlab does not store are left out.
+/// A tar archive; see [`ARCHIVED_ZEROS_MAX`].
 pub(crate) fn pack(members: &[(String, Node)]) -> Vec<u8> {
+    let has_zeros = unstored_zeros(members) <= ARCHIVED_ZEROS_MAX;
     let mut archive = Vec::new();
     for (path, node) in members {
         let mut header = Header { name: path.clone(), ..Header::default() };
@@ -94,7 +111,7 @@ pub(crate) fn pack(members: &[(String, Node)]) -> Vec<u8> {
         let meta = match node {
             Node::File(file) => {
                 header.kind = REGULAR_FILE;
-                content = stored_bytes(file);
+                content = archived_bytes(file, has_zeros);
                 file.meta
             }
             Node::Directory(folder) => {
@@ -120,10 +137,11 @@ pub(crate) fn pack(members: &[(String, Node)]) -> Vec<u8> {
 }
 
 /// What stands for a file in an archive, and so in digests.
-fn stored_bytes(file: &File) -> Vec<u8> {
+fn archived_bytes(file: &File, has_zeros: bool) -> Vec<u8> {
     use podlab_machine::image::Executable::{Program, Shell, Tool};
 
     match &file.content {
+        Content::Bytes(..) if has_zeros => content::part(file, 0, usize::MAX),
         Content::Bytes(bytes, _) => bytes.to_vec(),
         Content::Executable(executable) => {
             let name = match &**executable {
