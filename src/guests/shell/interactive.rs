@@ -6,10 +6,11 @@
 //! `/etc/bash.bashrc` for bash. An interactive bash moves on to [`crate::readline`] as soon as it
 //! may.
 
+use podlab_guest_common::stdio::check_line_length;
 use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::descriptor::{OpenId, PipeId, ReadOutcome};
-use podlab_machine::kernel::process::{HostPid, WaitReason};
+use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
 use podlab_machine::signal::Signal;
 
 use super::Shell;
@@ -86,6 +87,7 @@ impl Shell {
                     self.print_eof_message(host, kernel);
                     return Flow::Continue;
                 }
+                LineRead::TooLong => return Flow::Die(ExitStatus::OomKilled),
                 LineRead::WouldBlock(pipe) => {
                     self.frames.push(Frame::Stdin(input));
                     return Flow::Block(WaitReason::Pipe(pipe));
@@ -336,12 +338,18 @@ fn is_at_path_boundary(rest: &str) -> bool {
 pub(crate) enum LineRead {
     Complete,
     Eof,
+    /// It has been said that podlab holds no more of it.
+    TooLong,
     WouldBlock(PipeId),
 }
 
 /// Reads up to the end of a line; what comes after it stays for the commands that the line runs.
 pub(crate) fn read_line(open: OpenId, text: &mut Vec<u8>, kernel: &mut Kernel<'_>) -> LineRead {
     loop {
+        if check_line_length(text.len(), kernel).is_err() {
+            return LineRead::TooLong;
+        }
+
         match kernel.read(open, 4096) {
             Ok(ReadOutcome::Bytes(bytes)) => match bytes.iter().position(|byte| *byte == b'\n') {
                 Some(end) => {

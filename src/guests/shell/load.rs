@@ -3,11 +3,11 @@
 use podlab_guest_common::escaped_bytes;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::descriptor::{OpenId, OpenMode, ReadOutcome};
-use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
+use podlab_machine::kernel::process::{HostPid, WaitReason};
 
 use crate::Shell;
 use crate::frame::{Frame, ScriptOrigin};
-use crate::step::{Flow, HEAP_MAX};
+use crate::step::{Flow, HEAP_MAX, die_of_input};
 
 /// The frame that reads `file`, if that is the name of an open descriptor.
 pub(crate) fn from_descriptor(
@@ -36,8 +36,7 @@ impl Shell {
             match kernel.read(open, usize::MAX) {
                 Ok(ReadOutcome::Bytes(_)) if text.len() > HEAP_MAX => {
                     kernel.release(open);
-                    kernel.kill_for_variables(host);
-                    return Flow::Die(ExitStatus::OomKilled);
+                    return die_of_input(host, kernel);
                 }
                 Ok(ReadOutcome::Bytes(bytes)) => text.extend(bytes),
                 Ok(ReadOutcome::WouldBlock(pipe)) => {

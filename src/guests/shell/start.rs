@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use podlab_engine::SimTime;
 use podlab_guest_common::escaped_bytes;
-use podlab_machine::fs::path;
+use podlab_machine::guest::GuestContext;
 use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::environment::Variables;
@@ -359,14 +359,9 @@ pub fn read_script(
     host: HostPid,
     kernel: &mut Kernel<'_>,
 ) -> Result<String, podlab_machine::fs::Errno> {
-    use podlab_machine::fs::Errno;
-    let process = kernel.sandbox.processes.get(&host).ok_or(Errno::NoProcess)?;
-    let container = process.container.ok_or(Errno::NotFound)?;
-    let user = process.user;
-    let cwd = Arc::clone(&process.cwd);
-    let view = kernel.view(container, user).ok_or(Errno::NotFound)?;
-    let bytes = view.read(&path::absolute(&cwd, file))?;
-    Ok(escaped_bytes::decode(&bytes).into_owned())
+    let bytes = GuestContext::new(host, kernel).read(file)?;
+    // Shells skip NUL bytes.
+    Ok(escaped_bytes::decode(&bytes).split('\0').collect())
 }
 
 #[cfg(test)]

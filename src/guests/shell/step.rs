@@ -38,6 +38,20 @@ pub enum Flow {
     Die(ExitStatus),
 }
 
+/// Ends a shell that has read more than [`HEAP_MAX`] into one value.
+pub(crate) fn die_of_input(host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
+    // On a machine itself nobody would see the log, and the other terminals are not to blame.
+    if kernel.sandbox.is_login() {
+        let size = HEAP_MAX >> 20;
+        kernel.explain_limit(&format!(
+            "a shell holds at most {size} MiB of its input, which is podlab's own limit"
+        ));
+    } else {
+        kernel.kill_for_variables(host);
+    }
+    Flow::Die(ExitStatus::OomKilled)
+}
+
 impl Shell {
     /// Runs until the shell blocks or exits.
     pub(crate) fn run_until_blocked(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Step {

@@ -4,7 +4,7 @@ use podlab_guest_common::escaped_bytes;
 use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::descriptor::{OpenId, ReadOutcome};
-use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
+use podlab_machine::kernel::process::{HostPid, WaitReason};
 
 use super::Shell;
 use super::ast::List;
@@ -12,7 +12,7 @@ use super::builtin::shopt::Shopt;
 use super::expand::MemoValue;
 use super::fork::set_descriptor;
 use super::frame::{Frame, SavedDescriptors};
-use super::step::{Flow, HEAP_MAX};
+use super::step::{Flow, HEAP_MAX, die_of_input};
 
 impl Shell {
     /// `$(…)`
@@ -123,8 +123,7 @@ impl Shell {
             match kernel.read(pipe, usize::MAX) {
                 // `$(yes)` never ends, so the shell is killed as if it had run out of memory.
                 Ok(ReadOutcome::Bytes(_)) if output.len() > HEAP_MAX => {
-                    kernel.kill_for_variables(host);
-                    return Flow::Die(ExitStatus::OomKilled);
+                    return die_of_input(host, kernel);
                 }
                 Ok(ReadOutcome::Bytes(bytes)) => output.extend(bytes),
                 Ok(ReadOutcome::WouldBlock(waits)) => {

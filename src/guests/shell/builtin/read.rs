@@ -7,7 +7,7 @@ use podlab_machine::image::Dialect;
 use podlab_machine::image::units::parse_duration;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::descriptor::{OpenId, PipeId, ReadOutcome};
-use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
+use podlab_machine::kernel::process::{HostPid, WaitReason};
 use podlab_machine::kernel::terminal::TerminalMode;
 
 use super::Outcome;
@@ -16,7 +16,7 @@ use crate::assign::{ExpandedAssignment, Value};
 use crate::frame::Frame;
 use crate::parse::name_length;
 use crate::state::Subscript;
-use crate::step::{Flow, HEAP_MAX};
+use crate::step::{Flow, HEAP_MAX, die_of_input};
 use crate::{Shell, split};
 
 const READ: Syntax = Syntax {
@@ -266,8 +266,7 @@ impl Shell {
             // Small reads, because input past the line must be pushed back.
             match kernel.read(open, if request.terminal.is_some() { 1 } else { 128 }) {
                 Ok(ReadOutcome::Bytes(_)) if request.line.len() > HEAP_MAX => {
-                    kernel.kill_for_variables(host);
-                    return Flow::Die(ExitStatus::OomKilled);
+                    return die_of_input(host, kernel);
                 }
                 Ok(ReadOutcome::Bytes(key)) if request.terminal.is_some() => {
                     if let Some(end) = request.press(key[0], open, kernel) {

@@ -304,6 +304,7 @@ impl Shell {
                 session.stage = Stage::Reading { prompt, bytes };
                 Next::Wait(pipe)
             }
+            LineRead::TooLong => Next::Leave,
             LineRead::Eof if bytes.is_empty() && session.command.is_empty() => {
                 session.editor.out.push_str("exit\n");
                 Next::Leave
