@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use podlab_engine::SimTime;
-use podlab_machine::fs::{Directory, Errno, File, Node, path};
+use podlab_machine::fs::{Directory, Errno, File, Node, content, path};
 
 use super::{Workstation, WorkstationMut};
 
@@ -33,10 +33,11 @@ pub(crate) fn install_profile(root: &mut Directory) {
 
 impl Workstation<'_> {
     /// The content of a file. A relative path begins in the home folder; links are not followed.
+    /// A file that is too large for podlab to read counts as missing.
     #[must_use]
     pub fn read_file(self, name: &str) -> Option<Arc<Vec<u8>>> {
         match self.machine.host_files().get(&parts(name))? {
-            Node::File(file) => Some(file.bytes()),
+            Node::File(file) => content::whole(name, file).ok(),
             Node::Directory(_) | Node::Link(_) => None,
         }
     }

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::cri::{HttpRequest, HttpResponse, RAW_TCP, SocketId};
+use podlab_machine::fs::Errno;
 use podlab_machine::guest::{GuestContext, write_line};
 use podlab_machine::http;
 use podlab_machine::image::spec::{ListenSpec, RouteSpec, Template, parse_duration};
@@ -224,8 +225,9 @@ fn serve_file(
     let index = if file.ends_with('/') { "index.html" } else { "" };
     let ctx = &mut GuestContext::new(host, kernel);
     let root = ctx.absolute_path(&scope.expand(root));
-    match ctx.view().and_then(|view| view.read(&format!("{root}/{file}{index}"))) {
+    match ctx.read(&format!("{root}/{file}{index}")) {
         Ok(bytes) => HttpResponse::text(200, &*bytes),
+        Err(Errno::TooLong) => HttpResponse::text(500, "500 Internal Server Error\n"),
         Err(_) => HttpResponse::text(404, listen.not_found.as_deref().unwrap_or(NGINX_NOT_FOUND)),
     }
 }

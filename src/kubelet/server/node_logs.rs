@@ -4,7 +4,7 @@
 //! modelled:** queries of the journal.
 
 use podlab_machine::Machine;
-use podlab_machine::fs::{Directory, Node, path};
+use podlab_machine::fs::{Directory, Node, content, path};
 use podlab_machine::http::decode_path;
 
 /// The content type and the body; `None` if there is no such file.
@@ -15,7 +15,11 @@ pub(super) fn serve(below: &str, machine: &Machine) -> Option<(&'static str, Str
     match machine.host_files_with_logs().follow(&format!("/var/log{below}"))? {
         Node::Directory(folder) => Some(("text/html; charset=utf-8", listing(folder))),
         Node::File(file) => {
-            Some(("text/plain; charset=utf-8", String::from_utf8_lossy(&file.bytes()).into_owned()))
+            let text = match content::whole(&below, file) {
+                Ok(bytes) => String::from_utf8_lossy(&bytes).into_owned(),
+                Err(refusal) => format!("podlab: {refusal}\n"),
+            };
+            Some(("text/plain; charset=utf-8", text))
         }
         _ => None,
     }

@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use podlab_client::Ctx;
-use podlab_machine::fs::{Directory, Node, path};
+use podlab_machine::fs::{Directory, Node, content, path};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, yaml};
 
 use crate::host::Host;
@@ -128,7 +128,8 @@ impl Kubelet {
                 continue;
             };
 
-            match read(&path, &file.bytes()) {
+            let bytes = content::whole(&path, file).map_err(|refusal| refusal.to_string());
+            match bytes.and_then(|bytes| read(&path, &bytes)) {
                 Ok(pod) => pods.push(pod),
                 Err(why) => {
                     let text =

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use podlab_kubectl::kubeconfig::{FileError, Host};
 use podlab_kubectl::workspace;
-use podlab_machine::fs::{Directory, Node, path};
+use podlab_machine::fs::{Directory, Node, content, path};
 use podlab_x509::{Certificate, KeyPairError, PrivateKey, check_key_pair};
 
 use super::Launch;
@@ -34,7 +34,8 @@ impl<'a> Files<'a> {
             let volume_type = mounted.whole.map(|volume| volume.type_.as_deref());
 
             return match (self.root.get(&path::parts("/", &mounted.path)), volume_type) {
-                (Some(Node::File(file)), _) => Ok(file.bytes()),
+                (Some(Node::File(file)), _) => content::whole(&path, file)
+                    .map_err(|refusal| FileError::Other(refusal.to_string())),
                 (Some(Node::Link(target)), _) => {
                     // The link is followed inside the container.
                     path = workspace::join(&format!("{path}/.."), target);

@@ -12,7 +12,7 @@ use podlab_apiserver::Status;
 use podlab_kubectl::kubeconfig::{FileError, Host, Kubeconfig, Overrides, Server, Trust};
 use podlab_kubelet::log::Line;
 use podlab_machine::cri::Certificate;
-use podlab_machine::fs::{Directory, Node};
+use podlab_machine::fs::{Directory, Node, content};
 
 use super::config_file::Configuration;
 use super::flags::Flags;
@@ -47,7 +47,9 @@ impl Host for Files<'_> {
 
     fn read(&mut self, path: &str) -> Result<Arc<Vec<u8>>, FileError> {
         match self.0.follow(path) {
-            Some(Node::File(file)) => Ok(file.bytes()),
+            Some(Node::File(file)) => {
+                content::whole(path, file).map_err(|refusal| FileError::Other(refusal.to_string()))
+            }
             Some(_) => Err(FileError::IsDirectory),
             None => Err(FileError::NotFound),
         }

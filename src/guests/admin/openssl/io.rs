@@ -3,8 +3,9 @@
 use podlab_engine::{Seed, Stream, fnv};
 use podlab_machine::cri::LogStream;
 use podlab_machine::fs::Errno;
-use podlab_machine::guest::GuestContext;
+use podlab_machine::guest::{FileReader, GuestContext, ReadError};
 use podlab_machine::kernel::cpu::KIB_COST;
+use podlab_model::limits::READ_BYTES;
 use podlab_x509::{Certificate, PrivateKey, PublicKey, Request};
 
 use super::Input;
@@ -90,6 +91,7 @@ type Decode<T> = fn(&[u8]) -> Option<T>;
 pub(super) struct Io<'a, 'k, 'm> {
     ctx: &'a mut GuestContext<'k, 'm>,
     input: &'a Input,
+    reader: FileReader,
     answered: usize,
     random: Stream,
     chunks: Vec<Chunk>,
@@ -101,7 +103,8 @@ impl<'a, 'k, 'm> Io<'a, 'k, 'm> {
     pub(super) fn new(ctx: &'a mut GuestContext<'k, 'm>, input: &'a Input) -> Self {
         let owner = format!("openssl {} {}", ctx.hostname(), ctx.host.0);
         let random = Seed(ctx.started_at().as_micros()).stream(&owner);
-        Self { ctx, input, answered: 0, random, chunks: Vec::new(), work: 0 }
+        let reader = FileReader::new(READ_BYTES);
+        Self { ctx, input, reader, answered: 0, random, chunks: Vec::new(), work: 0 }
     }
 
     /// What was printed, and the processor time that was used.
@@ -164,7 +167,13 @@ impl<'a, 'k, 'm> Io<'a, 'k, 'm> {
             _ => file.strip_prefix("/dev/fd/").and_then(|number| number.parse().ok()),
         };
         let Some(descriptor) = descriptor else {
-            return Ok(self.ctx.read(file).map(|bytes| bytes.to_vec()));
+            return match self.reader.read(file, self.ctx) {
+                Ok(bytes) => Ok(Ok(bytes.to_vec())),
+                Err(ReadError::System(error)) => Ok(Err(error)),
+                Err(ReadError::TooLarge(refusal)) => {
+                    Err(Stop::Failed(format!("podlab: {refusal}")))
+                }
+            };
         };
         Ok(Ok(self.input.streams.get(&descriptor).ok_or(Stop::AwaitsStream(descriptor))?.clone()))
     }
@@ -200,7 +209,7 @@ impl<'a, 'k, 'm> Io<'a, 'k, 'm> {
             view.umask |= 0o077;
         }
         view.truncate(&path)?;
-        view.write(&path, None, bytes).map(drop)
+        self.ctx.append(&path, bytes)
     }
 
     /// `what` names the content in messages: `CA certificate`.

@@ -7,8 +7,9 @@ use podlab_machine::cri::{ChannelId, Message};
 use podlab_machine::data::ssh::{FromSshServer, ToSshServer};
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Errno, Node, path};
-use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Step};
+use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Pace, Step};
 use podlab_machine::options::{Arg, Parser};
+use podlab_machine::ready;
 
 use super::options::{Connection, LogLevel, refuse};
 use super::{SSH_FAILED, receive};
@@ -29,6 +30,7 @@ pub(crate) struct Scp {
     /// What has been read and not yet written.
     found: VecDeque<Entry>,
     waiting: Option<Waiting>,
+    pace: Pace,
     exit_code: i32,
 }
 
@@ -123,6 +125,7 @@ impl Scp {
             keeps_times,
             found: VecDeque::new(),
             waiting: None,
+            pace: Pace::default(),
             exit_code: 0,
         })
     }
@@ -198,6 +201,9 @@ impl Guest for Scp {
         }
 
         if self.waiting.is_none() {
+            self.pace.count_files(1);
+            ready!(self.pace.pause(ctx.host, ctx.kernel));
+
             if let Some(entry) = self.found.pop_front() {
                 self.write(entry, ctx);
             } else if let Some(source) = self.sources.pop_front() {
@@ -261,16 +267,20 @@ fn write_local(
     ctx: &mut GuestContext<'_, '_>,
 ) -> Result<(), Errno> {
     let path = ctx.absolute_path(target);
-    let is_folder = ctx.list(&path).is_ok();
+    let is_folder = is_folder(&path, ctx);
     if target.ends_with('/') && !is_folder {
         return Err(Errno::NotFound);
     }
     put_local(&if is_folder { format!("{path}/{name}") } else { path }, node, ctx)
 }
 
+fn is_folder(path: &str, ctx: &mut GuestContext<'_, '_>) -> bool {
+    ctx.view().is_ok_and(|view| matches!(view.find(path), Ok(NodeRef::Directory(_))))
+}
+
 /// A folder that exists keeps its other files.
 fn put_local(path: &str, node: Node, ctx: &mut GuestContext<'_, '_>) -> Result<(), Errno> {
-    match (node, ctx.list(path).is_ok()) {
+    match (node, is_folder(path, ctx)) {
         (Node::Directory(entries), true) => entries
             .iter()
             .try_for_each(|(name, node)| put_local(&format!("{path}/{name}"), node.clone(), ctx)),

@@ -108,16 +108,18 @@ impl FolderServer {
         let path = decode_path(target);
         let parts = path::parts("/", &path);
         let file = format!("{}/{}", self.root, parts.join("/"));
-        let Ok(view) = ctx.view() else { return error_page(404, "File not found") };
 
-        match view.read(&file) {
+        match ctx.read(&file) {
             Ok(bytes) => return HttpResponse::text(200, &*bytes),
             Err(Errno::IsDirectory) if path.ends_with('/') => {}
             Err(Errno::IsDirectory) => {
                 return HttpResponse::text(301, "").with_header("Location", &format!("{target}/"));
             }
+            Err(Errno::TooLong) => return error_page(500, "The file is too large for podlab"),
             Err(_) => return error_page(404, "File not found"),
         }
+
+        let Ok(view) = ctx.view() else { return error_page(404, "File not found") };
         if let Ok(index) = view.read(&format!("{file}/index.html")) {
             return HttpResponse::text(200, &*index);
         }

@@ -13,6 +13,7 @@ use podlab_machine::http::{decode_path, reason_phrase, split_target};
 use super::config::{Config, listens_with, ports};
 use super::rewrite::Stop;
 use super::syntax::Directive;
+use crate::file_server::probe;
 
 /// Source: `NGX_HTTP_MAX_URI_CHANGES`.
 const REDIRECTS_MAX: usize = 10;
@@ -221,7 +222,7 @@ impl<'a> Route<'a> {
                 // A candidate that ends in a slash has to be a folder, and any other a file.
                 let uri = self.expand(candidate.trim_end_matches('/'), ctx);
                 let wanted = candidate.ends_with('/').then_some(Errno::IsDirectory);
-                (ctx.read(&self.file_of(&uri)).err() == wanted).then_some(uri)
+                (probe(&self.file_of(&uri), ctx).err() == wanted).then_some(uri)
             });
             uri = found.ok_or_else(|| match fallback.strip_prefix('=') {
                 Some(status) => Detour::Error(status.parse().unwrap_or(500)),
@@ -283,7 +284,8 @@ impl<'a> Route<'a> {
                     .flat_map(|index| &index.args)
                     .map(String::as_str)
                     .chain(default);
-                if let Some(name) = names.find(|name| ctx.read(&format!("{file}/{name}")).is_ok()) {
+                if let Some(name) = names.find(|name| probe(&format!("{file}/{name}"), ctx).is_ok())
+                {
                     return Err(Detour::Redirect(format!("{uri}{name}")));
                 }
                 super::log("error", &format!("directory index of \"{file}/\" is forbidden"), ctx);
@@ -294,6 +296,7 @@ impl<'a> Route<'a> {
                 Ok(error_page(301).with_header("Location", &format!("{uri}/")))
             }
             Err(Errno::Denied) => Err(Detour::Error(403)),
+            Err(Errno::TooLong) => Err(Detour::Error(500)),
             Err(_) => Err(Detour::Error(404)),
         }
     }

@@ -6,6 +6,7 @@ use podlab_machine::guest::GuestContext;
 use podlab_machine::http::{decode_path, split_target};
 
 use super::settings::{Action, Condition, Rule, Text, Value};
+use crate::file_server::probe;
 
 /// Ends rules that double a path or a header again and again. Source: `LimitRequestLine` of httpd.
 const FIELD_MAX: usize = 8_190;
@@ -58,7 +59,7 @@ impl Exchange {
                     .collect();
                 true
             }
-            Condition::FileExists(path) => ctx.read(&self.file(&self.expand(path, ctx))).is_ok(),
+            Condition::FileExists(path) => probe(&self.file(&self.expand(path, ctx)), ctx).is_ok(),
             Condition::FolderExists(path) => ctx.list(&self.file(&self.expand(path, ctx))).is_ok(),
             Condition::All(parts) => parts.iter().all(|part| self.holds(part, ctx)),
             Condition::Any(parts) => parts.iter().any(|part| self.holds(part, ctx)),
@@ -160,6 +161,7 @@ impl Exchange {
                 Ok(HttpResponse::text(200, format!("<h1>Index of {path}</h1>\n<ul>{links}</ul>\n")))
             }
             (Err(Errno::Denied), _) => Err(403),
+            (Err(Errno::TooLong), _) => Err(500),
             (Err(_), _) => Err(404),
         }
     }
