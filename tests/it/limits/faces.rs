@@ -46,36 +46,12 @@ fn the_app_pauses_opens_the_attempt_again_and_rewinds() {
 /// The shipped program under a cap on memory, which only Linux enforces.
 #[cfg(target_os = "linux")]
 mod capped {
-    use std::io::{BufRead, BufReader, Write};
-    use std::path::Path;
-    use std::process::{Command, Stdio};
+    use std::io::{BufRead, BufReader};
+    use std::process::Command;
 
     use super::*;
-    use crate::harness::{Judge, needs, program, real};
-
-    /// 2 GiB of address space, of which the allocator reserves one at a time, and five minutes of
-    /// processor time.
-    fn podlab(folder: &Path, arguments: &[&str]) -> Command {
-        let mut command = Command::new("sh");
-        command
-            .args(["-c", "ulimit -v 2097152 && ulimit -t 300 && exec \"$@\"", "sh"])
-            .arg(program())
-            .args(arguments);
-        command.current_dir(folder).env("PODLAB_DATA", folder).env("LANG", "C.UTF-8");
-        command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
-        command
-    }
-
-    /// Standard output, then standard error.
-    fn output(mut command: Command, input: &str) -> String {
-        let mut child = command.spawn().unwrap();
-        child.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();
-        let output = child.wait_with_output().unwrap();
-
-        let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
-        assert!(output.status.code().is_some(), "{}\n{text}", output.status);
-        text
-    }
+    use crate::harness::{Judge, needs, real};
+    use crate::limits::caps::{output, podlab};
 
     const MESSAGE: &str = "podlab holds at most 256 MiB of files and logs";
 

@@ -1,7 +1,13 @@
 //! podlab's own limits: what is refused, how each face says so, and the way back.
 
+#[cfg(target_os = "linux")]
+mod caps;
 mod cluster;
 mod faces;
+#[cfg(target_os = "linux")]
+mod large_files;
+#[cfg(target_os = "linux")]
+mod many_files;
 mod scripts;
 
 use podlab::model::limits::{self, Limit};
