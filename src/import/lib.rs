@@ -14,6 +14,7 @@
 //! | trying it | `draft`, `comparison`, `cure` |
 //! | writing | `story`, `writer`, `privacy`, `report` |
 
+mod appended;
 mod comparison;
 mod cure;
 mod custom;

@@ -6,13 +6,16 @@ use serde_json::{Value, json};
 use podlab_model::{Kind, Object, removed_api, version::Version, yaml};
 use podlab_scenario::{Folder, bundle};
 
-use crate::ImportError;
 use crate::dump::{Dump, Key, built_in_kind, group_of};
 use crate::json::{self, text};
+use crate::report::counted;
+use crate::{ImportError, appended};
 
 /// The lines between which `cluster-info dump` prints a log.
 const LOG_START: &str = "==== START logs for container ";
 const LOG_END: &str = "==== END logs for container ";
+/// In a message of the YAML reader, a part of the file follows these words.
+const QUOTING: [&str; 3] = ["anchor", "map key", "cannot decode"];
 /// Every kind with a beta version that podlab knows was still served by this release.
 const OLD_RELEASE: &str = "v1.15.0";
 
@@ -22,16 +25,15 @@ impl Dump {
     /// # Errors
     /// When it is neither YAML nor JSON, or has no object.
     pub fn read_text(&mut self, file: &str, text: &str) -> Result<(), ImportError> {
-        let mut documents = documents(file, text).map_err(ImportError::Unreadable)?;
-        documents.retain(|document| document["kind"].is_string());
-        if documents.is_empty() {
+        let documents = self.documents(file, text).map_err(ImportError::Unreadable)?;
+        if !documents.iter().any(|document| document["kind"].is_string()) {
             return Err(ImportError::Unreadable(format!(
                 "{file}: there is no Kubernetes object in it; podlab reads what `kubectl get` \
                  prints with `-o yaml` or `-o json`, and `kubectl cluster-info dump`"
             )));
         }
 
-        documents.into_iter().for_each(|document| self.add(document));
+        self.add_all(file, documents);
         Ok(())
     }
 
@@ -43,50 +45,105 @@ impl Dump {
     pub fn read_folder(&mut self, folder: &Folder) -> Result<(), ImportError> {
         let paths = folder.files().map_err(|error| ImportError::Unreadable(error.to_string()))?;
 
-        if paths.iter().any(|path| has_to_be_built(path)) {
-            let objects = bundle::objects_in(folder)
-                .map_err(|error| ImportError::Unreadable(error.to_string()))?;
-            objects.into_iter().for_each(|object| self.add(object));
-            return Ok(());
+        let built: Vec<&str> = paths.iter().filter_map(|path| folder_to_build(path)).collect();
+
+        let is_plain = |path: &&String| !built.iter().any(|folder| path.starts_with(folder));
+        for path in paths.iter().filter(|path| is_manifest(path)).filter(is_plain) {
+            let file = folder.display(path);
+            let text = folder.text(path).map_err(|error| error.to_string());
+
+            // A build reads the plain files too, but only the last output in each.
+            if built.is_empty() || text.as_ref().is_ok_and(|it| appended::outputs(it).len() > 1) {
+                match text.and_then(|text| self.documents(&file, &text)) {
+                    Ok(documents) => self.add_all(&file, documents),
+                    Err(why) => self.report.left_out.push(why),
+                }
+            }
         }
 
-        for path in paths.iter().filter(|path| is_manifest(path)) {
-            let text = folder.text(path).map_err(|error| error.to_string());
-            match text.and_then(|text| documents(&folder.display(path), &text)) {
-                Ok(documents) => documents.into_iter().for_each(|document| self.add(document)),
-                Err(why) => self.report.left_out.push(why),
-            }
+        if !built.is_empty() {
+            let objects = bundle::objects_in(folder)
+                .map_err(|error| ImportError::Unreadable(error.to_string()))?;
+            self.add_all(&folder.display(""), objects);
         }
         Ok(())
     }
 
-    fn add(&mut self, mut document: Value) {
+    fn documents(&mut self, file: &str, text: &str) -> Result<Vec<Value>, String> {
+        let text = without_logs(text);
+        let mut reader = yaml::Reader::default();
+        let mut documents = Vec::new();
+
+        for output in appended::outputs(&text) {
+            // This is much faster, and a dump is large. The other reader has the better messages.
+            if output.text.trim_start().starts_with('{')
+                && let Ok(values) = serde_json::Deserializer::from_str(output.text)
+                    .into_iter()
+                    .collect::<Result<Vec<Value>, _>>()
+            {
+                documents.extend(values);
+                continue;
+            }
+
+            let at = |place: yaml::Place| {
+                format!("{file}:{}:{}", output.lines_before + place.line, place.column)
+            };
+            let read = reader.read_manifests(file, output.text).map_err(|error| {
+                format!("{}: {}", at(error.place), before_quote(&error.message))
+            })?;
+
+            for document in read {
+                self.report.left_out.extend(document.duplicates.iter().map(|it| {
+                    format!("{}: {}, which is given again below", at(it.first.start), it.pointer)
+                }));
+                documents.push(document.value);
+            }
+        }
+        Ok(documents)
+    }
+
+    fn add_all(&mut self, file: &str, documents: Vec<Value>) {
+        let others: usize = documents.into_iter().map(|document| self.add(document)).sum();
+        if others > 0 {
+            let others = counted(others, "document");
+            self.report.left_out.push(format!("{file}: {others} without apiVersion, kind or name"));
+        }
+    }
+
+    /// Adds an object or a list of them, and returns how many are no objects.
+    fn add(&mut self, mut document: Value) -> usize {
         let kind = text(&document["kind"]).to_owned();
         let version = document["apiVersion"].clone();
         if kind.is_empty() || !version.is_string() {
-            return;
+            return 1;
         }
 
         let Some(item_kind) = kind.strip_suffix("List").filter(|_| document.get("items").is_some())
         else {
-            return self.add_object(document);
+            return usize::from(!self.add_object(document));
         };
-        let Value::Array(items) = document["items"].take() else { return };
+        let items = match document["items"].take() {
+            Value::Array(items) => items,
+            other => return usize::from(!other.is_null()),
+        };
 
-        for mut item in items.into_iter().filter(Value::is_object) {
+        let others = items.into_iter().map(|mut item| {
             // The items of a `PodList` do not say that they are Pods.
-            if item["kind"].is_null() {
+            if item.is_object() && item["kind"].is_null() {
                 item["kind"] = json!(item_kind);
                 item["apiVersion"] = version.clone();
             }
-            self.add(item);
-        }
+            self.add(item)
+        });
+        others.sum()
     }
 
-    fn add_object(&mut self, mut object: Value) {
-        let is_no_object = matches!(group_of(&object), "podlab.dev" | "kustomize.config.k8s.io");
-        if json::name(&object).is_empty() || is_no_object {
-            return;
+    /// Returns whether it has a name, or needs none.
+    fn add_object(&mut self, mut object: Value) -> bool {
+        if matches!(group_of(&object), "podlab.dev" | "kustomize.config.k8s.io") {
+            return true;
+        } else if json::name(&object).is_empty() {
+            return false;
         }
         json::remove(&mut object, "metadata", &["managedFields"]);
 
@@ -100,6 +157,7 @@ impl Dump {
             }
             None => drop(self.objects.insert(Key::of(&object), object)),
         }
+        true
     }
 
     /// Gives an object of a removed beta version today's.
@@ -132,11 +190,15 @@ impl Dump {
         let mut unknown = Vec::new();
         match Object::from_value(kind, object, &mut unknown) {
             Ok(typed) => drop(self.objects.insert(key.clone(), typed.to_value())),
-            // The message may quote the value.
-            Err(error) if kind == Kind::Secret => {
-                self.report.leave_out(&key, &format!("{} cannot be read", error.path));
+            Err(error) => {
+                // The rest of the message quotes the value.
+                let expected = error.message.rsplit_once(", expected ");
+                let why = match expected.filter(|_| error.message.starts_with("invalid type")) {
+                    Some((_, expected)) => format!("is not {expected}"),
+                    None => "cannot be read".to_owned(),
+                };
+                self.report.leave_out(&key, &format!("{} {why}", error.path));
             }
-            Err(error) => self.report.leave_out(&key, &error.to_string()),
         }
 
         for path in unknown.iter().filter(|path| !path.starts_with("status")) {
@@ -151,9 +213,11 @@ fn is_manifest(path: &str) -> bool {
     !is_hidden && ["yaml", "yml", "json"].iter().any(|known| extension.eq_ignore_ascii_case(known))
 }
 
-fn has_to_be_built(path: &str) -> bool {
+/// The folder of a chart or a kustomization, with its `/`, if this file makes it one.
+fn folder_to_build(path: &str) -> Option<&str> {
     let name = path.rsplit('/').next().unwrap_or(path);
     matches!(name, "Chart.yaml" | "kustomization.yaml" | "kustomization.yml" | "Kustomization")
+        .then(|| &path[..path.len() - name.len()])
 }
 
 /// The group of a custom resource has a dot.
@@ -163,20 +227,11 @@ fn is_built_in_group(group: &str) -> bool {
         || Kind::all().any(|kind| kind.info().group == group)
 }
 
-fn documents(file: &str, text: &str) -> Result<Vec<Value>, String> {
-    let text = without_logs(text.trim_start_matches('\u{feff}'));
-
-    // This is much faster, and a dump is large. The other reader has the better messages.
-    if text.trim_start().starts_with('{')
-        && let Ok(documents) = serde_json::Deserializer::from_str(&text).into_iter().collect()
-    {
-        return Ok(documents);
-    }
-
-    let documents = yaml::Reader::default().read_manifests(file, &text).map_err(|error| {
-        format!("{file}:{}:{}: {}", error.place.line, error.place.column, error.message)
-    })?;
-    Ok(documents.into_iter().map(|document| document.value).collect())
+/// A message of the YAML reader, up to where it quotes the file: a password that begins with `*` is
+/// an "unknown anchor".
+fn before_quote(message: &str) -> &str {
+    let ends = QUOTING.iter().filter_map(|words| Some(message.find(words)? + words.len()));
+    &message[..ends.min().unwrap_or(message.len())]
 }
 
 /// Logs become empty lines, so that the others keep their numbers.
@@ -184,7 +239,8 @@ fn without_logs(text: &str) -> String {
     let mut kept = String::with_capacity(text.len());
     let mut is_in_log = false;
 
-    for line in text.lines() {
+    // Some editors and shells begin each output with a byte order mark.
+    for line in text.lines().map(|line| line.trim_start_matches('\u{feff}')) {
         is_in_log |= line.starts_with(LOG_START);
         if !is_in_log && !line.starts_with("Cluster info dumped to ") {
             kept.push_str(line);
