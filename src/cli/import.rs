@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use podlab_import::{Dump, Import, Purpose};
+use podlab_import::{Dump, Import, Purpose, Values};
 
 use super::failure::Failure;
 use super::files::{STDIN, read_stdin_text, read_text};
@@ -21,6 +21,10 @@ pub struct Origin {
     /// With --from: take only this namespace. May be repeated.
     #[arg(short, long, value_name = "NAME", requires = "from")]
     namespace: Vec<String>,
+    /// With --from: keep the values of variables, commands, ConfigMaps and so on, which may be
+    /// passwords. Without it, only what is plainly harmless is kept. Those of Secrets never are.
+    #[arg(long, requires = "from")]
+    keep_values: bool,
 }
 
 impl Origin {
@@ -41,7 +45,8 @@ impl Origin {
             dump.keep_namespaces(&self.namespace);
         }
 
-        podlab_import::import(dump, name, purpose).map_err(|error| {
+        let values = if self.keep_values { Values::Kept } else { Values::Replaced };
+        podlab_import::import(dump, name, purpose, values).map_err(|error| {
             let sources: Vec<_> = self.from.iter().map(|source| source.to_string_lossy()).collect();
             let narrowed: String =
                 self.namespace.iter().map(|name| format!(" -n {name}")).collect();

@@ -19,6 +19,8 @@ pub(crate) struct Difference {
     pub(crate) key: Key,
     dumped: String,
     simulated: String,
+    /// Whether a program that podlab makes up could behave as the workload should.
+    pub(crate) may_be_imitated: bool,
 }
 
 impl fmt::Display for Difference {
@@ -37,13 +39,18 @@ pub(crate) fn differences(
     let simulated: SortedMap<&Key, &Workload<'_>> =
         simulated.iter().map(|it| (&it.key, it)).collect();
     let examiner = Examiner::of_dump(dump);
-    let has_pods = dump.all("Pod").any(|pod| pod["status"]["phase"].is_string());
+    let has_pods = dump.has_pod_states();
 
     let mut differences = Vec::new();
     let mut compare = |key: &Key, dumped: String, simulated: Option<String>| {
         let simulated = simulated.unwrap_or_else(|| ABSENT.to_owned());
         if dumped != simulated {
-            differences.push(Difference { key: key.clone(), dumped, simulated });
+            differences.push(Difference {
+                key: key.clone(),
+                dumped,
+                simulated,
+                may_be_imitated: true,
+            });
         }
     };
 
@@ -73,6 +80,33 @@ pub(crate) fn differences(
         }
     }
     differences
+}
+
+/// The workloads whose Pods are in other states than in `original`, the cluster of the same
+/// manifests with their own values.
+pub(crate) fn effects_of_placeholders(original: &Cluster, cluster: &Cluster) -> Vec<Difference> {
+    let examiner = Examiner::of_simulation();
+    let simulation = Dump::of_cluster(cluster);
+    let simulated = workloads::gather(&simulation);
+    let mut states: SortedMap<&Key, String> =
+        simulated.iter().map(|it| (&it.key, pod_states(it, examiner))).collect();
+
+    let original = Dump::of_cluster(original);
+    let differences = workloads::gather(&original).into_iter().filter_map(|workload| {
+        let dumped = pod_states(&workload, examiner);
+        let simulated = states.remove(&workload.key).unwrap_or_else(|| ABSENT.to_owned());
+
+        // Manifests show no symptoms, so what is made up for them is always healthy.
+        let is_well = |pod| matches!(examiner.state(pod), PodState::Ready | PodState::Succeeded);
+        let may_be_imitated = workload.pods().all(is_well);
+        (dumped != simulated).then_some(Difference {
+            key: workload.key,
+            dumped,
+            simulated,
+            may_be_imitated,
+        })
+    });
+    differences.collect()
 }
 
 /// `3 Ready, 1 ImagePullBackOff`.

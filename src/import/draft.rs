@@ -18,7 +18,7 @@ use crate::saved_workload::Saver;
 use crate::story::Story;
 use crate::symptom::Examiner;
 use crate::workloads::Workload;
-use crate::{ImportError, custom, objects, privacy, storage, writer};
+use crate::{ImportError, Values, custom, objects, privacy, storage, writer};
 
 /// The seed with which lessons are played by default.
 const SEED: u64 = 1;
@@ -115,7 +115,12 @@ impl<'d> Draft<'d> {
         !self.descriptions.fixable.is_empty()
     }
 
-    /// Has these workloads behave as in the dump, whatever their images would do. Returns whether
+    /// Whether a program of the catalogue runs. Only those read their arguments and files.
+    pub(crate) fn has_known_programs(&self) -> bool {
+        self.uses.iter().any(|it| it.is_known(&self.catalogue))
+    }
+
+    /// Has these workloads too behave as in the dump, whatever their images would do. Returns whether
     /// that changes anything.
     pub(crate) fn replace_known_programs<'k>(
         &mut self,
@@ -123,7 +128,7 @@ impl<'d> Draft<'d> {
     ) -> bool {
         let known =
             workloads.filter(|key| self.uses.iter().any(|it| it.is_known_in(key, &self.catalogue)));
-        self.replaced = known.cloned().collect();
+        self.replaced.extend(known.cloned());
 
         let descriptions = images::describe(&self.uses, &self.catalogue, &self.replaced);
         let is_changed = descriptions.behaviours != self.descriptions.behaviours;
@@ -185,7 +190,7 @@ impl<'d> Draft<'d> {
     }
 
     /// Adds what is known only once the cluster is final.
-    pub(crate) fn complete(&self, report: &mut Report) {
+    pub(crate) fn complete(&self, values: Values, report: &mut Report) {
         let workloads = json::items(&self.snapshot["workloads"]);
         let others = json::items(&self.snapshot["objects"]);
         let revisions = workloads.iter().flat_map(|it| json::items(&it["revisions"]));
@@ -212,8 +217,9 @@ impl<'d> Draft<'d> {
         }
         if !self.replaced.is_empty() {
             let names = some_of(self.replaced.iter());
+            let reference = if self.has_state { "in the dump" } else { "with the original values" };
             report.made_up.push(format!(
-                "the programs of {names}: podlab's own did not behave as in the dump"
+                "the programs of {names}: podlab's own did not behave as {reference}"
             ));
         }
         if self.has_state {
@@ -225,7 +231,7 @@ impl<'d> Draft<'d> {
 
         let entries = workloads.iter().map(|entry| (Key::of(&entry["object"]), entry));
         let objects = others.iter().map(|object| (Key::of(object), object)).chain(entries);
-        report.private = privacy::lines(objects, &[&self.cluster()]);
+        privacy::list(objects, &self.cluster(), values, report);
     }
 
     pub(crate) fn text(&self, story: &Story, report: &Report) -> String {

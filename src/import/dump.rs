@@ -123,7 +123,9 @@ impl Dump {
 
     /// Has the report say that something could not be fetched.
     pub fn note_left_out(&mut self, what: String) {
-        self.report.left_out.push(what);
+        if !self.report.left_out.contains(&what) {
+            self.report.left_out.push(what);
+        }
     }
 
     /// The resources that its CustomResourceDefinitions define, as kubectl takes them.
@@ -151,6 +153,11 @@ impl Dump {
             json::fields(&object["status"]).any(|(_, it)| it.is_string() || it.as_u64() > Some(0))
         };
         self.objects.values().any(is_set)
+    }
+
+    /// Whether it says of any Pod how it is doing.
+    pub(crate) fn has_pod_states(&self) -> bool {
+        self.all("Pod").any(|pod| pod["status"]["phase"].is_string())
     }
 
     /// Everything that the cluster has said of its objects: Events, conditions, waiting containers.

@@ -135,8 +135,12 @@ fn service_ports(dump: &Dump, namespace: &str, template: &Value) -> Vec<u64> {
 
 impl Use {
     /// Whether the catalogue's own program for it would run.
+    pub(crate) fn is_known(&self, catalogue: &Catalogue) -> bool {
+        catalogue.get(&self.image).is_some()
+    }
+
     pub(crate) fn is_known_in(&self, workload: &Key, catalogue: &Catalogue) -> bool {
-        self.workload == *workload && catalogue.get(&self.image).is_some()
+        self.workload == *workload && self.is_known(catalogue)
     }
 
     fn tag(&self) -> &str {
@@ -240,7 +244,7 @@ impl Describer<'_> {
     }
 
     fn is_known(&self, one: &Use) -> bool {
-        self.catalogue.get(&one.image).is_some()
+        one.is_known(self.catalogue)
     }
 
     /// A real component of the other cluster would take over from the simulated one.

@@ -4,10 +4,12 @@
 //! runs it, and compares the result with the dump. Nothing here touches a disk or a network.
 //!
 //! **Invariant.** No value of a Secret, no log and no termination message gets into the lesson.
+//! With [`Values::Replaced`], no other value does that is not plainly harmless.
 //!
 //! | step | files |
 //! |---|---|
-//! | reading | `read`, `dump`, `secrets` |
+//! | reading | `read`, `appended`, `dump` |
+//! | taking out what is private | `secrets`, `redaction`, `placeholders` |
 //! | what was going on | `workloads`, `inference`, `symptom` |
 //! | the cluster | `nodes`, `objects`, `storage`, `custom`, `references`, `saved_workload`, `tidy` |
 //! | what containers do | `images`, `program` |
@@ -25,9 +27,11 @@ mod inference;
 mod json;
 mod nodes;
 mod objects;
+mod placeholders;
 mod privacy;
 mod program;
 mod read;
+mod redaction;
 mod references;
 mod report;
 mod saved_workload;
@@ -39,7 +43,11 @@ mod tidy;
 mod workloads;
 mod writer;
 
+use podlab_scenario::Run;
+
+use comparison::Difference;
 use draft::Draft;
+use placeholders::Placeholders;
 use story::Story;
 
 pub use dump::Dump;
@@ -52,6 +60,13 @@ pub enum Purpose {
     Lesson,
     /// It is opened once, to look around.
     Inspection,
+}
+
+/// What becomes of the values that are not plainly harmless. Those of Secrets are never kept.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Values {
+    Replaced,
+    Kept,
 }
 
 #[derive(Clone, Debug)]
@@ -87,10 +102,23 @@ pub enum ImportError {
 /// # Errors
 /// When the dump has no workload or too many Pods, or gives no cluster at all. A single object
 /// that does not fit is left out, and named in the report.
-pub fn import(mut dump: Dump, name: &str, purpose: Purpose) -> Result<Import, ImportError> {
+pub fn import(
+    mut dump: Dump,
+    name: &str,
+    purpose: Purpose,
+    values: Values,
+) -> Result<Import, ImportError> {
     let mut report = std::mem::take(&mut dump.report);
-    secrets::remove_values(&mut dump, &mut report);
+    let mut placeholders = Placeholders::for_dump(&mut dump);
+    secrets::remove_values(&mut dump, &mut placeholders, &mut report);
     nodes::free_reserved_name(&mut dump, &mut report);
+
+    // Manifests do not say how their Pods should be doing. A run with their own values does.
+    let mut manifests = None;
+    if values == Values::Replaced {
+        manifests = (!dump.has_pod_states()).then(|| dump.clone());
+        redaction::replace_values(&mut dump, &mut placeholders);
+    }
 
     let workloads = workloads::gather(&dump);
     let pods = workloads.iter().map(workloads::Workload::size).sum();
@@ -101,18 +129,55 @@ pub fn import(mut dump: Dump, name: &str, purpose: Purpose) -> Result<Import, Im
     }
 
     let mut draft = Draft::new(name, &dump, &workloads, &mut report);
-    let mut run = draft.open(&mut report)?;
-    let mut differences = comparison::differences(&dump, &workloads, run.cluster());
+    let original = match manifests {
+        Some(it) if draft.has_known_programs() && it.objects != dump.objects => {
+            Some(run_of(name, &it)?)
+        }
+        _ => None,
+    };
+    let compare = |run: &Run| {
+        let mut differences = comparison::differences(&dump, &workloads, run.cluster());
+        if let Some(original) = &original {
+            differences
+                .extend(comparison::effects_of_placeholders(original.cluster(), run.cluster()));
+        }
+        differences
+    };
 
     // An image of the catalogue first gets the chance to show its real behaviour.
-    if draft.replace_known_programs(differences.iter().map(|difference| &difference.key)) {
+    let mut run = draft.open(&mut report)?;
+    let mut differences = compare(&run);
+    let imitated = differences.iter().filter(|difference| difference.may_be_imitated);
+    if draft.replace_known_programs(imitated.map(|difference| &difference.key)) {
         run = draft.open(&mut report)?;
-        differences = comparison::differences(&dump, &workloads, run.cluster());
+        differences = compare(&run);
     }
 
-    report.differences = differences.iter().map(ToString::to_string).collect();
-    draft.complete(&mut report);
+    let finish = |draft: &Draft<'_>, run: &Run, differences: &[Difference], mut report: Report| {
+        report.differences = differences.iter().map(ToString::to_string).collect();
+        draft.complete(values, &mut report);
 
-    let story = Story::of(&draft, &run, purpose, &mut report);
-    Ok(Import { text: draft.text(&story, &report), report })
+        let story = Story::of(draft, run, purpose, &mut report);
+        (Import { text: draft.text(&story, &report), report }, story.uncured)
+    };
+    let (import, uncured) = finish(&draft, &run, &differences, report.clone());
+
+    // That a program cannot run with placeholders shows only now if its Pod had never started.
+    if !import.report.replaced.is_empty() && draft.replace_known_programs(uncured.iter()) {
+        let run = draft.open(&mut report)?;
+        let now = compare(&run);
+        if now.len() <= differences.len() {
+            let (imitated, still_uncured) = finish(&draft, &run, &now, report);
+            if still_uncured.len() < uncured.len() {
+                return Ok(imitated);
+            }
+        }
+    }
+    Ok(import)
+}
+
+/// The cluster of a dump whose values are private, so nothing of it is reported.
+fn run_of(name: &str, dump: &Dump) -> Result<Run, ImportError> {
+    let mut unread = Report::default();
+    Draft::new(name, dump, &workloads::gather(dump), &mut unread).open(&mut unread)
 }

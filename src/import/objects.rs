@@ -50,7 +50,7 @@ const FOREIGN_KINDS: [&str; 13] = [
     "ValidatingAdmissionPolicyBinding",
 ];
 /// A larger value of a ConfigMap, such as a dashboard, would make the lesson unreadable.
-const VALUE_BYTES_MAX: usize = 16 << 10;
+pub(crate) const VALUE_BYTES_MAX: usize = 16 << 10;
 
 pub(crate) fn carried(dump: &Dump, report: &mut Report) -> Objects {
     let mut objects = Objects::new();

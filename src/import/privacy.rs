@@ -1,38 +1,44 @@
-//! Lists what a lesson holds that may be private.
+//! Lists where a lesson has placeholders, and what it still holds that may be private.
 
 use std::net::Ipv4Addr;
 
 use serde_json::Value;
 
-use podlab_engine::SortedSet;
+use podlab_engine::{SortedMap, SortedSet};
 
+use crate::Values;
 use crate::dump::Key;
 use crate::json::{self, text};
-use crate::report::counted;
+use crate::placeholders::has_placeholder;
+use crate::redaction::Holds;
+use crate::report::{Report, counted};
 
-/// Parts of the names of variables, keys and flags that usually hold credentials.
-const CREDENTIAL_WORDS: [&str; 8] =
-    ["password", "passwd", "secret", "token", "apikey", "api_key", "access_key", "credential"];
 /// Endings that are those of files, not of hosts.
 const FILE_ENDINGS: &str = "yaml yml json conf cfg ini toml xml txt log sh py js \
     jar crt key pem sock pid html properties sql so";
 const PUBLIC_HOSTS: [&str; 6] =
     ["kubernetes.io", "k8s.io", "podlab.dev", "docker.io", "cluster.local", "203.0.113.1"];
+/// Fields whose values look like hosts, and are none.
+const NAME_FIELDS: [&str; 5] = ["apiVersion", "key", "fieldPath", "jsonPath", "topologyKey"];
 const NAMES_IN_LINE: usize = 3;
 
 #[derive(Default)]
 struct Findings {
+    /// By object: the fields, variables and keys that have placeholders.
+    replaced: SortedMap<String, SortedSet<String>>,
     credentials: SortedSet<String>,
     variables: SortedSet<String>,
     hosts: SortedSet<String>,
     addresses: SortedSet<String>,
 }
 
-/// `objects` are those of the lesson; `rest` is all else that came from the dump.
-pub(crate) fn lines<'v>(
+/// `objects` and `cluster` are those of the lesson.
+pub(crate) fn list<'v>(
     objects: impl Iterator<Item = (Key, &'v Value)>,
-    rest: &[&Value],
-) -> Vec<String> {
+    cluster: &Value,
+    values: Values,
+    report: &mut Report,
+) {
     let mut findings = Findings::default();
     let mut config_maps = SortedSet::new();
     let mut custom = SortedSet::new();
@@ -49,10 +55,27 @@ pub(crate) fn lines<'v>(
             custom.insert(key.to_string());
         }
     }
-    rest.iter().for_each(|value| findings.search("the cluster", "", value));
+    findings.search("the nodes", "", cluster);
 
-    let mut lines: Vec<String> =
-        findings.credentials.iter().map(|it| format!("looks like a credential: {it}")).collect();
+    for (place, fields) in findings.replaced {
+        report.replaced.push(format!("{place}: {}", Vec::from_iter(fields).join(", ")));
+    }
+    let lines = &mut report.private;
+    if values == Values::Kept {
+        lines
+            .extend(findings.credentials.iter().map(|it| format!("looks like a credential: {it}")));
+    } else {
+        // What is left of these is harmless.
+        findings.variables.clear();
+        config_maps.clear();
+        custom.clear();
+
+        if !report.replaced.is_empty() {
+            let note = "Equal values have the same placeholder. --keep-values keeps the values.";
+            report.replaced.insert(0, note.to_owned());
+        }
+    }
+
     let lists = [
         ("variable", " with values", findings.variables),
         ("ConfigMap", "", config_maps),
@@ -72,45 +95,64 @@ pub(crate) fn lines<'v>(
         }
     }
 
-    lines.push("the names, labels, annotations and command lines of all objects".to_owned());
-    lines
+    lines.push(match values {
+        Values::Kept => {
+            "the names, labels, annotations and command lines of all objects".to_owned()
+        }
+        Values::Replaced => {
+            "the names of objects, images, users, variables, keys and mounted paths".to_owned()
+        }
+    });
 }
 
 impl Findings {
     fn search(&mut self, place: &str, field: &str, value: &Value) {
         match value {
+            Value::Array(words) if matches!(field, "command" | "args") => {
+                let words: Vec<&str> = words.iter().map(text).collect();
+                self.search_text(place, field, &words.join(" "));
+            }
             Value::Array(items) => items.iter().for_each(|item| self.search(place, field, item)),
             Value::Object(fields) => {
-                if field == "env" && value["value"].is_string() {
-                    self.add_variable(place, text(&value["name"]), text(&value["value"]));
+                let setting = value["name"].as_str().filter(|_| value["value"].is_string());
+                self.variables.extend(setting.filter(|_| field == "env").map(str::to_owned));
+                if value["kind"] == "Secret"
+                    && value.get("data").or(value.get("stringData")).is_some()
+                {
+                    self.credentials.insert(format!("a Secret in {place}"));
                 }
-                fields.iter().for_each(|(name, value)| self.search(place, name, value));
+
+                for (name, value) in fields {
+                    if has_placeholder(name) {
+                        self.add_replaced(place, &format!("a key of {field}"));
+                    }
+                    let name = match setting {
+                        Some(setting) if name == "value" => setting,
+                        _ if field == "changes" => "its revisions",
+                        _ => name,
+                    };
+                    self.search(place, name, value);
+                }
             }
-            Value::String(text)
-                if !matches!(
-                    field,
-                    "apiVersion" | "key" | "fieldPath" | "jsonPath" | "topologyKey"
-                ) =>
-            {
-                self.search_text(place, field, text);
+            Value::String(text) if !NAME_FIELDS.contains(&field) => {
+                self.search_text(place, field, text)
             }
             _ => {}
         }
     }
 
-    fn add_variable(&mut self, place: &str, name: &str, value: &str) {
-        self.variables.insert(name.to_owned());
-        if names_credential(name)
-            && !value.starts_with(['/', '$'])
-            && !value.starts_with("placeholder")
-        {
-            self.credentials.insert(format!("{name} in {place}"));
-        }
+    fn add_replaced(&mut self, place: &str, field: &str) {
+        self.replaced.entry(place.to_owned()).or_default().insert(field.to_owned());
     }
 
     fn search_text(&mut self, place: &str, field: &str, text: &str) {
-        let is_key = field.to_lowercase().ends_with("password") && !text.starts_with("placeholder");
-        if is_key || text.contains("PRIVATE KEY") || text.lines().any(has_credential) {
+        if has_placeholder(text) {
+            self.add_replaced(place, field);
+        }
+        if is_credential(field, text)
+            || text.contains("PRIVATE KEY")
+            || text.lines().any(has_credential)
+        {
             self.credentials.insert(format!("{field} in {place}"));
         }
 
@@ -130,27 +172,23 @@ impl Findings {
     }
 }
 
-fn names_credential(name: &str) -> bool {
-    let name = name.to_lowercase();
-    CREDENTIAL_WORDS.iter().any(|word| name.ends_with(word))
-        || name.ends_with("_pass")
-        || name.ends_with("secret_key")
+fn is_credential(name: &str, value: &str) -> bool {
+    let is_real =
+        !value.is_empty() && !value.starts_with(['$', '/']) && !value.starts_with("placeholder");
+    is_real && Holds::by_name(name) == Holds::Credential
 }
 
-/// `password = x`, `--token=x`, `postgres://user:x@host`.
+/// `password = x`, `--token x`, `{"apiKey":"x"}`, `postgres://user:x@host`.
 fn has_credential(line: &str) -> bool {
-    let is_real = |value: &str| {
-        let value = value.trim().trim_start_matches(['"', '\'']);
-        !value.is_empty() && !value.starts_with(['$', '/']) && !value.starts_with("placeholder")
-    };
-    let setting = line
-        .split_once(['=', ':'])
-        .filter(|(name, _)| names_credential(name.trim().trim_matches('"')));
+    let words = || line.split(|it: char| " \t=:;,&?\"'".contains(it)).filter(|it| !it.is_empty());
     let login = line
         .split_once("://")
         .and_then(|(_, rest)| rest.split('/').next()?.split_once('@')?.0.split_once(':'));
 
-    setting.into_iter().chain(login).any(|(_, value)| is_real(value))
+    words()
+        .zip(words().skip(1))
+        .any(|(name, value)| !name.contains('/') && is_credential(name, value))
+        || login.is_some_and(|(_, value)| is_credential("password", value))
 }
 
 fn is_host(word: &str) -> bool {

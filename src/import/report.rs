@@ -15,6 +15,7 @@ pub struct Report {
     pub(crate) differences: Vec<String>,
     pub(crate) left_out: Vec<String>,
     pub(crate) made_up: Vec<String>,
+    pub(crate) replaced: Vec<String>,
     pub(crate) private: Vec<String>,
 }
 
@@ -27,12 +28,13 @@ impl Report {
         self.made_up.push(format!("{key}: {how}"));
     }
 
-    fn sections(&self) -> [(&str, &[String]); 5] {
+    fn sections(&self) -> [(&str, &[String]); 6] {
         [
             ("In trouble", &self.troubles),
             ("In another state than in the dump", &self.differences),
             ("Not carried over", &self.left_out),
             ("Made up or changed", &self.made_up),
+            ("Replaced by placeholders, because it may be private", &self.replaced),
             (
                 "Copied, and perhaps private; look at these before you share the lesson",
                 &self.private,

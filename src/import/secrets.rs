@@ -8,6 +8,7 @@ use podlab_engine::{Sort, SortedMap};
 
 use crate::dump::{Dump, Key};
 use crate::json::{self, text};
+use crate::placeholders::Placeholders;
 use crate::report::{Report, counted, some_of};
 
 /// A shorter value, such as `admin` or `5432`, is not looked for in other objects.
@@ -18,8 +19,8 @@ const TEXT_FIELDS: [&str; 3] = ["value", "command", "args"];
 /// Parts of the names of annotations that hold a copy of their object.
 const COPIES: [&str; 5] = ["last-applied", "lastapplied", "/original", "/applied", "last-handled"];
 
-pub(crate) fn remove_values(dump: &mut Dump, report: &mut Report) {
-    let values = searched_values(dump);
+pub(crate) fn remove_values(dump: &mut Dump, placeholders: &mut Placeholders, report: &mut Report) {
+    let values = searched_values(dump, placeholders);
 
     let count = dump.objects.len();
     dump.objects.retain(|key, object| !is_release_or_token(key, object));
@@ -34,6 +35,13 @@ pub(crate) fn remove_values(dump: &mut Dump, report: &mut Report) {
         if key.kind == "Secret" {
             let keys = json::fields(&object["data"]).chain(json::fields(&object["stringData"]));
             let mut secret = placeholder(key, text(&object["type"]), keys.map(|(name, _)| name));
+            for (name, value) in plain_values(object) {
+                let value = String::from_utf8_lossy(&value);
+                if secret["stringData"][name] == "placeholder" && !value.trim().is_empty() {
+                    secret["stringData"][name] = json!(placeholders.replace(&value));
+                }
+            }
+
             secret["metadata"]["labels"] = object["metadata"]["labels"].take();
             *object = secret;
         } else if replace_values(key, object, &values) {
@@ -90,18 +98,20 @@ fn is_copy(name: &str, value: &str) -> bool {
     COPIES.iter().any(|part| name.contains(part)) || value.contains("\"apiVersion\"")
 }
 
-/// Each value as text and in base64, with what replaces it; the longest first.
-fn searched_values(dump: &Dump) -> Vec<(String, String)> {
-    let mut found = SortedMap::new();
-    for secret in dump.all("Secret") {
-        let decoded =
-            json::fields(&secret["data"]).filter_map(|(_, it)| STANDARD.decode(text(it)).ok());
-        let plain = json::fields(&secret["stringData"]).map(|(_, it)| text(it).as_bytes().to_vec());
+/// The keys of a Secret, with their values decoded.
+fn plain_values(secret: &Value) -> impl Iterator<Item = (&String, Vec<u8>)> {
+    let data = json::fields(&secret["data"]);
+    let decoded = data.filter_map(|(name, it)| Some((name, STANDARD.decode(text(it)).ok()?)));
+    decoded.chain(json::fields(&secret["stringData"]).map(|(name, it)| (name, text(it).into())))
+}
 
-        for value in decoded.chain(plain).filter(|value| value.trim_ascii().len() >= SEARCHED_MIN) {
-            // Templates that differ only in such a value have to stay different.
-            let replacement = format!("placeholder-{}", found.len() / 2 + 1);
-            let as_text = String::from_utf8_lossy(value.trim_ascii()).into_owned();
+/// Each value as text and in base64, with what replaces it; the longest first.
+fn searched_values(dump: &Dump, placeholders: &mut Placeholders) -> Vec<(String, String)> {
+    let mut found = SortedMap::new();
+    for (_, value) in dump.all("Secret").flat_map(plain_values) {
+        let as_text = String::from_utf8_lossy(&value).trim().to_owned();
+        if as_text.len() >= SEARCHED_MIN {
+            let replacement = placeholders.replace(&as_text);
             for form in [STANDARD.encode(&value), as_text] {
                 found.entry(form).or_insert_with(|| replacement.clone());
             }

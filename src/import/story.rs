@@ -9,6 +9,7 @@ use podlab_scenario::Run;
 use crate::Purpose;
 use crate::cure::{self, Trouble};
 use crate::draft::Draft;
+use crate::dump::Key;
 use crate::images::FIXED_TAG;
 use crate::report::{Report, some_of};
 
@@ -25,6 +26,8 @@ pub(crate) struct Story {
     solution: Vec<String>,
     wrong: Value,
     debrief: &'static str,
+    /// The workloads for which no cure was found.
+    pub(crate) uncured: Vec<Key>,
 }
 
 impl Story {
@@ -38,6 +41,7 @@ impl Story {
             solution: Vec::new(),
             wrong: json!([]),
             debrief: "-",
+            uncured: Vec::new(),
         }
     }
 
@@ -73,10 +77,14 @@ impl Story {
 }
 
 /// Keeps the troubles for which there is a cure, unless there is none at all.
-fn solve(run: &Run, troubles: &mut Vec<Trouble>, report: &mut Report) -> Vec<String> {
+fn solve(
+    run: &Run,
+    troubles: &mut Vec<Trouble>,
+    uncured: &mut Vec<Key>,
+    report: &mut Report,
+) -> Vec<String> {
     let mut run = run.clone();
     let mut solution = Vec::new();
-    let mut uncured = Vec::new();
 
     for trouble in troubles.iter() {
         match trouble.cure(&mut run) {
@@ -85,7 +93,7 @@ fn solve(run: &Run, troubles: &mut Vec<Trouble>, report: &mut Report) -> Vec<Str
         }
     }
 
-    let names = some_of(&uncured);
+    let names = some_of(uncured.iter());
     if uncured.len() == troubles.len() {
         report.left_out.push(format!(
             "a solution: podlab found no cure for {names}; add yours with `podlab record`"
@@ -110,8 +118,12 @@ fn incident(
             .push(format!("a goal for more than the first {TROUBLES_MAX} workloads in trouble"));
         troubles.truncate(TROUBLES_MAX);
     }
-    let mut solution =
-        if purpose == Purpose::Lesson { solve(run, &mut troubles, report) } else { Vec::new() };
+    let mut uncured = Vec::new();
+    let mut solution = if purpose == Purpose::Lesson {
+        solve(run, &mut troubles, &mut uncured, report)
+    } else {
+        Vec::new()
+    };
 
     let first = &troubles[0];
     let answer = match solution.as_slice() {
@@ -173,6 +185,7 @@ fn incident(
         }]),
         debrief: "The status and the Events of a Pod say what keeps it from being Ready. \
             The cure is usually a change to its owner.",
+        uncured,
     }
 }
 
@@ -251,5 +264,6 @@ fn maintenance(run: &Run, purpose: Purpose, report: &mut Report) -> Story {
         }]),
         debrief: "A drain evicts Pods, and their owners make new ones elsewhere. \
             A Pod without an owner is gone.",
+        uncured: Vec::new(),
     }
 }

@@ -19,7 +19,7 @@ const ASSIGNED_ANNOTATIONS: [&str; 9] = [
     "cloud.google.com/neg-status",
 ];
 /// The labels that controllers give their Pods.
-const ASSIGNED_LABELS: [&str; 10] = [
+pub(crate) const ASSIGNED_LABELS: [&str; 10] = [
     "pod-template-hash",
     "pod-template-generation",
     "controller-revision-hash",

@@ -3,6 +3,8 @@
 //! The dumps beside this file are of a real control plane (v1.34), with a script in place of the
 //! kubelets. Most Events, and what every cluster has, were taken out.
 
+mod privacy;
+
 use std::fs;
 use std::path::Path;
 
@@ -32,8 +34,12 @@ fn output_of(folder: &Path, line: &str) -> String {
 
 /// Makes `it.yaml`, and returns its folder and its text, which ends with the report.
 fn imported(dump: &str) -> (TempDir, String) {
-    let folder = folder_with(&[("dump", dump)]);
-    output_of(folder.path(), "new it --from dump");
+    imported_by("new it --from dump", &[("dump", dump)])
+}
+
+fn imported_by(line: &str, files: &[(&str, &str)]) -> (TempDir, String) {
+    let folder = folder_with(files);
+    output_of(folder.path(), line);
 
     let lesson = fs::read_to_string(folder.path().join("it.yaml")).unwrap();
     (folder, lesson)
@@ -74,7 +80,8 @@ fn a_stuck_rollout_keeps_its_pods_and_can_be_undone() {
 
 #[test]
 fn no_value_of_a_secret_is_copied_and_the_rest_is_listed() {
-    let (_, lesson) = imported(include_str!("rollout.yaml"));
+    let files = [("dump", include_str!("rollout.yaml"))];
+    let (_, lesson) = imported_by("new it --from dump --keep-values", &files);
 
     for leak in [SECRET, "aHVudGVy", "last-applied", "helm.release"] {
         assert!(!lesson.contains(leak), "{leak} is in\n{lesson}");
@@ -165,12 +172,16 @@ fn a_folder_of_manifests_gives_a_lesson_that_passes_and_says_what_it_left_out() 
         "deployment/app -n team: the unknown field spec.replica",
         "Service \"Not_Valid\" is invalid",
         "ConfigMap that Pods need and the dump lacks: settings",
-        "looks like a credential: API_TOKEN",
+        "deployment/app -n team: API_TOKEN",
     ];
     let report = output_of(folder.path(), "new it --from k8s");
     assert_has(&report, &notes);
     assert!(!report.contains("In trouble"), "{report}");
     assert_has(&output_of(folder.path(), "test it.yaml"), &["solution tried  solved"]);
+
+    let report = output_of(folder.path(), "new kept --from k8s --keep-values");
+    assert_has(&report, &["looks like a credential: API_TOKEN"]);
+    assert_has(&output_of(folder.path(), "test kept.yaml"), &["solution tried  solved"]);
 }
 
 #[test]
@@ -204,11 +215,24 @@ fn what_cannot_be_imported_is_refused_and_nothing_is_overwritten() {
     assert_eq!(fs::read_dir(folder.path()).unwrap().count(), files.len());
 }
 
+/// Imports the context `prod`, with the file `script` as kubectl. Returns the report.
+#[cfg(unix)]
+fn imported_context(folder: &TempDir) -> String {
+    use std::os::unix::fs::PermissionsExt;
+
+    // A program that this process has written itself may still be open in a child of another test.
+    let mut copy = std::process::Command::new("cp");
+    assert!(copy.args(["script", "kubectl"]).current_dir(folder).status().unwrap().success());
+    fs::set_permissions(folder.path().join("kubectl"), fs::Permissions::from_mode(0o755)).unwrap();
+
+    let mut command = std::process::Command::new(crate::harness::program());
+    command.args(["new", "it", "--from", "prod"]).current_dir(folder).env("PATH", folder.path());
+    String::from_utf8(command.output().unwrap().stdout).unwrap()
+}
+
 #[test]
 #[cfg(unix)]
 fn a_context_is_only_read_and_never_asked_for_secrets() {
-    use std::os::unix::fs::PermissionsExt;
-
     let kubectl = r#"#!/bin/sh
 echo "$*" >> calls
 case "$*" in
@@ -218,14 +242,7 @@ case "$*" in
 esac
 "#;
     let folder = folder_with(&[("dump", include_str!("rollout.yaml")), ("script", kubectl)]);
-    // A program that this process has written itself may still be open in a child of another test.
-    let mut copy = std::process::Command::new("cp");
-    assert!(copy.args(["script", "kubectl"]).current_dir(&folder).status().unwrap().success());
-    fs::set_permissions(folder.path().join("kubectl"), fs::Permissions::from_mode(0o755)).unwrap();
-
-    let mut command = std::process::Command::new(crate::harness::program());
-    command.args(["new", "it", "--from", "prod"]).current_dir(&folder).env("PATH", folder.path());
-    let report = String::from_utf8(command.output().unwrap().stdout).unwrap();
+    let report = imported_context(&folder);
     assert_has(&report, &[SAME_STATE, "what you may not list: jobs"]);
 
     let calls = fs::read_to_string(folder.path().join("calls")).unwrap();
