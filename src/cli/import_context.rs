@@ -5,18 +5,23 @@ use std::io::ErrorKind;
 use std::process::{Command, Output, Stdio};
 
 use podlab_import::Dump;
-use podlab_model::suggest;
+use podlab_model::{Kind, suggest};
 
 use super::failure::Failure;
 
 /// Without these there is no lesson, so an error ends the import.
 const PODS: &str = "pods";
-/// A user may lack the right to list any of these.
+/// A user may lack the right to list any of these. Every cluster has to know them all, or kubectl
+/// lists none.
 const OTHER_RESOURCES: &str = "nodes,namespaces,deployments.apps,replicasets.apps,statefulsets.apps,\
     daemonsets.apps,controllerrevisions.apps,replicationcontrollers,jobs.batch,cronjobs.batch,services,\
     ingresses.networking.k8s.io,networkpolicies.networking.k8s.io,configmaps,serviceaccounts,\
     persistentvolumeclaims,persistentvolumes,storageclasses.storage.k8s.io,poddisruptionbudgets.policy,\
     horizontalpodautoscalers.autoscaling,resourcequotas,limitranges,priorityclasses.scheduling.k8s.io,\
+    roles.rbac.authorization.k8s.io,rolebindings.rbac.authorization.k8s.io,\
+    clusterroles.rbac.authorization.k8s.io,clusterrolebindings.rbac.authorization.k8s.io,\
+    ingressclasses.networking.k8s.io,endpointslices.discovery.k8s.io,endpoints,\
+    runtimeclasses.node.k8s.io,podtemplates,\
     validatingwebhookconfigurations,mutatingwebhookconfigurations,events,customresourcedefinitions";
 /// Custom resources with these words in their names may hold what Secrets hold.
 const SECRET_WORDS: [&str; 4] = ["secret", "credential", "password", "token"];
@@ -38,29 +43,47 @@ pub(super) fn read(context: &str, namespaces: &[String], dump: &mut Dump) -> Res
             return Err(Failure::input(format!("context {context}: {error}{advice}")));
         }
 
-        let mut errors = fetch(context, scope, OTHER_RESOURCES, dump)?;
+        let errors = fetch(context, scope, OTHER_RESOURCES, dump)?;
+        note_errors(&errors, OTHER_RESOURCES, dump);
+
         let is_secret = |name: &String| SECRET_WORDS.iter().any(|word| name.contains(word));
         let (secret, custom): (Vec<_>, Vec<_>) =
             dump.custom_resources().into_iter().partition(is_secret);
 
         if !custom.is_empty() {
-            errors.extend(fetch(context, scope, &custom.join(","), dump)?);
+            let custom = custom.join(",");
+            let errors = fetch(context, scope, &custom, dump)?;
+            note_errors(&errors, &custom, dump);
         }
         if !secret.is_empty() {
             dump.note_left_out(format!("what may hold secrets: {}", secret.join(", ")));
         }
-        note_errors(&errors, dump);
     }
+
+    dump.note_left_out(format!(
+        "what podlab does not ask a context for: {}, and what other API servers add",
+        not_asked_for().join(", ")
+    ));
     Ok(())
 }
 
-fn note_errors(errors: &[String], dump: &mut Dump) {
+fn not_asked_for() -> Vec<&'static str> {
+    let asked = || OTHER_RESOURCES.split(',').filter_map(|it| it.split('.').next()).chain([PODS]);
+    let stored = Kind::all().filter(|kind| kind.is_stored()).map(Kind::plural);
+    stored.filter(|plural| asked().all(|it| it != *plural)).collect()
+}
+
+/// The errors themselves stay out of the lesson: they name servers and users, and a plugin that logs
+/// in may print anything.
+fn note_errors(errors: &[String], resources: &str, dump: &mut Dump) {
     let mut forbidden = Vec::new();
     for error in errors {
         let refusal = error.strip_prefix("Error from server (Forbidden): ");
         match refusal.and_then(|it| it.split([' ', '.']).next()) {
             Some(resource) => forbidden.push(resource),
-            None => dump.note_left_out(error.clone()),
+            None => dump.note_left_out(format!(
+                "what kubectl failed to list; `kubectl get {resources}` says why"
+            )),
         }
     }
 

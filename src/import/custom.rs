@@ -43,7 +43,10 @@ pub(crate) fn define(objects: &mut Objects, report: &mut Report) {
             .push(format!("the schemas and operators of {names}; nothing acts on these objects"));
     }
     if !unused.is_empty() {
-        report.left_out.push(format!("{} without objects", counted(unused.len(), DEFINITION)));
+        let names = some_of(unused.iter().map(json::name));
+        report
+            .left_out
+            .push(format!("{} without objects: {names}", counted(unused.len(), DEFINITION)));
     }
     objects.extend(definitions.into_iter().map(|definition| (Key::of(&definition), definition)));
 }

@@ -23,9 +23,7 @@ const FIRST_KINDS: [&str; 6] = [
     "PersistentVolume",
 ];
 /// Kinds that controllers and kubelets make again.
-const DERIVED_KINDS: [&str; 8] = [
-    "Node",
-    "ControllerRevision",
+const DERIVED_KINDS: [&str; 6] = [
     "Lease",
     "CSINode",
     "VolumeAttachment",
@@ -49,19 +47,22 @@ const FOREIGN_KINDS: [&str; 13] = [
     "ValidatingAdmissionPolicy",
     "ValidatingAdmissionPolicyBinding",
 ];
+const SLICE_CONTROLLERS: [&str; 2] =
+    ["endpointslice-controller.k8s.io", "endpointslicemirroring-controller.k8s.io"];
 /// A larger value of a ConfigMap, such as a dashboard, would make the lesson unreadable.
 pub(crate) const VALUE_BYTES_MAX: usize = 16 << 10;
 
 pub(crate) fn carried(dump: &Dump, report: &mut Report) -> Objects {
     let mut objects = Objects::new();
     let mut foreign: SortedMap<&str, Vec<&str>> = SortedMap::new();
+    let mut given: SortedMap<&str, Vec<&str>> = SortedMap::new();
 
     for (key, original) in &dump.objects {
         let kind = key.kind.as_str();
-        if workloads::KINDS.contains(&kind)
-            || DERIVED_KINDS.contains(&kind)
-            || is_given(dump, key, original)
-        {
+        if workloads::KINDS.contains(&kind) || matches!(kind, "Node" | "ControllerRevision") {
+            continue;
+        } else if DERIVED_KINDS.contains(&kind) || is_given(dump, key, original) {
+            given.entry(kind).or_default().push(&key.name);
             continue;
         }
 
@@ -92,6 +93,11 @@ pub(crate) fn carried(dump: &Dump, report: &mut Report) -> Objects {
     for (kind, names) in foreign {
         report.left_out.push(format!("{kind}: {}", some_of(names)));
     }
+    for (kind, mut names) in given {
+        names.stable_sort();
+        names.dedup();
+        report.left_out.push(format!("{kind} that a cluster makes for itself: {}", some_of(names)));
+    }
     let mirrors: Vec<&str> =
         dump.all("Pod").filter(|pod| workloads::is_mirror(pod)).map(json::name).collect();
     if !mirrors.is_empty() {
@@ -103,31 +109,32 @@ pub(crate) fn carried(dump: &Dump, report: &mut Report) -> Objects {
 /// Whether the simulated cluster has its own.
 fn is_given(dump: &Dump, key: &Key, object: &Value) -> bool {
     let name = key.name.as_str();
-    let has_selector = |service: &str| {
-        dump.get("Service", &key.namespace, service)
-            .is_none_or(|it| it["spec"]["selector"].is_object())
-    };
+    let is_api = key.namespace == "default" && name == "kubernetes";
+    let is_system = SYSTEM_NAMESPACES[1..].contains(&key.namespace.as_str());
 
     match key.kind.as_str() {
         "Namespace" => {
             SYSTEM_NAMESPACES.contains(&name)
                 && json::fields(&object["metadata"]["labels"]).count() <= 1
         }
-        "Service" => matches!(
-            (key.namespace.as_str(), name),
-            ("default", "kubernetes") | ("kube-system", "kube-dns")
-        ),
-        "Endpoints" => name == "kubernetes" || has_selector(name),
+        "Service" => is_api || is_system && name == "kube-dns",
+        "Endpoints" => {
+            // Without its Service, only the Pods that it names show that a controller has made it.
+            let has_selector = match dump.get("Service", &key.namespace, name) {
+                Some(service) => service["spec"]["selector"].is_object(),
+                None => object["subsets"].to_string().contains("\"targetRef\""),
+            };
+            is_api || has_selector
+        }
         "EndpointSlice" => {
-            name == "kubernetes"
+            is_api
                 || json::label(object, "endpointslice.kubernetes.io/managed-by")
-                    .is_some_and(|by| by.ends_with(".k8s.io"))
+                    .is_some_and(|by| SLICE_CONTROLLERS.contains(&by))
         }
         "ConfigMap" => {
-            matches!(
-                name,
-                "kube-root-ca.crt" | "extension-apiserver-authentication" | "cluster-info"
-            ) || name.starts_with("kube-apiserver-")
+            let is_of_api = matches!(name, "extension-apiserver-authentication" | "cluster-info")
+                || name.starts_with("kube-apiserver-");
+            name == "kube-root-ca.crt" || is_system && is_of_api
         }
         // Those that Pods use are made again.
         "ServiceAccount" => {
@@ -136,8 +143,7 @@ fn is_given(dump: &Dump, key: &Key, object: &Value) -> bool {
         }
         "PriorityClass" => name.starts_with("system-"),
         "Role" | "RoleBinding" | "ClusterRole" | "ClusterRoleBinding" => {
-            name.starts_with("system:")
-                || json::label(object, "kubernetes.io/bootstrapping").is_some()
+            json::label(object, "kubernetes.io/bootstrapping").is_some()
         }
         _ => false,
     }

@@ -30,7 +30,12 @@ pub(crate) fn usual_claim() -> Value {
 pub(crate) fn adapt(dump: &Dump, objects: &mut Objects, templates: &[&Value], report: &mut Report) {
     // The claim of an ephemeral volume is made again with its Pod.
     objects.retain(|key, it| {
-        key.kind != CLAIM || it["metadata"]["ownerReferences"][0]["kind"] != "Pod"
+        let is_ephemeral =
+            key.kind == CLAIM && it["metadata"]["ownerReferences"][0]["kind"] == "Pod";
+        if is_ephemeral {
+            report.change(key, "it is made again with its Pod");
+        }
+        !is_ephemeral
     });
 
     let claims: Vec<Value> = objects.values().filter(|it| it["kind"] == CLAIM).cloned().collect();
