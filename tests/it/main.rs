@@ -99,9 +99,10 @@ mod replay;
 mod resize;
 /// The legacy `kubectl rolling-update`.
 mod rolling_update;
+/// Flags of kube-apiserver that need its machine.
+mod server_flags;
 /// The simulated shell, compared with the host's real shells.
 #[cfg(unix)] // It starts them by links, and ends them by signals.
-mod server_flags;
 mod shell;
 /// The shipped binary.
 mod shipped;

@@ -159,3 +159,55 @@ fn a_crate_without_a_test_binary_has_no_unit_test() {
     }
     assert_no_violations(&violations);
 }
+
+/// Whether the line, or an item around it, has an attribute like `#[cfg(unix)]`.
+fn is_only_for_unix(lines: &[&str], index: usize) -> bool {
+    let indent = |index: usize| lines[index].len() - lines[index].trim_start().len();
+    let above = lines[..index].iter().rev().map(|line| line.trim_start());
+    let mut attributes = above.take_while(|line| line.starts_with(['#', '/']));
+    let is_guard = |line: &str| {
+        line.starts_with("#[cfg(")
+            && !line.contains("not(")
+            && (line.contains("unix") || line.contains("linux"))
+    };
+
+    // A signature of several lines ends with a line that begins with `)`.
+    let begins_item = |index: usize| lines[index].trim_start().starts_with(char::is_alphabetic);
+    let around = (0..index).rfind(|other| begins_item(*other) && indent(*other) < indent(index));
+    attributes.any(is_guard) || around.is_some_and(|around| is_only_for_unix(lines, around))
+}
+
+/// Whether the `mod` line of this file, or of a module above it, has such an attribute.
+fn is_module_only_for_unix(file: &Path) -> bool {
+    let module = if file.ends_with("mod.rs") { file.parent().unwrap() } else { file };
+    let declaration = format!("mod {};", module.file_stem().unwrap().display());
+    let folder = module.parent().unwrap();
+
+    let parents = ["mod.rs", "lib.rs", "main.rs"].map(|name| folder.join(name));
+    parents.into_iter().chain([folder.with_extension("rs")]).any(|parent| {
+        let Ok(text) = fs::read_to_string(&parent) else { return false };
+        let lines: Vec<&str> = text.lines().collect();
+        let index = lines.iter().position(|line| line.ends_with(&declaration));
+        index.is_some_and(|it| is_only_for_unix(&lines, it) || is_module_only_for_unix(&parent))
+    })
+}
+
+/// The gate runs on Linux, where the compiler does not notice a missing `#[cfg(unix)]`.
+#[test]
+fn what_only_unix_has_is_not_compiled_for_windows() {
+    let paths = ["os", "signal"].map(|module| format!("{module}::unix"));
+
+    let mut violations = Vec::new();
+    for file in ["src", "tests", "benches"].iter().flat_map(|it| sources(&root().join(it))) {
+        let text = fs::read_to_string(&file).unwrap();
+        let lines: Vec<&str> = text.lines().collect();
+
+        for (index, line) in lines.iter().enumerate() {
+            let uses_unix = paths.iter().any(|path| line.contains(path));
+            if uses_unix && !is_only_for_unix(&lines, index) && !is_module_only_for_unix(&file) {
+                violations.push(format!("{}:{}: add #[cfg(unix)]", file.display(), index + 1));
+            }
+        }
+    }
+    assert_no_violations(&violations);
+}
