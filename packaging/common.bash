@@ -42,7 +42,9 @@ build() { # TARGET PROFILE [ARGUMENT-OF-MATURIN...]
   maturin build --profile "$profile" --target "$target" --out "$work/built" "$@"
   wheel unpack --dest "$work" "$work"/built/podlab-*.whl
   wheel=$(echo "$work"/podlab-*)
-  version=${wheel##*/podlab-}
+  # The wheel has 0.2.0rc1 for 0.2.0-rc.1, but cargo binstall looks for archives with the latter.
+  version=$(cargo pkgid --package podlab)
+  version=${version##*[#@]}
   program=$(echo "$wheel"/podlab-*.data/scripts/podlab*)
 }
 

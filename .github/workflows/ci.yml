@@ -4,12 +4,15 @@ on:
   push:
     branches: [main]
   pull_request:
+  # A release runs these jobs before it publishes anything.
+  workflow_call:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ci-${{ github.ref }}
+  # In a release, the workflow is that of the release, which a push to the same branch must not cancel.
+  group: ci-${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:

@@ -1,5 +1,6 @@
 # A tag such as v0.1.0 becomes a release on GitHub and on PyPI, and the browser version goes to GitHub Pages (whose source has
-# to be "GitHub Actions", with tags allowed to deploy). Started by hand, the workflow only builds and tests the packages.
+# to be "GitHub Actions", with tags allowed to deploy). Started by hand, the workflow only builds and tests.
+# A tag such as v0.2.0-rc.1 becomes a pre-release, and leaves the browser version as it is.
 #
 # PyPI has to know this workflow as a trusted publisher (https://docs.pypi.org/trusted-publishers): workflow `release.yml`,
 # environment `pypi`. No token is stored.
@@ -21,6 +22,9 @@ defaults:
     shell: bash
 
 jobs:
+  tests:
+    uses: ./.github/workflows/ci.yml
+
   site:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
@@ -109,7 +113,7 @@ jobs:
           compression-level: 0
 
   github:
-    needs: packages
+    needs: [tests, packages]
     if: github.event_name == 'push'
     runs-on: ubuntu-24.04
     timeout-minutes: 10
@@ -121,13 +125,15 @@ jobs:
           pattern: packages-*
           merge-multiple: true
       - run: sha256sum podlab* | tee SHA256SUMS
-      - run: gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes podlab* SHA256SUMS
+      - run: gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes --prerelease="$IS_PRERELEASE" podlab* SHA256SUMS
         env:
+          IS_PRERELEASE: ${{ contains(github.ref_name, '-') }}
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
 
   pages:
     needs: github
+    if: ${{ !contains(github.ref_name, '-') }}
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     environment: github-pages
@@ -149,4 +155,9 @@ jobs:
         with:
           pattern: packages-*
           merge-multiple: true
-      - run: pipx run uv==0.13.15 publish --trusted-publishing always podlab*.whl "podlab-${GITHUB_REF_NAME#v}.tar.gz"
+      - name: Publish the wheels and the source
+        run: |
+          # Python writes the version 0.2.0-rc.1 as 0.2.0rc1, so it is taken from the name of a wheel.
+          wheels=(podlab-*.whl)
+          version=$(cut -d- -f2 <<<"${wheels[0]}")
+          pipx run uv==0.13.15 publish --trusted-publishing always "${wheels[@]}" "podlab-$version.tar.gz"

@@ -211,3 +211,29 @@ fn what_only_unix_has_is_not_compiled_for_windows() {
     }
     assert_no_violations(&violations);
 }
+
+/// The workflows run only on GitHub, and that of a release only once it is too late.
+#[test]
+fn a_release_waits_for_the_tests_and_names_no_file_after_its_tag() {
+    let text = fs::read_to_string(root().join(".github/workflows/release.yml")).unwrap();
+    let jobs = &podlab::model::yaml::read("release.yml", &text).unwrap()[0].value["jobs"];
+
+    assert_eq!(jobs["tests"]["uses"], "./.github/workflows/ci.yml");
+    assert_eq!(jobs["github"]["needs"], serde_json::json!(["tests", "packages"]));
+    for job in ["pages", "pypi"] {
+        assert_eq!(jobs[job]["needs"], "github");
+    }
+
+    // Python writes the version 0.2.0-rc.1 as 0.2.0rc1.
+    assert!(!jobs["pypi"].to_string().contains("GITHUB_REF_NAME"));
+    assert!(jobs["github"].to_string().contains("--prerelease"));
+}
+
+#[test]
+fn binstall_looks_for_a_zip_on_each_windows() {
+    let manifest = fs::read_to_string(root().join("Cargo.toml")).unwrap();
+    for processor in ["x86_64", "aarch64"] {
+        let line = format!("overrides.{processor}-pc-windows-msvc.pkg-fmt = \"zip\"");
+        assert!(manifest.lines().any(|own| own == line), "{line}");
+    }
+}
