@@ -132,8 +132,8 @@ pub(super) const ROWS: &[Row] = &[
         "Pod",
         "exec, attach, cp, port-forward",
         Simplified,
-        "Over WebSockets and SPDY. Terminals have no raw mode. On a forwarded port the client \
-         must send first, there is no TLS, and PostgreSQL accepts only simple queries.",
+        "Over WebSockets and SPDY. On a forwarded port the client must send first, there is no \
+         TLS, and PostgreSQL accepts only simple queries.",
     ),
     row(
         "Pod",
