@@ -151,7 +151,7 @@ pub(crate) fn to_json(value: &Value) -> Json {
 pub(crate) const JSON_FORM: &str = "json";
 
 pub(crate) fn bytes_of(list: &List) -> Vec<u8> {
-    list.items.iter().filter_map(|item| item.as_integer()?.try_into().ok()).collect()
+    list.items.iter().filter_map(|item| u8::try_from(item.as_integer()?).ok()).collect()
 }
 
 /// JSON on one line, with `<`, `>` and `&` escaped as by Go.

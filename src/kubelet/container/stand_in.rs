@@ -37,7 +37,7 @@ pub(crate) fn expectations(pod: &Pod, container: &Container) -> Expectations {
         && pod.spec.restart_policy.as_deref().is_some_and(|policy| policy != "Always");
     let completes = (is_init || is_batch) && container.restart_policy.as_deref() != Some("Always");
     Expectations {
-        ports: ports.into_iter().filter_map(|port| port.try_into().ok()).collect(),
+        ports: ports.into_iter().filter_map(|port| u16::try_from(port).ok()).collect(),
         commands,
         completes,
     }
