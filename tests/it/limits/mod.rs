@@ -29,7 +29,7 @@ fn the_tables_in_the_docs_have_the_values_of_the_code() {
         format!("bytes of a file | {} |", mebibytes(limits::FILE_BYTES)),
         format!("`logs -f` | {} |", mebibytes(limits::OUTPUT_BYTES as u64)),
         format!("`base64` | {} |", mebibytes(limits::TOOL_INPUT_BYTES)),
-        format!("by their true lengths | {} |", mebibytes(limits::READ_BYTES)),
+        format!("by their true lengths | {} |", mebibytes(podlab_model::limits::READ_BYTES)),
         format!("or of a command | {} |", limits::SHELL_WORDS),
         format!("a string in a shell | {} |", mebibytes(limits::SHELL_TEXT_BYTES as u64)),
         format!("or of `awk` | {} |", mebibytes(limits::VARIABLE_BYTES as u64)),
