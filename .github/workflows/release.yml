@@ -1,6 +1,6 @@
-# A tag such as v0.1.0 becomes a release on GitHub and on PyPI, and the browser version goes to GitHub Pages (whose source has
+# A tag such as v0.4.0 becomes a release on GitHub and on PyPI, and the browser version goes to GitHub Pages (whose source has
 # to be "GitHub Actions", with tags allowed to deploy). Started by hand, the workflow only builds and tests.
-# A tag such as v0.2.0-rc.1 becomes a pre-release, and leaves the browser version as it is.
+# A tag such as v0.4.0-rc.1 becomes a pre-release, and leaves the browser version as it is.
 #
 # PyPI has to know this workflow as a trusted publisher (https://docs.pypi.org/trusted-publishers): workflow `release.yml`,
 # environment `pypi`. No token is stored.
@@ -157,7 +157,7 @@ jobs:
           merge-multiple: true
       - name: Publish the wheels and the source
         run: |
-          # Python writes the version 0.2.0-rc.1 as 0.2.0rc1, so it is taken from the name of a wheel.
+          # Python writes the version 0.4.0-rc.1 as 0.4.0rc1, so it is taken from the name of a wheel.
           wheels=(podlab-*.whl)
           version=$(cut -d- -f2 <<<"${wheels[0]}")
           pipx run uv==0.13.15 publish --trusted-publishing always "${wheels[@]}" "podlab-$version.tar.gz"
