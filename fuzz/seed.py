@@ -35,7 +35,7 @@ def with_choice(texts):
 
 def spdy():
     frames = b""
-    for block in re.findall(r'BLOCK_\d: &str =\s*"(\w+)"', read("src/wire/spdy.rs")):
+    for block in re.findall(r'BLOCK_\d: &str =\s*"(\w+)"', read("src/faces/wire/spdy.rs")):
         payload = b"\0\0\0\1" + bytes(6) + bytes.fromhex(block)
         frames += b"\x80\3\0\1" + len(payload).to_bytes(4, "big") + payload
         yield frames
@@ -54,20 +54,20 @@ def attempts():
 
 
 INPUTS = {
-    "yaml": [*literals("src/yaml/tests.rs"), *(path.read_bytes() for path in ROOT.glob("src/printers/**/*.yaml"))],
+    "yaml": [*literals("src/base/yaml/tests.rs"), *(path.read_bytes() for path in ROOT.glob("src/api/printers/**/*.yaml"))],
     "shell": with_choice(
-        [*re.split(r"(?m)^###.*\n", read("tests/it/shell/scripts/*.sh")), *literals("src/guests/shell/**/tests.rs"), *literals("src/guests/tests/shell.rs")]
+        [*re.split(r"(?m)^###.*\n", read("tests/it/shell/scripts/*.sh")), *literals("src/guests/shell/**/tests.rs"), *literals("src/guests/all/tests/shell.rs")]
     ),
     "awk": with_choice(arguments("awk")),
     "sed": with_choice(arguments("sed")),
-    "jsonpath": literals("src/model/jsonpath/tests.rs"),
-    "go_template": re.findall(r"\{\{.*\}\}", read("src/kubectl/tests/*.*", "tests/it/**/*.rs").replace('\\"', '"')),
-    "protobuf": map(base64.b64decode, read("src/apiserver/endpoints/protobuf/bodies.txt").splitlines()[1::3]),
+    "jsonpath": literals("src/api/model/jsonpath/tests.rs"),
+    "go_template": re.findall(r"\{\{.*\}\}", read("src/components/kubectl/tests/*.*", "tests/it/**/*.rs").replace('\\"', '"')),
+    "protobuf": map(base64.b64decode, read("src/api/apiserver/endpoints/protobuf/bodies.txt").splitlines()[1::3]),
     "spdy": spdy(),
-    "http1": literals("src/wire/http1.rs"),
-    "selector": literals("src/model/selector/tests.rs", "src/model/field_selector.rs"),
-    "quantity": literals("src/model/quantity/tests.rs"),
-    "cron": literals("src/model/cron.rs"),
+    "http1": literals("src/faces/wire/http1.rs"),
+    "selector": literals("src/api/model/selector/tests.rs", "src/api/model/field_selector.rs"),
+    "quantity": literals("src/api/model/quantity/tests.rs"),
+    "cron": literals("src/api/model/cron.rs"),
     "attempt": attempts(),
     "class": seeds("class"),
 }

@@ -19,38 +19,41 @@
 //!   every hop takes simulated time; every write, signal and exit records what caused it
 //! ```
 //!
-//! # The crates, lowest layer first
-//! Each folder of `src/` is a crate: `src/engine` is `podlab-engine`. A crate uses only what stands
-//! above it in this list; its `Cargo.toml` says what.
+//! # The layers, lowest first
+//! Each folder of `src/` is a layer, and uses only those that stand above it in this table. Its
+//! folders are crates: `src/base/engine` is `podlab-engine`. `machine` and `cluster` are one crate
+//! each.
 //!
-//! | crate | what it is |
-//! |---|---|
-//! | [`engine`] | a discrete-event engine that has never heard of Kubernetes |
-//! | `yaml` | YAML, read and written as kubectl does it; the crates above know it as [`model::yaml`] |
-//! | [`model`] | the API objects and what they mean; the only crate that names the wire types |
-//! | `x509` | keys, certificates and their requests, for `openssl`, kubeadm, the signer and helm |
-//! | [`etcd`] | keys, revisions, transactions, leases, and the Raft group that replicates them |
-//! | [`printers`] | objects to table rows and `describe` text |
-//! | `gotemplate` | Go's `text/template`, for kubectl and helm |
-//! | `terminal` | an xterm as a value: what a terminal of the workstation shows, and the commands run in it |
-//! | [`apiserver`] | the Kubernetes API; the only client of etcd |
-//! | [`client`] | what every component holds: informer, work queue, recorder, lease lock |
-//! | [`machine`] | the computer under the kubelet: kernel, files, images, container runtime; it knows no program |
-//! | `guests`, with a crate in each of its folders | what runs on a machine: the shell, tools, databases, web servers. Each is a [`Guest`](machine::guest::Guest), and comes to the kernel in the [`Registry`](machine::guest::Registry) of the catalogue that `cluster` hands in. Only this crate and `web/` depend on all of them: they [link](podlab_guests::link) them |
-//! | [`scheduler`] [`controllers`] [`kubelet`] [`network`] [`storage`] [`monitoring`] | one file per plugin, controller, duty; they never import each other |
-//! | [`kubectl`] | the kubectl verbs, as resumable programs |
-//! | `guests/helm` | helm, which waits as a kubectl verb does |
-//! | `guests/kubectl` | the processes of kubectl and helm: their files, streams and channel to the API |
-//! | [`cluster`] | the composition root: boots the parts, carries signals, breaks things on purpose; it has the learner's [workstation](cluster::workstation) too |
-//! | `explain` | what is wrong with an object, and what has led to it; it only reads a cluster, and tries remedies in a copy |
-//! | [`scenario`] | lessons in YAML: load, lint, grade, test |
-//! | `import` | makes a lesson of a cluster's dump, or of a folder of manifests |
-//! | [`session`] | the façade: one learner, one cluster, one journal |
-//! | [`classroom`] | a class: its state, its protocol, the clients of seats and teacher |
-//! | [`tui`] [`wire`] [`class_server`] [`cli`] | faces: the app, the Kubernetes API over HTTPS, a class over HTTPS, the arguments and the real terminal |
-//! | `fuzz` | seeded sessions in the app that look for bugs of podlab; only `cli` uses it |
-//! | `chrono_tz` | no layer: it gives the dependency `cel` the time zones that podlab has anyway |
-//! | `web/`, beside `src/` | the app as WebAssembly, and its page; of the faces it uses only `tui` |
+//! | layer | crate | what it is |
+//! |---|---|---|
+//! | `base/`: has never heard of Kubernetes | [`engine`] | a discrete-event engine |
+//! | | `yaml` | YAML, read and written as kubectl does it; the other layers know it as [`model::yaml`] |
+//! | | `x509` | keys, certificates and their requests, for `openssl`, kubeadm, the signer and helm |
+//! | | `gotemplate` | Go's `text/template`, for kubectl and helm |
+//! | | `terminal` | an xterm as a value: what a terminal of the workstation shows, and the commands run in it |
+//! | | `chrono_tz` | gives the dependency `cel` the time zones that podlab has anyway |
+//! | `api/`: the objects, and the way to them | [`model`] | the API objects and what they mean; the only crate that names the wire types |
+//! | | [`etcd`] | keys, revisions, transactions, leases, and the Raft group that replicates them |
+//! | | [`printers`] | objects to table rows and `describe` text |
+//! | | [`apiserver`] | the Kubernetes API; the only client of etcd |
+//! | | [`client`] | what every component holds: informer, work queue, recorder, lease lock |
+//! | `machine/` | [`machine`] | the computer under the kubelet: kernel, files, images, container runtime; it knows no program |
+//! | `components/`: the clients of the API | [`scheduler`] [`controllers`] [`kubelet`] [`network`] [`storage`] [`monitoring`] | one file per plugin, controller, duty; they never import each other |
+//! | | [`kubectl`] | the kubectl verbs, as resumable programs |
+//! | `guests/`: what runs on a machine | `shell`, `tools`, `sql`, `web` and others | each program is a [`Guest`](machine::guest::Guest) |
+//! | | `helm`, `kubectl` | helm, which waits as a kubectl verb does; and the processes of both, with their files, streams and channel to the API |
+//! | | `all` | the [`Registry`](machine::guest::Registry) in which the kernel finds them. Only this crate and `web/` depend on it: they [link](podlab_guests::link) it |
+//! | `cluster/` | [`cluster`] | the composition root: boots the parts, carries signals, breaks things on purpose; it has the learner's [workstation](cluster::workstation) too |
+//! | `learning/` | `explain` | what is wrong with an object, and what has led to it; it only reads a cluster, and tries remedies in a copy |
+//! | | [`scenario`] | lessons in YAML: load, lint, grade, test |
+//! | | `import` | makes a lesson of a cluster's dump, or of a folder of manifests |
+//! | | [`session`] | the façade: one learner, one cluster, one journal |
+//! | | [`classroom`] | a class: its state, its protocol, the clients of seats and teacher |
+//! | `faces/` | [`tui`] [`wire`] [`class_server`] [`cli`] | the app, the Kubernetes API over HTTPS, a class over HTTPS, the arguments and the real terminal |
+//! | | `fuzz` | seeded sessions in the app that look for bugs of podlab; only `cli` uses it |
+//!
+//! `web/`, beside `src/`, is one more face: the app as WebAssembly, and its page. Of the other faces
+//! it uses only `tui`.
 //!
 //! # Where to add what
 //! Each is one file among its like, and one line in the list that makes it known. A test tells of a
@@ -62,12 +65,12 @@
 //! | a task or a question of exams, an incident of nights | an entry in `assets/pools/` | |
 //! | an image | an entry in `assets/images/`, as `docs/images.md` says | |
 //! | a tool of containers, like `ls` | a file in `guests/tools/` with a function, or with a [`Guest`](machine::guest::Guest) if it takes time; a filter like `rev` goes into `guests/tools/filters/` | the table in `guests/tools/table.rs`, which also says which images have it; its options in `assets/tools.txt` |
-//! | a server with code of its own, like nginx | a file in `guests/web/` or `guests/apps/` with a [`Guest`](machine::guest::Guest) | [`BuiltinKind`](machine::image::spec::BuiltinKind), `start_builtin` in `guests/lib.rs` |
-//! | a kubectl verb | a file in `kubectl/cmd/` with its flags as a struct | the table in `kubectl/commands/table.rs`; an example and its flags in `assets/kubectl-help.txt` |
+//! | a server with code of its own, like nginx | a file in `guests/web/` or `guests/apps/` with a [`Guest`](machine::guest::Guest) | [`BuiltinKind`](machine::image::spec::BuiltinKind), `start_builtin` in `guests/all/lib.rs` |
+//! | a kubectl verb | a file in `components/kubectl/cmd/` with its flags as a struct | the table in `commands/table.rs` beside it; an example and its flags in `assets/kubectl-help.txt` |
 //! | a controller | a file in [`controllers`] with a [`Controller`](client::Controller) | [`controllers::all`] |
 //! | a scheduler plugin | a file in [`scheduler::plugins`] with a [`Plugin`](scheduler::framework::Plugin) | [`scheduler::plugins::default_set`], or [`optional_set`](scheduler::plugins::optional_set) if profiles have to ask for it |
-//! | what the API server knows of a kind | a file in `apiserver/registry/` with a `Strategy` | the list in its `mod.rs`; columns in [`printers::table`] |
-//! | a cause that *why* names | a finding of an examiner in `explain/diagnosis/` | its three files in `assets/locales/why/` |
+//! | what the API server knows of a kind | a file in `api/apiserver/registry/` with a `Strategy` | the list in its `mod.rs`; columns in [`printers::table`] |
+//! | a cause that *why* names | a finding of an examiner in `learning/explain/diagnosis/` | its three files in `assets/locales/why/` |
 //! | a screen | a file in [`tui::screen`] | [`tui::screen::ScreenName`], its keys in [`tui::keymap`] |
 //! | something that is not as in Kubernetes | a row in [`model::fidelity`] | `docs/fidelity.md` |
 //!

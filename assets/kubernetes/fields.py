@@ -15,7 +15,7 @@ from pathlib import Path
 ROOT = Path(sys.argv[1])
 META = "k8s.io.apimachinery.pkg.apis.meta.v1"
 SCALARS = {"string", "bool", "int32", "int64", "double", "bytes"}
-# Their JSON form is not that of a message: src/apiserver/endpoints/protobuf/special.rs knows them.
+# Their JSON form is not that of a message: src/api/apiserver/endpoints/protobuf/special.rs knows them.
 SPECIAL = {
     f"{META}.Time", f"{META}.MicroTime", f"{META}.Timestamp", f"{META}.Duration", f"{META}.FieldsV1",
     "k8s.io.apimachinery.pkg.api.resource.Quantity",

@@ -1,4 +1,4 @@
-# The incidents of on-call nights; src/scenario/draw.rs gives one to each team. The first defines what all of them share.
+# The incidents of on-call nights; src/learning/scenario/draw.rs gives one to each team. The first defines what all of them share.
 base:
   title:
     en: On-call night ${number}

@@ -1,7 +1,7 @@
 //! HTTP/1 over a forwarded port, and between containers.
 #![no_main]
 
-#[path = "../../src/wire/http1.rs"]
+#[path = "../../src/faces/wire/http1.rs"]
 pub mod http1;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {

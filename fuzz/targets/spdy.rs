@@ -1,7 +1,7 @@
 //! The frames of port-forward, arriving in two pieces.
 #![no_main]
 
-#[path = "../../src/wire/spdy.rs"]
+#[path = "../../src/faces/wire/spdy.rs"]
 pub mod spdy;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {

@@ -7,6 +7,10 @@ use std::process::Command;
 
 use podlab::engine::Sort;
 
+/// The folders of `src`, the lowest layer first.
+const LAYERS: [&str; 8] =
+    ["base", "api", "machine", "components", "guests", "cluster", "learning", "faces"];
+
 /// The parts of a cluster that talk to each other through the API server alone.
 const COMPONENTS: &[&str] =
     &["scheduler", "controllers", "kubelet", "network", "storage", "monitoring"];
@@ -30,9 +34,27 @@ fn root() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR"))
 }
 
+/// The folders of a layer's crates, below `src`.
+fn crates_of(layer: &str) -> Vec<String> {
+    let folder = root().join("src").join(layer);
+    if folder.join("Cargo.toml").is_file() {
+        return vec![layer.to_owned()];
+    }
+    let names = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().file_name());
+    names.map(|name| format!("{layer}/{}", name.display())).collect()
+}
+
+fn manifest_in(folder: &str) -> String {
+    fs::read_to_string(root().join("src").join(folder).join("Cargo.toml")).unwrap()
+}
+
+fn package_name(manifest: &str) -> String {
+    manifest.split("name = ").nth(1).unwrap().split('"').nth(1).unwrap().to_owned()
+}
+
 /// The workspace dependencies in a crate's manifest. Cargo itself rejects cycles.
-fn dependencies(name: &str) -> Vec<String> {
-    let manifest = fs::read_to_string(root().join("src").join(name).join("Cargo.toml")).unwrap();
+fn dependencies(folder: &str) -> Vec<String> {
+    let manifest = manifest_in(folder);
     let tables = manifest.split("\n[").filter(|table| table.starts_with("dependencies]"));
     tables
         .flat_map(str::lines)
@@ -45,16 +67,32 @@ fn assert_no_violations(violations: &[String]) {
 }
 
 #[test]
+fn a_layer_uses_only_those_below_it() {
+    let mut violations = Vec::new();
+    for (index, layer) in LAYERS.iter().enumerate() {
+        let above = LAYERS[index + 1..].iter().flat_map(|layer| crates_of(layer));
+        let above: Vec<String> = above.map(|folder| package_name(&manifest_in(&folder))).collect();
+
+        for folder in crates_of(layer) {
+            for used in dependencies(&folder).iter().filter(|used| above.contains(used)) {
+                violations.push(format!("src/{folder} may not use {used}, of a higher layer"));
+            }
+        }
+    }
+    assert_no_violations(&violations);
+}
+
+#[test]
 fn components_never_use_each_other() {
     let mut violations = Vec::new();
     for name in COMPONENTS {
-        let used = dependencies(name);
+        let used = dependencies(&format!("components/{name}"));
         assert!(
             used.contains(&"podlab-model".to_owned()),
             "the manifest of {name} is read wrongly: {used:?}"
         );
         for other in COMPONENTS.iter().filter(|other| used.contains(&format!("podlab-{other}"))) {
-            violations.push(format!("src/{name} may not use {other}; talk through the API"));
+            violations.push(format!("{name} may not use {other}; talk through the API"));
         }
     }
     assert_no_violations(&violations);
@@ -80,12 +118,8 @@ fn only_the_top_depends_on_the_programs_of_containers() {
 #[test]
 fn only_the_model_uses_the_wire_types() {
     let mut violations = Vec::new();
-    for entry in fs::read_dir(root().join("src")).unwrap().map(|entry| entry.unwrap()) {
-        let name = entry.file_name().to_string_lossy().into_owned();
-        if entry.path().is_dir()
-            && name != "model"
-            && dependencies(&name).contains(&"k8s-openapi".to_owned())
-        {
+    for name in LAYERS.iter().flat_map(|layer| crates_of(layer)) {
+        if name != "api/model" && dependencies(&name).contains(&"k8s-openapi".to_owned()) {
             violations.push(format!("src/{name}: say podlab_model::core::…, not k8s_openapi"));
         }
     }
@@ -130,8 +164,7 @@ fn a_crate_with_debug_assertions_has_them_on_in_tests_and_off_in_the_module() {
             continue;
         }
 
-        let manifest = fs::read_to_string(manifest_of(&path)).unwrap();
-        let name = manifest.split("name = ").nth(1).unwrap().split('"').nth(1).unwrap();
+        let name = package_name(&fs::read_to_string(manifest_of(&path)).unwrap());
         for (profile, is_on) in [("profile.dev.package]", true), ("profile.web.package]", false)] {
             let line = format!("{name}.debug-assertions = {is_on}");
             if !table(profile).lines().any(|own| own == line) {

@@ -1,4 +1,4 @@
-// Turns the blocks of the plain mode (`PageBlock` in src/tui/plain/page.rs) into elements.
+// Turns the blocks of the plain mode (`PageBlock` in src/faces/tui/plain/page.rs) into elements.
 
 import { create } from "./dom.js";
 import { text } from "./texts.js";

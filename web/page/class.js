@@ -3,7 +3,7 @@
 import { load, setAside, store } from "./storage.js";
 import { text } from "./texts.js";
 
-// As `Transport` in src/classroom/connection.rs asks.
+// As `Transport` in src/learning/classroom/connection.rs asks.
 const CALL_INTERVAL_MILLIS = 100;
 const RETRY_MILLIS = 1000;
 const RETRY_DELAY_MIN_MILLIS = 300;

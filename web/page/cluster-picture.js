@@ -1,4 +1,4 @@
-// The live picture of the cluster above the story of the text view: an `Overview` of src/tui as boxes to tap.
+// The live picture of the cluster above the story of the text view: an `Overview` of src/faces/tui as boxes to tap.
 
 import { create, showAll } from "./dom.js";
 import { text } from "./texts.js";

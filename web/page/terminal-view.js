@@ -5,7 +5,7 @@ import { FitAddon } from "./xterm-fit.js";
 import { Unicode11Addon } from "./xterm-unicode.js";
 import { Terminal } from "./xterm.js";
 
-/** The indexed colours of src/tui/theme.rs, and their names in style.css. */
+/** The indexed colours of src/faces/tui/theme.rs, and their names in style.css. */
 const PALETTE = {
   253: "ink", 246: "grey", 75: "blue", 114: "green", 180: "yellow", 173: "orange", 203: "red", 183: "violet", 235: "bar", 239: "line",
 };

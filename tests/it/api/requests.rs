@@ -103,7 +103,7 @@ fn a_connection_is_admitted_whatever_its_method() {
 fn signing_requests_are_selected_by_signer_and_annotated_on_approval() {
     let mut server = api_server(SimTime::ZERO);
     let kind = Kind::CertificateSigningRequest;
-    let pem = include_bytes!("../../../src/apiserver/tests/request.pem");
+    let pem = include_bytes!("../../../src/api/apiserver/tests/request.pem");
     let pem = json!(podlab::model::ByteString(pem.to_vec()));
     for name in ["a", "b"] {
         let spec = format!("{{request: {pem}, signerName: example.com/{name}, usages: [any]}}");

@@ -37,8 +37,8 @@ fn the_tables_in_the_docs_have_the_values_of_the_code() {
         format!("more than {} Pods", limits::PODS_PER_NODE),
     ];
     let sources = concat!(
-        include_str!("../../../src/model/limits.rs"),
-        include_str!("../../../src/yaml/limits.rs")
+        include_str!("../../../src/api/model/limits.rs"),
+        include_str!("../../../src/base/yaml/limits.rs")
     );
     let constants = sources.matches("\npub const ").count();
     assert_eq!(rows.len(), constants, "every limit needs a row");

@@ -1,4 +1,4 @@
-# Machines that kubeadm has yet to set up: src/explain/diagnosis/node/setup.rs
+# Machines that kubeadm has yet to set up: src/learning/explain/diagnosis/node/setup.rs
 
 setup-no-cluster = There is no cluster yet: kubeadm init has not set { $node } up.
 setup-init = Prepare { $node }, and run kubeadm init there.

@@ -1,0 +1,127 @@
+//! How faithful podlab is, kind by kind: the table behind `podlab fidelity` and the page
+//! `docs/fidelity.md`.
+//!
+//! A kind without a controller is still stored, defaulted, validated and printed. The table lists
+//! these kinds so that users do not mistake the lack of a reaction for real behaviour.
+
+mod access;
+mod api;
+mod network;
+mod nodes;
+mod storage;
+mod workloads;
+
+use serde::Serialize;
+
+use super::kind::Kind;
+
+/// A section of `docs/fidelity.md`. A test prints the text that the page must contain.
+struct Area {
+    title: &'static str,
+    rows: &'static [Row],
+}
+
+const AREAS: [Area; 6] = [
+    Area { title: "The API and kubectl", rows: api::ROWS },
+    Area { title: "Nodes and Pods", rows: nodes::ROWS },
+    Area { title: "Workloads and configuration", rows: workloads::ROWS },
+    Area { title: "Services and networking", rows: network::ROWS },
+    Area { title: "Storage", rows: storage::ROWS },
+    Area { title: "Access control and admission", rows: access::ROWS },
+];
+
+/// How closely a feature follows Kubernetes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Level {
+    /// Behaves as in Kubernetes.
+    Modelled,
+    /// Behaves similarly; the note says what is left out.
+    Simplified,
+    /// Stored, defaulted, validated and printed, but no component acts on it.
+    StoredOnly,
+    /// Rejected, or without effect.
+    NotModelled,
+}
+
+impl Level {
+    #[must_use]
+    pub const fn text(self) -> &'static str {
+        match self {
+            Self::Modelled => "modelled",
+            Self::Simplified => "simplified",
+            Self::StoredOnly => "stored only",
+            Self::NotModelled => "not modelled",
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub struct Row {
+    /// A kind, or another area such as `kubectl` or `API`.
+    pub kind: &'static str,
+    /// The fields or behaviour that the row covers.
+    pub part: &'static str,
+    pub level: Level,
+    /// What differs from Kubernetes.
+    pub note: &'static str,
+}
+
+const fn row(kind: &'static str, part: &'static str, level: Level, note: &'static str) -> Row {
+    Row { kind, part, level, note }
+}
+
+/// The note for kinds that are only stored.
+const UNSIMULATED: &str =
+    "Stored, not simulated: defaulted, checked, printed and watched, but no component acts on it.";
+
+/// A kind without an entry in [`AREAS`] is only stored.
+fn is_unsimulated(kind: Kind) -> bool {
+    AREAS.iter().flat_map(|area| area.rows).all(|row| row.kind != kind.name())
+}
+
+/// The explicit rows, plus one for each kind that is only stored.
+#[must_use]
+pub fn rows() -> Vec<Row> {
+    let others = Kind::all().filter(|kind| is_unsimulated(*kind));
+    let others = others.map(|kind| row(kind.name(), "all fields", Level::StoredOnly, UNSIMULATED));
+    AREAS.iter().flat_map(|area| area.rows).copied().chain(others).collect()
+}
+
+/// The sections of `docs/fidelity.md`.
+#[must_use]
+pub fn markdown() -> String {
+    let mut text = String::new();
+    for Area { title, rows } in AREAS {
+        text += &format!("## {title}\n\n| Kind | Feature | Level | Notes |\n|---|---|---|---|\n");
+        for row in rows {
+            let cells = [row.kind, row.part, row.level.text(), row.note];
+            text += &format!("| {} |\n", cells.join(" | "));
+        }
+        text.push('\n');
+    }
+
+    let others: Vec<&str> =
+        Kind::all().filter(|kind| is_unsimulated(*kind)).map(Kind::name).collect();
+    text + &format!("## Other kinds\n\nStored, not simulated: {}.\n", others.join(", "))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_kind_has_a_row() {
+        let rows = rows();
+        for kind in Kind::all() {
+            assert!(rows.iter().any(|row| row.kind == kind.name()), "{kind}");
+        }
+    }
+
+    #[test]
+    fn docs_page_matches_the_table() {
+        let page = include_str!("../../../../docs/fidelity.md");
+        let table = markdown();
+        assert!(page.contains(&table), "put this into docs/fidelity.md:\n{table}");
+    }
+}

@@ -1,0 +1,214 @@
+//! The scenarios that come with podlab, embedded in the binary.
+
+use std::sync::{Arc, OnceLock};
+
+use podlab_engine::Sort;
+
+use super::load::{LoadError, read};
+use super::scenario::Scenario;
+use super::size::Size;
+
+/// The path and the text of each of these scenarios.
+macro_rules! embedded {
+    ($($name:literal,)*) => {
+        &[$((
+            concat!("scenarios/", $name, ".yaml"),
+            include_str!(concat!("../../../scenarios/", $name, ".yaml")),
+        )),*]
+    };
+}
+
+/// Every scenario file, embedded so that the binary needs nothing beside it. A test checks that
+/// none is forgotten.
+pub const FILES: &[(&str, &str)] = embedded![
+    "hello-pod",
+    "one-roof",
+    "naked-pod",
+    "control-loop",
+    "message-trace",
+    "typos",
+    "rollout-undo",
+    "crash-loop",
+    "config",
+    "newline",
+    "probes",
+    "image-pull",
+    "health-check",
+    "jobs",
+    "service",
+    "nothing-answers",
+    "opening-the-door",
+    "new-door",
+    "lock-the-network",
+    "hot-pod",
+    "dns-outage",
+    "five-seconds",
+    "ten-thousand-services",
+    "pending-cpu",
+    "oom",
+    "taints",
+    "eggs",
+    "quota",
+    "evicted",
+    "who-dies-first",
+    "old-way",
+    "surge",
+    "canary",
+    "two-versions",
+    "hpa",
+    "spike",
+    "gitops",
+    "sigterm",
+    "zero-lost",
+    "last-man-out",
+    "will-not-die",
+    "trap",
+    "ways-to-go",
+    "sidecar",
+    "volume",
+    "claims",
+    "statefulset",
+    "disk-elsewhere",
+    "full-disk",
+    "which-volume",
+    "worker-dies",
+    "not-ready",
+    "drain",
+    "forbidden",
+    "not-as-root",
+    "two-teams",
+    "greedy-agent",
+    "heapster",
+    "who-may-what",
+    "on-call",
+    "api-down",
+    "bare-machines",
+    "ha-masters",
+    "quorum",
+    "etcd-disk",
+    "certificates",
+    "upgrade",
+    "webhook-lockout",
+    "eight-a-day",
+    "rack-117",
+    "pdu-gone",
+    "everything-unknown",
+    "patch-tuesday",
+    "black-start",
+    "shell",
+    "helm",
+    "kustomize",
+    "build-image",
+    "tls",
+    "corefile",
+    "new-user",
+    "audit",
+    "operator",
+];
+
+/// Loads every scenario that comes with podlab, in the order of tracks and numbers.
+///
+/// # Errors
+/// When one does not load, which a test rules out.
+pub fn all() -> Result<Vec<Arc<Scenario>>, LoadError> {
+    let mut scenarios = Vec::with_capacity(FILES.len());
+    for index in 0..FILES.len() {
+        scenarios.push(lesson(index)?);
+    }
+
+    scenarios.stable_sort_by_key(|scenario| scenario.label("order").map(str::to_owned));
+    Ok(scenarios)
+}
+
+/// The lesson, exam, on-call night or sandbox of that name.
+///
+/// # Errors
+/// When one does not load, which a test rules out.
+pub fn find(name: &str) -> Result<Option<Arc<Scenario>>, LoadError> {
+    match name {
+        "sandbox" => return sandbox().map(Some),
+        "hall" => return hall().map(Some),
+        _ => {}
+    }
+    if let Some(drawn) = super::draw::find(name) {
+        return Ok(Some(drawn));
+    }
+
+    index_of(name).map(lesson).transpose()
+}
+
+/// Whether this is a lesson that comes with this podlab, word for word, in either size.
+#[must_use]
+pub fn has(scenario: &Scenario) -> bool {
+    let Some(Ok(known)) = index_of(scenario.name()).map(lesson) else { return false };
+    known.text == scenario.text
+        || known.in_size(Size::Small).is_ok_and(|small| small.text == scenario.text)
+}
+
+fn index_of(name: &str) -> Option<usize> {
+    FILES.iter().position(|(file, _)| *file == format!("scenarios/{name}.yaml"))
+}
+
+/// The scenario at that index of [`FILES`]. Each is parsed once, since all of them take half a
+/// second in a debug build.
+fn lesson(index: usize) -> Result<Arc<Scenario>, LoadError> {
+    static PARSED: [OnceLock<Result<Arc<Scenario>, LoadError>>; FILES.len()] =
+        [const { OnceLock::new() }; FILES.len()];
+
+    let (file, text) = FILES[index];
+    PARSED[index].get_or_init(|| read(file, text).map(Arc::new)).clone()
+}
+
+/// An empty cluster without a story, to try things in.
+///
+/// # Errors
+/// When it does not load, which a test rules out.
+pub fn sandbox() -> Result<Arc<Scenario>, LoadError> {
+    read("sandbox.yaml", include_str!("../../../assets/sandbox.yaml")).map(Arc::new)
+}
+
+/// The small cluster that the home screen plays its tour with.
+///
+/// # Errors
+/// When it does not load, which a test rules out.
+pub fn tour() -> Result<Arc<Scenario>, LoadError> {
+    read("tour.yaml", include_str!("../../../assets/tour.yaml")).map(Arc::new)
+}
+
+/// A sandbox of 5,000 servers. It is no lesson, and too large to be tested with them.
+///
+/// # Errors
+/// When it does not load, which a test rules out.
+pub fn hall() -> Result<Arc<Scenario>, LoadError> {
+    read("hall.yaml", include_str!("../../../assets/hall.yaml")).map(Arc::new)
+}
+
+#[cfg(test)]
+mod tests {
+    use podlab_engine::Sort;
+
+    use super::*;
+
+    #[test]
+    fn no_scenario_is_forgotten() {
+        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../scenarios");
+        let mut files: Vec<String> = std::fs::read_dir(folder)
+            .unwrap()
+            .map(|entry| format!("scenarios/{}", entry.unwrap().file_name().to_string_lossy()))
+            .collect();
+        files.stable_sort();
+        let mut known: Vec<&str> = FILES.iter().map(|(file, _)| *file).collect();
+        known.stable_sort();
+        assert_eq!(files, known);
+    }
+
+    #[test]
+    fn every_scenario_is_called_like_its_file_and_has_an_order() {
+        for ((file, _), scenario) in
+            FILES.iter().zip(FILES.iter().map(|(file, text)| read(file, text).unwrap()))
+        {
+            assert_eq!(*file, format!("scenarios/{}.yaml", scenario.name()));
+            assert!(scenario.label("order").is_some(), "{file}");
+        }
+    }
+}
