@@ -9,6 +9,9 @@
 //! that have applied the same number of log entries hold the same keys. No clock is read. Values
 //! are opaque.
 //!
+//! **Why no library.** The `raft` crate draws its election timeouts from the thread's random
+//! numbers, and a run has to repeat exactly.
+//!
 //! **Not modelled.** etcd's authentication and roles, its v2 API, downgrades, corruption checks,
 //! `fragment` and progress messages of watch streams (the API server reads [`Effect::Applied`]
 //! instead), lease checkpoints, limits on in-flight messages. The caller must return `NoLeader`

@@ -4,6 +4,9 @@
 //! The caller hands in its own [`Functions`] and methods; they may run templates in turn. Error
 //! texts are Go's, with line and column. Steps, depth and sizes are bounded by [`limits`].
 //!
+//! **Why no library.** `gtmpl`, the port to Rust, has not changed since 2021, and learners have to
+//! see Go's own error texts.
+//!
 //! **Not modelled:** complex numbers, channels and functions as values (`call` has nothing to
 //! call).
 //!

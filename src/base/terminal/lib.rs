@@ -8,6 +8,8 @@
 //! character, so nothing that a program prints reaches the user's real terminal as a command. A
 //! line keeps its number when it scrolls away or the width changes.
 //!
+//! **Why no library.** Neither `avt`'s `Vt` nor `vt100`'s `Parser` can be cloned.
+//!
 //! **Not modelled.** Answers to queries, the mouse, other character sets than UTF-8, the origin and
 //! insert modes, and tab stops other than every eighth column.
 //!

@@ -4,6 +4,9 @@
 //! The formats and the arithmetic are real, so real programs accept what is written here. **The
 //! keys protect nothing**: RSA keys are made of primes that are listed in this crate.
 //!
+//! **Why no library.** A run has to make the same keys from the same seed, in a browser too, and
+//! searching for the primes of a cluster's dozens of RSA keys would take too long.
+//!
 //! Reading order: [`Certificate`], [`Request`], [`PrivateKey`], [`kubeadm`].
 
 mod certificate;

@@ -6,6 +6,10 @@
 //! point at a line and column. [`write()`] is `-o yaml`. [`highlight()`] tokenizes for syntax
 //! highlighting.
 //!
+//! **Why no library.** `granit-parser` does the parsing. The serde crates for YAML accept `value:
+//! 8080` as a string, which kubectl refuses, and they write other quotes and line breaks than `-o
+//! yaml`.
+//!
 //! **Not modelled:** `!!timestamp` (it is ignored like an unknown tag), and the messages of rare
 //! scanner errors (they come from `granit_parser`).
 //!

@@ -20,6 +20,10 @@
 //!
 //! Behaviour and texts are those of kubectl v1.36. What is not modelled says so.
 //!
+//! **Why no library.** `kube` is a client, and has none of kubectl's commands and texts. It also
+//! needs a runtime and sockets, while a command here has to be a value that can be cloned, and that
+//! waits on the simulated clock.
+//!
 //! Reading order: [`invocation`], [`session`], [`journal`], [`system`], [`failure`], [`words`], [`flags`],
 //! [`commands`], [`manifests`], [`workspace`], [`file_content`], `kustomize`, [`resources`],
 //! [`output`], [`go_template`], `cmd` (the verbs), [`completion`].

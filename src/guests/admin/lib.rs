@@ -1,5 +1,8 @@
 //! The tools with which nodes and the control plane are administered: `crictl`, `etcdctl`,
 //! `openssl`, and the processes of `kubeadm`, `apt` and `systemctl`, whose work the cluster does.
+//!
+//! **Why no library.** These tools act on simulated nodes, files and etcd members. The real ones,
+//! and their client libraries, need real ones.
 
 pub mod crictl;
 mod etcdctl;

@@ -1,5 +1,9 @@
 //! The applications of Kubernetes' tutorials and tests: agnhost, the sample API server, the
 //! guestbook, WordPress and ZooKeeper. Also short scripts in Python, JavaScript and Ruby.
+//!
+//! **Why no library.** The originals are programs in Go, PHP and Java, and podlab runs no foreign
+//! code. A real interpreter of Python or JavaScript could not be cloned in the middle of a script,
+//! as a rewind needs.
 
 mod agnhost;
 mod guestbook;

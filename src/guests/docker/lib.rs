@@ -7,6 +7,9 @@
 //!
 //! Models Docker 28.5 with BuildKit and the classic image store, and podman 5.8 as root.
 //!
+//! **Why no library.** Docker's Rust libraries are clients of a real daemon. Here the daemon itself
+//! is simulated, and a build has to run on a simulated machine.
+//!
 //! **Not modelled.** Logins, networks, named volumes, other platforms, compression.
 //!
 //! Reading order: `tool`, `protocol`, `cli`, `client`, `image`, `daemon`, `commands`,

@@ -5,6 +5,8 @@
 //! session, so a replay neither renders nor sends anything again. Files, variables and the web come
 //! from a [`Host`]; [`Repositories`] are the charts on that web.
 //!
+//! **Why no library.** helm is written in Go, and its SDK needs a real API server and real files.
+//!
 //! **Not modelled:** plugins and post-renderers, OCI registries, signatures, Artifact Hub, and
 //! other storage than Secrets; each says so. `docs/helm.md` has the details.
 //!

@@ -4,6 +4,9 @@
 //! outlives the Pod. Its large parts are copied on write, which makes checkpoints nearly free.
 //! Requests are self-contained: a client resends whatever set up its password, database or open
 //! transaction.
+//!
+//! **Why no library.** Redis is a C program with sockets, files and a clock of its own. A server
+//! here has to be a value that can be cloned, and that waits on the simulated clock.
 
 mod cli;
 mod server;

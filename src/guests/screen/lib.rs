@@ -5,6 +5,10 @@
 //! cells and requests for files come out. A thin guest around each reads the keys from a terminal
 //! and writes the rows that changed.
 //!
+//! **Why no library.** The editors among Rust's libraries are widgets for a real terminal, and
+//! `edtui`, which has vim's keys, has no `:` commands. An editor here is a process of a simulated
+//! machine, and is cloned with it.
+//!
 //! | part | files |
 //! |---|---|
 //! | the terminal | `key` decodes input, `grid` writes output, `glyph` makes any text safe to show, `session` holds the terminal |

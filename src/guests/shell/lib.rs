@@ -5,6 +5,10 @@
 //! behaviour is that of dash 0.5.12, bash 5.2 and busybox ash 1.35, as measured; where they differ,
 //! [`Dialect`] decides.
 //!
+//! **Why no library.** A shell such as brush runs its commands as real processes, and can be
+//! neither suspended nor cloned. Its parser alone would bring 77 crates, and this one has to read
+//! three dialects a line at a time, with the messages of each.
+//!
 //! **Not modelled.** Aliases in dash and ash, `coproc`; `docs/jobs.md` has the list. These are
 //! either reported or taken literally.
 //!

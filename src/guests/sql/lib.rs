@@ -4,6 +4,10 @@
 //! A server keeps its data in the files of its container, so the mounts decide whether it outlives
 //! the Pod. Its large parts are copied on write, which makes checkpoints nearly free. Requests are
 //! self-contained: a client resends whatever set up its password, database or open transaction.
+//!
+//! **Why no library.** `sqlparser` reads the statements. An embedded database such as SQLite could
+//! run them, but not with PostgreSQL's types and messages, and a server here has to be a value that
+//! can be cloned, and that waits on the simulated clock.
 
 pub mod mysql;
 mod mysql_cli;

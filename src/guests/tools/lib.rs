@@ -2,6 +2,10 @@
 //!
 //! Messages are those of busybox 1.36 or GNU, depending on the image. `assets/tools.txt` lists the
 //! options of each tool; any other is refused, or named as not modelled.
+//!
+//! **Why no library.** Implementations such as uutils read and write the real files and streams of
+//! a process, and block while they do. A tool here reads a simulated machine's, and has to be
+//! suspended and cloned halfway.
 
 pub mod allocate;
 mod awk;

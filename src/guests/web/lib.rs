@@ -1,5 +1,9 @@
 //! Web servers and proxies that read their real configuration files: nginx, httpd, HAProxy, Caddy
 //! and Envoy. Also `socat`, and a plain file server.
+//!
+//! **Why no library.** The lessons are about these servers' own configuration files and messages,
+//! which no HTTP library reads. And a server here has to be a value that can be cloned, and that
+//! waits on the simulated clock.
 
 mod addresses;
 mod file_server;
