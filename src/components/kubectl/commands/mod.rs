@@ -62,14 +62,18 @@ impl CommandSpec {
     /// Whether `words` begin with the path. Its last word may be an alias, and so may that of
     /// the group `create service`, which has no row of its own.
     fn is_named_by(&self, words: &[String]) -> bool {
-        let parts: Vec<&str> = self.path.split(' ').collect();
-        let last = parts.len() - 1;
-        words.len() >= parts.len()
-            && parts.iter().zip(words).enumerate().all(|(index, (part, word))| {
-                let is_group_alias = *part == "service" && word == "svc";
-                let is_alias = index == last && self.aliases.contains(&word.as_str());
-                part == word || is_alias || is_group_alias
-            })
+        // Every command line asks this of every row, several times, so it must not allocate.
+        let mut words = words.iter();
+        let mut parts = self.path.split(' ').peekable();
+        while let Some(part) = parts.next() {
+            let Some(word) = words.next() else { return false };
+            let is_group_alias = part == "service" && word == "svc";
+            let is_alias = self.aliases.contains(&word.as_str()) && parts.peek().is_none();
+            if part != word && !is_alias && !is_group_alias {
+                return false;
+            }
+        }
+        true
     }
 }
 
