@@ -123,6 +123,7 @@ impl Shell {
             match kernel.read(pipe, usize::MAX) {
                 // `$(yes)` never ends, so the shell is killed as if it had run out of memory.
                 Ok(ReadOutcome::Bytes(_)) if output.len() > HEAP_MAX => {
+                    kernel.release(pipe);
                     return die_of_input(host, kernel);
                 }
                 Ok(ReadOutcome::Bytes(bytes)) => output.extend(bytes),

@@ -83,6 +83,9 @@ fn on_the_workstation_only_the_command_that_reads_too_much_ends() {
         &[
             ("base64 f", "32 MiB in all, which is podlab's own limit\nfailed"),
             ("(x=$(<f))", "a shell holds at most 32 MiB of its input"),
+            // The writer ends too, or it would keep the pipe to `cat` open for ever.
+            ("(x=$(<f)) 2>&1 | cat; echo on", "\non\n"),
+            ("source f 2>&1 | grep -c 'No such file'", "0\n"),
             ("wc -c f", "8589934592 f"),
         ],
     );

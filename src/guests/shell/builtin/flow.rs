@@ -1,7 +1,8 @@
 //! Builtins for control flow and command lookup: `exit`, `return`, `break`, `continue`, `eval`,
 //! `.`, `command`, `type`.
 
-use podlab_machine::fs::Errno;
+use podlab_machine::fs::{Errno, content};
+use podlab_machine::guest::GuestContext;
 use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
@@ -217,7 +218,12 @@ impl Shell {
         let search = self.state.value("PATH").unwrap_or_default();
         let folders = search.split(':').map(|folder| format!("{folder}/{file}"));
         let here = (self.state.dialect == Dialect::Bash).then(|| format!("./{file}"));
-        folders.chain(here).find(|path| read_script(path, host, kernel).is_ok())
+
+        let mut ctx = GuestContext::new(host, kernel);
+        folders.chain(here).find(|path| {
+            let path = ctx.absolute_path(path);
+            ctx.view().is_ok_and(|view| content::open(&view, &path).is_ok())
+        })
     }
 
     /// `command -v name`, or `command name …` which skips functions.
