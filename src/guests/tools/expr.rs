@@ -3,11 +3,11 @@
 //! Source of grammar and messages: POSIX, GNU coreutils 9.1 (`match`, `substr`, `index` and
 //! `length` are GNU and busybox extensions).
 
+use podlab_guest_regex::{Budget, LimitExceeded, PatternError};
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
-use regex::Regex;
 
-use super::posix_regex::{Syntax, translate_regex};
+use super::posix_regex::{self, Syntax, translate_with_references};
 
 /// The maximum nesting depth of parentheses and of keywords such as `length`.
 const DEPTH_MAX: usize = 100;
@@ -23,7 +23,7 @@ pub fn expr(context: &mut Context<'_, '_>) -> i32 {
         return 2;
     }
 
-    match (Parser { args, at: 0, depth: 0 }).evaluate() {
+    match (Parser { args, at: 0, depth: 0, budget: Budget::default() }).evaluate() {
         Ok(value) => {
             context.print_line(&value);
             i32::from(is_false(&value))
@@ -40,6 +40,11 @@ pub fn expr(context: &mut Context<'_, '_>) -> i32 {
             context.print_error(what);
             2
         }
+        // GNU's code for an error that is not one of the expression.
+        Err(ExprError::Limit(error)) => {
+            context.print_error(&error.to_string());
+            3
+        }
     }
 }
 
@@ -47,6 +52,7 @@ enum ExprError {
     /// The detail that GNU prints after `syntax error`.
     Syntax(String),
     Value(&'static str),
+    Limit(LimitExceeded),
 }
 
 type EvalResult = Result<String, ExprError>;
@@ -68,6 +74,7 @@ struct Parser<'w> {
     args: &'w [String],
     at: usize,
     depth: usize,
+    budget: Budget,
 }
 
 impl<'w> Parser<'w> {
@@ -172,7 +179,7 @@ impl<'w> Parser<'w> {
     fn matching(&mut self) -> EvalResult {
         let mut left = self.primary_expression()?;
         while self.take(&[":"]).is_some() {
-            left = match_pattern(&left, &self.primary_expression()?)?;
+            left = match_pattern(&left, &self.primary_expression()?, &mut self.budget)?;
         }
         Ok(left)
     }
@@ -213,7 +220,7 @@ impl<'w> Parser<'w> {
             "length" => Ok(self.primary_expression()?.chars().count().to_string()),
             "match" => {
                 let text = self.primary_expression()?;
-                match_pattern(&text, &self.primary_expression()?)
+                match_pattern(&text, &self.primary_expression()?, &mut self.budget)
             }
             "index" => {
                 let text = self.primary_expression()?;
@@ -252,14 +259,18 @@ fn format_integer(number: Option<i128>) -> EvalResult {
 
 /// Matches at the start of the text. Returns the first capture group or, if the pattern has none,
 /// the length of the match.
-fn match_pattern(text: &str, pattern: &str) -> EvalResult {
-    let pattern = Regex::new(&format!("^(?:{})", translate_regex(pattern, Syntax::Basic)));
-    let pattern = pattern.map_err(|_| ExprError::Value("Invalid regular expression"))?;
-    let has_group = pattern.captures_len() > 1;
-    let found = pattern.captures(text);
+fn match_pattern(text: &str, pattern: &str, budget: &mut Budget) -> EvalResult {
+    let pattern = format!("^(?:{})", translate_with_references(pattern, Syntax::Basic));
+    let regex = posix_regex::compile(&pattern).map_err(|error| match error {
+        PatternError::NoSuchGroup => ExprError::Value("Invalid back reference"),
+        _ => ExprError::Value("Invalid regular expression"),
+    })?;
+
+    let has_group = regex.group_names().len() > 1;
+    let found = regex.search(text, budget).first_from(0).map_err(ExprError::Limit)?;
     Ok(match (found, has_group) {
-        (Some(found), true) => found.get(1).map_or("", |group| group.as_str()).to_owned(),
+        (Some(found), true) => found.text(1).to_owned(),
         (None, true) => String::new(),
-        (found, false) => found.map_or(0, |found| found[0].chars().count()).to_string(),
+        (found, false) => found.map_or(0, |found| found.text(0).chars().count()).to_string(),
     })
 }

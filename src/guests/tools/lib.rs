@@ -30,7 +30,6 @@ pub mod mounts;
 pub mod net;
 pub mod netstat;
 mod paced;
-mod perl_regex;
 pub mod permissions;
 mod posix_regex;
 pub mod ps;

@@ -1,10 +1,11 @@
 //! Translates POSIX basic and extended regular expressions to the syntax of the `regex` crate.
 //!
-//! **Not modelled.** Leftmost-longest matching (the first matching alternative wins), and
-//! backreferences such as `\1`.
+//! **Not modelled.** Leftmost-longest matching (the first matching alternative wins).
 
 use std::iter::Peekable;
 use std::str::Chars;
+
+use podlab_guest_regex::{PatternError, Regex};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Syntax {
@@ -16,11 +17,27 @@ pub(super) enum Syntax {
     WithoutBraces,
 }
 
+/// Compiles what [`translate_with_references`] has given.
+pub(super) fn compile(translated: &str) -> Result<Regex, PatternError> {
+    Regex::new(translated, podlab_guest_regex::Syntax::Posix)
+}
+
+/// For awk, which has no back references.
 #[must_use]
 pub(super) fn translate_regex(pattern: &str, syntax: Syntax) -> String {
+    translate(pattern, syntax, false)
+}
+
+#[must_use]
+pub(super) fn translate_with_references(pattern: &str, syntax: Syntax) -> String {
+    translate(pattern, syntax, true)
+}
+
+fn translate(pattern: &str, syntax: Syntax, has_references: bool) -> String {
     let mut out = String::with_capacity(pattern.len() + 8);
     let mut chars = pattern.chars().peekable();
     let is_basic = syntax == Syntax::Basic;
+    let mut groups: usize = 0;
 
     // With nothing before it to repeat, `*` is a literal.
     let mut is_start = true;
@@ -32,6 +49,12 @@ pub(super) fn translate_regex(pattern: &str, syntax: Syntax) -> String {
                 Some(special @ ('(' | ')' | '}' | '|' | '+' | '?')) if is_basic => {
                     out.push(special);
                     is_start = special == '(' || special == '|';
+                    groups += usize::from(special == '(');
+                }
+                // It counts backwards, so that patterns can be joined. There is no group `-0`.
+                Some(digit @ '1'..='9') if has_references => {
+                    let distance = (groups + 1).saturating_sub(digit as usize - '0' as usize);
+                    out.push_str(&format!(r"\g{{-{distance}}}"));
                 }
                 escaped => translate_escape(escaped, &mut out),
             },
@@ -46,6 +69,10 @@ pub(super) fn translate_regex(pattern: &str, syntax: Syntax) -> String {
                 is_start = true;
             }
             '$' if is_basic && !is_at_end(&chars) => push_escaped(c, &mut out),
+            '(' => {
+                out.push(c);
+                groups += usize::from(chars.peek() != Some(&'?'));
+            }
             '[' => translate_bracket_expression(&mut chars, &mut out),
             c => out.push(c),
         }

@@ -1,6 +1,7 @@
 //! `sed -i`: files changed in place.
 
 use podlab_guest_common::escaped_bytes;
+use podlab_guest_regex::{Budget, LimitExceeded};
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::{Context, FileReader, GuestContext, Pace, ReadError};
 use podlab_machine::image::executable::Flavour;
@@ -44,6 +45,10 @@ pub(crate) fn plan(context: &mut Context<'_, '_>) -> Option<Planned<EachOperand>
                 ));
                 return 1;
             }
+            Ok(Outcome::TooManySteps) => {
+                context.print_error(&format!("{LimitExceeded}; {file} is unchanged"));
+                return sed::GAVE_UP;
+            }
             Err(ReadError::System(error @ Errno::NotFound)) => {
                 format!("can't read {file}: {error}")
             }
@@ -59,6 +64,7 @@ pub(crate) fn plan(context: &mut Context<'_, '_>) -> Option<Planned<EachOperand>
 enum Outcome {
     Edited,
     Abandoned,
+    TooManySteps,
 }
 
 fn edit_file(
@@ -79,19 +85,26 @@ fn edit_file(
     for line in text.split_terminator('\n') {
         let wants_more = sed.feed_line(line.to_owned(), &mut out);
         finish_cycle(&mut sed, &mut rounds, &mut out);
-        if !wants_more || sed.is_busy() {
+        if !wants_more || sed.is_busy() || has_too_many_steps(&sed) {
             break;
         }
     }
 
     sed.finish(&mut out);
     finish_cycle(&mut sed, &mut rounds, &mut out);
+    pace.count_bytes(sed.budget.work() as usize);
+    if has_too_many_steps(&sed) {
+        return Ok(Outcome::TooManySteps);
+    }
     if sed.is_busy() || sed.is_out_of_memory() {
         return Ok(Outcome::Abandoned);
     }
 
     // The first call may have been suspended before it reached the end of the script.
     sed.finish(&mut out);
+    if has_too_many_steps(&sed) {
+        return Ok(Outcome::TooManySteps);
+    }
     if !text.ends_with('\n') && out.ends_with(b"\n") {
         // Preserve a missing final newline.
         out.pop();
@@ -106,8 +119,17 @@ fn edit_file(
 
 /// Resumes a suspended script for as long as `rounds` stays within the limit.
 fn finish_cycle(sed: &mut Sed, rounds: &mut usize, out: &mut Vec<u8>) {
-    while sed.is_busy() && !sed.is_out_of_memory() && *rounds < ROUNDS_MAX {
+    while sed.is_busy()
+        && !sed.is_out_of_memory()
+        && !has_too_many_steps(sed)
+        && *rounds < ROUNDS_MAX
+    {
         sed.resume(out);
         *rounds += 1;
     }
+}
+
+/// A file is edited without interruption, so the steps of all its lines count together.
+fn has_too_many_steps(sed: &Sed) -> bool {
+    sed.error.is_some() || sed.budget.work() > Budget::UNINTERRUPTED_STEPS
 }

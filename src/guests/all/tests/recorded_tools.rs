@@ -238,6 +238,24 @@ fn patterns_and_urls_that_explode_are_refused() {
 }
 
 #[test]
+fn a_back_reference_that_explodes_is_an_error_and_changes_nothing() {
+    let script = r#"a=$(printf %040d 0); p='\(0\+\)\+\1b'; echo $a > $a
+        sed "/$p/!d" $a; echo $?; sed -i "s/$p//" $a 2>&1 | cut -c 1-19; wc -c < $a
+        expr $a : "$p"; echo $?; find . ! -regex "./$p" -type f -delete; echo $?; ls | wc -l"#;
+    insta::assert_snapshot!(run(script), @"
+    sed: podlab gave up on a regular expression that takes too many steps
+    4
+    sed: podlab gave up
+    41
+    expr: podlab gave up on a regular expression that takes too many steps
+    3
+    find: podlab gave up on a regular expression that takes too many steps
+    1
+    1
+    ");
+}
+
+#[test]
 fn long_urls_are_refused_without_filling_the_memory() {
     let script = r#"long=$(printf %09000d {1..8}); curl "$long}" 2>&1 | head -1
         curl "$U/$long[1-9999]""#;

@@ -5,6 +5,7 @@
 use std::collections::VecDeque;
 
 use podlab_guest_common::escaped_bytes;
+use podlab_guest_regex::LimitExceeded;
 use podlab_machine::guest::{CommandError, Context, Guest};
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::options::Arguments;
@@ -13,7 +14,6 @@ use super::invocation::{Invocation, plain_open_error, values_of};
 use super::matcher::Matcher;
 use super::selection::FileSelection;
 use super::{Demand, Filter, print_line};
-use crate::perl_regex::LimitExceeded;
 use crate::run::Completed;
 use crate::terminal::wants_colour;
 use crate::usage::{CommandLine, Given, usage_error, with_arguments};
@@ -261,10 +261,8 @@ impl Grep {
         let mut marked = String::new();
         let mut done = 0;
         for range in found {
-            // `\K` in a lookbehind can start a match before the end of the last.
-            let start = range.start.max(done);
-            marked += &line[done..start];
-            marked += &self.paint(&line[start..range.end], MATCH_COLOUR);
+            marked += &line[done..range.start];
+            marked += &self.paint(&line[range.clone()], MATCH_COLOUR);
             done = range.end;
         }
         Ok(marked + &line[done..])
@@ -361,9 +359,13 @@ impl Filter for Grep {
 
     fn on_input(&mut self, line: &[u8], out: &mut Vec<u8>) -> Demand {
         let wants_more = self.search(&escaped_bytes::decode(line), out);
-        if wants_more.is_err() {
+        if let Err(error) = wants_more {
             self.has_given_up = true;
-            self.error = Some(format!("{}: exceeded PCRE's backtracking limit", self.file));
+            self.error = Some(if self.matcher.is_perl {
+                format!("{}: exceeded PCRE's backtracking limit", self.file)
+            } else {
+                format!("{}: {error}", self.file)
+            });
         }
         Demand::more_if(wants_more == Ok(true))
     }

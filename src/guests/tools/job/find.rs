@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use podlab_engine::SimTime;
 use podlab_guest_common::pattern::matches;
+use podlab_guest_regex::Budget;
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Errno, Meta, View, path};
 use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Output};
@@ -21,6 +22,8 @@ use super::find_expression::{Expression, ModeMatch, Options, parse_options};
 /// CPU time is charged after each slice.
 const FILES_PER_SLICE: usize = 50;
 const FILE_COST_MICROS: u64 = 5;
+/// Steps of backtracking for `-regex`.
+const STEPS_PER_MICROSECOND: u64 = 50;
 
 #[derive(Clone, Debug)]
 struct Entry {
@@ -49,6 +52,7 @@ pub(crate) struct Find {
     child: Option<HostPid>,
     /// Files for `-exec … +`.
     batches: Vec<Vec<String>>,
+    budget: Budget,
     is_done: bool,
     status: i32,
 }
@@ -75,6 +79,7 @@ impl Find {
             action_results: Vec::new(),
             child: None,
             batches: vec![Vec::new(); options.batch_count],
+            budget: Budget::default(),
             is_done: false,
             status: 0,
             options: Arc::new(options),
@@ -249,8 +254,10 @@ impl Guest for Find {
                     return step;
                 }
             }
-            if let Some(until) = kernel.charge_cpu(host, FILES_PER_SLICE as u64 * FILE_COST_MICROS)
-            {
+
+            let matching = self.budget.take_work() / STEPS_PER_MICROSECOND;
+            let micros = FILES_PER_SLICE as u64 * FILE_COST_MICROS + matching;
+            if let Some(until) = kernel.charge_cpu(host, micros) {
                 return Step::Wait(WaitReason::Time, Some(until));
             }
         }
@@ -320,7 +327,13 @@ impl Evaluation<'_, '_> {
             Expression::PathIgnoringCase(pattern) => {
                 matches(pattern, &entry.display_path.to_lowercase())
             }
-            Expression::Regex(pattern) => pattern.is_match(&entry.display_path),
+            Expression::Regex(regex) => {
+                // Either answer could make an action such as `-delete` hit the wrong file.
+                regex.is_match(&entry.display_path, &mut self.find.budget).map_err(|error| {
+                    self.out.eprint(&format!("find: {error}\n"));
+                    Step::exit(1)
+                })?
+            }
             Expression::Kind(kind) => entry.kind == *kind,
             Expression::Empty => entry.is_empty,
             // busybox compares bytes; GNU rounds up to whole units.

@@ -1,10 +1,10 @@
 //! Parses the expression of `find`: tests, actions and operators.
 
 use podlab_engine::SimDuration;
+use podlab_guest_regex::Regex;
 use podlab_machine::image::executable::Flavour;
-use regex::Regex;
 
-use crate::posix_regex::{Syntax, translate_regex};
+use crate::posix_regex::{self, Syntax, translate_with_references};
 
 /// How deeply parentheses may nest, since parsing and evaluation recurse.
 const DEPTH_MAX: usize = 100;
@@ -222,9 +222,9 @@ impl<'w> Parser<'w> {
             "-ipath" => Expression::PathIgnoringCase(value.to_lowercase()),
             "-regex" => {
                 // The pattern has to match the whole path.
-                let pattern = format!("^(?:{})$", translate_regex(value, Syntax::Basic));
+                let pattern = format!("^(?:{})$", translate_with_references(value, Syntax::Basic));
                 Expression::Regex(
-                    Regex::new(&pattern)
+                    posix_regex::compile(&pattern)
                         .map_err(|_| format!("invalid regular expression `{value}'"))?,
                 )
             }

@@ -1,6 +1,6 @@
 //! The commands and addresses of a parsed `sed` script.
 
-use regex::Regex;
+use podlab_guest_regex::Regex;
 
 use super::replace::Piece;
 

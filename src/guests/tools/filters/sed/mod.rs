@@ -7,6 +7,7 @@ mod replace;
 mod run;
 mod script;
 
+pub(crate) use run::GAVE_UP;
 pub use run::Sed;
 
 use podlab_guest_common::escaped_bytes;
@@ -64,6 +65,14 @@ impl Filter for Sed {
 
     fn on_resume(&mut self, out: &mut Vec<u8>) {
         self.resume(out);
+    }
+
+    fn take_error(&mut self) -> Option<String> {
+        self.error.take().map(|error| error.to_string())
+    }
+
+    fn take_work(&mut self) -> u64 {
+        self.budget.take_work()
     }
 
     fn has_overflowed(&self) -> bool {

@@ -1,6 +1,6 @@
 //! Parses and expands the replacement of `s/…/…/`.
 
-use regex::{Captures, Regex};
+use podlab_guest_regex::{Captures, LimitExceeded, Search};
 
 use super::run::SPACE_MAX;
 
@@ -72,7 +72,7 @@ fn expand(pieces: &[Piece], found: &Captures<'_>, out: &mut String) {
         }
         let text = match piece {
             Piece::Text(text) => text.as_str(),
-            Piece::Group(group) => found.get(*group).map_or("", |group| group.as_str()),
+            Piece::Group(group) => found.text(*group),
             Piece::Case(wanted) => {
                 case = *wanted;
                 continue;
@@ -92,24 +92,29 @@ fn expand(pieces: &[Piece], found: &Captures<'_>, out: &mut String) {
 /// It gives up once the result is longer than [`SPACE_MAX`], with which sed is out of memory.
 pub(super) fn substitute(
     text: &str,
-    regex: &Regex,
+    matches: Search<'_, '_>,
     pieces: &[Piece],
     occurrence: usize,
     is_global: bool,
-) -> Option<String> {
+) -> Result<Option<String>, LimitExceeded> {
     let mut out = String::with_capacity(text.len());
     let mut from = 0;
     let mut has_replaced = false;
 
-    for (count, found) in (1..).zip(regex.captures_iter(text)) {
-        let Some(whole) = found.get(0).filter(|_| count >= occurrence) else { continue };
-        if (has_replaced && !is_global) || out.len() > SPACE_MAX {
+    for (count, found) in (1..).zip(matches) {
+        let found = found?;
+        if count < occurrence {
+            continue;
+        }
+
+        let whole = found.whole();
+        out += &text[from..whole.start];
+        expand(pieces, &found, &mut out);
+        from = whole.end;
+        has_replaced = true;
+        if !is_global || out.len() > SPACE_MAX {
             break;
         }
-        out += &text[from..whole.start()];
-        expand(pieces, &found, &mut out);
-        from = whole.end();
-        has_replaced = true;
     }
-    has_replaced.then(|| out + &text[from..])
+    Ok(has_replaced.then(|| out + &text[from..]))
 }

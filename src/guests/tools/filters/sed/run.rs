@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use podlab_guest_common::escaped_bytes;
+use podlab_guest_regex::{Budget, LimitExceeded};
 use podlab_machine::image::executable::Flavour;
 
 use super::command::{Action, Address, Command, RangeEnd};
@@ -11,6 +12,10 @@ use super::script::parse_script;
 
 /// Execution yields after this many commands, because a script may loop forever.
 const COMMANDS_PER_SLICE: usize = 2_000;
+/// It also yields after this many steps of backtracking.
+const STEPS_PER_SLICE: u64 = 1_000_000;
+/// The exit code when a regular expression takes too many steps. Source: GNU sed, `EXIT_PANIC`.
+pub(crate) const GAVE_UP: i32 = 4;
 /// The limit for the pattern and hold spaces together, in bytes.
 pub(super) const SPACE_MAX: usize = 8 << 20;
 
@@ -63,6 +68,9 @@ pub struct Sed {
     resume_at: Option<usize>,
     pending_read: Option<PendingRead>,
     quit_code: Option<i32>,
+    pub(crate) budget: Budget,
+    /// Why the script has stopped, until that is reported.
+    pub(crate) error: Option<LimitExceeded>,
 }
 
 impl Sed {
@@ -90,6 +98,8 @@ impl Sed {
             resume_at: None,
             pending_read: None,
             quit_code: None,
+            budget: Budget::default(),
+            error: None,
         })
     }
 
@@ -157,57 +167,71 @@ impl Sed {
 
     /// Runs the current cycle for at most one slice.
     pub fn resume(&mut self, out: &mut Vec<u8>) {
+        if let Err(error) = self.run_slice(out) {
+            self.error = Some(error);
+            self.quit_code = Some(GAVE_UP);
+        }
+    }
+
+    fn run_slice(&mut self, out: &mut Vec<u8>) -> Result<(), LimitExceeded> {
         let script = Arc::clone(&self.script);
-        let Some(mut at) = self.resume_at.take() else { return };
+        let Some(mut at) = self.resume_at.take() else { return Ok(()) };
         let printed_before = out.len();
+        let work_before = self.budget.work();
 
         for _ in 0..COMMANDS_PER_SLICE {
-            let Some(command) = script.get(at) else { return self.end_cycle(out) };
-            let applies = self.applies(command, at) != command.is_negated;
+            let Some(command) = script.get(at) else {
+                self.end_cycle(out);
+                return Ok(());
+            };
+            let applies = self.applies(command, at)? != command.is_negated;
             at += 1;
             match (&command.action, applies) {
                 (Action::Group(group_end), false) => at = *group_end,
                 (_, false) => {}
-                (action, true) => match self.execute(action, at, out) {
+                (action, true) => match self.execute(action, at, out)? {
                     Some(next) => at = next,
-                    None => return,
+                    None => return Ok(()),
                 },
             }
 
             if self.is_out_of_memory() {
-                return;
+                return Ok(());
             }
             // The reader has to take what a loop prints before it prints more.
-            if out.len() - printed_before > SPACE_MAX {
+            if out.len() - printed_before > SPACE_MAX
+                || self.budget.work() - work_before > STEPS_PER_SLICE
+            {
                 break;
             }
         }
 
         // The slice is used up; the cycle goes on at the next `resume`.
         self.resume_at = Some(at);
+        Ok(())
     }
 
-    fn matches(&self, address: &Address) -> bool {
-        match address {
+    fn matches(&mut self, address: &Address) -> Result<bool, LimitExceeded> {
+        Ok(match address {
             Address::Line(line) => *line == self.line_number,
             Address::Last => self.is_last,
-            Address::Match(regex) => regex.is_match(&self.pattern_space),
+            Address::Match(regex) => regex.is_match(&self.pattern_space, &mut self.budget)?,
             Address::Step(first, 0) => *first == self.line_number,
             Address::Step(first, step) => {
                 self.line_number >= *first && (self.line_number - first).is_multiple_of(*step)
             }
-        }
+        })
     }
 
     /// Whether the addresses of the command at index `at` select the line. Advances its range.
-    fn applies(&mut self, command: &Command, at: usize) -> bool {
-        let Some(first) = &command.first else { return true };
+    fn applies(&mut self, command: &Command, at: usize) -> Result<bool, LimitExceeded> {
+        let Some(first) = &command.first else { return Ok(true) };
         let Some(until) = &command.until else { return self.matches(first) };
 
         match self.ranges[at] {
             RangeState::Outside => {
-                if !self.matches(first) {
-                    return false;
+                if !self.matches(first)? {
+                    return Ok(false);
                 }
                 self.ranges[at] = match until {
                     RangeEnd::Count(count) => {
@@ -222,7 +246,9 @@ impl Sed {
                 };
             }
             RangeState::Inside => {
-                if matches!(until, RangeEnd::Address(address) if self.matches(address)) {
+                if let RangeEnd::Address(address) = until
+                    && self.matches(address)?
+                {
                     self.ranges[at] = RangeState::Outside;
                 }
             }
@@ -234,7 +260,7 @@ impl Sed {
         {
             self.ranges[at] = RangeState::Outside;
         }
-        true
+        Ok(true)
     }
 
     fn end_cycle(&mut self, out: &mut Vec<u8>) {
@@ -248,20 +274,30 @@ impl Sed {
         out.extend_from_slice(std::mem::take(&mut self.appended).as_bytes());
     }
 
+    /// Takes the result of `s`, which is `None` if nothing was replaced.
+    fn take_replaced(&mut self, text: Option<String>, prints: bool, out: &mut Vec<u8>) {
+        let Some(text) = text else { return };
+        self.pattern_space = text;
+        self.has_replaced = true;
+        if prints {
+            print_line(&self.pattern_space, out);
+        }
+    }
+
     /// Returns the index of the next command, or `None` if this line is finished.
-    fn execute(&mut self, action: &Action, next: usize, out: &mut Vec<u8>) -> Option<usize> {
+    fn execute(
+        &mut self,
+        action: &Action,
+        next: usize,
+        out: &mut Vec<u8>,
+    ) -> Result<Option<usize>, LimitExceeded> {
         match action {
             Action::Group(_) | Action::EndGroup | Action::Label => {}
             Action::Substitute { regex, replacement, occurrence, is_global, prints } => {
-                if let Some(text) =
-                    substitute(&self.pattern_space, regex, replacement, *occurrence, *is_global)
-                {
-                    self.pattern_space = text;
-                    self.has_replaced = true;
-                    if *prints {
-                        print_line(&self.pattern_space, out);
-                    }
-                }
+                let matches = regex.search(&self.pattern_space, &mut self.budget);
+                let text =
+                    substitute(&self.pattern_space, matches, replacement, *occurrence, *is_global)?;
+                self.take_replaced(text, *prints, out);
             }
             Action::Translate(pairs) => {
                 self.pattern_space =
@@ -269,13 +305,14 @@ impl Sed {
             }
             Action::Delete => {
                 self.print_appended(out);
-                return None;
+                return Ok(None);
             }
             Action::DeleteFirst => {
                 self.print_appended(out);
                 // Restart the cycle on the remainder, without reading a line.
-                self.pattern_space = self.pattern_space.split_once('\n')?.1.to_owned();
-                return Some(0);
+                let Some((_, rest)) = self.pattern_space.split_once('\n') else { return Ok(None) };
+                self.pattern_space = rest.to_owned();
+                return Ok(Some(0));
             }
             Action::Print => print_line(&self.pattern_space, out),
             Action::PrintFirst => {
@@ -286,7 +323,7 @@ impl Sed {
                     self.end_cycle(out);
                 }
                 self.quit_code = Some(*code);
-                return None;
+                return Ok(None);
             }
             Action::Append(text) => self.appended.extend([text, "\n"]),
             Action::Insert(text) => print_line(text, out),
@@ -295,17 +332,17 @@ impl Sed {
                 if self.ranges[next - 1] == RangeState::Outside {
                     print_line(text, out);
                 }
-                return None;
+                return Ok(None);
             }
             Action::PrintLineNumber => print_line(&self.line_number.to_string(), out),
             Action::Next => {
                 self.end_cycle(out);
                 self.pending_read = Some(PendingRead { resume_at: next, appends: false });
-                return None;
+                return Ok(None);
             }
             Action::NextAppend => {
                 self.pending_read = Some(PendingRead { resume_at: next, appends: true });
-                return None;
+                return Ok(None);
             }
             Action::Hold => self.hold_space.clone_from(&self.pattern_space),
             Action::HoldAppend => {
@@ -316,14 +353,14 @@ impl Sed {
                 self.pattern_space = format!("{}\n{}", self.pattern_space, self.hold_space)
             }
             Action::Exchange => std::mem::swap(&mut self.hold_space, &mut self.pattern_space),
-            Action::Branch(to) => return Some(to.unwrap_or(self.script.len())),
+            Action::Branch(to) => return Ok(Some(to.unwrap_or(self.script.len()))),
             Action::BranchIfSubstituted(to) => {
                 if std::mem::take(&mut self.has_replaced) {
-                    return Some(to.unwrap_or(self.script.len()));
+                    return Ok(Some(to.unwrap_or(self.script.len())));
                 }
             }
         }
-        Some(next)
+        Ok(Some(next))
     }
 }
 

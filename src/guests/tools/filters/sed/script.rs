@@ -1,12 +1,12 @@
 //! The parser of `sed` scripts.
 
 use podlab_engine::SortedMap;
+use podlab_guest_regex::{PatternError, Regex};
 use podlab_machine::image::executable::Flavour;
-use regex::Regex;
 
 use super::command::{Action, Address, Command, RangeEnd};
 use super::replace;
-use crate::posix_regex::{Syntax, translate_regex};
+use crate::posix_regex::{self, Syntax, translate_with_references};
 
 struct Parser<'t> {
     rest: &'t str,
@@ -150,10 +150,14 @@ impl<'t> Parser<'t> {
         }
 
         let case = if ignores_case { "(?i)" } else { "" };
-        let Ok(regex) = Regex::new(&format!("{case}{}", translate_regex(pattern, self.syntax)))
-        else {
-            return self.error("Invalid regular expression", &format!("bad regex '{pattern}'"));
-        };
+        let translated = translate_with_references(pattern, self.syntax);
+        let regex = posix_regex::compile(&format!("{case}{translated}")).or_else(|error| {
+            let gnu = match error {
+                PatternError::NoSuchGroup => "Invalid back reference",
+                _ => "Invalid regular expression",
+            };
+            self.error(gnu, &format!("bad regex '{pattern}'"))
+        })?;
         self.last_regex = Some(regex.clone());
         Ok(regex)
     }

@@ -1,21 +1,19 @@
 //! Turns the tree of a pattern into the instructions of a backtracking search.
 
-use std::sync::Arc;
+use regex_syntax::hir::Look;
 
-use super::parse::{Assertion, Class, Node, PatternError};
+use crate::PatternError;
+use crate::parse::{Class, Node, Reference};
 
 /// The most nodes that are compiled, with counted repetitions written out. podlab's own limit.
 const NODES_MAX: usize = 100_000;
 
 /// Numbers are those of other instructions, unless they are called slots.
 #[derive(Clone, Debug)]
-pub(super) enum Instruction {
-    Class(Arc<Class>),
-    Assert(Assertion),
-    Reference {
-        group: usize,
-        ignores_case: bool,
-    },
+pub(crate) enum Instruction {
+    Class(Class),
+    Assert(Look),
+    Reference(Reference),
     /// Moves back by this many characters, for a lookbehind.
     Back(usize),
     Jump(usize),
@@ -26,6 +24,11 @@ pub(super) enum Instruction {
     },
     /// Notes the position in a slot.
     Save(usize),
+    /// Sets both ends of a group at once, so that a reference inside it sees its last text.
+    EndGroup {
+        group: usize,
+        start_slot: usize,
+    },
     /// Ends a loop whose body has matched nothing.
     LeaveIfStuck {
         slot: usize,
@@ -42,15 +45,23 @@ pub(super) enum Instruction {
     Accept,
 }
 
-/// The instructions, and the number of slots that they need.
-pub(super) fn compile(
-    node: &Node,
-    groups: usize,
-) -> Result<(Vec<Instruction>, usize), PatternError> {
-    let mut compiler = Compiler { program: Vec::new(), groups, slots: 2 * (groups + 1), nodes: 0 };
+#[derive(Debug)]
+pub(crate) struct Program {
+    pub(crate) instructions: Vec<Instruction>,
+    /// The whole match counts as one. Each has two of the first slots.
+    pub(crate) groups: usize,
+    pub(crate) slots: usize,
+    /// It begins with `.*`, so where it fails, it fails in the rest of the line too.
+    pub(crate) begins_with_anything: bool,
+}
+
+pub(crate) fn compile(node: &Node, groups: usize) -> Result<Program, PatternError> {
+    let mut compiler = Compiler { program: Vec::new(), groups, slots: 2 * groups, nodes: 0 };
     compiler.node(node)?;
     compiler.program.push(Instruction::Accept);
-    Ok((compiler.program, compiler.slots))
+
+    let Compiler { program: instructions, slots, .. } = compiler;
+    Ok(Program { instructions, groups, slots, begins_with_anything: node.begins_with_anything() })
 }
 
 struct Compiler {
@@ -67,30 +78,33 @@ impl Compiler {
         self.program.len() - 1
     }
 
+    /// Notes the position in a new slot, and returns that.
+    fn save_position(&mut self) -> usize {
+        self.program.push(Instruction::Save(self.slots));
+        self.slots += 1;
+        self.slots - 1
+    }
+
     fn node(&mut self, node: &Node) -> Result<(), PatternError> {
-        self.nodes += if let Node::Class(class) = node { 1 + class.ranges.len() / 8 } else { 1 };
+        self.nodes += 1;
         if self.nodes > NODES_MAX {
             return Err(PatternError::TooLarge);
         }
 
         match *node {
-            Node::Class(ref class) => {
-                self.program.push(Instruction::Class(Arc::new(class.clone())))
-            }
-            Node::Assert(assertion) => self.program.push(Instruction::Assert(assertion)),
+            Node::Class(ref class) => self.program.push(Instruction::Class(class.clone())),
+            Node::Assert(look) => self.program.push(Instruction::Assert(look)),
             Node::KeepOut => self.program.push(Instruction::Save(0)),
-            Node::Reference { group, .. } if group > self.groups => {
+            Node::Reference(reference) if reference.group >= self.groups => {
                 return Err(PatternError::NoSuchGroup);
             }
-            Node::Reference { group, ignores_case } => {
-                self.program.push(Instruction::Reference { group, ignores_case });
-            }
+            Node::Reference(reference) => self.program.push(Instruction::Reference(reference)),
             Node::Sequence(ref nodes) => nodes.iter().try_for_each(|node| self.node(node))?,
             Node::Either(ref alternatives) => self.either(alternatives, false)?,
             Node::Capture(group, ref inner) => {
-                self.program.push(Instruction::Save(2 * group));
+                let start_slot = self.save_position();
                 self.node(inner)?;
-                self.program.push(Instruction::Save(2 * group + 1));
+                self.program.push(Instruction::EndGroup { group, start_slot });
             }
             Node::Atomic(ref inner) => {
                 let start = self.reserve();
@@ -165,9 +179,7 @@ impl Compiler {
         if let Node::Class(_) = node {
             self.node(node)?;
         } else {
-            let slot = self.slots;
-            self.slots += 1;
-            self.program.push(Instruction::Save(slot));
+            let slot = self.save_position();
             self.node(node)?;
             self.program.push(Instruction::LeaveIfStuck { slot, to: self.program.len() + 2 });
         }
@@ -181,7 +193,7 @@ fn length(node: &Node) -> Option<usize> {
     match node {
         Node::Class(_) => Some(1),
         Node::Assert(_) | Node::KeepOut | Node::Look { .. } => Some(0),
-        Node::Reference { .. } => None,
+        Node::Reference(_) => None,
         Node::Sequence(nodes) => {
             nodes.iter().try_fold(0_usize, |sum, node| sum.checked_add(length(node)?))
         }
