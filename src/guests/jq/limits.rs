@@ -29,6 +29,7 @@ pub(crate) enum Refusal {
     ExpressionDepth,
     CallDepth,
     Steps,
+    Backtracking,
 }
 
 impl Refusal {
@@ -52,6 +53,7 @@ impl fmt::Display for Refusal {
             }
             Self::CallDepth => write!(f, "recursion more than {CALL_DEPTH} deep"),
             Self::Steps => write!(f, "an operation of more than {UNINTERRUPTED_STEPS} steps"),
+            Self::Backtracking => write!(f, "a regular expression that takes this many steps"),
         }?;
         f.write_str(" is beyond podlab's limit")
     }

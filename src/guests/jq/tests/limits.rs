@@ -42,11 +42,25 @@ fn yq_refuses_what_would_exhaust_podlab() {
 #[test]
 fn what_is_not_modelled_is_named() {
     assert_eq!(jq(r#"import "a" as a; 1"#), "`import` is not modelled");
-    assert!(jq(r#""a" | test("a(?!b)")?"#).starts_with("the regex `a(?!b)` (look-around"));
-    assert!(jq(r#""aa" | test("a++a")"#).starts_with("the regex `a++a` (a possessive"));
+    assert!(jq(r#""a" | test("(a)?(?(1)b)")?"#).starts_with("the regex `(a)?(?(1)b)` ("));
+    assert!(jq(r#""ab" | test("(?<=a+)b")"#).starts_with("the regex `(?<=a+)b` (lookbehind"));
     assert_eq!(refusal(&["yq", "shuffle"], ""), "the operator `shuffle` is not modelled");
     assert_eq!(refusal(&["yq", "-o", "xml"], ""), "the format xml is not modelled");
     assert_eq!(refusal(&["yq", "-s", ".a"], ""), "the flag --split-exp is not modelled");
+}
+
+#[test]
+fn a_regular_expression_that_explodes_is_refused_and_not_caught() {
+    let filter = r#""a" * 40 | try test("^(a+)+\\1b") catch false"#;
+    assert_eq!(jq(filter), "a regular expression that takes this many steps");
+}
+
+#[test]
+fn yq_does_not_backtrack() {
+    for pattern in [r"(a)\1", "a(?=a)", "a++"] {
+        let transcript = Bench::with_input("aa").run(&["yq", &format!(r#"test("{pattern}")"#)]);
+        assert!(transcript.contains("error parsing regexp"), "{transcript}");
+    }
 }
 
 #[test]

@@ -47,7 +47,7 @@ impl Context<'_> {
 pub(super) struct Evaluator<'a> {
     pub(super) tree: &'a mut Tree,
     pub(super) host: &'a mut dyn Host,
-    pub(super) patterns: &'a mut Patterns,
+    pub(super) patterns: &'a mut Patterns<regex::Regex>,
     pub(super) files: &'a [String],
     /// How `to_yaml` writes.
     pub(super) encoder: Encoder,

@@ -43,7 +43,7 @@ pub(crate) struct Yq {
     expression: Arc<Expression>,
     inputs: Inputs,
     tree: Tree,
-    patterns: Patterns,
+    patterns: Patterns<regex::Regex>,
     /// The documents that `eval-all` has read.
     documents: Vec<Id>,
     has_evaluated: bool,

@@ -1,13 +1,13 @@
-//! What `test`, `match`, `sub` and `splits` are made of. jq uses Oniguruma with Perl's syntax; the
-//! `regex` crate lacks its look-around and backreferences.
+//! What `test`, `match`, `sub` and `splits` are made of. jq uses Oniguruma with Perl's syntax.
 
-use regex::{Captures, Regex};
+use podlab_guest_regex::perl::{Dialect, translate};
+use podlab_guest_regex::{Budget, Captures, PatternError, Regex, Search};
 
 use super::paths;
 use crate::jq::error::{Error, Outcome};
 use crate::json::{Array, Value};
 use crate::limits::{Refusal, check_bytes};
-use crate::pattern::{CharOffsets, Dialect, PatternError, Patterns, translate};
+use crate::pattern::{CharOffsets, Patterns};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::jq) enum Wanted {
@@ -21,7 +21,7 @@ pub(in crate::jq) enum Wanted {
 struct Flags {
     is_global: bool,
     skips_empty: bool,
-    /// Those that the `regex` crate reads from the expression.
+    /// Those that are written into the expression.
     inline: String,
 }
 
@@ -56,7 +56,7 @@ pub(in crate::jq) fn run(
     wanted: Wanted,
     input: &Value,
     args: &[Value],
-    patterns: &mut Patterns,
+    patterns: &mut Patterns<Regex>,
 ) -> Outcome {
     let Some(text) = input.as_str() else {
         return Err(Error::about(input, "cannot be matched, as it is not a string"));
@@ -65,18 +65,26 @@ pub(in crate::jq) fn run(
     let flags = Flags::parse(&args[1])?;
 
     let dialect = if text.is_ascii() { Dialect::PerlOnAscii } else { Dialect::Perl };
-    let regex = translate(pattern, dialect)
-        .and_then(|translated| patterns.compile(&(flags.inline.clone() + &translated)))
-        .map_err(|error| explain(pattern, error))?;
+    let mut translated = translate(pattern, dialect);
+    translated.pattern.insert_str(0, &flags.inline);
+    let regex = patterns.compile(&translated).map_err(|error| explain(pattern, error))?;
+
+    // In Perl's syntax, `$` also matches before a newline that ends the text. The `regex` crate has
+    // no such anchor, so the text is searched without that newline too, which takes no steps.
+    let needs_chomped = !regex.backtracks() && translated.pattern.contains('$');
+    let no_steps = &mut Budget::default();
+    let mut chomped =
+        text.strip_suffix('\n').filter(|_| needs_chomped).map(|text| regex.search(text, no_steps));
+    let mut search = regex.search(text, &mut patterns.budget);
 
     let mut matches = Array::default();
     let mut offsets = CharOffsets::default();
     let mut from = 0;
-    while let Some(captures) = search(&regex, text, from) {
-        let whole = captures.get_match();
-        from = match text[whole.end()..].chars().next() {
-            _ if !whole.is_empty() => whole.end(),
-            next => whole.end() + next.map_or(1, char::len_utf8),
+    while let Some(captures) = earliest([Some(&mut search), chomped.as_mut()], from)? {
+        let whole = captures.whole();
+        from = match text[whole.end..].chars().next() {
+            _ if !whole.is_empty() => whole.end,
+            next => whole.end + next.map_or(1, char::len_utf8),
         };
         if whole.is_empty() && flags.skips_empty {
             continue;
@@ -94,13 +102,16 @@ pub(in crate::jq) fn run(
     Ok(if wanted == Wanted::Any { false.into() } else { matches.into() })
 }
 
-/// In Perl's syntax, `$` also matches before a newline that ends the text.
-fn search<'t>(regex: &Regex, text: &'t str, from: usize) -> Option<Captures<'t>> {
-    let chomped = text.strip_suffix('\n').filter(|_| regex.as_str().contains('$'));
-    let texts = [Some(text), chomped].into_iter().flatten().filter(|text| from <= text.len());
-    texts
-        .filter_map(|text| regex.captures_at(text, from))
-        .min_by_key(|captures| captures.get_match().start())
+fn earliest<'t>(
+    searches: [Option<&mut Search<'t, '_>>; 2],
+    from: usize,
+) -> Outcome<Option<Captures<'t>>> {
+    let mut earliest: Option<Captures<'t>> = None;
+    for search in searches.into_iter().flatten() {
+        let found = search.first_from(from).map_err(|_| Refusal::Backtracking)?;
+        earliest = earliest.into_iter().chain(found).min_by_key(|it| it.whole().start);
+    }
+    Ok(earliest)
 }
 
 fn explain(pattern: &str, error: PatternError) -> Error {
@@ -109,8 +120,9 @@ fn explain(pattern: &str, error: PatternError) -> Error {
         PatternError::UnopenedGroup => "unmatched close parenthesis",
         PatternError::UnclosedClass => "premature end of char-class",
         PatternError::NothingToRepeat => "target of repeat operator is not specified",
-        PatternError::Possessive => return not_modelled(pattern, "a possessive quantifier"),
-        PatternError::Unsupported(reason) => return not_modelled(pattern, &reason),
+        PatternError::NoSuchGroup => "invalid backref number/name",
+        PatternError::NotModelled(feature) => return not_modelled(pattern, &feature),
+        other => return not_modelled(pattern, &other.to_string()),
     };
     Error::new(format!("Regex failure: {failure}"))
 }
@@ -120,20 +132,21 @@ fn not_modelled(pattern: &str, reason: &str) -> Error {
 }
 
 fn details(regex: &Regex, captures: &Captures<'_>, text: &str, offsets: &mut CharOffsets) -> Value {
-    let whole = captures.get_match();
-    let offset = Value::from(offsets.at(text, whole.start()));
+    let whole = captures.whole();
+    let offset = Value::from(offsets.at(text, whole.start));
 
-    let groups = captures.iter().zip(regex.capture_names()).skip(1).map(|(group, name)| {
+    let groups = regex.group_names().iter().enumerate().skip(1).map(|(number, name)| {
         // In an empty match, jq gives every group as empty, even one that took no part.
-        let group = if whole.is_empty() { Some(whole) } else { group };
-        let offset = group.map_or((-1.0).into(), |group| offsets.at(text, group.start()).into());
-        let length = group.map_or(0, |group| group.as_str().chars().count());
+        let range = captures.range(if whole.is_empty() { 0 } else { number });
+        let offset = range.as_ref().map_or((-1.0).into(), |it| offsets.at(text, it.start).into());
+        let group = range.map(|range| &text[range]);
+        let length = group.map_or(0, |group| group.chars().count());
 
         let mut members = [
             ("offset", offset),
             ("length", length.into()),
-            ("string", group.map_or(Value::Null, |group| group.as_str().into())),
-            ("name", name.map_or(Value::Null, Value::from)),
+            ("string", group.map_or(Value::Null, Value::from)),
+            ("name", name.as_deref().map_or(Value::Null, Value::from)),
         ];
         if length == 0 {
             members.swap(1, 2);
@@ -143,8 +156,8 @@ fn details(regex: &Regex, captures: &Captures<'_>, text: &str, offsets: &mut Cha
 
     Value::object(&[
         ("offset", offset),
-        ("length", whole.as_str().chars().count().into()),
-        ("string", whole.as_str().into()),
+        ("length", captures.text(0).chars().count().into()),
+        ("string", captures.text(0).into()),
         ("captures", groups.collect()),
     ])
 }

@@ -174,7 +174,7 @@ impl Machine {
             }
             Operation::Match(wanted) => {
                 let found = matching::run(wanted, &input.value, &args, &mut self.patterns);
-                self.work += std::mem::take(&mut self.patterns.work);
+                self.work += self.patterns.take_work();
                 found?
             }
             Operation::GetPath => {

@@ -55,7 +55,7 @@ pub(super) struct Machine {
     stack: Stack,
     choices: Vec<Choice>,
     labels: usize,
-    patterns: Patterns,
+    patterns: Patterns<podlab_guest_regex::Regex>,
     /// Units of work since the owner last took them. They never depend on whether a value was
     /// changed in place or copied, which a checkpoint of the cluster can influence.
     pub(super) work: u64,

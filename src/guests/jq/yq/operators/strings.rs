@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use podlab_guest_regex::perl::{Dialect, translate};
 use regex::{Captures, Match, Regex};
 
 use super::assignment::two_arguments;
@@ -9,7 +10,6 @@ use super::conversion::as_text;
 use super::traversal::text_of;
 use super::{Call, Result};
 use crate::limits::check_bytes;
-use crate::pattern::{Dialect, PatternError, translate};
 use crate::process::BYTES_PER_WORK;
 use crate::yq::error::{Outcome, fail};
 use crate::yq::evaluate::{Context, Evaluator};
@@ -138,18 +138,23 @@ pub(super) fn split_text(tree: &mut Tree, id: Id, separator: &str) -> Outcome<Id
 fn compile(it: &mut Evaluator<'_>, pattern: Expr<'_>, context: Context<'_>) -> Outcome<Arc<Regex>> {
     let pattern = it.text(pattern, context)?;
 
-    let compiled = translate(&pattern, Dialect::Go).and_then(|text| it.patterns.compile(&text));
-    let complaint = match compiled {
+    let translated = translate(&pattern, Dialect::Go);
+    let message = match it.patterns.compile(&translated.pattern) {
+        _ if translated.is_possessive => "invalid nested repetition operator".to_owned(),
         Ok(regex) => {
-            it.tree.steps.take(std::mem::take(&mut it.patterns.work))?;
+            it.tree.steps.take(it.patterns.take_work())?;
             return Ok(regex);
         }
-        Err(PatternError::UnclosedGroup) => "missing closing )".to_owned(),
-        Err(PatternError::UnopenedGroup) => "unexpected )".to_owned(),
-        Err(PatternError::UnclosedClass) => "missing closing ]".to_owned(),
-        Err(PatternError::NothingToRepeat) => "missing argument to repetition operator".to_owned(),
-        Err(PatternError::Possessive) => "invalid nested repetition operator".to_owned(),
-        Err(PatternError::Unsupported(reason)) => reason,
+        Err(error) => error.to_string(),
+    };
+
+    // The crate tells the kind of an error only as text.
+    let complaint = match message.rsplit("error: ").next().unwrap_or(&message) {
+        "unclosed group" => "missing closing )",
+        "unopened group" => "unexpected )",
+        "unclosed character class" => "missing closing ]",
+        "repetition operator missing expression" => "missing argument to repetition operator",
+        reason => reason,
     };
     fail(format!("error parsing regexp: {complaint}: `{pattern}`"))
 }
