@@ -106,6 +106,25 @@ fn what_does_not_end_or_fit_is_stopped() {
 }
 
 #[test]
+fn patterns_refer_back_to_their_groups() {
+    let mut desk = vim("f", &[("f", b"one\nthe the end\nb\n")]);
+    desk.press(r"/\(\w\w\+\) \1<CR>");
+    assert_eq!(desk.editor.cursor().line, 1);
+
+    // A group that took no part counts as empty.
+    desk.press(r":%s/\(\w\w\+\) \1/\1/<CR>:%s/\v^(a)?b\1$/B/<CR>:w<CR>");
+    assert_eq!(desk.file("f"), "one\nthe end\nB\n");
+    assert!(desk.press(r"/a\1<CR>").row(23).starts_with("E65: Illegal back reference"));
+}
+
+#[test]
+fn a_pattern_that_explodes_is_stopped() {
+    let mut desk = vim("f", &[("f", &[b'a'; 40])]);
+    assert!(desk.press(r":v/\v(a+)+\1b/d<CR>").row(23).starts_with("podlab: stopped"));
+    assert_eq!(desk.editor.text().line(0).len(), 40);
+}
+
+#[test]
 fn a_macro_or_a_script_may_delete_what_is_shown_or_selected() {
     let text = "line\n".repeat(100);
     let files: [(&str, &[u8]); 2] =

@@ -125,7 +125,7 @@ impl Vim {
         let pattern = self.compile(source, self.ignores_case(source)).ok()?;
         let (found, work) = self.find_match(&pattern, self.cursor, line.sign == '/', false);
         self.text.work += work;
-        found
+        found.ok()?
     }
 
     fn enter_line(&mut self, line: CommandLine, files: &mut dyn Files) -> Outcome {

@@ -5,6 +5,8 @@
 
 use std::ops::Range;
 
+use podlab_guest_regex::Budget;
+
 use super::register::Shape;
 use super::search::Compiled;
 use super::{LINE_END, Vim};
@@ -20,6 +22,8 @@ pub(crate) const PRESS_ENTER: &str = "Press ENTER or type command to continue";
 const COLUMN_BACKGROUND: u8 = 244;
 /// Longer lines get no colours, as in vim. Source: the default of `synmaxcol`.
 const COLOURED_MAX: usize = 3_000;
+/// Steps of backtracking for a short line. They are few, because each key draws all lines anew.
+const HIGHLIGHT_STEPS: u64 = 50_000;
 
 impl Vim {
     pub(super) fn grid(&self) -> Grid {
@@ -168,9 +172,14 @@ impl Vim {
                 at(index, 0),
                 self.size.rows * self.size.columns,
                 false,
+                &mut Budget::with_reserve(HIGHLIGHT_STEPS),
             );
+            // A line that takes too many steps has no marks. It is the search that reports that.
             marked.extend(
-                matches.iter().map(|found| (part_in(index, found.start, found.end), Style::FOUND)),
+                matches
+                    .iter()
+                    .flatten()
+                    .map(|found| (part_in(index, found.start, found.end), Style::FOUND)),
             );
         }
 

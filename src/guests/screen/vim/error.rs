@@ -31,6 +31,8 @@ pub(crate) enum Error {
     UnmatchedOpening,
     #[error("E55: Unmatched \\)")]
     UnmatchedClosing,
+    #[error("E65: Illegal back reference")]
+    IllegalReference,
     #[error("E134: Cannot move a range of lines into itself")]
     MoveIntoItself,
     #[error("E140: Use ! to write partial buffer")]

@@ -1,5 +1,7 @@
 //! Reads a line of ex commands, and runs those that run other commands.
 
+use podlab_guest_regex::Budget;
+
 use super::error::{Error, Outcome};
 use super::pattern::split_pattern;
 use super::range::Range;
@@ -244,9 +246,11 @@ impl Vim {
         let lines =
             if self.is_in_global { self.lines(None) } else { self.lines_or_all(call.range) }?;
         let mut chosen = Vec::new();
+        let mut budget = Budget::default();
         for index in lines.first..=lines.last {
-            self.spend(pattern.work(&self.text, index))?;
-            if pattern.matches(&self.text, at(index, 0), 1, false).is_empty() != wants_match {
+            let matches = pattern.matches(&self.text, at(index, 0), 1, false, &mut budget);
+            self.spend(pattern.work(&self.text, index) + budget.take_work())?;
+            if matches?.is_empty() != wants_match {
                 chosen.push(index);
             }
         }

@@ -1,11 +1,12 @@
-//! vim's patterns, translated for the `regex` crate. Source: `:help pattern`.
+//! vim's patterns, translated for `podlab_guest_regex`. Source: `:help pattern`.
 //!
-//! **Not modelled.** What needs backtracking or the editor's state: `\1`, `\@`, `\&`, `\%V`.
+//! **Not modelled.** Looking around, and what needs the editor's state: `\@`, `\&`, `\%V`.
 
 use std::iter::Peekable;
+use std::ops::Range;
 use std::str::Chars;
 
-use regex::{Captures, Regex, RegexBuilder};
+use podlab_guest_regex::{Budget, Captures, PatternError, Regex, Syntax};
 
 use super::error::{Error, Outcome};
 use crate::glyph::string;
@@ -75,16 +76,17 @@ impl Pattern {
             return Err(Error::UnmatchedOpening);
         }
 
-        let regex = RegexBuilder::new(&translator.out)
-            .case_insensitive(translator.ignores_case)
-            .multi_line(true)
-            .size_limit(COMPILED_MAX)
-            .build();
-        let regex = regex.map_err(|_| Error::InvalidPattern(source.to_owned()))?;
+        let flags = if translator.ignores_case { "(?mi)" } else { "(?m)" };
+        let translated = format!("{flags}{}", translator.out);
+        let regex = Regex::with_size_limit(&translated, Syntax::Vim, COMPILED_MAX);
+        let regex = regex.map_err(|error| match error {
+            PatternError::NoSuchGroup => Error::IllegalReference,
+            _ => Error::InvalidPattern(source.to_owned()),
+        })?;
         Ok(Self { regex, spans_lines: translator.spans_lines })
     }
 
-    /// What it costs to search a line.
+    /// What it costs to search a line, besides the steps of backtracking.
     pub(super) fn work(&self, text: &Text, index: usize) -> u64 {
         let last = if self.spans_lines { text.last().min(index + LINES_AHEAD) } else { index };
         (index..=last).map(|line| text.line(line).len() as u64 + 8).sum()
@@ -97,7 +99,8 @@ impl Pattern {
         from: Position,
         limit: usize,
         has_groups: bool,
-    ) -> Vec<Match> {
+        budget: &mut Budget,
+    ) -> Outcome<Vec<Match>> {
         let line = text.line(from.line);
         let mut haystack = string(line);
         let line_end = haystack.len();
@@ -113,19 +116,20 @@ impl Pattern {
         let mut offset: usize = line.iter().take(from.column).map(|letter| letter.len_utf8()).sum();
         let mut previous_end = None;
         let mut found = Vec::new();
+        let mut search = self.regex.search(&haystack, budget);
         while found.len() < limit
-            && let Some(captures) = self.regex.captures_at(&haystack, offset)
-            && let whole = captures.get_match()
-            && whole.start() <= line_end
+            && let Some(captures) = search.first_from(offset).map_err(|_| Error::TooMuchWork)?
+            && let whole = captures.whole()
+            && whole.start <= line_end
         {
-            let start = captures.name("start").map_or(whole.start(), |it| it.start());
-            let end = captures.name("end").map_or(whole.end(), |it| it.start()).max(start);
+            let start = captures.named("start").map_or(whole.start, |it| it.start);
+            let end = captures.named("end").map_or(whole.end, |it| it.start).max(start);
             if previous_end == Some(end) {
                 // An empty match where the last one ended does not count.
                 offset += haystack[offset..].chars().next().map_or(1, char::len_utf8);
             } else {
                 let groups =
-                    if has_groups { groups(&captures, &haystack[start..end]) } else { Vec::new() };
+                    if has_groups { groups(&captures, &haystack, start..end) } else { Vec::new() };
                 found.push(Match {
                     start: place.advance(start, text),
                     end: place.advance(end, text),
@@ -138,16 +142,16 @@ impl Pattern {
                 break;
             }
         }
-        found
+        Ok(found)
     }
 }
 
-fn groups(captures: &Captures<'_>, whole: &str) -> Vec<String> {
+fn groups(captures: &Captures<'_>, haystack: &str, whole: Range<usize>) -> Vec<String> {
     let numbered =
-        ["g1", "g2", "g3", "g4", "g5", "g6", "g7", "g8", "g9"].map(|name| captures.name(name));
-    std::iter::once(whole)
-        .chain(numbered.map(|group| group.map_or("", |it| it.as_str())))
-        .map(str::to_owned)
+        ["g1", "g2", "g3", "g4", "g5", "g6", "g7", "g8", "g9"].map(|name| captures.named(name));
+    std::iter::once(Some(whole))
+        .chain(numbered)
+        .map(|group| group.map_or("", |range| &haystack[range]).to_owned())
         .collect()
 }
 
@@ -262,7 +266,8 @@ impl Translator<'_> {
                     )),
                 }
             }
-            '1'..='9' | 'z' | 'i' | 'I' | 'f' | 'F' | 'K' | 'P' => {
+            '1'..='9' => self.out.push_str(&format!(r"\k<g{letter}>")),
+            'z' | 'i' | 'I' | 'f' | 'F' | 'K' | 'P' => {
                 return Err(not_modelled(letter));
             }
             _ => match class(letter) {

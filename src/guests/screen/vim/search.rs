@@ -1,5 +1,7 @@
 //! Searching: `/`, `?`, `n`, `N`, `*` and `#`.
 
+use podlab_guest_regex::Budget;
+
 use super::Vim;
 use super::error::{Error, Outcome};
 use super::motion::Reach;
@@ -208,7 +210,7 @@ impl Vim {
         self.spend(work + super::COMMAND_WORK)?;
 
         let source = self.search.pattern.clone().unwrap_or_default();
-        let Some(found) = found else {
+        let Some(found) = found? else {
             return Err(match is_forward {
                 _ if self.options.wrap_scan => Error::NotFound(source),
                 true => Error::HitBottom(source),
@@ -243,9 +245,10 @@ impl Vim {
         from: Position,
         is_forward: bool,
         at_end: bool,
-    ) -> (Option<Match>, u64) {
+    ) -> (Outcome<Option<Match>>, u64) {
         let lines = self.text.len();
         let mut work = 0;
+        let mut budget = Budget::default();
         for distance in 0..=lines {
             let unwrapped = if is_forward {
                 lines + from.line + distance
@@ -258,27 +261,30 @@ impl Vim {
 
             let index = unwrapped % lines;
             let last_column = self.text.line(index).len().saturating_sub(1);
-            work += pattern.work(&self.text, index);
-            let mut matches = pattern
-                .matches(&self.text, at(index, 0), usize::MAX, false)
-                .into_iter()
-                .filter(|found| {
-                    let position = if at_end { self.last_of(found) } else { found.start };
-                    // The cursor cannot stand on the end of a line, so a match there is on the last
-                    // character.
-                    let beyond = if is_forward {
-                        at(position.line, position.column.min(last_column)) > from
-                    } else {
-                        position < from
-                    };
-                    distance > 0 || beyond
-                });
+            let matches = pattern.matches(&self.text, at(index, 0), usize::MAX, false, &mut budget);
+            work += pattern.work(&self.text, index) + budget.take_work();
+            let matches = match matches {
+                Ok(matches) => matches,
+                Err(error) => return (Err(error), work),
+            };
+
+            let mut matches = matches.into_iter().filter(|found| {
+                let position = if at_end { self.last_of(found) } else { found.start };
+                // The cursor cannot stand on the end of a line, so a match there is on the last
+                // character.
+                let beyond = if is_forward {
+                    at(position.line, position.column.min(last_column)) > from
+                } else {
+                    position < from
+                };
+                distance > 0 || beyond
+            });
 
             let found = if is_forward { matches.next() } else { matches.next_back() };
             if found.is_some() {
-                return (found, work);
+                return (Ok(found), work);
             }
         }
-        (None, work)
+        (Ok(None), work)
     }
 }

@@ -2,6 +2,8 @@
 
 use std::collections::VecDeque;
 
+use podlab_guest_regex::Budget;
+
 use super::Vim;
 use super::buffer::REPORT;
 use super::error::{Error, Outcome};
@@ -111,7 +113,10 @@ impl Vim {
             self.spend(job.pattern.work(&self.text, job.next.line))?;
             let limit = if job.flags.matches('g').count() % 2 == 1 { usize::MAX } else { 1 };
             let has_groups = job.replacement.contains(['&', '\\']);
-            job.found = job.pattern.matches(&self.text, job.next, limit, has_groups).into();
+            let mut budget = Budget::default();
+            let found = job.pattern.matches(&self.text, job.next, limit, has_groups, &mut budget);
+            self.spend(budget.take_work())?;
+            job.found = found?.into();
             job.next = at(job.next.line + 1, 0);
             if !job.found.is_empty() && !std::mem::replace(&mut job.has_matched, true) {
                 self.remember_jump();
