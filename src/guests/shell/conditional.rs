@@ -1,6 +1,7 @@
 //! `[[ … ]]`, and the patterns of `case`.
 
 use podlab_guest_common::pattern;
+use podlab_guest_regex::{Budget, Regex, Syntax, escape};
 use podlab_machine::image::Dialect;
 
 use crate::Shell;
@@ -114,22 +115,23 @@ impl Expander<'_, '_> {
             // To bash, what is quoted stands for itself.
             let is_literal = piece.kind == PieceKind::Quoted && self.state.dialect == Dialect::Bash;
             self.state.effort += piece.text.len();
-            pattern += &if is_literal { regex::escape(&piece.text) } else { piece.text };
+            pattern += &if is_literal { escape(&piece.text) } else { piece.text };
         }
 
         // The regex is compiled each time, as in bash.
         self.state.effort += text.len() + (1 + pattern.len()) * 64;
-        let regex = regex::RegexBuilder::new(&pattern)
-            .dot_matches_new_line(true)
-            .case_insensitive(self.state.bash.shopts.has(Shopt::NoCaseMatch))
-            .build();
-        let Ok(regex) = regex else { return Ok(BAD_REGEX) };
+        let flags = if self.state.bash.shopts.has(Shopt::NoCaseMatch) { "(?si)" } else { "(?s)" };
+        let Ok(regex) = Regex::new(&format!("{flags}{pattern}"), Syntax::Posix) else {
+            return Ok(BAD_REGEX);
+        };
 
-        let groups = regex.captures(text);
-        let texts = groups
-            .iter()
-            .flat_map(regex::Captures::iter)
-            .map(|group| group.map_or("", |group| group.as_str()));
+        let mut budget = Budget::default();
+        let groups = regex.search(text, &mut budget).first_from(0);
+        self.state.effort += budget.take_work() as usize;
+        let groups = groups.map_err(|error| Pause::Fail(error.to_string(), BAD_REGEX))?;
+
+        let count = regex.group_names().len();
+        let texts = groups.iter().flat_map(|groups| (0..count).map(|group| groups.text(group)));
         self.state.apply(&ExpandedAssignment {
             name: "BASH_REMATCH".to_owned(),
             subscript: None,

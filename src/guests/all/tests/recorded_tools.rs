@@ -241,7 +241,8 @@ fn patterns_and_urls_that_explode_are_refused() {
 fn a_back_reference_that_explodes_is_an_error_and_changes_nothing() {
     let script = r#"a=$(printf %040d 0); p='\(0\+\)\+\1b'; echo $a > $a
         sed "/$p/!d" $a; echo $?; sed -i "s/$p//" $a 2>&1 | cut -c 1-19; wc -c < $a
-        expr $a : "$p"; echo $?; find . ! -regex "./$p" -type f -delete; echo $?; ls | wc -l"#;
+        expr $a : "$p"; echo $?; find . ! -regex "./$p" -type f -delete; echo $?; ls | wc -l
+        p='(0+)+\1b'; ([[ $a =~ $p ]]) 2>&1 | grep -c 'podlab gave up'"#;
     insta::assert_snapshot!(run(script), @"
     sed: podlab gave up on a regular expression that takes too many steps
     4
@@ -250,6 +251,7 @@ fn a_back_reference_that_explodes_is_an_error_and_changes_nothing() {
     expr: podlab gave up on a regular expression that takes too many steps
     3
     find: podlab gave up on a regular expression that takes too many steps
+    1
     1
     1
     ");
