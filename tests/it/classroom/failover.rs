@@ -7,7 +7,7 @@ use podlab::classroom::seat_client::SavedSeat;
 use super::access::{action, seated, upload};
 use super::server::{Postgres, Server};
 use super::workshop::{Room, TEACHER};
-use crate::harness::needs;
+use crate::harness::{keys_in, needs};
 
 const COPY: &str = "CREATE TABLE older AS TABLE podlab_classes";
 /// No connection breaks, so nothing but the rows tells the servers.
@@ -150,21 +150,7 @@ fn after_a_failover_seats_and_teacher_send_again_what_is_missing() {
     let inputs = |secret: &str| {
         latest_attempt(&room.server, secret)["delta"]["rest"]["inputs"].as_str().unwrap().to_owned()
     };
-    assert!(typed(&inputs(&ada_secret)).contains("of-ada"));
-    assert!(typed(&inputs(&bob_secret)).contains("of-bob"));
+    assert!(keys_in(&inputs(&ada_secret)).contains("of-ada"));
+    assert!(keys_in(&inputs(&bob_secret)).contains("of-bob"));
     assert_eq!(inputs(&ada_secret).matches("NodeDown").count(), 1);
-}
-
-/// All keys in the lines of an attempt.
-fn typed(lines: &str) -> String {
-    let mut keys = Vec::new();
-    for line in lines.lines() {
-        let mut line: Value = serde_json::from_str(line).unwrap();
-        if let Ok(podlab::cluster::Input::Keys { bytes, .. }) =
-            serde_json::from_value(line["input"].take())
-        {
-            keys.extend(bytes);
-        }
-    }
-    String::from_utf8(keys).unwrap()
 }

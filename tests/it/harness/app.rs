@@ -21,12 +21,13 @@ pub(crate) fn at_home() -> App {
     .unwrap()
 }
 
-/// The keys that an attempt has sent to the workstation's terminals.
+/// The keys that an attempt, with or without its header, has sent to the workstation's terminals.
 pub(crate) fn keys_in(attempt: &str) -> String {
-    let (_header, lines) = complete_lines(attempt).split_once('\n').unwrap();
+    let lines = complete_lines(attempt).split_inclusive('\n');
+    let lines: String = lines.filter(|line| !line.starts_with(r#"{"format""#)).collect();
 
     let mut keys = Vec::new();
-    for line in with_layout(lines, KeyLayout::Lines).lines() {
+    for line in with_layout(&lines, KeyLayout::Lines).lines() {
         let mut entry: serde_json::Value = serde_json::from_str(line).unwrap();
         if let Ok(Input::Keys { bytes, .. }) = serde_json::from_value(entry["input"].take()) {
             keys.extend(bytes);

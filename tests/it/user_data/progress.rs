@@ -107,8 +107,9 @@ fn opening_the_lesson_that_another_podlab_plays_gives_a_copy() {
     play(&mut second, "flag");
     assert_shows(&mut second, "", "Another podlab is playing this attempt");
     press(&mut first, "'get after' enter wait:1s");
+    press(&mut second, "; 'get copied' enter wait:1s");
 
     assert_eq!(names(&attempts), ["flag-1.jsonl", "flag-2.jsonl"]);
     assert!(keys_in(&read(attempts.join("flag-1.jsonl"))).contains("get after"));
-    assert!(keys_in(&read(attempts.join("flag-2.jsonl"))).contains("get before"));
+    assert!(keys_in(&read(attempts.join("flag-2.jsonl"))).contains("get before\rget copied"));
 }
