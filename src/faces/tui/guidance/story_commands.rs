@@ -57,7 +57,12 @@ pub(crate) fn keeps_step(context: &ScreenContext<'_>) -> bool {
 
     // The end of a lesson waits only for a look at what a command has done.
     let mut from_change = commands.iter().skip_while(|command| only_looks(&command.line));
-    from_change.any(|command| only_looks(&command.line))
+    from_change.any(|command| shows_result(&command.line))
+}
+
+/// Whether a command is still worth running after the work is done. A help text is not.
+fn shows_result(line: &str) -> bool {
+    only_looks(line) && !line.ends_with("--help")
 }
 
 /// Whether the story has a command that changes something, and that was not run yet.
@@ -105,7 +110,7 @@ fn for_workstation(context: &ScreenContext<'_>) -> Vec<StoryCommand> {
     }));
 
     if lesson.is_behind() {
-        commands.retain(|command| only_looks(&command.line));
+        commands.retain(|command| shows_result(&command.line));
     }
     commands
 }
@@ -241,5 +246,5 @@ fn skipped_commands(context: &ScreenContext<'_>, step: &Step) -> Vec<StoryComman
     let Some(last) = commands.iter().rposition(|command| is_done(context, command)) else {
         return Vec::new();
     };
-    commands.into_iter().skip(last + 1).filter(|command| only_looks(&command.line)).collect()
+    commands.into_iter().skip(last + 1).filter(|command| shows_result(&command.line)).collect()
 }
