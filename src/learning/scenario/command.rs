@@ -78,9 +78,6 @@ impl Command {
     /// Whether it may change the cluster or a file, and does not only look, wait or answer.
     #[must_use]
     pub fn changes_something(&self) -> bool {
-        if matches!(self, Self::Wait(_)) {
-            return false;
-        }
         // Which Pod is meant makes no difference.
         let bash = to_bash(self, &|_| Ok("pod".to_owned()));
         !bash.is_ok_and(|bash| Effect::of(&bash) < Effect::Change)

@@ -19,7 +19,7 @@ pub enum Effect {
 }
 
 /// Commands that change nothing but their shell, or let time pass.
-const OF_THE_SESSION: &str = "alias cd export popd pushd set sleep unalias unset";
+const OF_THE_SESSION: &str = "alias cd export popd pushd set sleep unalias unset wait";
 /// Programs that only print, whatever their arguments are.
 const READERS: &str = "base64 cat clear column cut date df diff dig du echo egrep exit file free \
     grep head help hint history host hostname id journalctl jq less ls man more netstat nslookup \
