@@ -2,7 +2,7 @@
 //! crate makes public for another crate is no promise to users unless it stands here.
 //!
 //! When an item moves, change where it is taken from, and leave its path as it is.
-#![expect(deprecated, reason = "what was released stays")]
+#![expect(deprecated, clippy::module_inception, reason = "what was released stays")]
 
 /// What was released of [`podlab_apiserver`].
 pub mod apiserver {
