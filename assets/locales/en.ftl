@@ -149,8 +149,6 @@ text-gone = { $object } does not exist at this moment
 text-no-log = The container has not printed anything yet
 prompt-offered = (right arrow accepts)
 editor-title = kubectl edit
-editor-leave = Not saved yet. enter saves, n discards, esc returns
-editor-aside = Press any key to return to the editor
 topology-waiting = no node yet
 topology-latest = Latest events
 topology-quiet = Events appear here as things change
@@ -546,9 +544,6 @@ key-part-of-screen = show lesson
 key-scroll-task = scroll task
 key-save = save
 key-give-up = cancel
-key-story = lesson
-key-cut-line = cut line
-key-undo = undo
 
 ## The inside of a Pod
 key-inside = inspect

@@ -134,8 +134,6 @@ text-gone = { $object } 在这一刻不存在
 text-no-log = 还没有写入任何内容
 prompt-offered = （按右方向键采用）
 editor-title = kubectl edit
-editor-leave = 还没保存。enter 保存，n 丢弃，esc 继续编辑
-editor-aside = 按任意键回到文件
 topology-waiting = 尚无节点
 topology-latest = 最近的事件
 topology-quiet = 集群有变化时，事件会显示在这里
@@ -521,9 +519,6 @@ key-part-of-screen = 显示课程
 key-scroll-task = 滚动题目
 key-save = 保存
 key-give-up = 放弃
-key-story = 课程
-key-cut-line = 剪掉整行
-key-undo = 撤销
 
 ## Pod 的内部
 key-inside = 内部

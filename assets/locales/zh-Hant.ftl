@@ -134,8 +134,6 @@ text-gone = { $object } 在這一刻不存在
 text-no-log = 還沒有寫入任何內容
 prompt-offered = （按右方向鍵採用）
 editor-title = kubectl edit
-editor-leave = 還沒存檔。enter 存檔，n 丟掉，esc 繼續編輯
-editor-aside = 按任意鍵回到檔案
 topology-waiting = 尚無節點
 topology-latest = 最近的事件
 topology-quiet = 叢集有變化時，事件會顯示在這裡
@@ -521,9 +519,6 @@ key-part-of-screen = 顯示課程
 key-scroll-task = 捲動題目
 key-save = 儲存
 key-give-up = 放棄
-key-story = 課程
-key-cut-line = 剪掉整行
-key-undo = 復原
 
 ## Pod 的內部
 key-inside = 內部

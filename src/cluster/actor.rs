@@ -62,7 +62,7 @@ pub enum Role {
     NetworkAddon(AddonIndex),
     /// The network plugin's NetworkPolicy agent, shared by all nodes.
     PolicyAgent,
-    /// A kubectl process, by invocation number.
+    /// The client that sends the request of a fault.
     Kubectl(u64),
     /// A kubectl or helm process on a machine.
     ApiClient,

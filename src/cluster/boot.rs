@@ -28,7 +28,7 @@ use crate::fast_start::FastStart;
 use crate::host::Hosts;
 use crate::host::kubeadm::setup::Installer;
 use crate::host::kubeadm::setup::pod_network::Subnet;
-use crate::host::ssh::{self, Sessions};
+use crate::host::sshd;
 use crate::host::sshd::SshServers;
 use crate::index::{ControlPlaneIndex, IndexVec};
 use crate::kubectl::Kubectl;
@@ -91,7 +91,6 @@ impl Cluster {
             pki: Pki::new(spec.control_planes as usize, spec.start_time()),
             hosts: Hosts::default(),
             installer: Installer::default(),
-            ssh: Sessions::default(),
             sshd: SshServers::default(),
             networking: Networking::new(&spec, seed),
             loads: LoadClients::new(&spec.dns.domain),
@@ -345,7 +344,7 @@ impl Cluster {
             manifest.install(&mut machine);
         }
         if !manifests.is_empty() && self.spec.profile.is_none() {
-            ssh::install_etcdctl_variables(&mut machine);
+            sshd::install_etcdctl_variables(&mut machine);
         }
         for image in &pool.images {
             // An image missing from the catalogue is pulled normally, and the Pod reports the

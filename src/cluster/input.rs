@@ -36,7 +36,7 @@ pub enum Input {
     Script(ScriptInput),
     /// The reply of the lesson or the app to one of podlab's own words, such as `why`.
     WordReply(WordReply),
-    /// Runs kubectl without a terminal.
+    /// Runs kubectl, `ssh`, `scp` or `dcim` on the workstation, without a shell or a terminal.
     Kubectl {
         /// Identifies the invocation and its output.
         invocation: u64,
@@ -47,8 +47,8 @@ pub enum Input {
         #[serde(default)]
         stdin: Option<String>,
     },
-    /// Runs kubectl with a terminal: later keystrokes reach the command that it runs in a
-    /// container.
+    /// Like [`Self::Kubectl`], but later keystrokes reach a shell that the command opens. The app
+    /// sends [`Self::Keys`] instead.
     AtTerminal {
         /// Identifies the invocation and its output.
         invocation: u64,

@@ -136,7 +136,7 @@ impl Cluster {
     #[must_use]
     pub fn held_bytes(&self) -> u64 {
         let objects = self.store().map_or(0, |store| store.backend().held_bytes());
-        self.limits.ledger.held_bytes() + objects + self.kubectl.output_bytes()
+        self.limits.ledger.held_bytes() + objects + self.workstation.invocation_bytes()
     }
 
     /// To be called every few seconds.

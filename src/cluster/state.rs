@@ -12,7 +12,6 @@ use crate::fast_start::FastStart;
 use crate::hall::Hall;
 use crate::host::Hosts;
 use crate::host::kubeadm::setup::Installer;
-use crate::host::ssh::Sessions;
 use crate::host::sshd::SshServers;
 use crate::kubectl::Kubectl;
 use crate::limits::Limits;
@@ -49,7 +48,6 @@ pub struct Cluster {
     pub(crate) pki: Pki,
     pub(crate) hosts: Hosts,
     pub(crate) installer: Installer,
-    pub(crate) ssh: Sessions,
     pub(crate) sshd: SshServers,
     pub(crate) networking: Networking,
     pub(crate) loads: LoadClients,

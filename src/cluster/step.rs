@@ -2,16 +2,15 @@
 
 use podlab_client::{Component, Ctx, Incoming, Timer};
 use podlab_engine::{CauseId, SimDuration, SimTime};
-use podlab_kubectl::Reply;
 use podlab_kubelet::StreamInput;
 
 use crate::actor::{ActorId, Role};
 use crate::fault::ComponentName;
 use crate::input::Input;
-use crate::kubectl;
 use crate::nodes::Placement;
 use crate::signal::Signal;
 use crate::state::Cluster;
+use crate::workstation::invocation::{Control, Stdin};
 
 impl Cluster {
     /// Handles the next signal; returns whether there was one.
@@ -111,7 +110,8 @@ impl Cluster {
 
             // These apply their effects themselves.
             Role::Kubelet(node_index) => return self.call_kubelet(node_index, cause, incoming),
-            Role::Kubectl(invocation) => return self.call_kubectl(invocation, incoming),
+            // Nobody waits for the response to the request of a fault.
+            Role::Kubectl(_) => return self.transport().stop_actor(id),
             Role::ApiClient => return self.call_api_client(id, incoming),
             Role::External if self.control_plane.https_clients.includes(id) => {
                 return self.finish_https(id, incoming);
@@ -170,26 +170,21 @@ impl Cluster {
             Input::Script(script) => self.on_script(script),
             Input::WordReply(reply) => self.on_word_reply(reply),
             Input::Kubectl { invocation, line, files, stdin } => {
-                self.run_kubectl(
-                    invocation,
-                    "kubectl",
-                    line,
-                    kubectl::workspace(&files, stdin, false),
-                );
+                let stdin = Stdin::Text(stdin.unwrap_or_default());
+                self.run_invocation(invocation, line, &files, stdin);
             }
             Input::AtTerminal { invocation, line, files } => {
-                self.run_kubectl(
-                    invocation,
-                    "kubectl",
-                    line,
-                    kubectl::workspace(&files, None, true),
-                );
+                self.run_invocation(invocation, line, &files, Stdin::Keys)
             }
-            Input::Typed { invocation, bytes } => self.on_terminal_input(invocation, bytes),
+            Input::Typed { invocation, bytes } => {
+                self.control_invocation(invocation, Control::Keys(bytes))
+            }
             Input::Edited { invocation, text } => {
-                self.reply_to_kubectl(invocation, Reply::Edited(text))
+                self.control_invocation(invocation, Control::CloseEditor(text))
             }
-            Input::Interrupt { invocation } => self.reply_to_kubectl(invocation, Reply::Interrupt),
+            Input::Interrupt { invocation } => {
+                self.control_invocation(invocation, Control::Interrupt)
+            }
             // Faults are validated on submission; one that has become invalid since is only
             // recorded in the trace.
             Input::Fault(fault) => {

@@ -81,6 +81,8 @@ mod network;
 mod node;
 /// Breaking a node by its units and files, and the tools that show the way to the fault.
 mod node_files;
+/// Every way to run kubectl leads to the same process.
+mod one_kubectl;
 /// What the program prints: streams, escape sequences, tables.
 mod output;
 /// Owners, orphans and the garbage collector.

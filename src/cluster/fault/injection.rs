@@ -7,6 +7,7 @@ use podlab_kubelet::Kubelet;
 use podlab_machine::Signal as UnixSignal;
 use podlab_machine::cri::{ContainerState, RegistryState};
 
+use super::api_fault;
 use crate::fault::{ComponentName, Fault, FaultError};
 use crate::host::systemd::Unit;
 use crate::index::{ControlPlaneIndex, NodeIndex};
@@ -188,11 +189,15 @@ impl Cluster {
                 self.kill_container(namespace, pod, container.as_deref(), cause)?;
             }
             Fault::DeletePod { namespace, pod } => {
-                // These go through the API like a user's command, so they fail while it is down.
-                self.run_for_fault(&format!("delete pod {pod} -n {namespace} --wait=false"));
+                let request = api_fault::delete_pod(namespace, pod);
+                self.send_for_fault(&format!("delete pod {pod} -n {namespace}"), request);
             }
-            Fault::Cordon { node } => self.run_for_fault(&format!("cordon {node}")),
-            Fault::Uncordon { node } => self.run_for_fault(&format!("uncordon {node}")),
+            Fault::Cordon { node } => {
+                self.send_for_fault(&format!("cordon {node}"), api_fault::cordon(node, true))
+            }
+            Fault::Uncordon { node } => {
+                self.send_for_fault(&format!("uncordon {node}"), api_fault::cordon(node, false))
+            }
             Fault::Partition { nodes } => {
                 self.networking.fabric.partition(nodes);
                 self.transport().time_out_partitioned_connections();
@@ -314,7 +319,6 @@ impl Cluster {
         }
 
         if let Ok(node_index) = self.find_node(node) {
-            self.close_ssh_sessions(node_index);
             self.close_channels_on(node_index);
             self.stop_sshd(node_index);
             let now = self.now;

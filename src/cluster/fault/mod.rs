@@ -1,5 +1,6 @@
 //! The faults and repairs that a learner, a teacher or a scenario's timeline can inject.
 
+mod api_fault;
 mod etcd;
 mod injection;
 pub mod target;

@@ -1,11 +1,11 @@
 //! Administering a machine: logging in with `ssh`, and the tools that act on its packages, services
 //! and control plane.
 //!
-//! Each tool is given the machine and what else it reads, and none knows the cluster. `link`,
-//! `service_link` and `ssh_link` carry calls to them, and apply what they ask for.
+//! Each tool is given the machine and what else it reads, and none knows the cluster. `link` and
+//! `service_link` carry calls to them, and apply what they ask for.
 //!
 //! Reading order: this file, `installation`, `systemd`, `kubelet`, `journal`, `service_link`;
-//! `kube_proxy`, `apt`, `kubeadm`, `link`; `ssh`, `scp`, `sshd`, `ssh_link`.
+//! `kube_proxy`, `apt`, `kubeadm`, `link`; `sshd`, `scp`.
 
 pub(crate) mod apt;
 pub(crate) mod installation;
@@ -17,8 +17,6 @@ mod link;
 pub(crate) mod problem;
 mod scp;
 mod service_link;
-pub(crate) mod ssh;
-mod ssh_link;
 pub(crate) mod sshd;
 pub(crate) mod systemd;
 

@@ -1,24 +1,13 @@
 //! `scp`: reads and writes the files of a machine for a client.
 
-use podlab_machine::fs::{Directory, File, Node, path};
-
-/// The ways to write the path of the learner's kubeconfig.
-pub(super) const KUBECONFIG: [&str; 3] = ["~/.kube/config", "$HOME/.kube/config", ".kube/config"];
+use podlab_machine::fs::{Directory, Node, path};
 
 fn remote_parts(file: &str) -> Vec<String> {
     path::parts("/root", if file == "~" { "" } else { file.trim_start_matches("~/") })
 }
 
-pub(super) fn not_found(file: &str) -> String {
+fn not_found(file: &str) -> String {
     format!("scp: {file}: No such file or directory")
-}
-
-pub(super) fn download(files: &Directory, source: &str) -> Result<File, String> {
-    match files.get(&remote_parts(source)) {
-        Some(Node::File(file)) => Ok(file.clone()),
-        Some(_) => Err(format!("scp: {source}: not a regular file")),
-        None => Err(not_found(source)),
-    }
 }
 
 /// What is at a path. A link in its last place is followed once.

@@ -1,21 +1,30 @@
-//! Serves the `ssh`, `scp` and `dcim` that run as processes, on the workstation or on a node.
-//!
-//! `ssh_link` serves those that an [`Input::Kubectl`](crate::Input::Kubectl) names.
+//! Serves the `ssh`, `scp` and `dcim` of the workstation and the nodes. They work while the API is
+//! down.
 
 use podlab_engine::{CauseId, SortedMap};
 use podlab_machine::cri::Message;
 use podlab_machine::data::ssh::{FromSshServer, ToSshServer};
-use podlab_machine::fs::Node;
+use podlab_machine::fs::{File, Node};
 use podlab_machine::runtime::login::HostEnvironment;
 use podlab_machine::{
-    ContainerId, ContainerState, ExecConfig, ExecId, LogStream, MachineEventKind, StreamOptions,
+    ContainerId, ContainerState, ExecConfig, ExecId, LogStream, Machine, MachineEventKind,
+    StreamOptions,
 };
 
-use super::{scp, ssh};
+use super::scp;
 use crate::channels::Peer;
 use crate::index::NodeIndex;
 use crate::state::Cluster;
 use crate::workstation::{self, install_profile};
+
+/// The variables of every login. Source: pam_env(8).
+const ENVIRONMENT: [&str; 2] = ["etc", "environment"];
+/// As an administrator would set them on a control plane node.
+const ETCDCTL_ENV: [(&str, &str); 3] = [
+    ("ETCDCTL_CACERT", "/etc/kubernetes/pki/etcd/ca.crt"),
+    ("ETCDCTL_CERT", "/etc/kubernetes/pki/etcd/server.crt"),
+    ("ETCDCTL_KEY", "/etc/kubernetes/pki/etcd/server.key"),
+];
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SshServers {
@@ -41,7 +50,8 @@ impl Cluster {
     pub(crate) fn on_ssh_message(&mut self, client: Peer, message: ToSshServer, cause: CauseId) {
         let served = match message {
             ToSshServer::LogIn { host, command, has_terminal } => {
-                let argv = ssh::shell(command, None, has_terminal).argv;
+                let mut argv = vec!["bash".to_owned()];
+                argv.extend(command.into_iter().flat_map(|command| ["-c".to_owned(), command]));
                 let live = Some(StreamOptions { stdin: true, tty: has_terminal });
                 let command = ExecConfig { argv, live, stdin: Vec::new(), timeout: None };
                 self.start_ssh_session(client, &host, command, cause)
@@ -68,8 +78,25 @@ impl Cluster {
         }
     }
 
+    /// The machine with this name or address, if the client can reach it.
     fn reach(&self, client: Peer, host: &str) -> Result<NodeIndex, String> {
-        self.connect_ssh(self.host_name(client.machine), host)
+        let from = self.host_name(client.machine);
+        let by_address = || self.nodes.position(|node| host.parse() == Ok(node.config.address));
+        match self.nodes.find(host).or_else(by_address) {
+            Some(node)
+                if self.nodes[node].is_on
+                    && self.networking.fabric.can_reach(from, &self.nodes[node].name) =>
+            {
+                Ok(node)
+            }
+            Some(_) => Err(format!("ssh: connect to host {host} port 22: No route to host")),
+            None if self.find_control_plane_node(host).is_ok() => Err(format!(
+                "podlab: {host} has no shell in this scenario (controlPlaneNodes: false)"
+            )),
+            None => {
+                Err(format!("ssh: Could not resolve hostname {host}: Name or service not known"))
+            }
+        }
     }
 
     /// Sends the only output of a command, and returns its end.
@@ -126,7 +153,7 @@ impl Cluster {
             install_profile(files);
         }
 
-        let mut env = ssh::variables(&self.nodes[node].machine);
+        let mut env = variables(&self.nodes[node].machine);
         if self.has_workstation_on(node) {
             env.extend(workstation::variables());
         } else {
@@ -209,4 +236,18 @@ impl Cluster {
         self.stop_workstation_on(node);
         self.remove_user_space(node);
     }
+}
+
+/// Spares lessons the certificates in every call of `etcdctl`. A scenario can replace the file.
+pub(crate) fn install_etcdctl_variables(machine: &mut Machine) {
+    let text = ETCDCTL_ENV.map(|(name, value)| format!("{name}={value}\n")).concat();
+    drop(machine.host_files_mut().put(&ENVIRONMENT, Node::File(File::new(text, 0o644))));
+}
+
+/// The variables with which a session starts.
+fn variables(machine: &Machine) -> Vec<(String, String)> {
+    let text = machine.host_files().text(&ENVIRONMENT.join("/")).unwrap_or_default();
+    let lines = text.lines().map(str::trim).filter(|line| !line.starts_with('#'));
+    let pairs = lines.filter_map(|line| line.trim_start_matches("export ").split_once('='));
+    pairs.map(|(name, value)| (name.into(), value.trim_matches(['"', '\'']).into())).collect()
 }

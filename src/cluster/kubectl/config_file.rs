@@ -1,7 +1,7 @@
-//! Keeps the learner's `~/.kube/config` and the cluster's [`Kubeconfig`] the same.
+//! Makes the cluster's [`Kubeconfig`] follow the learner's `~/.kube/config`.
 //!
-//! The processes on the workstation read the file. The app, goals and the commands that run on no
-//! machine read the value. While the file cannot be used, the value stays what it last was.
+//! The processes on the workstation read the file. The app and goals read the value. While the file
+//! cannot be used, the value stays what it last was.
 
 use std::sync::Arc;
 
@@ -33,7 +33,6 @@ pub(super) struct ConfigFile {
     /// The kubeconfig first, and then the files that it names. A file that is written gets a new
     /// buffer, because this one is shared.
     readings: Vec<Reading>,
-    is_usable: bool,
 }
 
 impl Cluster {
@@ -43,7 +42,7 @@ impl Cluster {
         self.put_kubeconfig(ADMIN_KUBECONFIG, text);
 
         let text = self.kubeconfig_text(self.kubectl.config(), self.pki.administrators_validity());
-        self.kubectl.file = ConfigFile { readings: vec![(LEARNERS.into(), None)], is_usable: true };
+        self.kubectl.file = ConfigFile { readings: vec![(LEARNERS.into(), None)] };
         self.replace_kubeconfig_file(text);
     }
 
@@ -110,7 +109,7 @@ impl Cluster {
             expiries.insert(name.to_owned(), certificate.as_ref().map_or(0, |one| one.valid.1));
             Some(Arc::new(pki::user_of(&certificate?.subject)))
         });
-        self.kubectl.file = ConfigFile { readings: host.readings, is_usable: config.is_some() };
+        self.kubectl.file = ConfigFile { readings: host.readings };
 
         match config {
             Some(config) => {
@@ -118,24 +117,6 @@ impl Cluster {
                 self.kubectl.config = Arc::new(config);
             }
             None => self.pki.load_learners(Some(0)),
-        }
-    }
-
-    /// Makes the file follow the value, which was `old` before.
-    pub(super) fn write_kubeconfig_file(&mut self, old: &Kubeconfig) {
-        let config = self.kubectl.config();
-        if self.kubectl.file.is_usable && config == old {
-            return;
-        }
-
-        let updated = self.read_kubeconfig_file().and_then(|text| config.update_text(old, &text));
-        let text = updated
-            .unwrap_or_else(|| self.kubeconfig_text(config, self.pki.administrators_validity()));
-        if self.kubectl.file.is_usable {
-            self.replace_kubeconfig_file(text);
-        } else {
-            self.put_kubeconfig(LEARNERS, text);
-            self.follow_kubeconfig_file();
         }
     }
 

@@ -18,6 +18,7 @@ use crate::actor::{ActorId, Role};
 use crate::channels::Peer;
 use crate::index::NodeIndex;
 use crate::state::Cluster;
+use crate::workstation::Session;
 
 /// How long kubectl takes to start in a cluster with a profile; podlab's own figure. Scripts rely on
 /// it: they wait for the Pods of a Deployment in the line after the one that creates it.
@@ -93,7 +94,10 @@ impl Cluster {
         let is_shown = !podlab_kubectl::commands::is_completion(line);
         let cause =
             if is_shown { self.record_command(peer, parent, program, line) } else { parent };
-        let is_learners = is_shown && self.is_on_workstation(peer) && !self.is_of_scenario(peer);
+        let session = self.workstation_session(peer);
+        let is_learners = is_shown
+            && self.is_on_workstation(peer)
+            && !session.is_some_and(Session::is_of_scenario);
         let connections = &mut self.kubectl.connections;
         let connection = Connection {
             actor,
@@ -106,7 +110,8 @@ impl Cluster {
         connections.open.insert(peer, connection);
         connections.peers.insert(actor, peer);
 
-        if self.spec.profile.is_some() && is_shown && program == "kubectl" {
+        let is_in_shell = !session.is_some_and(Session::is_invocation);
+        if self.spec.profile.is_some() && is_shown && is_in_shell && program == "kubectl" {
             self.deliver(actor, cause, Incoming::Timer(Timer::new(START_DUE, 0)), START_TIME);
         } else {
             self.confirm_api_connection(peer);

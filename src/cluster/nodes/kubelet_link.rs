@@ -109,7 +109,7 @@ impl Cluster {
         }
 
         // Somebody who is logged in may have edited a manifest or a certificate.
-        if self.ssh.has_any_on(index) || self.sshd.was_used_on(index) {
+        if self.sshd.was_used_on(index) {
             self.notice_changed_files(index);
         }
         if self.has_workstation_on(index) {
@@ -173,7 +173,6 @@ impl Cluster {
             MachineEventKind::ExecOutput { exec, .. }
             | MachineEventKind::ExecFinished { exec, .. }
             | MachineEventKind::ExecFailed { exec, .. } => {
-                self.on_ssh_event(index, exec, &event.what);
                 self.on_sshd_event(index, exec, &event.what);
                 Some(event)
             }

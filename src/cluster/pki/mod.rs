@@ -29,7 +29,6 @@ use crate::control_plane::node::ControlPlaneNode;
 use crate::control_plane::problem::ControlPlaneProblem;
 use crate::fault::ComponentName;
 use crate::index::ControlPlaneIndex;
-use crate::kubectl::SCRIPTED_INVOCATIONS;
 use crate::nodes::Nodes;
 use crate::nodes::node::ClusterNode;
 
@@ -47,8 +46,6 @@ enum Holder {
     Client(ActorId),
     /// The user of the current context in the learner's kubeconfig.
     Kubectl,
-    /// The administrator, as whom the commands of scenarios and faults run.
-    Script,
 }
 
 /// When the loaded certificates expire, in Unix seconds.
@@ -103,10 +100,9 @@ impl Pki {
         &self.authority
     }
 
-    /// The dates of the newest certificate that the administrator has had.
+    /// The dates of the certificate with which the learner begins.
     pub(crate) fn administrators_validity(&self) -> kubeconfig::Validity {
-        let expiry = self.expiry(Holder::Script);
-        (expiry - YEAR, expiry)
+        (self.initial - YEAR, self.initial)
     }
 
     fn expiry(&self, holder: Holder) -> i64 {
@@ -122,21 +118,9 @@ impl Pki {
         self.reloaded.insert(holder, certificate.map_or(0, |certificate| certificate.valid.1));
     }
 
-    /// Gives the learner and the scripts the certificate of a kubeconfig, and returns its dates.
-    pub(crate) fn load_kubeconfig(&mut self, text: &str) -> kubeconfig::Validity {
-        let certificate = files::parse(text);
-        self.load(Holder::Kubectl, certificate.as_ref());
-        self.load(Holder::Script, certificate.as_ref());
-        certificate.map_or((0, 0), |certificate| certificate.valid)
-    }
-
     /// Notes when the certificate of the learner's current user expires, if that user has one.
     pub(crate) fn load_learners(&mut self, expiry: Option<i64>) {
         self.reloaded.insert(Holder::Kubectl, expiry.unwrap_or(i64::MAX));
-
-        // Scripts gain from a renewal, and lose nothing by the learner's mistakes.
-        let newest = self.expiry(Holder::Script).max(expiry.unwrap_or(0));
-        self.reloaded.insert(Holder::Script, newest);
     }
 
     /// An API server rereads its certificate whenever the file may have changed.
@@ -188,12 +172,10 @@ impl Pki {
             Role::Bootstrap | Role::ApiServices | Role::External => return Ok(()),
             // It has been checked against the kubeconfig of its process.
             Role::ApiClient => return Ok(()),
-            Role::Kubectl(SCRIPTED_INVOCATIONS..) => Some(Holder::Script),
-            Role::Kubectl(_) => Some(Holder::Kubectl),
             Role::Kubelet(_) | Role::Scheduler(_) | Role::ControllerManager(_) => {
                 Some(Holder::Client(actor.id))
             }
-            // ServiceAccount tokens.
+            // ServiceAccount tokens, and the administrator of faults, who never expires.
             _ => None,
         };
 

@@ -12,9 +12,8 @@ use podlab_machine::data::host::HostReply;
 use podlab_machine::fs::Errno;
 use podlab_machine::{MachineEvent, MachineEventKind};
 
-use super::{ScriptInput, Workplace, network};
+use super::{ScriptInput, Session, Workplace, network};
 use crate::channels::{MachineId, Peer};
-use crate::kubectl::SCRIPTED_INVOCATIONS;
 use crate::networking::hop::Origin;
 use crate::signal::Signal;
 use crate::state::Cluster;
@@ -50,10 +49,9 @@ impl Cluster {
         self.wake_workstation();
     }
 
-    /// Whether the process behind a channel belongs to a script of the scenario.
-    pub(crate) fn is_of_scenario(&self, peer: Peer) -> bool {
-        self.is_on_workstation(peer)
-            && self.workstation().script_behind(peer).is_some_and(|it| it >= SCRIPTED_INVOCATIONS)
+    /// The session of the workstation to which the process behind a channel belongs.
+    pub(crate) fn workstation_session(&self, peer: Peer) -> Option<Session> {
+        self.is_on_workstation(peer).then(|| self.workstation().session_behind(peer))?
     }
 
     /// Records that the process behind a channel runs a command.
@@ -64,11 +62,16 @@ impl Cluster {
         program: &str,
         line: &str,
     ) -> CauseId {
-        if !self.is_of_scenario(peer) {
+        if !self.workstation_session(peer).is_some_and(Session::is_of_scenario) {
             return self.record(parent, program, "run", "", line);
         }
 
-        let detail = CauseDetail::ScenarioCommand { command_line: line.into() };
+        // A scenario hands its manifests to kubectl on standard input.
+        let command_line = line.into();
+        let detail = match line {
+            "apply -f -" => CauseDetail::ManifestsApplied { command_line },
+            _ => CauseDetail::ScenarioCommand { command_line },
+        };
         let cause = Cause {
             parent,
             at: self.now,

@@ -47,11 +47,8 @@ impl<'a> Workstation<'a> {
     }
 
     fn terminal_behind(self, peer: Peer) -> Option<u8> {
-        let sandbox = self.machine().sandboxes().find(|sandbox| sandbox.id == peer.sandbox)?;
-        match self.state.sessions.get(&sandbox.session_of_channel(peer.channel)?)? {
-            Session::Terminal(number) => Some(*number),
-            Session::Script(_) => None,
-        }
+        let Session::Terminal(number) = self.session_behind(peer)? else { return None };
+        Some(number)
     }
 
     fn new_login(self, peer: Peer, host: &str, is_shell: bool) -> Result<Login, String> {

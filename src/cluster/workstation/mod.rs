@@ -4,11 +4,14 @@
 //! Pods or Services. It does nothing until it is first used. A cluster with a
 //! [`Profile`](crate::Profile) has no such machine, and all this is on its control plane: `on_node`.
 //!
-//! Reading order: this file, `files`, `terminal`, `script`, `script_control`, `words`, `network`,
-//! `docker`; `link` connects it to the cluster, and `logins` to the other hosts of an exam.
+//! Reading order: this file, `files`, `terminal`, `script`, `script_control`, `invocation`, `words`,
+//! `network`, `docker`; `link` connects it to the cluster, and `logins` to the other hosts of an
+//! exam.
 
 mod docker;
 mod files;
+pub(crate) mod invocation;
+mod invocation_folder;
 mod link;
 mod logins;
 mod network;
@@ -31,6 +34,7 @@ use podlab_machine::{
 
 pub(crate) use files::install_profile;
 pub use files::{HOME, absolute_path};
+use invocation::RunningInvocation;
 pub use logins::Login;
 pub use podlab_guest_docker::{LocalImage, Tool as ImageTool};
 pub use podlab_machine::LogStream;
@@ -38,7 +42,9 @@ pub use script::{AS_ADMINISTRATOR, ScriptInput, ScriptRun};
 pub use terminal::{TERMINALS_MAX, Terminal};
 pub use words::{WordCall, WordReply};
 
+use crate::channels::Peer;
 use crate::index::NodeIndex;
+use crate::kubectl::SCRIPTED_INVOCATIONS;
 use crate::networking::connection_path::EXTERNAL_IP;
 use crate::state::Cluster;
 
@@ -72,6 +78,9 @@ pub(crate) struct WorkstationState {
     wake_at: Option<SimTime>,
     terminals: SortedMap<u8, Arc<Terminal>>,
     scripts: SortedMap<u64, Arc<ScriptRun>>,
+    invocations: SortedMap<u64, Arc<RunningInvocation>>,
+    /// The files that invocations have written for the learner.
+    written: Vec<(String, String)>,
     /// Whose each running exec is.
     sessions: SortedMap<ExecId, Session>,
     calls: words::Calls,
@@ -94,9 +103,20 @@ struct WorkstationMut<'a> {
 }
 
 #[derive(Clone, Copy, Debug)]
-enum Session {
+pub(crate) enum Session {
     Terminal(u8),
     Script(u64),
+    Invocation(u64),
+}
+
+impl Session {
+    pub(crate) fn is_invocation(self) -> bool {
+        matches!(self, Self::Invocation(_))
+    }
+
+    pub(crate) fn is_of_scenario(self) -> bool {
+        matches!(self, Self::Script(number) | Self::Invocation(number) if number >= SCRIPTED_INVOCATIONS)
+    }
 }
 
 impl Workplace {
@@ -122,6 +142,12 @@ impl<'a> Workstation<'a> {
     #[must_use]
     pub fn machine(self) -> &'a Machine {
         self.machine
+    }
+
+    /// The session from which the process behind a channel of this machine descends.
+    fn session_behind(self, peer: Peer) -> Option<Session> {
+        let exec = self.machine.sandbox(peer.sandbox)?.session_of_channel(peer.channel)?;
+        self.state.sessions.get(&exec).copied()
     }
 }
 
@@ -193,6 +219,7 @@ impl WorkstationMut<'_> {
         match session {
             Session::Terminal(number) => self.state.on_terminal_event(number, event, now),
             Session::Script(number) => self.on_script_event(number, event, now),
+            Session::Invocation(number) => self.on_invocation_event(number, event, now),
         }
     }
 }

@@ -69,6 +69,7 @@ impl Cluster {
                     state.terminal_mut(number).fail(SWITCHED_OFF, self.now)
                 }
                 Session::Script(number) => state.script_mut(number).fail(SWITCHED_OFF),
+                Session::Invocation(number) => state.invocation_mut(number).fail(SWITCHED_OFF),
             }
         }
     }

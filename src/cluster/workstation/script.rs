@@ -10,14 +10,13 @@ use podlab_model::limits::OUTPUT_BYTES;
 
 use super::files::PROFILE;
 use super::{SWITCHED_OFF, Session, Workstation, WorkstationMut, WorkstationState};
-use crate::channels::Peer;
 use crate::state::Cluster;
 
 /// Begins the scripts that podlab runs itself, which must not depend on the learner's kubeconfig.
 pub const AS_ADMINISTRATOR: &str = "export KUBECONFIG=/etc/podlab/admin.conf EDITOR=true";
 
 /// The exit code of a shell that could not be started or was killed.
-const NOT_RUN: i32 = 126;
+pub(super) const NOT_RUN: i32 = 126;
 
 /// A script to run with `bash -c`, after the profile.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -105,15 +104,6 @@ impl<'a> Workstation<'a> {
     #[must_use]
     pub fn script(self, number: u64) -> Option<&'a ScriptRun> {
         self.state.scripts.get(&number).map(|script| &**script)
-    }
-
-    /// The number of the script from which the process behind a channel descends.
-    pub(super) fn script_behind(self, peer: Peer) -> Option<u64> {
-        let sandbox = self.machine().sandboxes().find(|sandbox| sandbox.id == peer.sandbox)?;
-        match self.state.sessions.get(&sandbox.session_of_channel(peer.channel)?)? {
-            Session::Script(number) => Some(*number),
-            _ => None,
-        }
     }
 }
 

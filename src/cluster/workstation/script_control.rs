@@ -4,14 +4,14 @@
 
 use std::sync::Arc;
 
-use podlab_engine::CauseId;
+use podlab_engine::{CauseId, SimTime};
 use podlab_machine::fs::{Directory, Node};
 use podlab_machine::kernel::descriptor::OpenKind;
 use podlab_machine::kernel::exec::{SessionIo, StdinSink};
 use podlab_machine::kernel::process::WaitReason;
 use podlab_machine::{ExecId, Signal, SignalSender};
 
-use super::{NAME, Workstation, new_machine};
+use super::{NAME, Workstation, WorkstationMut, new_machine};
 use crate::state::Cluster;
 
 const PROGRAM_FOLDERS: [&[&str]; 3] =
@@ -39,6 +39,19 @@ impl Workstation<'_> {
     }
 }
 
+impl WorkstationMut<'_> {
+    /// Signals the command of a session and all its descendants.
+    pub(super) fn signal_session(&mut self, exec: ExecId, signal: Signal, now: SimTime) {
+        let Some(container) = self.state.container else { return };
+        self.machine.with_main_process(now, container, |_, kernel| {
+            let Some(command) = kernel.exec_process(exec) else { return };
+            for process in kernel.process_tree(command) {
+                kernel.send_signal(process, signal, SignalSender::Kernel, CauseId::NONE);
+            }
+        });
+    }
+}
+
 impl Cluster {
     /// Writes to the standard input of a script. No bytes close it.
     pub fn feed_script(&mut self, number: u64, bytes: &[u8]) {
@@ -57,15 +70,8 @@ impl Cluster {
     /// Signals a script's shell and all its descendants, as a terminal does.
     pub fn signal_script(&mut self, number: u64, signal: Signal) {
         let Some(exec) = self.workstation().exec_of(number) else { return };
-        let Some(container) = self.workstation.container else { return };
-
         let now = self.now;
-        self.workstation_machine_mut().with_main_process(now, container, |_, kernel| {
-            let Some(shell) = kernel.exec_process(exec) else { return };
-            for process in kernel.process_tree(shell) {
-                kernel.send_signal(process, signal, SignalSender::Kernel, CauseId::NONE);
-            }
-        });
+        self.workstation_mut().signal_session(exec, signal, now);
         self.wake_workstation();
     }
 

@@ -94,7 +94,6 @@ fn candidates(words: &[&str], current: &str, namespace: &str, lister: Lister<'_>
     if path.is_empty() {
         return commands::all_commands()
             .filter_map(|command| command.path.split(' ').next())
-            .filter(|name| !commands::needs_process(name))
             .map(str::to_owned)
             .collect();
     }

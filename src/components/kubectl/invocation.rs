@@ -11,6 +11,7 @@ use super::failure::Failure;
 use super::journal::{Arrival, Handle, Journal};
 use super::kubeconfig::Kubeconfig;
 use super::session::Session;
+use super::stand_in::{self, StandIn};
 use super::system::{Answer, SystemCall};
 
 pub use super::workspace::Workspace;
@@ -63,7 +64,7 @@ pub enum Step {
         uri: String,
         credentials: Credentials,
     },
-    /// Connect to a machine; answer with [`Reply::Stream`] until a chunk has an exit code.
+    /// No command takes this step any more.
     Ssh {
         id: u64,
         request: crate::ssh::SshRequest,
@@ -152,6 +153,8 @@ pub struct Invocation {
     pub(super) workspace: Arc<Workspace>,
     pub(super) defaults: Defaults,
     journal: Journal,
+    /// `None` if the host carries out the calls to the machine.
+    stand_in: Option<StandIn>,
     is_done: bool,
 }
 
@@ -164,6 +167,7 @@ impl Invocation {
             workspace: Arc::new(workspace),
             defaults,
             journal,
+            stand_in: Some(StandIn::default()),
             is_done: false,
         }
     }
@@ -171,7 +175,7 @@ impl Invocation {
     /// For a host that is a process of a machine, and carries out [`Step::System`].
     #[must_use]
     pub fn in_process(mut self) -> Self {
-        self.journal.is_process = true;
+        self.stand_in = None;
         self
     }
 
@@ -182,6 +186,9 @@ impl Invocation {
 
     pub fn start(&mut self, now: SimTime) -> Vec<Step> {
         let line = Arc::clone(&self.line);
+        if let Some(files) = stand_in::kubeconfig_as_files(&self.defaults, &line) {
+            self.defaults.kubeconfig = Arc::new(files);
+        }
         self.start_program(now, &|session| commands::run(&line, session))
     }
 
@@ -189,7 +196,7 @@ impl Invocation {
     /// label. The program is not kept, so it may borrow: hand it to [`Self::resume_program`] again.
     pub fn start_program(&mut self, now: SimTime, program: &Program<'_>) -> Vec<Step> {
         self.journal.start(now);
-        self.run(program)
+        self.run(program, now)
     }
 
     /// Resumes the command with a reply.
@@ -209,6 +216,10 @@ impl Invocation {
             return Vec::new();
         }
 
+        let reply = match &mut self.stand_in {
+            Some(stand_in) => stand_in.translate(reply),
+            None => reply,
+        };
         let (id, arrival) = match reply {
             Reply::Interrupt if self.journal.awaits_interrupt => {
                 (Handle::INTERRUPT.0, Arrival::Closed(None))
@@ -225,7 +236,7 @@ impl Invocation {
         };
 
         self.journal.enqueue(id, arrival, now);
-        self.run(program)
+        self.run(program, now)
     }
 
     #[must_use]
@@ -239,7 +250,24 @@ impl Invocation {
         &self.line
     }
 
-    fn run(&mut self, program: &Program<'_>) -> Vec<Step> {
+    /// Runs the program until it waits for its host.
+    fn run(&mut self, program: &Program<'_>, now: SimTime) -> Vec<Step> {
+        let mut for_host = Vec::new();
+        loop {
+            let steps = self.replay(program);
+            let Some(stand_in) = &mut self.stand_in else { return steps };
+
+            let answers = stand_in.serve(steps, &self.workspace, &mut for_host);
+            if answers.is_empty() || self.is_done {
+                return for_host;
+            }
+            for (id, answer) in answers {
+                self.journal.enqueue(id, Arrival::System(answer), now);
+            }
+        }
+    }
+
+    fn replay(&mut self, program: &Program<'_>) -> Vec<Step> {
         let workspace = Arc::clone(&self.workspace);
         let mut session = Session::new(&mut self.journal, &workspace, &self.defaults);
 

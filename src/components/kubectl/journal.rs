@@ -72,8 +72,6 @@ pub(super) struct Position {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Journal {
     pub(super) started: SimTime,
-    /// Whether the command runs on a machine.
-    pub(super) is_process: bool,
     pub(super) entries: Vec<Entry>,
     pub(super) inbox: VecDeque<(u64, Arc<Arrival>, SimTime)>,
     pub(super) next_id: u64,

@@ -12,11 +12,9 @@
 //! A verb need not tell `Suspended` from other failures: once a reply has been missing, the session
 //! drops whatever else that run prints or sends, and its result.
 //!
-//! **With a machine and without.** On a simulated machine kubectl is a process
-//! ([`Invocation::in_process`]). It then makes [`system`] calls for files, the editor, ports and the
-//! streams of containers; the verbs that do are in `cmd/process/`. The commands of scenarios and of
-//! older attempts have no machine. What they send must never change, so a correction that would
-//! change it asks `Session::is_process` first.
+//! **Its machine.** kubectl makes [`system`] calls for files, the editor, ports and the streams of
+//! containers. In a simulation it is a process ([`Invocation::in_process`]), and its machine answers
+//! them. Lint and the loader of lessons have no machine; `stand_in` answers from their workspace.
 //!
 //! Behaviour and texts are those of kubectl v1.36. What is not modelled says so.
 //!
@@ -47,12 +45,12 @@ pub mod manifests;
 pub mod output;
 pub mod resources;
 pub mod session;
-pub mod ssh;
+mod stand_in;
 pub mod system;
 pub mod words;
 pub mod workspace;
 
-pub use compat::verbs;
+pub use compat::{ssh, verbs};
 pub use completion::{Lister, complete};
 pub use failure::Failure;
 pub use invocation::{Defaults, Invocation, Reply, Step, StreamName, Workspace};

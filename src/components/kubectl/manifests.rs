@@ -15,7 +15,7 @@ use super::file_content;
 use super::flags::{List, Text, flags};
 use super::session::Session;
 use super::workspace::{Reading, join};
-use crate::cmd::process::url;
+use crate::cmd::url;
 use crate::json::text_at;
 
 pub use crate::compat::manifests::*;
@@ -207,9 +207,6 @@ fn resolve_path(
         return Ok(vec![(STDIN.into(), stdin)]);
     }
     if path.starts_with("http://") || path.starts_with("https://") {
-        if !session.is_process() {
-            return Err(Failure::not_modelled("reading manifests from the network"));
-        }
         return Ok(vec![(path.to_owned(), url::fetch(session, path)?)]);
     }
 

@@ -1,6 +1,4 @@
-//! What a kubectl that runs as a process asks of its machine: files, child processes and ports.
-//!
-//! Only an invocation that is [in a process](crate::Invocation::in_process) makes these calls.
+//! What kubectl asks of its machine: files, child processes and ports.
 
 use std::sync::Arc;
 

@@ -66,6 +66,12 @@ pub fn commands(text: &str) -> Vec<String> {
     commands
 }
 
+/// Whether a line runs `ssh`, `scp` or `dcim`, and so is shown without `kubectl` in front.
+#[must_use]
+pub fn is_ssh(line: &str) -> bool {
+    matches!(line.split_whitespace().next(), Some("ssh" | "scp" | "dcim"))
+}
+
 /// A word as a shell would have to write it.
 #[must_use]
 pub fn quoted(word: &str) -> String {

@@ -160,3 +160,11 @@ pub fn named_paths(line: &str) -> Vec<(String, Reading)> {
 
     paths.into_iter().map(|(path, reading)| (clean(path), reading)).collect()
 }
+
+/// The value of `--kubeconfig`, unless that belongs to a command for a container.
+#[must_use]
+pub fn kubeconfig_in(arguments: &[String]) -> Option<&str> {
+    let mut words = arguments.iter().take_while(|word| *word != "--");
+    let rest = words.find_map(|word| word.strip_prefix("--kubeconfig"))?;
+    rest.strip_prefix('=').or_else(|| words.next().map(String::as_str))
+}

@@ -4,10 +4,12 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::io::{IsTerminal, Write};
 use std::path::Path;
+use std::sync::Arc;
 
 use anyhow::Context;
 
 use podlab_engine::{SimDuration, SortedSet};
+use podlab_machine::fs::{Directory, Node};
 use podlab_model::limits::DOCUMENT_BYTES;
 use podlab_session::workspace::{self, Reading};
 use podlab_session::{Input, Session, StreamName, quoted};
@@ -45,28 +47,35 @@ pub(super) fn run(
     session.run_for(args.at);
 
     let line = args.line.iter().map(|word| quoted(word)).collect::<Vec<_>>().join(" ");
-    let paths = workspace::named_paths(&line);
+    let mut paths = workspace::named_paths(&line);
+    let one_file = Reading::Files { is_recursive: false };
+    paths.extend(
+        workspace::kubeconfig_in(&args.line).map(|path| (workspace::clean(path), one_file)),
+    );
     let stdin = if paths.iter().any(|(path, _)| path == "-") { stdin()? } else { None };
     let lesson_files =
         if args.scenario.is_some() { session.files().clone() } else { BTreeMap::new() };
 
-    let invocation = 1;
-    session.submit(Input::Kubectl {
-        invocation,
-        line,
-        files: with_disk_files(lesson_files, paths)?.into(),
-        stdin,
-    });
+    let files = Arc::new(with_disk_files(lesson_files, paths)?);
+    let texts_before = session.files().clone();
+    let root_before = session.cluster().workstation().machine().host_files().clone();
 
-    let files_before = session.files().clone();
+    let invocation = 1;
+    session.submit(Input::Kubectl { invocation, line, files: Arc::clone(&files), stdin });
     let ended = session.run_until_done(invocation, COMMAND_TIME_MAX);
 
     for exceeded in session.cluster().exceeded_limits() {
         writeln!(err, "warning: {exceeded}")?;
     }
-    for (name, _) in
-        session.files().iter().filter(|(name, text)| files_before.get(*name) != Some(text))
-    {
+
+    // What the command writes to a relative path comes back as a text; the rest stays on its machine.
+    let texts = session.files().iter().filter(|(name, text)| texts_before.get(*name) != Some(text));
+    let mut written: Vec<String> = texts.map(|(name, _)| name.clone()).collect();
+    let root = session.cluster().workstation().machine().host_files();
+    changed_files("", Some(&root_before), root, &mut written);
+
+    let is_given = |name: &str| name.starts_with('/') && files.contains_key(name);
+    for name in written.iter().filter(|name| !is_given(name)) {
         writeln!(
             err,
             "warning: {name:?} is not written: `podlab kubectl` changes no files of yours"
@@ -96,6 +105,25 @@ pub(super) fn run(
         )));
     }
     Ok(running.exit_code().and_then(|code| u8::try_from(code).ok()).unwrap_or(1))
+}
+
+/// Adds the paths of the files below `after` that `before` does not have in that form.
+fn changed_files(path: &str, before: Option<&Directory>, after: &Directory, all: &mut Vec<String>) {
+    // The machine fills these itself.
+    if before.is_some_and(|before| before.is_same_as(after)) || matches!(path, "/dev" | "/run") {
+        return;
+    }
+
+    for (name, node) in after.iter() {
+        let path = format!("{path}/{name}");
+        match (before.and_then(|before| before.entry(name)), node) {
+            (Some(Node::Directory(old)), Node::Directory(new)) => {
+                changed_files(&path, Some(old), new, all)
+            }
+            (_, Node::Directory(new)) => changed_files(&path, None, new, all),
+            (old, new) => all.extend((old != Some(new)).then_some(path)),
+        }
+    }
 }
 
 /// Adds what the command names from the disk. A folder that the lesson has is not mixed with one on

@@ -227,7 +227,7 @@ impl Client {
                 })?;
             }
             Asked::Edit { .. } | Asked::Ssh { .. } => {
-                unreachable!("they are programs of their own")
+                unreachable!("a process starts its editor itself, and ssh is a program")
             }
             Asked::Exit { code } => {
                 let error = std::mem::take(&mut self.last_error);

@@ -20,7 +20,7 @@ impl Inputs {
         }
 
         let paths = workspace::named_paths(line).into_iter().map(|(path, _)| path);
-        Self::among(paths.chain(kubeconfig_in(arguments).map(str::to_owned)).collect())
+        Self::among(paths.chain(workspace::kubeconfig_in(arguments).map(str::to_owned)).collect())
     }
 
     /// Those of the paths that are pipes.
@@ -54,13 +54,6 @@ impl Inputs {
         let index = self.contents.iter().position(|(known, _)| known == path)?;
         Some(self.contents.remove(index).1)
     }
-}
-
-/// The value of `--kubeconfig`, unless that belongs to a command for a container.
-fn kubeconfig_in(arguments: &[String]) -> Option<&str> {
-    let mut words = arguments.iter().take_while(|word| *word != "--");
-    let rest = words.find_map(|word| word.strip_prefix("--kubeconfig"))?;
-    rest.strip_prefix('=').or_else(|| words.next().map(String::as_str))
 }
 
 fn descriptor_of(path: &str) -> Option<i32> {

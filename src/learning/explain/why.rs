@@ -11,7 +11,6 @@ use podlab_machine::SignalRecord;
 use podlab_model::{Kind, ObjectKey, Pod, Resource};
 use podlab_scheduler::{Counterfactual, PreemptionInfo};
 
-use super::actor::Actor;
 use super::inspect::sandboxes_of;
 use super::refusal::{Refusal, refusals};
 use super::status_summary::{AbsentComponent, absent_component, status_summary};
@@ -53,16 +52,14 @@ pub struct WhyLink {
 
 impl WhyLink {
     fn new(id: CauseId, cause: &Cause) -> Self {
-        // A scenario's lines for `ssh`, `scp` and `dcim` are recorded as runs of kubectl.
-        let is_other_program = Actor::named(&cause.actor) == Actor::Kubectl
-            && cause.verb == "run"
-            && podlab_kubectl::ssh::is_ssh(&cause.text);
-        let (actor, text) = match cause.text.split_once(' ').filter(|_| is_other_program) {
-            Some((program, arguments)) => (program.into(), arguments.into()),
-            None => (Arc::clone(&cause.actor), Arc::clone(&cause.text)),
-        };
-
-        Self { id, at: cause.at, actor, verb: cause.verb, object: Arc::clone(&cause.object), text }
+        Self {
+            id,
+            at: cause.at,
+            actor: Arc::clone(&cause.actor),
+            verb: cause.verb,
+            object: Arc::clone(&cause.object),
+            text: Arc::clone(&cause.text),
+        }
     }
 
     /// `kubelet node-1: patch status pods/default/web (Running)`.

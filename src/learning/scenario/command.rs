@@ -95,7 +95,7 @@ impl Command {
 impl fmt::Display for Command {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Kubectl(line) if podlab_kubectl::ssh::is_ssh(line) => f.write_str(line),
+            Self::Kubectl(line) if podlab_kubectl::words::is_ssh(line) => f.write_str(line),
             Self::Kubectl(line) => write!(f, "kubectl {line}"),
             Self::Wait(span) => write!(f, "wait {span}"),
             Self::WaitGoal(span) => write!(f, "wait-goal {span}"),

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use podlab_cluster::workstation::ScriptInput;
 use podlab_cluster::{Cluster, Input};
 use podlab_engine::{SimDuration, Sort};
-use podlab_kubectl::{commands, ssh, words};
+use podlab_kubectl::{commands, words};
 use podlab_model::yaml;
 
 use super::command::{Command, CommandError};
@@ -127,7 +127,7 @@ pub(super) fn is_script(entry: &TimelineEntry) -> bool {
 /// Whether a line is one call of kubectl, whose name a timeline may leave out.
 fn is_kubectl(line: &str) -> bool {
     let first = line.split_whitespace().next().unwrap_or("kubectl");
-    let is_named = matches!(first, "kubectl" | "k" | "help") || ssh::is_ssh(line);
+    let is_named = matches!(first, "kubectl" | "k" | "help") || words::is_ssh(line);
     let is_implied = first.starts_with('-') || commands::names().any(|verb| verb == first);
     let is_pause = matches!(Command::parse(line), Ok(Command::Wait(_)));
     (is_named || is_implied) && !is_pause && words::split(line).is_ok()

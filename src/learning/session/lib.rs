@@ -59,7 +59,7 @@ pub use podlab_etcd::raft::Payload;
 pub use podlab_guest_program::prometheus::{AlertInstance, Monitor};
 pub use podlab_kubectl::StreamName;
 pub use podlab_kubectl::completion::complete;
-pub use podlab_kubectl::ssh::is_ssh;
+pub use podlab_kubectl::words::is_ssh;
 pub use podlab_kubectl::words::{commands, quoted};
 pub use podlab_kubectl::workspace;
 pub use podlab_machine::cri::{DnsData, DnsOutcome};

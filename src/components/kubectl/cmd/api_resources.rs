@@ -90,7 +90,7 @@ pub(crate) fn resources(
 }
 
 fn served_kinds(session: &mut Session<'_>) -> Result<Vec<Kind>, Failure> {
-    let custom = if session.is_process() { session.custom_kinds()? } else { Vec::new() };
+    let custom = session.custom_kinds()?;
     Ok(Kind::all().chain(custom).collect())
 }
 

@@ -175,7 +175,7 @@ fn create(
         return Ok(value);
     }
 
-    super::create::clear_resource_version(session, &mut value);
+    super::create::clear_resource_version(&mut value);
     let mut request = session
         .request(Verb::Create, manifest.kind, &manifest.namespace)
         .body(Body::Manifest(value));

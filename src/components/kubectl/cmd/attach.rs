@@ -3,11 +3,10 @@
 //!
 //! Source: `kubectl/pkg/cmd/attach/attach.go`.
 
-use podlab_apiserver::{Body, ExecOptions, Subresource, Verb};
 use podlab_engine::SimDuration;
-use podlab_model::{Kind, Meta, Pod};
+use podlab_model::{Meta, Pod};
 
-use super::{containers, exec, target_pods};
+use super::{containers, streams, target_pods};
 use crate::failure::Failure;
 use crate::flags::{Args, Ignored, Text, flags};
 use crate::session::Session;
@@ -65,53 +64,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &AttachFlags) -> Result<(), 
     }
 
     let container = containers::choose(session, &pod, flags.container.get(), flags.terminal.quiet)?;
-    to_container(session, &flags.terminal, &pod, &container)
-}
-
-/// Attaches to a container of a Pod until it ends.
-pub(super) fn to_container(
-    session: &mut Session<'_>,
-    flags: &TerminalFlags,
-    pod: &Pod,
-    container: &str,
-) -> Result<(), Failure> {
-    if session.is_process() {
-        return super::process::streams::attach(session, flags, pod, container);
-    }
-
-    let takes_stdin = flags.stdin;
-    let has_terminal = session.workspace().has_terminal && takes_stdin;
-    let tty = has_terminal && containers::has_tty(pod, container);
-
-    if flags.tty && !has_terminal {
-        session.err_line("Unable to use a TTY - input is not a terminal or the right kind of file");
-    } else if flags.tty && !tty && !flags.quiet {
-        session.err_line(&format!(
-            "error: Unable to use a TTY - container {container} did not allocate one"
-        ));
-    }
-    if !flags.quiet {
-        session.err_line(RECORDING_NOTICE);
-    }
-
-    let options = ExecOptions {
-        container: Some(container.into()),
-        stdin: session.workspace().stdin.clone().filter(|_| takes_stdin),
-        live: true,
-        takes_stdin,
-        tty,
-        ..ExecOptions::default()
-    };
-    let request = session
-        .request(Verb::Create, Kind::Pod, pod.metadata.namespace())
-        .named(pod.metadata.name());
-    let handle = session.send(request.part(Subresource::Attach).body(Body::Attach(options)));
-    exec::stream_output(session, handle)?;
-
-    if tty && !flags.quiet {
-        session.line(&session_ended(pod, container));
-    }
-    Ok(())
+    streams::attach(session, &flags.terminal, &pod, &container)
 }
 
 pub(super) fn session_ended(pod: &Pod, container: &str) -> String {

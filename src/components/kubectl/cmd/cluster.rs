@@ -78,8 +78,8 @@ fn check_server_reachable(session: &mut Session<'_>) -> Result<(), Failure> {
 pub(crate) fn info(session: &mut Session<'_>, _args: &Args) -> Result<(), Failure> {
     let server = session.defaults().server.clone();
     let list = session.list(Kind::Service, "kube-system", "kubernetes.io/cluster-service=true", "");
-    // The real one gives this advice before an error too. Saved attempts are without it.
-    if list.is_err() && session.defaults().kubeconfig.client().is_some() {
+    // The real one gives this advice before an error too.
+    if list.is_err() {
         session.out(ADVICE);
     }
     let list = list?;

@@ -47,11 +47,6 @@ struct Dump<'f> {
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &DumpFlags) -> Result<(), Failure> {
-    // Such lines have failed in saved attempts, and must go on failing.
-    if !session.is_process() {
-        return Err(Failure::not_modelled("cluster-info dump"));
-    }
-
     let format = match flags.output.get() {
         None | Some("json") => Format::Json,
         Some("yaml") => Format::Yaml,

@@ -1,209 +1,242 @@
-//! `kubectl cp`: copies workspace files to and from a container by running `tar` in it.
+//! `kubectl cp` between a machine and a container, with `tar` in the container.
 //!
-//! Source: `kubectl/pkg/cmd/cp/cp.go`. **Not modelled.** Binary files in the workspace.
+//! Source: `kubectl/pkg/cmd/cp/{cp,filespec}.go`.
 
 use std::sync::Arc;
 
-use podlab_apiserver::{Body, ExecOptions, Subresource, Verb};
-use podlab_model::{Kind, Meta, ObjectKey, Pod};
+use podlab_apiserver::{Body, ExecOptions, StreamChunk, Subresource};
+use podlab_machine::fs::Errno;
+use podlab_model::ustar::{DIRECTORY, SYMBOLIC_LINK};
+use podlab_model::{Kind, ObjectKey, Pod};
 
-use super::containers;
-use super::exec::{self, exit_failure};
+use super::{containers, exec, streams};
 use crate::archive;
-use crate::commands::warn_ignored;
 use crate::failure::Failure;
 use crate::flags::{Args, Ignored, Text, flags};
 use crate::session::Session;
+use crate::system::{Answer, INPUT_BYTES, JoinedInput, Member, SystemCall};
+use crate::workspace::clean;
+
+/// The exit code of GNU's `tar` when it could not read every file.
+const TAR_FAILED: i32 = 2;
 
 flags! {
     pub(crate) struct CpFlags {
         args: Args,
-        pub(super) container: Text as 'c',
-        pub(super) no_preserve: bool,
+        container: Text as 'c',
+        no_preserve: bool,
         _retries: Ignored<Option<i64>>,
     }
 }
 
-#[derive(Clone, Debug)]
-enum FileSpec {
-    Local(String),
-    Remote { namespace: Option<String>, pod: String, path: String },
+/// `[[namespace/]pod:]path`; the parts that are left out are empty.
+struct FileSpec<'a> {
+    namespace: &'a str,
+    pod: &'a str,
+    path: &'a str,
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &CpFlags) -> Result<(), Failure> {
     let [from, to] = &flags.args[..] else {
         return Err(Failure::client("source and destination are required"));
     };
-    if session.is_process() {
-        return super::process::cp::run(session, flags, from, to);
-    }
+    let from = FileSpec::parse(from)?;
+    let to = FileSpec::parse(to)?;
 
-    if flags.no_preserve {
-        warn_ignored(session, "no-preserve");
-    }
-    match (parse_file_spec(from)?, parse_file_spec(to)?) {
-        (FileSpec::Remote { .. }, FileSpec::Remote { .. }) => {
-            Err(Failure::client("one of src or dest must be a local file specification"))
-        }
-        (FileSpec::Local(_), FileSpec::Local(_)) => {
-            Err(Failure::client("one of src or dest must be a remote file specification"))
-        }
-        (FileSpec::Local(local_path), FileSpec::Remote { namespace, pod, path }) => {
-            let remote = RemoteContainer::find(session, flags, namespace, &pod)?;
-            remote.upload(session, &local_path, &path)
-        }
-        (FileSpec::Remote { namespace, pod, path }, FileSpec::Local(local_path)) => {
-            let remote = RemoteContainer::find(session, flags, namespace, &pod)?;
-            remote.download(session, &path, &local_path)
-        }
-    }
-}
-
-fn parse_file_spec(arg: &str) -> Result<FileSpec, Failure> {
-    let Some((pod, path)) = arg.split_once(':') else { return Ok(FileSpec::Local(arg.to_owned())) };
-    let (namespace, pod) = match pod.split_once('/') {
-        Some((namespace, pod)) => (Some(namespace.to_owned()), pod),
-        None => (None, pod),
+    let message = match (from.pod.is_empty(), to.pod.is_empty()) {
+        (false, false) => "one of src or dest must be a local file specification",
+        _ if from.path.is_empty() || to.path.is_empty() => "filepath can not be empty",
+        (true, true) => "one of src or dest must be a remote file specification",
+        (true, false) => return upload(session, flags, from.path, &to),
+        (false, true) => return download(session, flags, &from, to.path),
     };
+    Err(Failure::client(message))
+}
 
-    if pod.is_empty() || pod.contains('/') || path.is_empty() {
-        return Err(Failure::client(
-            "filespec must match the canonical format: [[namespace/]pod:]file/path",
-        ));
+impl<'a> FileSpec<'a> {
+    fn parse(arg: &'a str) -> Result<Self, Failure> {
+        let (place, path) = arg.split_once(':').unwrap_or(("", arg));
+        let (namespace, pod) = place.split_once('/').unwrap_or(("", place));
+        if arg.starts_with(':') || pod.contains('/') {
+            return Err(Failure::client(
+                "filespec must match the canonical format: [[namespace/]pod:]file/path",
+            ));
+        }
+
+        let path = path.strip_suffix('/').filter(|rest| !rest.is_empty()).unwrap_or(path);
+        Ok(Self { namespace, pod, path })
     }
-    Ok(FileSpec::Remote { namespace, pod: pod.to_owned(), path: path.to_owned() })
-}
 
-struct RemoteContainer {
-    namespace: Arc<str>,
-    pod: String,
-    container: String,
-}
-
-impl RemoteContainer {
+    /// The Pod, and the name of the container.
     fn find(
+        &self,
         session: &mut Session<'_>,
         flags: &CpFlags,
-        namespace: Option<String>,
-        pod: &str,
-    ) -> Result<Self, Failure> {
-        let namespace = namespace.map_or_else(|| session.namespace(), Arc::from);
-        let object = session.get(&ObjectKey::new(Kind::Pod, Arc::clone(&namespace), pod))?;
-        let Some(found) = object.get::<Pod>() else {
-            return Err(Failure::client("the server answered with no Pod"));
-        };
-        let container = containers::choose(session, found, flags.container.get(), false)?;
-        Ok(Self { namespace, pod: found.metadata.name().to_owned(), container })
+    ) -> Result<(Arc<Pod>, String), Failure> {
+        let namespace =
+            if self.namespace.is_empty() { session.namespace() } else { self.namespace.into() };
+        let object = session.get(&ObjectKey::new(Kind::Pod, namespace, self.pod))?;
+        let pod = Arc::clone(object.get::<Pod>().expect("a Pod was asked for"));
+
+        exec::check_is_not_completed(&pod)?;
+        let container = containers::choose(session, &pod, flags.container.get(), false)?;
+        Ok((pod, container))
     }
+}
 
-    /// Runs a command in the container and returns its standard output and exit code.
-    fn exec(
-        &self,
-        session: &mut Session<'_>,
-        command: &[&str],
-        stdin: Option<Arc<str>>,
-    ) -> Result<(Vec<u8>, i32), Failure> {
-        let options = ExecOptions {
-            container: Some(self.container.as_str().into()),
-            command: command.iter().map(|arg| Arc::from(*arg)).collect(),
-            stdin,
-            ..ExecOptions::default()
-        };
-        let request =
-            session.request(Verb::Create, Kind::Pod, &self.namespace).named(self.pod.as_str());
-        let handle = session.send(request.part(Subresource::Exec).body(Body::Exec(options)));
-        exec::collect_output(session, handle)
-    }
-
-    fn upload(
-        &self,
-        session: &mut Session<'_>,
-        local_path: &str,
-        path: &str,
-    ) -> Result<(), Failure> {
-        let local_path = local_path.trim_start_matches("./").trim_end_matches('/');
-        let folder = format!("{local_path}/");
-        let files = &session.workspace().files;
-        let is_selected =
-            |name: &str| name == local_path || name.starts_with(&folder) || local_path == ".";
-        let files: Vec<(String, Arc<str>)> = files
-            .iter()
-            .filter(|(name, _)| is_selected(name) && !name.ends_with('/'))
-            .map(|(name, text)| (name.clone(), Arc::clone(text)))
-            .collect();
-
-        if files.is_empty() {
-            return Err(Failure::client(format!("{local_path} doesn't exist in local filesystem")));
+fn upload(
+    session: &mut Session<'_>,
+    flags: &CpFlags,
+    source: &str,
+    to: &FileSpec<'_>,
+) -> Result<(), Failure> {
+    let members = match session.system_call(SystemCall::ReadTree(source.to_owned()))? {
+        Answer::Members(members) => members,
+        Answer::Failed(Errno::NotFound | Errno::NotDirectory) => {
+            return Err(Failure::client(format!("{source} doesn't exist in local filesystem")));
         }
-        if let Some((name, _)) =
-            files.iter().find(|(_, held)| crate::file_content::bytes(held) != held.as_bytes())
-        {
-            return Err(Failure::not_modelled(&format!(
-                "copying {name}, which is not UTF-8 text,"
+        Answer::Failed(Errno::TooLong) => {
+            let size = INPUT_BYTES >> 20;
+            return Err(Failure::Plain(format!(
+                "podlab: kubectl cp sends at most {size} MiB, its own limit"
             )));
         }
+        Answer::Failed(error) => {
+            return Err(Failure::client(format!("open {source}: {}", error.go_message())));
+        }
+        _ => unreachable!("a tree was read"),
+    };
+    let (pod, container) = to.find(session, flags)?;
 
-        // Like `cp`, a destination that is a directory receives the source under its own name.
-        let (_, dir_test_code) = self.exec(session, &["test", "-d", path], None)?;
-        let base = local_path.rsplit('/').next().unwrap_or(local_path);
-        let destination = if dir_test_code == 0 {
-            format!("{}/{base}", path.trim_end_matches('/'))
-        } else {
-            path.to_owned()
+    // Like `cp`, a destination that is a folder receives the source under its own name.
+    let is_folder =
+        collect(session, &pod, &container, &["test", "-d", to.path])?.exit_code == Some(0);
+    let (_, source_name) = split_path(source);
+    let destination =
+        clean(&if is_folder { format!("{}/{source_name}", to.path) } else { to.path.to_owned() });
+    let (folder, name) = split_path(&destination);
+
+    let archive = session.once(|_| {
+        let packed = archive::pack_members(name, &members).map(Arc::from);
+        packed.ok_or_else(|| Failure::not_modelled("a path that is too long for a ustar archive"))
+    })?;
+
+    let mut command = vec!["tar"];
+    if flags.no_preserve {
+        command.extend(["--no-same-permissions", "--no-same-owner"]);
+    }
+    command.extend(["-xmf", "-", "-C", folder]);
+    let command: Vec<String> = command.into_iter().map(str::to_owned).collect();
+    streams::exec_with(session, &pod, &container, &command, JoinedInput::Bytes(archive))
+}
+
+fn download(
+    session: &mut Session<'_>,
+    flags: &CpFlags,
+    from: &FileSpec<'_>,
+    destination: &str,
+) -> Result<(), Failure> {
+    let (pod, container) = from.find(session, flags)?;
+    let members = session.once(|session| {
+        let chunk = collect(session, &pod, &container, &["tar", "cf", "-", from.path])?;
+        // The real kubectl, too, passes the remarks of `tar` to its standard output.
+        session.out(&chunk.stderr_text());
+
+        // It exits as soon as it has read the end of the archive, even if files were missing.
+        match chunk.exit_code {
+            Some(code) if code > TAR_FAILED || code > 0 && chunk.stdout.is_empty() => {
+                Err(exec::exit_failure(session, code))
+            }
+            _ => Ok(Arc::<[Member]>::from(archive::unpack_members(&chunk.stdout))),
+        }
+    })?;
+
+    // What `tar` has made of the path in the names of the members.
+    let prefix = clean(from.path.trim_start_matches('/'));
+    let prefix = match prefix.trim_start_matches("../") {
+        "." | ".." => "",
+        prefix => prefix,
+    };
+
+    // The command is replayed for each member.
+    let first_link = session
+        .once(|_| Ok(members.iter().find(|member| member.header.kind == SYMBOLIC_LINK).cloned()))?;
+    session.try_each(&members, |session, member| {
+        let name = &member.header.name;
+        let Some(rest) = name.strip_prefix(prefix) else {
+            return Err(Failure::client("tar contents corrupted"));
         };
-        let (parent, name) = destination.rsplit_once('/').unwrap_or((".", &destination));
 
-        let packed = files.iter().map(|(file, text)| {
-            let relative = file.strip_prefix(local_path).unwrap_or(file);
-            (format!("{name}{relative}"), text.as_bytes())
-        });
-        let packed: Vec<_> = packed.collect();
-        let archive = archive::pack(packed.iter().map(|(name, bytes)| (name.as_str(), *bytes)));
-        // Standard input has to be text. The names are UTF-8 and the files were checked above, so
-        // only a path that is too long fails here.
-        let archive = archive.and_then(|archive| String::from_utf8(archive).ok());
-        let Some(archive) = archive else {
-            return Err(Failure::client("a path is too long for an archive"));
-        };
+        let path = clean(&format!("{destination}/{rest}"));
+        if clean(rest.trim_start_matches('/')).split('/').next() == Some("..") {
+            session.err_line(&format!(
+                "warning: file {path:?} is outside target destination, skipping"
+            ));
+            return Ok(());
+        }
 
-        let parent = if parent.is_empty() { "/" } else { parent };
-        match self.exec(session, &["tar", "-xmf", "-", "-C", parent], Some(archive.into()))? {
-            (_, 0) => Ok(()),
-            (_, code) => Err(exit_failure(session, code)),
+        let is_first_link = first_link.as_ref().is_some_and(|first| first.header.name == *name);
+        extract(session, member, &path, is_first_link.then_some(from))
+    })?;
+    Ok(())
+}
+
+/// With `hint_for`, a warning also says how links can be copied.
+fn extract(
+    session: &mut Session<'_>,
+    member: &Member,
+    path: &str,
+    hint_for: Option<&FileSpec<'_>>,
+) -> Result<(), Failure> {
+    let folder = if member.header.kind == DIRECTORY { path } else { split_path(path).0 };
+    session.file_call("mkdir", folder, SystemCall::MakeFolders(folder.to_owned()))?;
+
+    match member.header.kind {
+        DIRECTORY => {}
+        SYMBOLIC_LINK => {
+            let hint = hint_for.map(|FileSpec { namespace, pod, path }| {
+                format!(
+                    " (consider using \"kubectl exec -n {namespace:?} {pod:?} -- tar cf - {path:?} \
+                     | tar xf -\")"
+                )
+            });
+            let target = &member.header.link;
+            let hint = hint.unwrap_or_default();
+            session.err_line(&format!("warning: skipping symlink: {path:?} -> {target:?}{hint}"));
+        }
+        _ => {
+            let bytes = member.bytes.as_slice().into();
+            session.file_call(
+                "open",
+                path,
+                SystemCall::WriteFile { path: path.to_owned(), bytes },
+            )?;
         }
     }
+    Ok(())
+}
 
-    fn download(
-        &self,
-        session: &mut Session<'_>,
-        path: &str,
-        local_path: &str,
-    ) -> Result<(), Failure> {
-        let (archive, code) = self.exec(session, &["tar", "cf", "-", path], None)?;
-        if code != 0 {
-            return Err(exit_failure(session, code));
-        }
+/// Runs a command, whose whole output comes in one chunk when it has ended.
+fn collect(
+    session: &mut Session<'_>,
+    pod: &Pod,
+    container: &str,
+    command: &[&str],
+) -> Result<StreamChunk, Failure> {
+    let options = ExecOptions {
+        container: Some(container.into()),
+        command: command.iter().map(|word| Arc::from(*word)).collect(),
+        ..ExecOptions::default()
+    };
+    let stream = streams::open(session, pod, Subresource::Exec, Body::Exec(options));
+    exec::next_chunk(session, stream)
+}
 
-        // `tar` strips the leading slash from the names of its members.
-        let prefix = path.trim_start_matches('/').trim_end_matches('/');
-        let base = prefix.rsplit('/').next().unwrap_or(prefix);
-        let local_path = local_path.trim_start_matches("./");
-        let to = match local_path {
-            "" | "." => base.to_owned(),
-            folder if folder.ends_with('/') => format!("{folder}{base}"),
-            other => other.to_owned(),
-        };
-
-        for (name, bytes) in archive::unpack(&archive) {
-            let relative =
-                name.trim_start_matches('/').strip_prefix(prefix).unwrap_or(&name).to_owned();
-            let Ok(text) = String::from_utf8(bytes) else {
-                return Err(Failure::client(format!(
-                    "{name} is no text, and podlab keeps only files of text"
-                )));
-            };
-            session.write_file(&format!("{to}{relative}"), &text);
-        }
-        Ok(())
+/// Go's `path.Dir` and `path.Base`.
+fn split_path(path: &str) -> (&str, &str) {
+    match path.rsplit_once('/') {
+        Some(("", name)) => ("/", name),
+        Some(parts) => parts,
+        None => (".", path),
     }
 }

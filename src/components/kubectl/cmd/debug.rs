@@ -11,7 +11,7 @@ use podlab_engine::SimTime;
 use podlab_model::core::ContainerStatus;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 
-use super::attach::{self, TerminalFlags};
+use super::attach::TerminalFlags;
 use super::{exec, target_pods};
 use crate::failure::Failure;
 use crate::flags::{Args, List, Text, flags};
@@ -411,12 +411,9 @@ pub(super) fn attach_when_ready(
                 Some(state) if state.terminated.is_some() => {
                     return print_log(session, &event.object.key(), name);
                 }
-                Some(state) if state.running.is_some() && session.is_process() => {
-                    session.cancel(watch);
-                    return super::process::run::attach_or_print_log(session, flags, pod, name);
-                }
                 Some(state) if state.running.is_some() => {
-                    return attach::to_container(session, flags, pod, name);
+                    session.cancel(watch);
+                    return super::attachment::attach_or_print_log(session, flags, pod, name);
                 }
                 _ => {}
             }

@@ -57,7 +57,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<(), 
     let grace = grace_period(session, flags)?;
     let propagation = propagation(&flags.cascade)?;
     let dry_run = flags.dry_run.parse()?;
-    validate(session, flags)?;
+    validate(flags)?;
 
     if let Some(uri) = flags.raw.non_empty() {
         if flags.interactive {
@@ -231,7 +231,7 @@ fn targets(
     }
 }
 
-fn validate(session: &Session<'_>, flags: &DeleteFlags) -> Result<(), Failure> {
+fn validate(flags: &DeleteFlags) -> Result<(), Failure> {
     if let Some(other) = flags.output.get().filter(|&output| output != "name" && !output.is_empty())
     {
         let message = format!("unexpected -o output mode: {other}. We only support '-o name'");
@@ -243,9 +243,6 @@ fn validate(session: &Session<'_>, flags: &DeleteFlags) -> Result<(), Failure> {
         if flags.all && other.is_given() {
             return Err(Failure::client(format!("cannot set --all and {name} at the same time")));
         }
-    }
-    if flags.interactive && !session.is_process() {
-        return Err(Failure::not_modelled("delete --interactive"));
     }
     Ok(())
 }

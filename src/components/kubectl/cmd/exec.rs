@@ -2,14 +2,12 @@
 //!
 //! Source: `kubectl/pkg/cmd/exec/exec.go`.
 
-use std::sync::Arc;
-
-use podlab_apiserver::{Body, ExecOptions, Payload, StreamChunk, Subresource, Verb};
+use podlab_apiserver::{Payload, StreamChunk};
 use podlab_engine::SimDuration;
-use podlab_model::{Kind, Meta, ObjectKey, Pod};
+use podlab_model::{ObjectKey, Pod};
 
 use super::attach::TerminalFlags;
-use super::process::streams;
+use super::streams;
 use super::{containers, target_pods};
 use crate::failure::Failure;
 use crate::flags::{Args, Ignored, List, Text, flags};
@@ -56,28 +54,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ExecFlags) -> Result<(), Fa
     check_is_not_completed(&pod)?;
 
     let container = containers::choose(session, &pod, flags.container.get(), flags.terminal.quiet)?;
-    if session.is_process() {
-        return streams::exec(session, &flags.terminal, &pod, &container, command);
-    }
-
-    let has_terminal = flags.terminal.tty && session.workspace().has_terminal;
-    if flags.terminal.tty && !has_terminal {
-        session.err_line("Unable to use a TTY - input is not a terminal or the right kind of file");
-    }
-
-    let options = ExecOptions {
-        container: Some(container.as_str().into()),
-        command: command.iter().map(|word| Arc::from(word.as_str())).collect(),
-        stdin: session.workspace().stdin.clone().filter(|_| flags.terminal.stdin),
-        live: has_terminal,
-        takes_stdin: has_terminal && flags.terminal.stdin,
-        tty: has_terminal,
-    };
-    let request = session
-        .request(Verb::Create, Kind::Pod, pod.metadata.namespace())
-        .named(pod.metadata.name());
-    let handle = session.send(request.part(Subresource::Exec).body(Body::Exec(options)));
-    stream_output(session, handle)
+    streams::exec(session, &flags.terminal, &pod, &container, command)
 }
 
 pub(super) fn check_is_not_completed(pod: &Pod) -> Result<(), Failure> {
@@ -119,22 +96,6 @@ pub(super) fn stream_output(session: &mut Session<'_>, handle: Handle) -> Result
 pub(super) fn exit_failure(session: &mut Session<'_>, code: i32) -> Failure {
     session.err_line(&format!("command terminated with exit code {code}"));
     Failure::Exit(code)
-}
-
-/// Returns a command's standard output and exit code.
-pub(super) fn collect_output(
-    session: &mut Session<'_>,
-    handle: Handle,
-) -> Result<(Vec<u8>, i32), Failure> {
-    let mut bytes = Vec::new();
-    loop {
-        let chunk = next_chunk(session, handle)?;
-        bytes.extend_from_slice(&chunk.stdout);
-        session.err(&chunk.stderr_text());
-        if let Some(code) = chunk.exit_code {
-            return Ok((bytes, code));
-        }
-    }
 }
 
 /// The last chunk carries the exit code.

@@ -1,28 +1,47 @@
-//! `kubectl port-forward`. Without a machine there are no local ports, so it then validates the
-//! command and suggests alternatives.
+//! `kubectl port-forward`: passes the connections to local ports on to a Pod.
 //!
-//! Source of the checks: `kubectl/pkg/cmd/portforward/portforward.go`.
+//! Source: `kubectl/pkg/cmd/portforward/portforward.go`,
+//! `client-go/tools/portforward/portforward.go`.
 
-use serde_json::json;
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
 
-use podlab_engine::SimDuration;
-use podlab_model::{Meta, Object};
+use podlab_apiserver::{Body, Subresource};
+use podlab_engine::{SimDuration, Sort, SortedMap};
+use podlab_machine::cri::{HttpRequest, SocketId};
+use podlab_model::core::Service;
+use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, klog};
 
-use super::target_pods;
+use super::listen::{self, Listener, PENDING_MAX};
+use super::ports::Mapping;
+use super::{exec, streams, target_pods};
 use crate::failure::Failure;
 use crate::flags::{Args, Ignored, List, flags};
+use crate::journal::{Arrival, Handle};
 use crate::session::Session;
+use crate::system::{Answer, Destination, SystemCall, Tunnel, TunnelError};
+
+/// Where the real kubectl logs an error of a connection.
+const LOG_PLACE: &str = "portforward.go:522";
 
 flags! {
     pub(crate) struct PortForwardFlags {
-        pub(super) args: Args,
-        pub(super) address: List,
+        args: Args,
+        address: List,
         _pod_running_timeout: Ignored<Option<SimDuration>>,
     }
 }
 
+#[derive(Clone, Copy)]
+struct Forward {
+    listener: Listener,
+    remote: u16,
+}
+
+/// The connections that wait for the Pod, by their tunnels.
+type Pending = SortedMap<Handle, (SocketId, Forward)>;
+
 pub(crate) fn run(session: &mut Session<'_>, flags: &PortForwardFlags) -> Result<(), Failure> {
-    let [arg, port, ..] = &flags.args[..] else {
+    let [arg, _, ..] = &flags.args[..] else {
         return Err(Failure::usage(
             "port-forward",
             "TYPE/NAME and list of ports are required for port-forward",
@@ -43,31 +62,166 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &PortForwardFlags) -> Result
         return Err(Failure::client(message));
     }
 
-    if session.is_process() {
-        return super::process::port_forward::run(session, flags, &object, &pod);
-    }
-
-    let remote = port.rsplit(':').next().unwrap_or_default();
-    let remote = target_port(&object, remote);
-    Err(Failure::client(format!(
-        "port-forward has nothing to forward to inside podlab: the port would be one of a machine \
-         of yours. Ask from within: kubectl exec {} -- curl -s localhost:{remote} (or wget -qO-), \
-         or serve the cluster (K in the app, podlab serve) and use the real kubectl, whose \
-         port-forward works",
-        pod.metadata.name()
-    )))
+    listen_and_forward(session, flags, &object, &pod)
 }
 
-/// The port of the Pod behind the port of a Service.
-fn target_port(object: &Object, port: &str) -> String {
-    let Object::Service(service) = object else { return port.to_owned() };
-    let ports = service.spec.as_ref().and_then(|spec| spec.ports.as_ref());
-    let found = ports.into_iter().flatten().find(|declared| {
-        declared.port.to_string() == port || declared.name.as_deref() == Some(port)
-    });
-    match found.and_then(|declared| declared.target_port.as_ref()) {
-        // The target is a number or a name.
-        Some(target) => json!(target).to_string().trim_matches('"').to_owned(),
-        None => port.to_owned(),
+/// `object` is what the user has named, and `pod` runs.
+fn listen_and_forward(
+    session: &mut Session<'_>,
+    flags: &PortForwardFlags,
+    object: &Object,
+    pod: &Pod,
+) -> Result<(), Failure> {
+    let service = object.get::<Service>().map(|service| &**service);
+    let mappings = flags.args[1..].iter().map(|arg| Mapping::resolve(arg, service, pod));
+    let mappings: Vec<Mapping> = mappings.collect::<Result<_, _>>()?;
+    let addresses = parse_addresses(flags)?;
+    let ports: Vec<(u16, u16)> = mappings.iter().map(Mapping::numbers).collect::<Result<_, _>>()?;
+
+    let stream = streams::open(session, pod, Subresource::PortForward, Body::PortForward);
+    exec::next_chunk(session, stream).map_err(|failure| {
+        Failure::client(format!("error upgrading connection: {}", failure.message()))
+    })?;
+
+    let forwards = session.try_each(&ports, |session, (local, remote)| {
+        open_port(session, &addresses, *local, *remote)
+    })?;
+    let forwards: Vec<Forward> = forwards.iter().flatten().copied().collect();
+    if forwards.is_empty() {
+        let all: Vec<String> =
+            ports.iter().map(|(local, remote)| format!("{{{local} {remote}}}")).collect();
+        let all = all.join(" ");
+        return Err(Failure::client(format!(
+            "unable to listen on any of the requested ports: [{all}]"
+        )));
     }
+
+    let key = ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name());
+    let destination = Destination::Pod { key, uid: pod.metadata.uid().to_owned() };
+    serve(session, stream, &forwards, &destination)?;
+    Err(Failure::client("lost connection to pod"))
+}
+
+fn parse_addresses(flags: &PortForwardFlags) -> Result<Vec<IpAddr>, Failure> {
+    let given = if flags.address.is_given() { flags.address.split() } else { vec!["localhost"] };
+    if given.is_empty() {
+        return Err(Failure::client("you must specify at least 1 address"));
+    }
+
+    let mut addresses: Vec<IpAddr> = Vec::new();
+    for text in given {
+        if text == "localhost" {
+            addresses.extend([IpAddr::V4(Ipv4Addr::LOCALHOST), IpAddr::V6(Ipv6Addr::LOCALHOST)]);
+        } else {
+            let address =
+                text.parse().map_err(|_| Failure::client(format!("{text} is not a valid IP")));
+            addresses.push(address?);
+        }
+    }
+
+    addresses.stable_sort_by_key(IpAddr::to_string);
+    addresses.dedup();
+    Ok(addresses)
+}
+
+/// `None` if the port cannot be opened, which does not stop the others.
+fn open_port(
+    session: &mut Session<'_>,
+    addresses: &[IpAddr],
+    local: u16,
+    remote: u16,
+) -> Result<Option<Forward>, Failure> {
+    let error = match listen::open(session, addresses, local)? {
+        Ok(listener) => {
+            for address in addresses {
+                let place = SocketAddr::new(*address, listener.port);
+                session.line(&format!("Forwarding from {place} -> {remote}"));
+            }
+            return Ok(Some(Forward { listener, remote }));
+        }
+        Err(error) => error.go_message(),
+    };
+
+    let errors = addresses.iter().map(|address| {
+        let network = if address.is_ipv4() { "tcp4" } else { "tcp6" };
+        let place = SocketAddr::new(*address, local);
+        format!("unable to create listener: Error listen {network} {place}: bind: {error}")
+    });
+    session.err_line(&format!(
+        "Unable to listen on port {local}: Listeners failed to create with the following errors: \
+         [{}]",
+        errors.collect::<Vec<_>>().join(" ")
+    ));
+    Ok(None)
+}
+
+/// Returns when the connection to the Pod is lost.
+fn serve(
+    session: &mut Session<'_>,
+    stream: Handle,
+    forwards: &[Forward],
+    destination: &Destination,
+) -> Result<(), Failure> {
+    let mut pending: Pending = session.restore_checkpoint().unwrap_or_default();
+    loop {
+        let listeners = forwards.iter().map(|forward| forward.listener.handle);
+        let handles: Vec<Handle> =
+            listeners.chain(pending.keys().copied()).chain([stream]).collect();
+        let (handle, arrival) = session.next(&handles)?;
+
+        // The stream itself carries nothing but its end.
+        let Arrival::System(answer) = &*arrival else { return Ok(()) };
+        match (answer, pending.remove(&handle)) {
+            (Answer::Request(socket, request), _) => {
+                let forward = forwards.iter().find(|forward| forward.listener.handle == handle);
+                let forward = *forward.expect("requests come from listeners");
+                let tunnel = pass_on(session, forward, request, destination);
+                pending.insert(tunnel, (*socket, forward));
+            }
+            (Answer::Response(response), Some((socket, _))) => {
+                listen::respond(session, socket, Some(response.clone()));
+            }
+            (Answer::TunnelFailed(TunnelError::Closed), Some((socket, _))) => {
+                listen::respond(session, socket, None);
+            }
+            (Answer::TunnelFailed(TunnelError::Runtime(why)), Some((_, forward))) => {
+                return log_error(session, forward, why);
+            }
+            _ => return Ok(()),
+        }
+
+        if pending.len() > PENDING_MAX
+            && let Some((_, (socket, _))) = pending.pop_first()
+        {
+            listen::respond(session, socket, None);
+        }
+        session.save_checkpoint(&pending);
+    }
+}
+
+fn pass_on(
+    session: &mut Session<'_>,
+    forward: Forward,
+    request: &HttpRequest,
+    destination: &Destination,
+) -> Handle {
+    session.line(&format!("Handling connection for {}", forward.listener.port));
+
+    let request = HttpRequest { port: forward.remote, ..request.clone() };
+    let tunnel = Tunnel { destination: destination.clone(), request };
+    session.start_system_call(SystemCall::Tunnel(Box::new(tunnel)))
+}
+
+/// A line in klog's format.
+fn log_error(session: &mut Session<'_>, forward: Forward, why: &str) -> Result<(), Failure> {
+    let Answer::Number(pid) = session.system_call(SystemCall::ProcessId)? else {
+        unreachable!("every process has an ID")
+    };
+
+    let local = forward.listener.port;
+    let error = format!("an error occurred forwarding {local} -> {}: {why}", forward.remote);
+    let text = format!("\"Unhandled Error\" err={error:?}");
+    let line = klog::line('E', session.now(), pid as u32, LOG_PLACE, &text);
+    session.err_line(&line);
+    Ok(())
 }

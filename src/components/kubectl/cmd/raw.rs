@@ -25,14 +25,6 @@ pub(super) enum Write {
 }
 
 impl Write {
-    fn command(self) -> &'static str {
-        match self {
-            Self::Create => "create",
-            Self::Replace => "replace",
-            Self::Delete => "delete",
-        }
-    }
-
     fn method(self) -> &'static str {
         match self {
             Self::Create => "POST",
@@ -54,9 +46,7 @@ pub(super) fn get(session: &mut Session<'_>, flags: &GetFlags, uri: &str) -> Res
     }
     validate(flags.output.get(), uri)?;
 
-    if session.is_process()
-        && let Some(body) = super::process::proxy::get_through_proxy(session, uri)?
-    {
+    if let Some(body) = super::proxy::get_through_proxy(session, uri)? {
         session.out(&body);
         return Ok(());
     }
@@ -77,11 +67,6 @@ pub(super) fn write(
     files: &FileFlags,
     output: Option<&str>,
 ) -> Result<(), Failure> {
-    // Such lines have failed in saved attempts, and must go on failing.
-    if !session.is_process() {
-        return Err(Failure::not_modelled(&format!("{} --raw", write.command())));
-    }
-
     let file = match files.filename.split()[..] {
         [] if write == Write::Delete => None,
         [file] if file.starts_with("http://") || file.starts_with("https://") => {

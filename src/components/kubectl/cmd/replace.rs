@@ -4,14 +4,14 @@
 
 use serde_json::json;
 
-use podlab_apiserver::{Body, Verb};
+use podlab_apiserver::{Body, DeleteOptions, Reason, Verb};
 use podlab_engine::SimDuration;
-use podlab_model::Meta;
+use podlab_model::{Meta, ObjectKey};
 use podlab_printers::manifest as printed;
 
-use super::apply::with_last_applied;
-use super::process;
+use super::apply::{LAST_APPLIED, with_last_applied};
 use super::raw::{self, Write};
+use super::{create, delete};
 use crate::failure::Failure;
 use crate::flags::{Text, flags};
 use crate::json::text_at;
@@ -19,18 +19,22 @@ use crate::manifests::{FileFlags, Manifest, ValidateFlag};
 use crate::output::{self, DryRun, DryRunFlag, OutputFlag};
 use crate::session::{Session, into_object};
 
+/// How long the objects may take to go, without `--timeout`.
+const TIMEOUT: SimDuration = SimDuration::from_secs(5 * 60);
+const POLL_PERIOD: SimDuration = SimDuration::from_secs(1);
+
 flags! {
     pub(crate) struct ReplaceFlags {
-        pub(super) files: FileFlags,
-        pub(super) output: OutputFlag,
-        pub(super) dry_run: DryRunFlag,
-        pub(super) validate: ValidateFlag,
-        pub(super) save_config: bool,
-        pub(super) force: bool,
-        pub(super) grace_period: Option<i64>,
-        pub(super) timeout: Option<SimDuration>,
-        pub(super) cascade: Text => "background",
-        pub(super) wait: bool,
+        files: FileFlags,
+        output: OutputFlag,
+        dry_run: DryRunFlag,
+        validate: ValidateFlag,
+        save_config: bool,
+        force: bool,
+        grace_period: Option<i64>,
+        timeout: Option<SimDuration>,
+        cascade: Text => "background",
+        wait: bool,
         field_manager: Text,
         subresource: Text,
         raw: Text,
@@ -38,11 +42,7 @@ flags! {
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &ReplaceFlags) -> Result<(), Failure> {
-    if session.is_process() {
-        process::replace::validate(flags)?;
-    } else {
-        validate_without_process(flags)?;
-    }
+    validate(flags)?;
     if let Some(uri) = flags.raw.non_empty() {
         return raw::write(session, Write::Replace, uri, &flags.files, flags.output.get());
     }
@@ -54,7 +54,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ReplaceFlags) -> Result<(),
         session.set_field_manager(manager);
     }
     if flags.force {
-        return process::replace::force(session, flags);
+        return force(session, flags);
     }
 
     let (manifests, mut failures) = flags.files.manifests(session, None)?;
@@ -65,24 +65,19 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ReplaceFlags) -> Result<(),
     Failure::aggregate(failures)
 }
 
-/// Lines with these flags have failed in saved attempts, and must go on failing.
-fn validate_without_process(flags: &ReplaceFlags) -> Result<(), Failure> {
-    if !flags.files.are_given() {
-        return Err(Failure::usage("replace", "Must specify --filename to replace"));
-    }
-
-    let refused = [
-        ("force", flags.force),
-        ("grace-period", flags.grace_period.is_some()),
-        ("timeout", flags.timeout.is_some()),
-        ("cascade", flags.cascade.is_given()),
-        ("wait", flags.wait),
-        ("field-manager", flags.field_manager.is_given()),
-    ];
-    match refused.into_iter().find(|(_, is_given)| *is_given) {
-        Some((name, _)) => Err(Failure::not_modelled(&format!("replace --{name}"))),
-        None => Ok(()),
-    }
+fn validate(flags: &ReplaceFlags) -> Result<(), Failure> {
+    let message = if !flags.files.are_given() {
+        "must specify one of -f and -k"
+    } else if flags.force && flags.dry_run.parse()? != DryRun::None {
+        "--dry-run can not be used when --force is set"
+    } else if !flags.force && flags.grace_period.is_some_and(|seconds| seconds >= 0) {
+        "--grace-period must have --force specified"
+    } else if !flags.force && timeout(flags).is_some() {
+        "--timeout must have --force specified"
+    } else {
+        return Ok(());
+    };
+    Err(Failure::client(message))
 }
 
 fn replace(
@@ -97,7 +92,7 @@ fn replace(
 
     // An object that was applied keeps its annotation up to date, so that the next apply merges
     // well.
-    let has_config = live.annotation(super::apply::LAST_APPLIED).is_some();
+    let has_config = live.annotation(LAST_APPLIED).is_some();
     let mut value = manifest.value.clone();
     if flags.save_config || has_config {
         value = with_last_applied(&value);
@@ -115,4 +110,87 @@ fn replace(
         value = printed::value(&into_object(session.call(request.body(Body::Manifest(value)))?)?);
     }
     output::print_changed(session, &format, key.kind, &value, "replaced", dry_run)
+}
+
+/// `--force`: deletes the objects, waits until they are gone, and creates them.
+fn force(session: &mut Session<'_>, flags: &ReplaceFlags) -> Result<(), Failure> {
+    let format = flags.output.format()?;
+    let validation = flags.validate.parse()?;
+    let grace_period = flags.grace_period.filter(|seconds| *seconds >= 0);
+    let options = DeleteOptions {
+        // Unlike `delete --force`, it never skips the grace period.
+        grace_period_seconds: grace_period.map(|seconds| seconds.max(1)),
+        propagation: delete::propagation(&flags.cascade)?,
+        ..DeleteOptions::default()
+    };
+
+    let (manifests, mut failures) = flags.files.manifests(session, None)?;
+    if manifests.is_empty() && failures.is_empty() {
+        return Err(Failure::client("no objects passed to replace"));
+    }
+
+    session.each(&manifests, &mut failures, |session, manifest| {
+        let key = manifest.key();
+        match session.write(Verb::Delete, &key, Body::Delete(options.clone()), false) {
+            Ok(_) => {
+                session.line(&delete::deleted_line(flags.output.get(), &key, None, DryRun::None))
+            }
+            Err(failure) if failure.is(Reason::NotFound) => {}
+            Err(failure) => return Err(failure.with_source("deleting", &manifest.source)),
+        }
+        Ok(())
+    })?;
+    Failure::aggregate(std::mem::take(&mut failures))?;
+
+    let waits_by_watch = flags.wait || flags.grace_period == Some(0);
+    session.try_each(&manifests, |session, manifest| {
+        let key = manifest.key();
+        if waits_by_watch {
+            let deadline = session.deadline(timeout(flags));
+            delete::wait_deleted(session, &key, "", deadline)?;
+        }
+        poll_until_gone(session, &key, timeout(flags).unwrap_or(TIMEOUT))
+    })?;
+
+    session.each(&manifests, &mut failures, |session, manifest| {
+        let mut value = manifest.value.clone();
+        if flags.save_config || value["metadata"]["annotations"].get(LAST_APPLIED).is_some() {
+            create::check_shape(&value)?;
+            value = with_last_applied(&value);
+        }
+        create::clear_resource_version(&mut value);
+
+        let mut request = session.request(Verb::Create, manifest.kind, &manifest.namespace);
+        request.options.field_validation = validation;
+        let created = into_object(session.call(request.body(Body::Manifest(value)))?)?;
+        let value = printed::value(&created);
+        output::print_changed(session, &format, manifest.kind, &value, "replaced", DryRun::None)
+    })?;
+    Failure::aggregate(failures)
+}
+
+fn timeout(flags: &ReplaceFlags) -> Option<SimDuration> {
+    flags.timeout.filter(|timeout| *timeout != SimDuration::ZERO)
+}
+
+/// It asks for the name and not for the UID, so it waits in vain if a controller is quicker.
+fn poll_until_gone(
+    session: &mut Session<'_>,
+    key: &ObjectKey,
+    timeout: SimDuration,
+) -> Result<(), Failure> {
+    let start = session.now();
+    session.restore_checkpoint::<()>();
+
+    loop {
+        match session.get(key) {
+            Err(failure) if failure.is(Reason::NotFound) => return Ok(()),
+            Err(failure) => return Err(failure),
+            Ok(_) if session.now().since(start) >= timeout => {
+                return Err(Failure::client("context deadline exceeded"));
+            }
+            Ok(_) => session.sleep(POLL_PERIOD)?,
+        }
+        session.save_checkpoint(&());
+    }
 }

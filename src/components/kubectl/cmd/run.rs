@@ -4,19 +4,15 @@
 
 use serde_json::{Value, json};
 
-use podlab_apiserver::{Body, DeleteOptions, Verb};
 use podlab_engine::SimDuration;
 use podlab_model::patch::{Schema, apply_json, apply_merge, apply_strategic};
 use podlab_model::{Kind, ObjectKey, Pod, yaml};
 
 use super::attach::TerminalFlags;
+use super::attachment::Attachment;
 use super::create::{self, CreateFlags};
-use super::debug;
-use super::process::run::Attachment;
-use crate::commands::warn_ignored;
 use crate::failure::Failure;
 use crate::flags::{Args, List, Text, flags};
-use crate::journal::Arrival;
 use crate::json::text_at;
 use crate::output;
 use crate::session::Session;
@@ -48,9 +44,6 @@ flags! {
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &RunFlags) -> Result<(), Failure> {
-    if flags.pod_running_timeout.is_some() && !session.is_process() {
-        warn_ignored(session, "pod-running-timeout");
-    }
     if !flags.image.is_given() {
         return Err(Failure::client("required flag(s) \"image\" not set"));
     }
@@ -93,12 +86,10 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &RunFlags) -> Result<(), Fai
         pod = apply_overrides(&pod, text, flags.override_type.get().unwrap_or("merge"))?;
     }
 
-    if attaches && session.is_process() {
-        return run_in_process(session, flags, name, pod);
-    }
     if attaches {
-        return run_attached(session, flags, pod);
+        return run_attached(session, flags, name, pod);
     }
+
     // The Pod is created before the Service but printed after it.
     let created = create::create_object(session, &flags.create, Kind::Pod, pod, None)?;
     if flags.expose {
@@ -131,13 +122,14 @@ fn expose(session: &mut Session<'_>, flags: &RunFlags, name: &str) -> Result<(),
         service["spec"]["selector"] = labels;
     }
     create::submit(session, &flags.create, Kind::Service, service, None)?;
-    if session.is_process() && flags.create.output.get() == Some("yaml") {
+    if flags.create.output.get() == Some("yaml") {
         session.line("---");
     }
     Ok(())
 }
 
-fn run_in_process(
+/// Creates the Pod and attaches to it; with `--rm`, deletes it afterwards.
+fn run_attached(
     session: &mut Session<'_>,
     flags: &RunFlags,
     name: &str,
@@ -164,61 +156,6 @@ fn run_in_process(
         removed: created.filter(|_| flags.rm).collect(),
     };
     attachment.run(session, &key)
-}
-
-/// Creates the Pod and attaches to it; with `--rm`, deletes it afterwards.
-fn run_attached(session: &mut Session<'_>, flags: &RunFlags, pod: Value) -> Result<(), Failure> {
-    // A Pod that always restarts never ends, so there is no exit code to wait for.
-    let ends = matches!(pod["spec"]["restartPolicy"].as_str(), Some("Never" | "OnFailure"));
-    let container = text_at(&pod, "/spec/containers/0/name").to_owned();
-    let namespace = session.namespace();
-    let created = create::create_object(session, &flags.create, Kind::Pod, pod, None)?;
-    // The name is read from the response, since `--overrides` may have changed it.
-    let key = ObjectKey::new(Kind::Pod, namespace.clone(), text_at(&created, "/metadata/name"));
-
-    let terminal = TerminalFlags { stdin: flags.stdin, tty: flags.tty, quiet: flags.quiet };
-    let mut outcome = debug::attach_when_ready(session, &terminal, &key, &container);
-    if outcome.is_ok() && ends && !flags.leave_stdin_open {
-        outcome = wait_for_exit(session, &key);
-    }
-
-    // With `--rm`, the Pod is deleted even if its command has failed.
-    if !flags.rm {
-        return outcome;
-    }
-
-    let request = session.request(Verb::Delete, Kind::Pod, &namespace).named(key.name.clone());
-    session.call(request.body(Body::Delete(DeleteOptions::default())))?;
-    if !flags.quiet {
-        session.line(&format!("pod \"{}\" deleted from {namespace} namespace", key.name));
-    }
-    outcome
-}
-
-/// Waits until the Pod terminates and exits with its container's exit code.
-fn wait_for_exit(session: &mut Session<'_>, key: &ObjectKey) -> Result<(), Failure> {
-    let watch = session.watch_object(key, None)?;
-    loop {
-        let (_, arrival) = session.next(&[watch])?;
-        let Arrival::Events(events) = &*arrival else { return Ok(()) };
-
-        // Of a batch of events, only the latest state matters.
-        let Some(pod) = events.iter().rev().find_map(|event| event.object.get::<Pod>()) else {
-            continue;
-        };
-        if !pod.is_terminal() {
-            continue;
-        }
-
-        let statuses = pod.status.expanded().container_statuses.iter().flatten();
-        let terminated = statuses
-            .filter_map(|status| status.state.as_ref()?.terminated.as_ref())
-            .find(|terminated| terminated.exit_code != 0);
-        let Some(terminated) = terminated else { return Ok(()) };
-        let reason = terminated.reason.as_deref().unwrap_or_default();
-        session.err_line(&format!("pod {}/{} terminated ({reason})", key.namespace, key.name));
-        return Err(Failure::Exit(terminated.exit_code));
-    }
 }
 
 fn build_pod(flags: &RunFlags, name: &str, image: &str) -> Result<Value, Failure> {

@@ -1,7 +1,8 @@
 //! The rows of `kubectl config` in the command table.
 
 use super::{CommandSpec, help};
-use crate::cmd::config::{credentials, entries, in_memory, names, property, show};
+use crate::cmd::config::{credentials, entries, names, property, show};
+use crate::failure::Failure;
 use crate::flags::{Args, FlagSet};
 use crate::kubeconfig::Source;
 
@@ -17,7 +18,7 @@ macro_rules! config_command {
             run: |session, parsed| match &session.defaults().kubeconfig.source {
                 Source::Files(Ok(files)) => $run(session, files, &<$flags>::from_parsed(parsed)),
                 Source::Files(Err(error)) => Err(error.failure()),
-                _ => in_memory::run($path, session, parsed),
+                _ => Err(Failure::not_modelled("kubectl config without a kubeconfig file")),
             },
         }
     };

@@ -7,7 +7,7 @@ use std::fmt::Display;
 use podlab_engine::Sort;
 use podlab_model::suggest::edit_distance;
 
-use super::cmd::process::{complete, plugin};
+use super::cmd::{complete, plugin};
 use super::failure::Failure;
 use super::flags::{FlagSet, FlagSpec, Flags, Name};
 use super::session::Session;
@@ -18,7 +18,7 @@ mod create_table;
 pub(crate) mod global;
 pub(crate) mod help;
 pub(crate) mod manual;
-mod process_table;
+mod other_table;
 pub(crate) mod real_flags;
 mod table;
 
@@ -96,7 +96,7 @@ use command;
 /// All runnable commands, in the order of `kubectl --help`.
 pub(crate) fn all_commands() -> impl Iterator<Item = &'static CommandSpec> {
     let tables =
-        [create_table::COMMANDS, table::COMMANDS, config_table::COMMANDS, process_table::COMMANDS];
+        [create_table::COMMANDS, table::COMMANDS, config_table::COMMANDS, other_table::COMMANDS];
     tables.into_iter().flatten()
 }
 
@@ -143,11 +143,7 @@ const READ_ONLY_COMMANDS: &[&str] = &[
 /// Runs the command that `line` names.
 pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
     let words = words::split(line)?;
-    if crate::ssh::is_ssh(line) {
-        return crate::ssh::run(&words, session);
-    }
-
-    if session.is_process() && words.first().is_some_and(|word| complete::is_request(word)) {
+    if words.first().is_some_and(|word| complete::is_request(word)) {
         return complete::run(session, &words);
     }
 
@@ -162,7 +158,7 @@ pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
         session.out(&help::for_path(&path[1..].join(" ")));
         return Ok(());
     }
-    if NOT_MODELLED.contains(&first.as_str()) || needs_process(first) && !session.is_process() {
+    if NOT_MODELLED.contains(&first.as_str()) {
         return Err(Failure::not_modelled(&format!("kubectl {first}")));
     }
 
@@ -175,7 +171,7 @@ pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
     }
 
     let Some((command, depth)) = found else {
-        let may_be_plugin = session.is_process() && names().all(|name| name != first);
+        let may_be_plugin = names().all(|name| name != first);
         return match may_be_plugin.then(|| plugin::run(session, &words)).transpose()?.flatten() {
             Some(code) => Err(Failure::Exit(code)),
             None => report_unknown_command(session, &path),
@@ -185,17 +181,12 @@ pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
     let words: Vec<String> = path[depth..].iter().cloned().chain(rest).collect();
     match run_command(session, command, &words) {
         // For `diff`, the exit code 1 means that there are differences.
-        Err(failure) if session.is_process() && command.path == "diff" => match failure {
+        Err(failure) if command.path == "diff" => match failure {
             Failure::Exit(_) => Err(failure),
             _ => Err(session.fail_with_code(&failure, 2)),
         },
         result => result,
     }
-}
-
-/// Whether the commands with this first word exist only on a machine.
-pub(crate) fn needs_process(name: &str) -> bool {
-    process_table::COMMANDS.iter().any(|command| command.path.split(' ').next() == Some(name))
 }
 
 fn run_command(
@@ -218,7 +209,7 @@ fn run_command(
     }
 
     let verb = command.path.split(' ').next().unwrap_or_default();
-    if session.is_process() && NAMED_MANAGERS.contains(&verb) {
+    if NAMED_MANAGERS.contains(&verb) {
         session.set_field_manager(&format!("kubectl-{verb}"));
     }
 

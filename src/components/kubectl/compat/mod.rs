@@ -4,6 +4,7 @@
 
 pub(crate) mod flags;
 mod helpers;
+pub mod ssh;
 pub mod verbs;
 
 use podlab_client::Incoming;

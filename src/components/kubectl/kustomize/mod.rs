@@ -19,7 +19,7 @@ use podlab_engine::{Sort, SortedMap, SortedSet};
 use podlab_model::{Kind, yaml};
 use serde_json::Value;
 
-use crate::cmd::process::url;
+use crate::cmd::url;
 use crate::failure::Failure;
 use crate::flags::Args;
 use crate::session::Session;
@@ -296,7 +296,7 @@ pub(crate) fn build(session: &mut Session<'_>, path: &str) -> Result<Vec<Value>,
         };
 
         let Builder { warnings, missing, .. } = builder;
-        let may_fetch = session.is_process() && downloads.len() < DOWNLOADS_MAX;
+        let may_fetch = downloads.len() < DOWNLOADS_MAX;
         let Some(name) = missing.filter(|_| may_fetch) else { break (built, warnings, reader) };
 
         let scheme = if name.contains("://") { "" } else { "https://" };

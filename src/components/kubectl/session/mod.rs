@@ -234,10 +234,6 @@ impl<'r> Session<'r> {
         handle
     }
 
-    pub(crate) fn ssh(&mut self, request: crate::ssh::SshRequest) -> Handle {
-        self.issue(|id| Step::Ssh { id, request })
-    }
-
     pub fn timer(&mut self, after: SimDuration) -> Handle {
         self.issue(|id| Step::Timer { id, after })
     }

@@ -11,12 +11,6 @@ use crate::journal::{Arrival, Handle};
 use crate::system::{Answer, JoinedInput, SystemCall};
 
 impl Session<'_> {
-    /// Whether kubectl runs on a machine. Otherwise it has only its workspace, and behaves as it
-    /// did when saved attempts were typed.
-    pub(crate) fn is_process(&self) -> bool {
-        self.journal.is_process
-    }
-
     pub(crate) fn set_field_manager(&mut self, name: &str) {
         self.field_manager = Some(name.into());
     }
@@ -29,7 +23,6 @@ impl Session<'_> {
 
     /// Makes a call without waiting for its answer.
     pub(crate) fn start_system_call(&mut self, call: SystemCall) -> Handle {
-        assert!(self.is_process(), "only a process has a machine");
         self.issue(|id| Step::System { id, call })
     }
 

@@ -1,26 +1,23 @@
-//! Carries a text to the editor and back, for `kubectl edit` and for the learner's files.
+//! Saves a text that was edited outside the app.
 
 use podlab_engine::SimDuration;
 
 use super::ui::Ui;
 use crate::screen::ScreenName;
-use crate::screen::editor::Editor;
 use crate::screen::ui_command::{EditResult, EditTarget};
 use crate::state::active_session::ActiveSession;
 use crate::theme::Meaning;
 
-/// Opens the editor that a `kubectl edit` waits for.
-pub(super) fn open_if_awaited(ui: &mut Ui) {
-    // In somebody else's paused session, that editor is theirs.
-    if ui.stack.has(ScreenName::Editor) || ui.attempts.is_viewing && !ui.is_running() {
-        return;
-    }
+/// An attempt of version 1 may end inside `kubectl edit`, whose editor the app no longer has. It had
+/// saved nothing, so the edit is cancelled when the attempt goes on.
+pub(super) fn cancel_if_awaited(ui: &mut Ui) {
+    let Some(number) = ui.last_invocation().filter(|_| !ui.attempts.is_viewing) else { return };
+    let Some(ActiveSession { session, .. }) = &mut ui.active else { return };
 
-    let Some(number) = ui.last_invocation() else { return };
-    let invocation = ui.session().and_then(|session| session.cluster().invocation(number));
-    if let Some(text) = invocation.and_then(|invocation| invocation.editing()) {
-        let editor = Editor::new(EditTarget::Invocation(number), text, ui.theme);
-        ui.stack.push(Box::new(editor));
+    let is_awaited = session.cluster().invocation(number).is_some_and(|it| it.editing().is_some());
+    if is_awaited && !session.is_in_the_past() {
+        session.finish_edit(number, None);
+        session.run_for(SimDuration::from_micros(1));
     }
 }
 
@@ -37,12 +34,7 @@ pub(super) fn finish(ui: &mut Ui, edited: EditResult) {
     let Some(ActiveSession { session, .. }) = &mut ui.active else { return };
 
     match (edited.target, edited.text) {
-        (EditTarget::Invocation(number), text) => {
-            session.finish_edit(number, text);
-            // Lets kubectl handle the edit, before the app checks again whether it waits for an
-            // editor.
-            session.run_for(SimDuration::from_micros(1));
-        }
+        (EditTarget::Invocation(number), text) => session.finish_edit(number, text),
         (EditTarget::File(name), Some(text)) => {
             session.save_on_workstation(&name, &text);
             let text = format!("{} {name}", ui.locale.text("said-written"));

@@ -14,7 +14,7 @@
 //! | `burst` `early_command` | keys that turn out to be a paste, or a command for the prompt |
 //! | `shell` | types into the workstation's terminals, and gives them their size |
 //! | `task_hosts` | follows the learner from host to host in an exam |
-//! | `editing` | carries the text of an earlier version's `kubectl edit` to the editor and back |
+//! | `editing` | saves a text that was edited outside the app |
 //! | `class` `class_sync` `class_command` | enters a class; follows its server; carries out the class's menu |
 //! | `layout` `frame` | where the bars and screens are; draws them |
 //! | [`author_pane`] | the parts of the goal, for the author of a lesson |

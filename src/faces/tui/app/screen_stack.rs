@@ -38,10 +38,6 @@ impl ScreenStack {
         self.screens.len() > VIEW_DEPTH
     }
 
-    pub(super) fn has(&self, name: ScreenName) -> bool {
-        self.screens.iter().any(|screen| screen.name() == name)
-    }
-
     /// The text of the editor, if that is in front.
     pub(super) fn edited_text(&self) -> Option<String> {
         self.front().unsaved_edit()?.text

@@ -332,7 +332,7 @@ impl Ui {
             self.save_progress();
         }
         self.save_attempt(0);
-        editing::open_if_awaited(self);
+        editing::cancel_if_awaited(self);
     }
 
     pub(crate) fn show(&mut self, view: View) {

@@ -3,13 +3,8 @@
 use super::chord::{ctrl, key};
 use super::entry::{Entry, Scope, entry, risky};
 use crate::action::Action;
-use crate::event::{KeyCode, KeyEvent, KeyModifiers};
+use crate::event::KeyCode;
 use crate::screen_name::ScreenName as S;
-
-/// A key that the text area handles itself.
-fn of_editor(letter: char) -> Action {
-    Action::Key(KeyEvent::new(KeyCode::Char(letter), KeyModifiers::CONTROL))
-}
 
 pub(super) fn typing() -> Vec<Entry> {
     let lines = Scope::On(&[S::Command, S::Filter]);
@@ -41,11 +36,6 @@ pub(super) fn typing() -> Vec<Entry> {
         entry(ctrl('l'), Action::Wide, "key-clear", prompt, 7),
         risky(ctrl('s'), Action::Save, "key-save", editor, 0),
         entry(key(KeyCode::Esc), Action::Back, "key-give-up", editor, 0),
-        entry(ctrl('g'), Action::NextPane, "key-story", editor, 1),
-        // Browsers keep this one for themselves.
-        entry(ctrl('t'), Action::NextPane, "key-story", editor, 9),
-        entry(ctrl('k'), of_editor('k'), "key-cut-line", editor, 2),
-        entry(ctrl('u'), of_editor('u'), "key-undo", editor, 3),
         entry(ctrl('c'), Action::Interrupt, "key-give-up", editor, 9),
     ]
 }

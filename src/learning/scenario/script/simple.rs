@@ -3,7 +3,7 @@
 use podlab_cluster::workstation::HOME;
 use podlab_engine::SimDuration;
 use podlab_guest_words::parse_duration;
-use podlab_kubectl::ssh::is_ssh;
+use podlab_kubectl::words::is_ssh;
 use podlab_kubectl::words::{self, quoted};
 
 use crate::command::{Command, expand_pods};

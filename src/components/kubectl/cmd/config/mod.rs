@@ -4,7 +4,6 @@
 
 pub(crate) mod credentials;
 pub(crate) mod entries;
-pub(crate) mod in_memory;
 pub(crate) mod names;
 pub(crate) mod property;
 pub(crate) mod show;

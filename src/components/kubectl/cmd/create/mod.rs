@@ -145,7 +145,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &FromFileFlags) -> Result<()
             value = with_last_applied(&value);
         }
         if dry_run != DryRun::Client {
-            clear_resource_version(session, &mut value);
+            clear_resource_version(&mut value);
             let mut request = session.request(Verb::Create, manifest.kind, &manifest.namespace);
             request.options.dry_run = dry_run == DryRun::Server;
             request.options.field_validation = validation;
@@ -255,10 +255,8 @@ pub(crate) fn create_object(
 
 /// The server refuses to create an object that has one, as those from `get -o yaml` do.
 /// Source: `resource.Helper.CreateWithOptions`.
-pub(super) fn clear_resource_version(session: &Session<'_>, value: &mut Value) {
-    if let Some(metadata) = value.get_mut("metadata").and_then(Value::as_object_mut)
-        && session.is_process()
-    {
+pub(super) fn clear_resource_version(value: &mut Value) {
+    if let Some(metadata) = value.get_mut("metadata").and_then(Value::as_object_mut) {
         metadata.remove("resourceVersion");
     }
 }

@@ -6,7 +6,7 @@ use podlab_engine::Sort;
 use podlab_model::core::Service;
 use podlab_model::{Kind, Pod};
 
-use crate::cmd::process::ports;
+use crate::cmd::ports;
 use crate::cmd::{containers, target_pods};
 use crate::commands::CommandSpec;
 use crate::completion::{self, Arguments};

@@ -23,7 +23,11 @@ const REDIRECTS_MAX: usize = 10;
 pub(crate) fn fetch(session: &mut Session<'_>, url: &str) -> Result<Arc<str>, Failure> {
     let mut result = follow_redirects(session, url);
     for _ in 1..ATTEMPTS {
-        if result.as_ref().is_ok_and(|response| response.status < 500) {
+        let is_passing = match &result {
+            Ok(response) => response.status >= 500,
+            Err(failure) => failure.is(Reason::NoConnection),
+        };
+        if !is_passing {
             break;
         }
         session.sleep(RETRY_PAUSE)?;
@@ -45,7 +49,7 @@ fn follow_redirects(session: &mut Session<'_>, first: &str) -> Result<HttpRespon
         let response = match session.system_call(SystemCall::Fetch(url.clone()))? {
             Answer::Response(response) => response,
             Answer::Unreachable(why) => return Err(no_connection(&why)),
-            _ => unreachable!("a URL was fetched"),
+            _ => return Err(Failure::not_modelled("reading manifests from the network")),
         };
 
         match response.header("location").filter(|_| (300..400).contains(&response.status)) {

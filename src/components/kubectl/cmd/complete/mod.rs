@@ -16,8 +16,7 @@ use crate::failure::Failure;
 use crate::flags::{Args, Flags};
 use crate::session::Session;
 
-const BASH_SCRIPT: &str =
-    include_str!("../../../../../../assets/workstation/kubectl-completion.bash");
+const BASH_SCRIPT: &str = include_str!("../../../../../assets/workstation/kubectl-completion.bash");
 
 const REQUEST: &str = "__complete";
 

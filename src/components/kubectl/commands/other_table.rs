@@ -1,7 +1,7 @@
-//! The commands that exist only where kubectl is a process of a machine.
+//! The rows of the command table that concern kubectl's own machine.
 
 use super::{CommandSpec, command};
-use crate::cmd::process::{complete, options, plugin, proxy};
+use crate::cmd::{complete, options, plugin, proxy};
 use crate::flags::{Args, FlagSet};
 
 pub(super) static COMMANDS: &[CommandSpec] = &[
