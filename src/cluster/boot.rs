@@ -363,10 +363,15 @@ impl Cluster {
         };
         let config = Arc::new(config);
 
+        let mut kubelet = Kubelet::new(Arc::clone(&config));
+        if !manifests.is_empty() {
+            podlab_kubelet::probe::control_plane::presume_started(&mut kubelet);
+        }
+
         let node = ClusterNode {
             name: name.into(),
             actor,
-            kubelet: Kubelet::new(Arc::clone(&config)),
+            kubelet,
             config,
             machine,
             is_on: true,

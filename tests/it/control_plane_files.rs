@@ -266,3 +266,54 @@ fn only_the_super_administrator_needs_no_authorizer() {
     let script = "kubectl --kubeconfig super-admin.conf get namespace default -o name";
     assert_eq!(on_master(&mut cluster, script), "namespace/default\n");
 }
+
+/// The columns READY and RESTARTS of a component's Pod on master-1.
+fn readiness_and_restarts(cluster: &mut Cluster, component: &str) -> String {
+    let pod = format!("kubectl -n kube-system get pod {component}-master-1 --no-headers");
+    sh(cluster, &format!("{pod} | awk '{{printf \"%s %s\", $2, $4}}'"))
+}
+
+#[test]
+fn a_component_that_loses_the_api_exits_and_is_restarted_with_a_back_off() {
+    let mut cluster = cluster();
+    let outage = "mv manifests/kube-apiserver.yaml .; sleep 14; mv kube-apiserver.yaml manifests";
+    on_master(&mut cluster, outage);
+    wait(&mut cluster, 40);
+
+    for component in ["kube-scheduler", "kube-controller-manager"] {
+        assert_eq!(readiness_and_restarts(&mut cluster, component), "1/1 1");
+        let log = format!("kubectl -n kube-system logs --previous {component}-master-1");
+        assert!(sh(&mut cluster, &log).contains("eaderelection lost"));
+    }
+
+    let running = on_master(&mut cluster, &format!("{outage}; crictl ps -q --name scheduler"));
+    assert_eq!(running, "", "the second restart waits");
+    wait(&mut cluster, 40);
+    assert_eq!(readiness_and_restarts(&mut cluster, "kube-scheduler"), "1/1 2");
+}
+
+#[test]
+fn a_restarted_component_is_ready_when_its_startup_probe_has_passed() {
+    let mut cluster = cluster();
+    assert_eq!(readiness_and_restarts(&mut cluster, "kube-scheduler"), "1/1 0");
+
+    on_master(&mut cluster, "restart kube-scheduler; sleep 5");
+    assert_eq!(readiness_and_restarts(&mut cluster, "kube-scheduler"), "0/1 1");
+    wait(&mut cluster, 10);
+    assert_eq!(readiness_and_restarts(&mut cluster, "kube-scheduler"), "1/1 1");
+}
+
+#[test]
+fn an_api_server_without_etcd_becomes_unready_and_then_fails_its_liveness_probe() {
+    let mut cluster = booted_with(3, 1, 30, |spec| spec.control_plane_nodes = true);
+    on_master(&mut cluster, "mv manifests/etcd.yaml .; sleep 30");
+    assert_eq!(readiness_and_restarts(&mut cluster, "kube-apiserver"), "0/1 0");
+
+    wait(&mut cluster, 60);
+    assert_eq!(readiness_and_restarts(&mut cluster, "kube-apiserver"), "0/1 1");
+
+    on_master(&mut cluster, "mv etcd.yaml manifests; sleep 30");
+    assert_eq!(readiness_and_restarts(&mut cluster, "kube-apiserver"), "1/1 1");
+    let events = sh(&mut cluster, "kubectl -n kube-system get events");
+    assert!(events.contains("Liveness probe failed: HTTP probe failed with statuscode: 500"));
+}

@@ -1,10 +1,54 @@
-//! What the API server says of itself: its health and its metrics.
+//! What the components say of themselves: their health, and the metrics of the API server.
 
 use podlab_apiserver::endpoints::query::Query;
-use podlab_engine::Sort;
+use podlab_engine::{CauseId, Sort};
+use podlab_kubelet::probe::control_plane::{self as probes, ControlPlaneHealth, Health};
 
 use super::discovery;
+use super::node::ControlPlaneNode;
+use crate::fault::ComponentName;
+use crate::index::ControlPlaneIndex;
 use crate::state::Cluster;
+
+/// Tells the kubelet of a control plane node what its probes would be answered, if that has changed.
+pub(super) fn report_to_kubelet(cluster: &mut Cluster, host: ControlPlaneIndex) {
+    let Some(index) = cluster.machine_of(host) else { return };
+    let node = &cluster.nodes[index];
+    let health = health_of(&cluster.control_plane[host]);
+
+    if cluster.actors[node.actor].is_up && probes::awaits_report(&node.kubelet, health) {
+        cluster.with_kubelet(index, CauseId::NONE, |kubelet, host, ctx| {
+            probes::report(kubelet, health, host, ctx)
+        });
+    }
+}
+
+fn health_of(node: &ControlPlaneNode) -> ControlPlaneHealth {
+    // etcd's `/readyz` and the API server's check `etcd` both make a linearizable read.
+    let can_read = node.is_etcd_running() && node.etcd.leader().is_some();
+
+    let etcd = match (node.is_etcd_running(), can_read) {
+        (false, _) => Health::Silent,
+        (true, false) => Health::Unready,
+        (true, true) => Health::Serving,
+    };
+    let api_server = if !node.is_server_running() {
+        Health::Silent
+    } else if node.server.readyz(can_read).is_ok() {
+        Health::Serving
+    } else if node.server.livez(can_read).is_ok() {
+        Health::Unready
+    } else {
+        Health::Failing
+    };
+    // A scheduler that runs on after a failed start cannot reach the API, so its caches never sync.
+    let scheduler = match node.blame(ComponentName::KubeScheduler) {
+        Some(_) => Health::Unready,
+        None => Health::Serving,
+    };
+
+    ControlPlaneHealth { etcd, api_server, scheduler }
+}
 
 impl Cluster {
     /// The body of `/metrics`, from the first running API server.

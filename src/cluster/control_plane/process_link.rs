@@ -12,6 +12,7 @@ use podlab_model::time;
 
 use super::Etcd;
 use super::etcd_data::{self, DataError, Flags};
+use super::health;
 use super::launch::failure::{Failure, Form, klog};
 use super::launch::{Launch, Settings};
 use super::manifests::{self, manifest_file};
@@ -163,8 +164,8 @@ impl Cluster {
         }
 
         if component == ComponentName::Etcd {
-            // Stands for the API server's failing liveness probe, after which its clients connect
-            // elsewhere.
+            // **Simplified:** the clients of its API server connect elsewhere at once, and not only
+            // when that server has failed its liveness probe.
             self.transport().reset_connections(host);
         }
     }
@@ -199,6 +200,7 @@ impl Cluster {
         }
 
         self.supervise_encryption(host);
+        health::report_to_kubelet(self, host);
 
         // A member that was removed while it ran exits, and cannot start again with its data.
         let entry = &self.control_plane[host];
@@ -248,25 +250,16 @@ impl Cluster {
         }
     }
 
-    /// Ends the container of a scheduler or controller manager whose Lease another has taken, so
-    /// that the kubelet restarts it. **Simplified:** one that could not reach the API is restarted
-    /// in its container. The kubelet's back-off would leave saved attempts unsolved that were solved.
+    /// Ends the container of a scheduler or controller manager that has lost its Lease, so that the
+    /// kubelet restarts it.
     pub(crate) fn on_lease_lost(&mut self, component: ComponentName, host: ControlPlaneIndex) {
-        let entry = &self.control_plane[host];
-        let (is_replaced, caller, text) = match component {
-            ComponentName::KubeScheduler => (
-                entry.scheduler.1.has_seen_another_leader(),
-                "server.go:338",
-                "Leaderelection lost",
-            ),
-            _ => (
-                entry.manager.1.has_seen_another_leader(),
-                "controllermanager.go:440",
-                "leaderelection lost/stopped",
-            ),
+        let (caller, text) = match component {
+            ComponentName::KubeScheduler => ("server.go:338", "Leaderelection lost"),
+            _ => ("controllermanager.go:440", "leaderelection lost/stopped"),
         };
 
-        if is_replaced && let Some(placement) = self.nodes.find_component(&entry.name, component) {
+        let name = &self.control_plane[host].name;
+        if let Some(placement) = self.nodes.find_component(name, component) {
             let line = klog('E', caller, &format!("{text:?}"), self.now);
             self.machines().fail(placement, &line, 1);
         }

@@ -25,6 +25,7 @@ use crate::object_cache::ObjectCache;
 use crate::pod::pleg::Pleg;
 use crate::pod::recovery;
 use crate::pod::worker::{PodWorker, Source, Workers};
+use crate::probe::control_plane::Components;
 use crate::resources::admission::{self, Room};
 use crate::resources::allocation::{self, Refusal};
 use crate::resources::cpu_manager::CpuManager;
@@ -90,6 +91,7 @@ impl Kubelet {
             is_shutting_down: false,
             outage: None,
             log: Vec::new(),
+            control_plane: Components::default(),
         };
         Self {
             shared,

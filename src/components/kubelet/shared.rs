@@ -20,6 +20,7 @@ use crate::node::ipam::Ipam;
 use crate::object_cache::ObjectCache;
 use crate::pod::pleg::Pleg;
 use crate::probe::ProbeKind;
+use crate::probe::control_plane::Components;
 use crate::resources::admission::Room;
 use crate::resources::cpu_manager::CpuManager;
 use crate::runtime::Outage;
@@ -113,6 +114,7 @@ pub struct Shared {
     pub(crate) outage: Option<Box<Outage>>,
     /// What the journal has not taken yet.
     pub(crate) log: Vec<Line>,
+    pub(crate) control_plane: Components,
 }
 
 /// What a part of the kubelet can use during one call.

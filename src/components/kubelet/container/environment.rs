@@ -67,10 +67,8 @@ impl Environment<'_> {
         let pod = self.pod;
 
         // A container gets its variables only once, so it must not start with those of Services
-        // missing. A static Pod cannot wait, since it may be the API server. On a new machine it
-        // waits all the same: the API needs no container then, and saved attempts have that delay.
-        let is_urgent = static_pods::is_static(pod) && scope.machine.containers().next().is_some();
-        if !scope.shared.services.has_synced() && !is_urgent {
+        // missing. A static Pod cannot wait, since it may be the API server.
+        if !scope.shared.services.has_synced() && !static_pods::is_static(pod) {
             let text = "services have not yet been read at least once, cannot construct envvars";
             return Err(ConfigError::Invalid(text.to_owned()));
         }

@@ -103,9 +103,6 @@ impl PodWorker {
         }
 
         self.activity = Activity::Mounting;
-        if static_pods::is_control_plane(&self.pod) {
-            return self.try_mount(scope);
-        }
         self.timers().start_step_after(scope.shared.config.delays.mount, scope);
     }
 

@@ -15,7 +15,6 @@ use crate::pod::worker::{Activity, PodWorker, Stage, Step, Termination};
 use crate::probe::ProbeKind;
 use crate::resources::admission::Rejection;
 use crate::shared::Scope;
-use crate::static_pods;
 use crate::status::manager::SYNC_PERIOD;
 
 impl PodWorker {
@@ -151,7 +150,7 @@ impl PodWorker {
         scope.shared.cpus.release(self.pod.metadata.uid(), scope.machine);
         self.publish(scope);
         // The Pod leaves the API only after its volumes are unmounted.
-        if self.volumes.mounted.is_empty() || static_pods::is_control_plane(&self.pod) {
+        if self.volumes.mounted.is_empty() {
             self.unmount_and_delete(scope);
         } else if self.step_at.is_none() {
             let takes = scope.shared.config.delays.unmount;

@@ -1,19 +1,119 @@
 //! The probes that kubeadm gives the control plane. The container of a component only stands for
-//! it and does not listen, so its reply is worked out here. A probe that asks for its health is
-//! taken to pass and is not run, which spares an idle cluster most of its work.
+//! it and does not listen, so its reply is worked out here, from the health that the cluster reports.
+//!
+//! A probe that passes rests until that health changes, which spares an idle cluster most of its
+//! work.
 
 use std::net::IpAddr;
 
+use podlab_client::Ctx;
 use podlab_engine::go_parse;
 use podlab_model::Pod;
 use podlab_model::core::{Container, Probe};
 
+use super::ProbeResult;
 use crate::container::hook::port_number;
-use crate::static_pods;
+use crate::{Host, Kubelet, static_pods};
+
+/// How a component answers the probes that ask for its health.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Health {
+    #[default]
+    Serving,
+    /// It is alive, but cannot do its work.
+    Unready,
+    /// Its liveness check fails too.
+    Failing,
+    /// It has not opened its port.
+    Silent,
+}
+
+/// The health of the components on one machine. A controller manager that runs is always healthy.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct ControlPlaneHealth {
+    pub etcd: Health,
+    pub api_server: Health,
+    pub scheduler: Health,
+}
+
+/// What a kubelet knows about the components on its machine.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Components {
+    health: ControlPlaneHealth,
+    /// The names of those that served before they had a container.
+    presumed_started: Vec<&'static str>,
+}
+
+impl Components {
+    /// Whether a new container has passed its probes already. That holds only for the first one.
+    pub(super) fn take_presumption(&mut self, container: &Container, pod: &Pod) -> bool {
+        let position = self.presumed_started.iter().position(|name| *name == container.name);
+        let position = position.filter(|_| static_pods::is_static(pod));
+        position.map(|position| self.presumed_started.remove(position)).is_some()
+    }
+
+    /// The result of a probe whose [`reply`] is [`Reply::Healthy`]; `None` if nothing listens.
+    pub(super) fn answer(&self, probe: &Probe, container: &Container) -> Option<ProbeResult> {
+        let (health, status) = match container.name.as_str() {
+            "etcd" => (self.health.etcd, 503),
+            "kube-apiserver" => (self.health.api_server, 500),
+            "kube-scheduler" => (self.health.scheduler, 500),
+            _ => (Health::Serving, 500),
+        };
+
+        let target = probe.http_get.as_ref()?.path.as_deref()?;
+        let (path, query) = target.split_once('?').unwrap_or((target, ""));
+        let passes = match (health, path) {
+            (Health::Silent, _) => return None,
+            (Health::Unready | Health::Failing, "/readyz" | "/health") => false,
+            (Health::Failing, "/livez" | "/healthz") => {
+                query.split('&').any(|parameter| parameter == "exclude=etcd")
+            }
+            _ => true,
+        };
+        Some(if passes { ProbeResult::Success } else { bad_status(status) })
+    }
+}
+
+pub(super) fn bad_status(status: u16) -> ProbeResult {
+    ProbeResult::Failure(format!("HTTP probe failed with statuscode: {status}"))
+}
+
+/// For a kubelet that has not started. The control plane of a cluster that podlab builds serves from
+/// the first instant, so its first containers do not wait ten seconds for their startup probes.
+pub fn presume_started(kubelet: &mut Kubelet) {
+    kubelet.shared.control_plane.presumed_started = SERVERS.map(|server| server.name).into();
+}
+
+/// Whether [`report`] has something to do. No probe runs while the container runtime is down.
+#[must_use]
+pub fn awaits_report(kubelet: &Kubelet, health: ControlPlaneHealth) -> bool {
+    kubelet.shared.control_plane.health != health && kubelet.shared.outage.is_none()
+}
+
+/// Takes note of a change of health, and lets the probes that rest run again.
+pub fn report(
+    kubelet: &mut Kubelet,
+    health: ControlPlaneHealth,
+    host: &mut Host<'_>,
+    ctx: &mut Ctx<'_>,
+) {
+    kubelet.shared.control_plane.health = health;
+
+    let workers = kubelet.workers().filter(|worker| static_pods::is_static(&worker.pod));
+    for number in workers.map(|worker| worker.number).collect::<Vec<_>>() {
+        kubelet.with_worker(number, host, ctx, |worker, scope| {
+            for slot in 0..worker.slots.len() {
+                worker.prober(slot).resume(scope);
+            }
+        });
+    }
+}
 
 /// What a component of the control plane does with an HTTP probe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reply {
+    /// It answers according to its health.
     Healthy,
     /// An HTTP status that fails the probe.
     Status(u16),

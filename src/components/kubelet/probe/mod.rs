@@ -57,7 +57,7 @@ pub enum Attempt {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ProbeWorker {
     pub kind: ProbeKind,
-    /// `None` while the container does not run, or if the probe is finished.
+    /// `None` while the container does not run, or if the probe is finished or rests.
     pub next_at: Option<SimTime>,
     pub attempt: Option<Attempt>,
     /// The last result, and how often in a row it was the same.

@@ -52,20 +52,34 @@ impl<'a> Prober<'a> {
         let spec = self.slot.spec(self.pod);
         let pod = self.pod;
         let node = scope.shared.config.address;
-        let is_run = |kind: &ProbeKind| {
-            let reply = |probe| control_plane::reply(probe, spec, pod, node);
-            kind.probe(spec).is_some_and(|probe| reply(probe) != Some(Reply::Healthy))
-        };
-        let kinds = ProbeKind::ALL.into_iter().filter(is_run);
-        self.slot.probes = kinds.clone().map(ProbeWorker::new).collect();
+        let kinds = ProbeKind::ALL.into_iter().filter(|kind| kind.probe(spec).is_some());
+        self.slot.probes = kinds.map(ProbeWorker::new).collect();
 
         // A probe that the container does not have counts as passed.
-        self.slot.is_started = !is_run(&ProbeKind::Startup);
-        self.slot.is_ready = !is_run(&ProbeKind::Readiness);
+        let is_presumed = scope.shared.control_plane.take_presumption(spec, pod);
+        let has_passed = |kind: ProbeKind| {
+            let reply = |probe| control_plane::reply(probe, spec, pod, node);
+            kind.probe(spec).is_none_or(|probe| is_presumed && reply(probe) == Some(Reply::Healthy))
+        };
+        self.slot.is_started = has_passed(ProbeKind::Startup);
+        self.slot.is_ready = has_passed(ProbeKind::Readiness);
 
         // Liveness and readiness probes wait for the startup probe.
-        for kind in kinds {
+        for kind in ProbeKind::ALL.into_iter().filter(|kind| !has_passed(*kind)) {
             if self.slot.is_started || kind == ProbeKind::Startup {
+                self.schedule_first(kind, scope);
+            }
+        }
+    }
+
+    /// Schedules the probes of a component of the control plane that have been resting.
+    pub(crate) fn resume(&mut self, scope: &mut Scope<'_, '_>) {
+        if !self.slot.is_started || self.slot.restart_reason.is_some() {
+            return;
+        }
+
+        for kind in [ProbeKind::Liveness, ProbeKind::Readiness] {
+            if self.worker(kind).is_some_and(|worker| worker.next_at.is_none()) {
                 self.schedule_first(kind, scope);
             }
         }
@@ -145,15 +159,28 @@ impl<'a> Prober<'a> {
         {
             return self.follow(kind, target, redirect, scope);
         }
-        let Some(mut result) = result::of_event(target, event) else { return Verdict::Unchanged };
+        let Some(result) = result::of_event(target, event) else { return Verdict::Unchanged };
 
         // The container of a component only stands for it, and does not answer itself.
+        let spec = self.slot.spec(self.pod);
         let node = scope.shared.config.address;
-        let reply = control_plane::reply(target.probe, self.slot.spec(self.pod), self.pod, node);
-        if let Some(Reply::Status(status)) = reply {
-            result = ProbeResult::Failure(format!("HTTP probe failed with statuscode: {status}"));
+        let answer = match control_plane::reply(target.probe, spec, self.pod, node) {
+            Some(Reply::Healthy) => scope.shared.control_plane.answer(target.probe, spec),
+            Some(Reply::Status(status)) => Some(control_plane::bad_status(status)),
+            Some(Reply::OtherPort(_)) | None => None,
+        };
+        let is_healthy_component = answer == Some(ProbeResult::Success);
+        let verdict = self.on_result(kind, answer.unwrap_or(result), scope);
+
+        // It would pass again and again, so it rests until the component's health changes.
+        let has_counted = kind != ProbeKind::Readiness || self.slot.is_ready;
+        if is_healthy_component
+            && has_counted
+            && let Some(worker) = self.worker(kind)
+        {
+            worker.next_at = None;
         }
-        self.on_result(kind, result, scope)
+        verdict
     }
 
     /// Continues the running attempt at another path, within the same timeout.

@@ -107,12 +107,6 @@ pub(crate) fn is_static(pod: &Pod) -> bool {
     pod.metadata.annotation(SOURCE_ANNOTATION) == Some("file")
 }
 
-/// Whether it is one of kubeadm's four. Their volumes are mounted and unmounted in no time and
-/// without a trace, so that the history of a cluster does not depend on how many they have.
-pub(crate) fn is_control_plane(pod: &Pod) -> bool {
-    pod.metadata.label("tier") == Some("control-plane") && is_static(pod)
-}
-
 /// If a user deletes the mirror Pod, the kubelet creates it again.
 pub fn on_mirror(worker: &mut PodWorker, mirror: Option<Arc<Pod>>, scope: &mut Scope<'_, '_>) {
     let hash = worker.pod.metadata.annotation(HASH_ANNOTATION);

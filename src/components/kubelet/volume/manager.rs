@@ -15,7 +15,6 @@ use podlab_model::{Kind, Object, Pod};
 
 use crate::object_cache::ObjectCache;
 use crate::shared::{PodNumber, Scope};
-use crate::static_pods;
 use crate::trace_path::TracePath;
 
 /// The shortest and longest wait after a failed operation. Source:
@@ -130,10 +129,11 @@ impl VolumeManager<'_> {
 
             match result {
                 Ok(mounted) => {
-                    if !static_pods::is_control_plane(pod) {
-                        let name = pod.volume_name(&volume.name);
-                        scope.ctx.record("mount volume", TracePath::of(pod), name);
-                    }
+                    scope.ctx.record(
+                        "mount volume",
+                        TracePath::of(pod),
+                        pod.volume_name(&volume.name),
+                    );
                     scope.shared.disks_changed |= mounted.device.is_some();
                     self.volumes.mounted.insert(name, mounted);
                     // The disk may have grown while it was not mounted.

@@ -5,6 +5,7 @@ use std::net::IpAddr;
 use podlab_engine::{CauseId, SimDuration};
 use podlab_kubelet::container::hook::port_number;
 use podlab_kubelet::probe::ProbeKind;
+use podlab_kubelet::probe::control_plane::{self, Reply};
 use podlab_machine::{ExecConfig, HttpRequest, MachineEventKind, SocketOutcome};
 use podlab_model::core::{Container, Probe};
 use podlab_model::metav1::IntOrString;
@@ -41,7 +42,7 @@ pub(super) enum Answer {
         code: i32,
         output: String,
     },
-    /// The probe goes to another host, or the rehearsal is over.
+    /// The probe goes to another host or to the control plane, or the rehearsal is over.
     Unknown,
 }
 
@@ -96,6 +97,13 @@ impl<'c> Check<'c> {
         host.parse().ok().filter(|ip: &IpAddr| !ip.is_loopback() && Some(*ip) != own)
     }
 
+    /// Whether it asks a component of the control plane for its health, which no rehearsal has.
+    pub(super) fn asks_component(self) -> bool {
+        let site = self.member.site;
+        control_plane::reply(self.probe, self.member.spec, site.pod, site.node.config.address)
+            == Some(Reply::Healthy)
+    }
+
     // The defaults are those of `SetDefaults_Probe` in `pkg/apis/core/v1/defaults.go`.
     pub(super) fn timeout(self) -> SimDuration {
         seconds(self.probe.timeout_seconds.unwrap_or(1))
@@ -134,7 +142,7 @@ impl<'c> Check<'c> {
     }
 
     pub(super) fn attempt(self, rehearsal: &mut Rehearsal) -> Answer {
-        if rehearsal.is_over() || self.other_host().is_some() {
+        if rehearsal.is_over() || self.other_host().is_some() || self.asks_component() {
             return Answer::Unknown;
         }
 

@@ -49,9 +49,7 @@ pub(super) fn of_running(member: Member<'_>, instance: &Instance) -> Option<Verd
         return Some(not_passed_yet(startup, instance));
     }
 
-    // The kubelet does not run the probes of the control plane that can only pass.
-    let is_run = member.slot.probes.iter().any(|worker| worker.kind == ProbeKind::Liveness);
-    let liveness = Check::of(member, ProbeKind::Liveness).filter(|_| is_run);
+    let liveness = Check::of(member, ProbeKind::Liveness);
     let threat = liveness.and_then(|liveness| threat(liveness, instance));
     let readiness = Check::of(member, ProbeKind::Readiness).filter(|_| !member.slot.is_ready);
     threat.or_else(|| Some(not_passed_yet(readiness?, instance)))
@@ -131,7 +129,8 @@ fn passes_in_rehearsal(check: Check<'_>, instance: &Instance, rehearsal: &Rehear
         return verdict;
     }
     let warning = latest_warning(member.cluster(), member.site.pod, &["Unhealthy"]);
-    let is_pretended = !rehearsal.calls.is_empty() || check.other_host().is_some();
+    let is_pretended =
+        !rehearsal.calls.is_empty() || check.other_host().is_some() || check.asks_component();
     if is_pretended && warning.is_some() {
         let verdict = probe_failure::changed_variable(check, instance)
             .unwrap_or_else(|| Verdict::unwell(ProbeFinding::Fails { probe, container }));
