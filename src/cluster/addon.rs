@@ -35,7 +35,7 @@ pub enum Addon {
     /// kube-proxy as a DaemonSet with its ConfigMap, as kubeadm installs it, so that its mode can
     /// be changed.
     KubeProxy,
-    /// The default FlowSchemas and priority levels, which turn API Priority and Fairness on.
+    /// Turns API Priority and Fairness on, with the default FlowSchemas and priority levels.
     FlowControl,
     /// Prometheus with a config-reloader sidecar, and an exporter for the external load balancer,
     /// in the namespace `monitoring`.

@@ -22,6 +22,7 @@ use crate::control_plane::manager::new_manager;
 use crate::control_plane::manifests::{Installation, Manifest};
 use crate::control_plane::node::ControlPlaneNode;
 use crate::control_plane::server_files::AuditSink;
+use crate::control_plane::standard_objects;
 use crate::control_plane::static_pods::StaticPods;
 use crate::external::ExternalClients;
 use crate::fast_start::FastStart;
@@ -144,6 +145,7 @@ impl Cluster {
         cluster.set_up_profile();
         cluster.write_host_files()?;
         cluster.build_hall();
+        standard_objects::install(&mut cluster);
         let groups = ["system:masters"];
         cluster.add_actor(
             Role::ApiServices,

@@ -317,3 +317,45 @@ fn an_api_server_without_etcd_becomes_unready_and_then_fails_its_liveness_probe(
     let events = sh(&mut cluster, "kubectl -n kube-system get events");
     assert!(events.contains("Liveness probe failed: HTTP probe failed with statuscode: 500"));
 }
+
+#[test]
+fn a_cluster_has_the_objects_of_kubeadm_from_its_start() {
+    let script = "kubectl get configmap,role -A -o name | grep -E 'kubeadm|kubelet|cluster-info'";
+    assert_snapshot!(sh(&mut cluster(), script), @r"
+    configmap/cluster-info
+    configmap/kubeadm-config
+    configmap/kubelet-config
+    role.rbac.authorization.k8s.io/kubeadm:bootstrap-signer-clusterinfo
+    role.rbac.authorization.k8s.io/kubeadm:kubelet-config
+    role.rbac.authorization.k8s.io/kubeadm:nodes-kubeadm-config
+    ");
+}
+
+#[test]
+fn the_administrator_has_no_rights_without_the_binding_of_kubeadm() {
+    let mut cluster = cluster();
+    let delete = "kubectl delete clusterrolebinding kubeadm:cluster-admins --wait=false";
+    assert!(sh(&mut cluster, delete).contains("deleted"));
+    assert!(sh(&mut cluster, "kubectl get nodes").contains("(Forbidden)"));
+
+    let repair = "kubectl --kubeconfig super-admin.conf create clusterrolebinding admins \
+        --clusterrole cluster-admin --group kubeadm:cluster-admins";
+    on_master(&mut cluster, repair);
+    assert!(sh(&mut cluster, "kubectl get nodes").contains("master-1"));
+}
+
+#[test]
+fn an_upgrade_writes_its_version_into_the_configuration_of_kubeadm() {
+    let mut cluster = booted_with(1, 1, 30, |spec| {
+        spec.control_plane_nodes = true;
+        spec.version = Some("v1.35.0".into());
+    });
+    let look =
+        "kubectl -n kube-system get cm kubeadm-config -o yaml | grep -o 'kubernetesVersion.*'";
+    assert_eq!(sh(&mut cluster, look), "kubernetesVersion: v1.35.0\n");
+
+    let upgrade = "apt-get install -y kubeadm=1.36.2-1.1; kubeadm upgrade apply v1.36.2 --yes";
+    on_master(&mut cluster, upgrade);
+    wait(&mut cluster, 3);
+    assert_eq!(sh(&mut cluster, look), "kubernetesVersion: v1.36.2\n");
+}

@@ -43,7 +43,7 @@ pub use tuning::Tuning;
 pub use workqueue::WorkQueue;
 
 // The request types of the API server. Components know the server only through this crate.
-pub use podlab_apiserver::flow_control::dangling;
+pub use podlab_apiserver::flow_control::{dangling, default_objects as default_flow_objects};
 pub use podlab_apiserver::server::CauseDetail;
 pub use podlab_apiserver::{
     Body, CallId, DeleteOptions, ExecOptions, List, LogOptions, Options, Outcome, PatchType,

@@ -5,7 +5,7 @@ use std::net::IpAddr;
 
 use podlab_apiserver::{CallId, Reason, Verb, bootstrap_objects};
 use podlab_client::{Component, Ctx, Incoming, Timer};
-use podlab_engine::{SimDuration, SortedMap};
+use podlab_engine::{Seed, SimDuration, SortedMap};
 use podlab_model::Object;
 
 /// How long the hook waits before it tries again. Source: the RBAC and scheduling hooks of
@@ -30,6 +30,18 @@ impl Bootstrap {
     /// Before the start.
     pub(crate) fn add(&mut self, objects: Vec<Object>) {
         self.addons.extend(objects);
+    }
+
+    /// Before the start. Adds the objects that are not listed yet, each with a UID made of its key.
+    pub(super) fn install(&mut self, objects: impl IntoIterator<Item = Object>, seed: Seed) {
+        for mut object in objects {
+            let key = object.key();
+            if !self.addons.iter().any(|other| other.name() == &*key.name && other.key() == key) {
+                let owner = format!("{:?} {}/{}", key.kind, key.namespace, key.name);
+                object.meta_mut().uid = Some(seed.stream(&owner).uuid());
+                self.addons.push(object);
+            }
+        }
     }
 
     pub(super) fn create(&mut self, object: Object, ctx: &mut Ctx<'_>) {

@@ -12,7 +12,7 @@ use podlab_model::Object;
 use super::bootstrap::Bootstrap;
 use super::etcd_data;
 use super::static_pods::COMPONENTS;
-use super::{Etcd, first_objects};
+use super::{Etcd, first_objects, standard_objects};
 use crate::actor::{ActorId, Role};
 use crate::index::ControlPlaneIndex;
 use crate::state::Cluster;
@@ -64,6 +64,7 @@ impl Cluster {
 
         let servers = vec![self.control_plane[host].address];
         self.control_plane.bootstrap = Bootstrap::new(servers, first_objects(&self.spec));
+        standard_objects::install_flow_control(self);
         let hooks = self.hooks_actor();
         self.transport().stop_actor(hooks);
 

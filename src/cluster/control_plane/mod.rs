@@ -2,8 +2,9 @@
 //! requests.
 //!
 //! Reading order:
-//! 1. `node`, `bootstrap`. A component starts by its `manifests`: `static_pod` reads one, `launch`
-//!    checks it, `static_pods` keeps the result, and `process_link` starts and stops the component.
+//! 1. `node`, `bootstrap` with `standard_objects`. A component starts by its `manifests`:
+//!    `static_pod` reads one, `launch` checks it, `static_pods` keeps the result, and `process_link`
+//!    starts and stops the component.
 //!    `server_files` and `audit_log` are what a running API server reads and writes on its machine.
 //! 2. From a client to a server: `balancer`, `open_requests`, `transport`; `https` and `webhooks`
 //!    go over the cluster network; `api_link` connects them to the cluster.
@@ -34,6 +35,7 @@ pub(crate) mod problem;
 mod process_link;
 pub(crate) mod server_files;
 pub(crate) mod server_options;
+pub(crate) mod standard_objects;
 mod static_pod;
 pub(crate) mod static_pods;
 pub(crate) mod transport;
@@ -77,6 +79,8 @@ pub(crate) struct ControlPlane {
     pub(crate) https_clients: https::HttpsClients,
     /// `kubernetesVersion` of kubeadm's `ClusterConfiguration`.
     pub(crate) version: Version,
+    /// What the ConfigMap `kubeadm-config` was last told of `version`.
+    uploaded_version: Version,
     etcd_peers: Peers,
     etcd_disks: etcd_data::Disks,
     effect_buffers: EffectBuffers,
@@ -113,6 +117,7 @@ impl ControlPlane {
             open_requests: OpenRequests::default(),
             https_clients: https::HttpsClients::default(),
             version: spec.release(None),
+            uploaded_version: spec.release(None),
             etcd_peers: Peers::new(spec),
             etcd_disks: etcd_data::Disks::default(),
             effect_buffers: EffectBuffers::default(),

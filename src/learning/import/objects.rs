@@ -134,7 +134,8 @@ fn is_given(dump: &Dump, key: &Key, object: &Value) -> bool {
         "ConfigMap" => {
             let is_of_api = matches!(name, "extension-apiserver-authentication" | "cluster-info")
                 || name.starts_with("kube-apiserver-");
-            name == "kube-root-ca.crt" || is_system && is_of_api
+            let is_of_kubeadm = matches!(name, "kubeadm-config" | "kubelet-config");
+            name == "kube-root-ca.crt" || is_system && (is_of_api || is_of_kubeadm)
         }
         // Those that Pods use are made again.
         "ServiceAccount" => {
@@ -144,6 +145,10 @@ fn is_given(dump: &Dump, key: &Key, object: &Value) -> bool {
         "PriorityClass" => name.starts_with("system-"),
         "Role" | "RoleBinding" | "ClusterRole" | "ClusterRoleBinding" => {
             json::label(object, "kubernetes.io/bootstrapping").is_some()
+                || name.starts_with("kubeadm:")
+        }
+        "FlowSchema" | "PriorityLevelConfiguration" => {
+            object["metadata"]["annotations"]["apf.kubernetes.io/autoupdate-spec"] == "true"
         }
         _ => false,
     }

@@ -1,7 +1,7 @@
-//! The status of FlowSchemas.
+//! The default FlowSchemas and priority levels, and the status of FlowSchemas.
 
 use super::{apply, cluster_with};
-use crate::harness::{assert_no_failing_controllers, assert_output};
+use crate::harness::{assert_no_failing_controllers, assert_output, booted, kubectl_ok, wait};
 
 const SCHEMAS: &str = "apiVersion: flowcontrol.apiserver.k8s.io/v1
 kind: FlowSchema
@@ -26,4 +26,28 @@ fn a_flow_schema_dangles_until_its_level_exists() {
     apply(cluster, LEVEL);
     assert_output(cluster, REASONS, &["[Found Found]"]);
     assert_no_failing_controllers(cluster);
+}
+
+#[test]
+fn the_default_objects_exist_from_the_start_and_return_when_they_are_deleted() {
+    let cluster = &mut booted(1, 1, 30);
+    let defaults = "flowschema/probes flowschema/catch-all prioritylevelconfiguration/system";
+    let names = format!("get {defaults} -o jsonpath=[{{.items[*].metadata.name}}]");
+    assert_output(cluster, &names, &["[probes catch-all system]"]);
+
+    kubectl_ok(cluster, &format!("delete {defaults} --wait=false"));
+    wait(cluster, 1);
+    assert_output(cluster, &names, &["[probes catch-all system]"]);
+    assert_no_failing_controllers(cluster);
+}
+
+#[test]
+fn requests_are_limited_once_a_default_object_is_changed() {
+    let cluster = &mut booted(1, 1, 30);
+    assert!(cluster.deciding_server().server.flow_control().levels().is_empty());
+
+    let patch = r#"{"spec":{"limited":{"nominalConcurrencyShares":5}}}"#;
+    kubectl_ok(cluster, &format!("patch prioritylevelconfiguration system -p '{patch}'"));
+    wait(cluster, 3);
+    assert_eq!(cluster.deciding_server().server.flow_control().levels()["system"].seats(), 14);
 }

@@ -2,12 +2,13 @@
 
 use std::sync::{Arc, LazyLock};
 
-use podlab_engine::{Sort, SortedMap, fnv};
+use podlab_engine::{Sort, SortedMap};
 use podlab_etcd::Store;
 use podlab_model::flowcontrol::{
     FlowSchema, FlowSchemaSpec, LimitedPriorityLevelConfiguration, NonResourcePolicyRule,
     PolicyRulesWithSubjects, PriorityLevelConfiguration, ResourcePolicyRule, Subject,
 };
+use podlab_model::metav1::ObjectMeta;
 use podlab_model::{Kind, Meta, Object, Resource, yaml};
 
 use super::Limits;
@@ -18,43 +19,72 @@ use crate::request::User;
 use crate::storage_key;
 use crate::stored::Stored;
 
-/// The objects that a real server creates and keeps restoring. Here they apply wherever no stored
-/// object has their name.
+/// The manifest of the add-on `flow-control`: the default objects, except for the FlowSchema `probes`.
 pub const DEFAULT_OBJECTS: &str = include_str!("../../../../assets/addons/flow-control.yaml");
-/// Stored objects cannot replace these.
+/// It is not in the add-on, because the lesson `greedy-agent` takes every second FlowSchema of the
+/// level `exempt` for the learner's.
+const PROBES: &str = r#"
+apiVersion: flowcontrol.apiserver.k8s.io/v1
+kind: FlowSchema
+metadata: {name: probes}
+spec:
+  priorityLevelConfiguration: {name: exempt}
+  matchingPrecedence: 2
+  rules:
+  - subjects:
+    - {kind: Group, group: {name: "system:unauthenticated"}}
+    - {kind: Group, group: {name: "system:authenticated"}}
+    nonResourceRules:
+    - {verbs: [get], nonResourceURLs: [/healthz, /readyz, /livez]}
+"#;
+/// Marks the objects that the server has made. Source: `AutoUpdateAnnotationKey`.
+const AUTO_UPDATE: &str = "apf.kubernetes.io/autoupdate-spec";
+/// The specifications of these objects cannot be changed.
 pub(crate) const MANDATORY: [&str; 2] = ["exempt", "catch-all"];
 /// The levels of a server without fairness. Source: the label `request_kind` of
 /// `apiserver_current_inflight_requests`.
 const READ_ONLY: &str = "readOnly";
 const MUTATING: &str = "mutating";
 
-static DEFAULTS: LazyLock<Vec<Object>> = LazyLock::new(|| {
-    let documents = yaml::read("flow-control.yaml", DEFAULT_OBJECTS).expect("the asset is YAML");
-    documents.into_iter().map(default_object).collect()
-});
+/// The priority levels and FlowSchemas that a server creates, and restores if they are deleted.
+///
+/// Source: `apiserver/pkg/apis/flowcontrol/bootstrap/default.go`.
+#[must_use]
+pub fn default_objects() -> &'static [Object] {
+    static OBJECTS: LazyLock<Vec<Object>> = LazyLock::new(|| {
+        let manifest = format!("{DEFAULT_OBJECTS}---{PROBES}");
+        let documents = yaml::read("flow-control.yaml", &manifest).expect("the asset is YAML");
+        documents.into_iter().map(default_object).collect()
+    });
+    &OBJECTS
+}
 
-fn default_object(document: yaml::Document) -> Object {
+fn default_object(mut document: yaml::Document) -> Object {
     let kind = if document.value["kind"] == "FlowSchema" {
         Kind::FlowSchema
     } else {
         Kind::PriorityLevelConfiguration
     };
+    document.value["metadata"]["annotations"][AUTO_UPDATE] = "true".into();
     Object::from_value(kind, document.value, &mut Vec::new())
         .expect("the asset holds valid objects")
 }
 
-/// Whether a priority level exists without being stored.
-pub(super) fn is_default_level(name: &str) -> bool {
-    DEFAULTS.iter().any(|one| one.kind() == Kind::PriorityLevelConfiguration && one.name() == name)
+/// Whether the server has made an object, and nobody has changed its specification.
+fn is_untouched(metadata: &ObjectMeta) -> bool {
+    metadata.annotation(AUTO_UPDATE) == Some("true") && metadata.generation == Some(1)
 }
 
-/// The UID of a FlowSchema or a level. That of a default that is not stored is made of its name.
-pub(super) fn uid(kind: Kind, name: &str, store: &Store<Stored>) -> String {
-    let key = storage_key::text(kind, "", name);
-    match store.get(&key).and_then(|entry| Stored::read(entry)) {
-        Some(object) => object.uid().to_owned(),
-        None => format!("00000000-0000-4000-8000-0000{:08x}", fnv::hash_32a(key.as_bytes())),
-    }
+/// Whether a priority level exists or is about to, since the server creates it.
+pub(super) fn is_default_level(name: &str) -> bool {
+    let mut defaults = default_objects().iter();
+    defaults.any(|one| one.kind() == Kind::PriorityLevelConfiguration && one.name() == name)
+}
+
+/// The UID of a FlowSchema or a level.
+pub(super) fn uid(kind: Kind, name: &str, store: &Store<Stored>) -> Option<String> {
+    let entry = store.get(&storage_key::text(kind, "", name))?;
+    Some(Stored::read(entry)?.uid().to_owned())
 }
 
 pub(crate) fn is_configuration_key(key: &str) -> bool {
@@ -84,15 +114,18 @@ impl Configuration {
         if !limits.has_fairness {
             return Some(Self::without_fairness(limits));
         }
+
+        let levels = stored::<PriorityLevelConfiguration>(store);
+        let schemas = stored::<FlowSchema>(store);
         if limits == Limits::default()
-            && store.count(&storage_key::range(Kind::FlowSchema, "")) == 0
+            && levels.values().all(|level| is_untouched(&level.metadata))
+            && schemas.values().all(|schema| is_untouched(&schema.metadata))
         {
             return None;
         }
 
         // A schema whose level does not exist matches nothing.
-        let levels = in_force::<PriorityLevelConfiguration>(store);
-        let mut schemas: Vec<_> = in_force::<FlowSchema>(store)
+        let mut schemas: Vec<_> = schemas
             .into_iter()
             .filter_map(|(name, schema)| Some((name, schema.spec.clone()?)))
             .filter(|(_, spec)| levels.contains_key(&*spec.priority_level_configuration.name))
@@ -164,19 +197,11 @@ impl Configuration {
     }
 }
 
-/// The objects of a kind by name: the defaults, unless a stored one replaces them.
-fn in_force<R: Resource>(store: &Store<Stored>) -> SortedMap<Arc<str>, Arc<R>> {
+/// The objects of a kind by name.
+fn stored<R: Resource>(store: &Store<Stored>) -> SortedMap<Arc<str>, Arc<R>> {
     let range = storage_key::range(R::KIND, "");
-    let stored = store
-        .iter(&range)
-        .filter_map(|entry| Stored::read(entry))
-        .filter(|object| !MANDATORY.contains(&object.name()))
-        .collect::<Vec<_>>();
-    DEFAULTS
-        .iter()
-        .chain(&stored)
-        .filter_map(|object| Some((object.name().into(), Arc::clone(R::of(object)?))))
-        .collect()
+    let objects = store.iter(&range).filter_map(|entry| Stored::read(entry));
+    objects.filter_map(|object| Some((object.name().into(), Arc::clone(R::of(&object)?)))).collect()
 }
 
 fn count(number: Option<i32>) -> u64 {

@@ -2,8 +2,8 @@
 //! seats, waits in a queue or gets 429. Without fairness there are two plain limits, one for reads
 //! and one for writes.
 //!
-//! It is off until a FlowSchema is stored or a limit is changed, so that other clusters pay nothing
-//! for it.
+//! It is off while a cluster has only the default objects and limits, so that such a cluster pays
+//! nothing for it.
 //!
 //! Source: `apiserver/pkg/util/flowcontrol`, `apiserver/pkg/server/filters/maxinflight.go`. **Not
 //! modelled:** borrowing between levels; seats that are held while etcd or a webhook is slow.
@@ -33,7 +33,7 @@ use work::Work;
 /// Whether a request may go on.
 type Verdict = Result<(), Box<Status>>;
 
-pub use configuration::DEFAULT_OBJECTS;
+pub use configuration::{DEFAULT_OBJECTS, default_objects};
 pub(crate) use configuration::{MANDATORY, is_configuration_key};
 pub use level::Level;
 
@@ -173,8 +173,8 @@ impl FlowControl {
         let (name, spec) = configuration.schema_for(request)?;
         let level = &spec.priority_level_configuration.name;
         Some(Classification {
-            schema_uid: configuration::uid(Kind::FlowSchema, name, store),
-            level_uid: configuration::uid(Kind::PriorityLevelConfiguration, level, store),
+            schema_uid: configuration::uid(Kind::FlowSchema, name, store)?,
+            level_uid: configuration::uid(Kind::PriorityLevelConfiguration, level, store)?,
         })
     }
 

@@ -44,19 +44,24 @@ pub(super) fn drop_empty(object: &mut Object) {
 
 /// Sets the uid, the creation time and, with `generateName`, the name.
 pub(crate) fn fill_for_create(meta: &mut ObjectMeta, now: SimTime, random: &mut Stream) {
-    meta.creation_timestamp = Some(time::time(now));
-    meta.uid = Some(random.uuid());
-    meta.deletion_timestamp = None;
-    meta.deletion_grace_period_seconds = None;
-    meta.self_link = None;
-    meta.resource_version = None;
-    meta.managed_fields = None;
+    fill_with_uid(meta, now, random.uuid());
 
     if meta.name().is_empty()
         && let Some(prefix) = meta.generate_name.as_deref().filter(|prefix| !prefix.is_empty())
     {
         meta.name = Some(generate_name(prefix, random));
     }
+}
+
+/// Sets the uid and the creation time, and clears what else only the server may set.
+pub(crate) fn fill_with_uid(meta: &mut ObjectMeta, now: SimTime, uid: String) {
+    meta.creation_timestamp = Some(time::time(now));
+    meta.uid = Some(uid);
+    meta.deletion_timestamp = None;
+    meta.deletion_grace_period_seconds = None;
+    meta.self_link = None;
+    meta.resource_version = None;
+    meta.managed_fields = None;
 }
 
 pub(crate) fn generate_name(prefix: &str, random: &mut Stream) -> String {

@@ -128,7 +128,7 @@ use super::field_errors::Errors;
 use super::status::Status;
 use super::stored::Stored;
 
-pub(super) use metadata::{display_name, fill_for_create, generate_name};
+pub(super) use metadata::{display_name, fill_for_create, fill_with_uid, generate_name};
 pub(super) use pod_template::Template;
 pub(super) use priority_class::SYSTEM_CLASSES;
 pub(super) use resources::is_native;

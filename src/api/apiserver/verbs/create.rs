@@ -18,7 +18,7 @@ use crate::flow_control::dangling;
 use crate::managed_fields::Ownership;
 use crate::pack_queue::KEYS_MIN;
 use crate::registry::warnings::unread;
-use crate::request::{Body, Payload};
+use crate::request::{Body, Payload, Request};
 use crate::status::Status;
 use crate::stored::{Record, Stored};
 use crate::{custom_resources, decode, registry, storage_key};
@@ -143,7 +143,10 @@ fn admit(object: &mut Object, ctx: &mut WriteCtx<'_>) -> Result<Reservations, Bo
     admission::mutate(object, None, &mut ctx.admission_ctx())?;
     ctx.check_escalation(object, None)?;
 
-    registry::fill_for_create(object.meta_mut(), ctx.now, ctx.random);
+    match installed_uid(object, &ctx.inbound.request) {
+        Some(uid) => registry::fill_with_uid(object.meta_mut(), ctx.now, uid),
+        None => registry::fill_for_create(object.meta_mut(), ctx.now, ctx.random),
+    }
     registry::apply_feature_gates(object, None, ctx.gates);
     registry::prepare_for_create(object, ctx.now);
     custom_resources::accept_names(object, ctx.store, ctx.now);
@@ -192,6 +195,13 @@ fn admit(object: &mut Object, ctx: &mut WriteCtx<'_>) -> Result<Reservations, Bo
     let charges = resource_quota::charges(object, None, &ctx.admission_ctx())
         .map_err(|reason| Box::new(Status::forbidden(object.kind(), object.name(), &reason)))?;
     Ok(Reservations { allocations, charges })
+}
+
+/// An object that the server's own hooks install may bring its UID. It then takes no random draw, so
+/// the names that are generated later do not depend on how many such objects a cluster has.
+fn installed_uid(object: &Object, request: &Request) -> Option<String> {
+    let is_hook = &*request.user.name == "system:apiserver" && &*request.agent == "kube-apiserver";
+    (is_hook && !object.uid().is_empty()).then(|| object.uid().to_owned())
 }
 
 fn build_txn(

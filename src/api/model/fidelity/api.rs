@@ -111,9 +111,9 @@ pub(super) const ROWS: &[Row] = &[
         "API",
         "priority and fairness",
         Simplified,
-        "Concurrency seats, fair queuing and 429 apply once a FlowSchema exists or a limit is \
-         set. How long a request holds a seat is podlab's own figure. The sizes of objects, by \
-         which a list takes seats, are estimates.",
+        "Concurrency seats, fair queuing and 429 apply once a FlowSchema or level is added or \
+         edited, or a limit is set. How long a request holds a seat is podlab's own figure. The \
+         sizes of objects, by which a list takes seats, are estimates.",
     ),
     row(
         "APIService",
@@ -163,9 +163,8 @@ pub(super) const ROWS: &[Row] = &[
         "Lease",
         "all fields",
         Modelled,
-        "Held by the scheduler, the controller manager and every kubelet. A leader whose Lease is \
-         taken exits. One that cannot reach the API starts again inside its container, so its \
-         Pod shows no restart.",
+        "Held by the scheduler, the controller manager and every kubelet. A leader that cannot \
+         renew its Lease exits, and the kubelet restarts it.",
     ),
     row(
         "CustomResourceDefinition",

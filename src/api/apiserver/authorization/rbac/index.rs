@@ -69,22 +69,7 @@ impl Index {
             index.add(Some(namespace.into()), text, &binding.role_ref, subjects, store);
         }
 
-        index.add_kubeadm_binding(store);
         index
-    }
-
-    /// kubeadm makes the user of `admin.conf` an administrator by a ClusterRoleBinding. Here that is
-    /// no object, because one more write would change the history of every cluster.
-    fn add_kubeadm_binding(&mut self, store: &Store<Stored>) {
-        const NAME: &str = "kubeadm:cluster-admins";
-
-        let role = RoleRef {
-            kind: "ClusterRole".into(),
-            name: "cluster-admin".into(),
-            ..RoleRef::default()
-        };
-        let group = Subject { kind: "Group".into(), name: NAME.into(), ..Subject::default() };
-        self.add(None, format!("ClusterRoleBinding \"{NAME}\""), &role, Some(&[group]), store);
     }
 
     fn add(

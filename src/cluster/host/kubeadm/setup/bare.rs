@@ -211,7 +211,7 @@ impl Cluster {
     }
 
     /// What `kubeadm init` would have left in the cluster that podlab has built.
-    fn kubeadm_objects(&self) -> Vec<Object> {
+    pub(crate) fn kubeadm_objects(&self) -> Vec<Object> {
         let mut cluster =
             fields::cluster_defaults(self.control_plane.version, &self.spec.dns.domain);
         cluster["controlPlaneEndpoint"] = balancer::URL.trim_start_matches("https://").into();

@@ -24,7 +24,7 @@ mod init;
 mod join;
 mod kubelet;
 mod link;
-mod objects;
+pub(crate) mod objects;
 pub(crate) mod pod_network;
 mod preflight;
 mod reset;

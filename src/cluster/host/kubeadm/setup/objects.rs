@@ -17,8 +17,8 @@ use super::fields::{CLUSTER, TOKEN_GROUP};
 use crate::addon::{Addon, parse_manifest};
 use crate::users::CLUSTER_ADMINS;
 
-pub(super) const SYSTEM: &str = "kube-system";
-pub(super) const CLUSTER_MAP: &str = "kubeadm-config";
+pub(crate) const SYSTEM: &str = "kube-system";
+pub(crate) const CLUSTER_MAP: &str = "kubeadm-config";
 pub(super) const KUBELET_MAP: &str = "kubelet-config";
 pub(super) const KUBELET_KEY: &str = "kubelet";
 pub(super) const KEYS_SECRET: &str = "kubeadm-certs";
@@ -81,7 +81,7 @@ fn config_map(namespace: &str, name: &str, key: &str, text: &str) -> Value {
     })
 }
 
-pub(super) fn administrators() -> Value {
+pub(crate) fn administrators() -> Value {
     cluster_binding(CLUSTER_ADMINS, "cluster-admin", group(CLUSTER_ADMINS))
 }
 

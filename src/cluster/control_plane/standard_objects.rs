@@ -1,0 +1,57 @@
+//! The objects that a cluster has besides those of `bootstrap_objects` and of its specification:
+//! the defaults of flow control, and what kubeadm leaves.
+
+use std::sync::Arc;
+
+use podlab_apiserver::{Verb, flow_control};
+use podlab_model::{Kind, Object, ObjectKey};
+
+use crate::addon::Addon;
+use crate::host::kubeadm::setup::objects;
+use crate::state::Cluster;
+
+/// For a cluster that is being booted.
+pub(crate) fn install(cluster: &mut Cluster) {
+    install_flow_control(cluster);
+    // On bare machines, the learner's `kubeadm init` creates its objects.
+    if cluster.spec.is_bare() {
+        return;
+    }
+
+    let kind = Kind::ClusterRoleBinding;
+    let administrators = Object::from_value(kind, objects::administrators(), &mut Vec::new());
+    let mut all = vec![administrators.expect("podlab has written it")];
+    // The others are there for the kubelets, and are made from the settings of the first one.
+    if !cluster.nodes.is_empty() {
+        all.extend(cluster.kubeadm_objects());
+    }
+    cluster.control_plane.bootstrap.install(all, cluster.seed);
+}
+
+/// The add-on has objects of the same names, which turn flow control on.
+pub(super) fn install_flow_control(cluster: &mut Cluster) {
+    if !cluster.spec.addons.contains(&Addon::FlowControl) {
+        let defaults = flow_control::default_objects().iter().cloned();
+        cluster.control_plane.bootstrap.install(defaults, cluster.seed);
+    }
+}
+
+/// After `kubeadm upgrade apply`, writes the new version into `kubeadm-config`, from which a machine
+/// that joins takes it.
+pub(super) fn upload_new_version(cluster: &mut Cluster) {
+    const FIELD: &str = "kubernetesVersion: ";
+
+    let version = cluster.control_plane.version;
+    if std::mem::replace(&mut cluster.control_plane.uploaded_version, version) == version {
+        return;
+    }
+
+    let key = ObjectKey::new(Kind::ConfigMap, objects::SYSTEM, objects::CLUSTER_MAP);
+    let Some(Object::ConfigMap(mut map)) = cluster.object(&key) else { return };
+    for text in Arc::make_mut(&mut map).data.iter_mut().flat_map(|data| data.values_mut()) {
+        if let Some(line) = text.lines().find(|line| line.starts_with(FIELD)) {
+            *text = text.replace(line, &format!("{FIELD}{version}"));
+        }
+    }
+    cluster.write_as_api_server(Verb::Update, Object::ConfigMap(map));
+}
