@@ -8,7 +8,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use podlab::session::Progress;
 use podlab::session::attempt::{Attempt, scenario_hash};
@@ -78,14 +78,19 @@ impl Release {
     }
 }
 
-/// Without the notes, which tell of lessons that were reworded since.
+/// The points of each attempt and which of its goals are met. The rest tells of its history, which
+/// may differ since the simulation was corrected.
 fn grades(lines: &str) -> Vec<Value> {
-    let mut grades: Vec<Value> =
-        lines.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
-    for grade in &mut grades {
-        grade["notes"].take();
-    }
-    grades
+    const KEPT: [&str; 7] =
+        ["file", "lesson", "error", "points", "pointsMax", "finished", "solved"];
+
+    let grade = |line| {
+        let grade: Value = serde_json::from_str(line).unwrap();
+        let goals = grade["goals"].as_array().unwrap().iter();
+        let goals: Vec<_> = goals.map(|goal| [&goal["step"], &goal["result"]]).collect();
+        json!([KEPT.map(|name| json!({name: grade[name]})), goals])
+    };
+    lines.lines().map(grade).collect()
 }
 
 /// The rows of a CSV without the last two columns: notes and file.
