@@ -3,8 +3,7 @@
 //!
 //! Models `cmdloop` of dash and busybox ash and `reader_loop` of bash. Prompts are those of the
 //! images: busybox's `FEATURE_EDITING` default `\w \$ `, dash's `# `, and Debian's
-//! `/etc/bash.bashrc` for bash. An interactive bash moves on to [`crate::readline`] as soon as it
-//! may.
+//! `/etc/bash.bashrc` for bash. An interactive bash moves on to [`crate::readline`].
 
 use podlab_guest_common::stdio::check_line_length;
 use podlab_machine::image::Dialect;
@@ -17,7 +16,6 @@ use super::Shell;
 use super::ast::List;
 use super::frame::{Frame, ScriptOrigin};
 use super::parse::{Parser, SyntaxError};
-use super::readline::MARKS_VARIABLE;
 use super::readline::session::Session;
 use super::state::Variable;
 use super::step::Flow;
@@ -55,11 +53,8 @@ impl Shell {
             self.become_interactive(host, kernel);
         }
 
-        if self.may_use_readline(terminal, kernel) {
-            if input.is_prompted {
-                Self::write_stderr("\r\x1b[K", host, kernel);
-            }
-            let session = self.open_session(&String::from_utf8_lossy(&input.text), host, kernel);
+        if self.state.dialect == Dialect::Bash && self.state.is_interactive {
+            let session = self.open_session(host, kernel);
             return self.step_readline(session, open, host, kernel);
         }
 
@@ -96,15 +91,6 @@ impl Shell {
         }
     }
 
-    fn may_use_readline(&self, terminal: Option<PipeId>, kernel: &Kernel<'_>) -> bool {
-        let has_size = terminal.and_then(|id| kernel.reported_terminal_size(id)).is_some();
-        self.state.dialect == Dialect::Bash
-            && self.state.is_interactive
-            && (has_size
-                || self.state.bash.uses_readline
-                || self.state.value(MARKS_VARIABLE).is_some())
-    }
-
     /// Parses the buffered lines if they form a complete command, and reports syntax errors.
     fn parse_buffered(
         &mut self,
@@ -137,11 +123,7 @@ impl Shell {
             Err(error) if error.is_incomplete() && !is_end => None,
             Err(error) => {
                 input.consume();
-                if self.state.is_interactive && self.state.dialect == Dialect::Bash {
-                    self.report_mistake(&error, host, kernel);
-                } else {
-                    self.report_syntax_error(&error, ScriptOrigin::Main, host, kernel);
-                }
+                self.report_syntax_error(&error, ScriptOrigin::Main, host, kernel);
                 self.state.status = 2;
                 // A syntax error ends a script, but not a session.
                 if self.state.is_interactive {

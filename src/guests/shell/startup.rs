@@ -59,8 +59,6 @@ impl Shell {
             crate::open_descriptor(0, host, kernel).and_then(|it| kernel.terminal_of(it));
         if startup.is_interactive || (startup.reads_stdin && terminal.is_some()) {
             self.become_interactive(host, kernel);
-        }
-        if startup.is_interactive {
             self.enable_readline();
         }
 
@@ -144,9 +142,6 @@ impl Shell {
         });
         let Some(found) = paths.find(|path| exists(path, host, kernel)) else { return };
 
-        if self.state.is_interactive {
-            self.enable_readline();
-        }
         match self.run_builtin(&[".".to_owned(), found], host, kernel) {
             Outcome::Push(frames) => self.frames.extend(frames),
             Outcome::Done { err, .. } => Self::write_stderr(&err, host, kernel),

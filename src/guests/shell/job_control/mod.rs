@@ -48,12 +48,9 @@ impl Shell {
         flow
     }
 
-    /// Only a session that begins with `TERM` gets it. Those of saved attempts began without, and
-    /// their keys must go on meaning what they meant.
+    /// Of the three shells, only bash has job control here.
     fn start_job_control(&mut self, host: HostPid, kernel: &mut Kernel<'_>) {
-        let process = kernel.sandbox.processes.get(&host);
-        let knows_terminal = process.is_some_and(|process| process.env.get("TERM").is_some());
-        if self.state.dialect != Dialect::Bash || !knows_terminal {
+        if self.state.dialect != Dialect::Bash {
             return;
         }
 

@@ -125,9 +125,7 @@ impl Shell {
     ) -> Next {
         session.saved = None;
         session.lines_read += 1;
-        // On a terminal without a size, as in saved attempts, an exclamation mark is just that.
-        let has_size = terminal.is_none_or(|id| kernel.reported_terminal_size(id).is_some());
-        if has_size && !self.state.bash.is_history_literal {
+        if !self.state.bash.is_history_literal {
             match expand(&line, &session.command.scanner, &self.state.bash.history) {
                 Ok(None) => {}
                 Ok(Some(Expansion { text, is_only_printed })) => {
@@ -204,12 +202,7 @@ impl Shell {
     }
 
     /// At a prompt bash does not repeat the line.
-    pub(crate) fn report_mistake(
-        &mut self,
-        error: &SyntaxError,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-    ) {
+    fn report_mistake(&mut self, error: &SyntaxError, host: HostPid, kernel: &mut Kernel<'_>) {
         if let Some(message) = error.message_lines(Dialect::Bash).first() {
             self.report_error(message, host, kernel);
         }

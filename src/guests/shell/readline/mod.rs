@@ -22,8 +22,6 @@ pub(crate) mod scanner;
 mod search;
 pub(crate) mod session;
 
-pub(crate) use self::prompt::MARKS_VARIABLE;
-
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
 

@@ -16,7 +16,7 @@ use crate::step::Flow;
 use crate::{Shell, parse};
 
 /// While this variable is set, the terminal is told where prompts and commands begin and end.
-pub(crate) const MARKS_VARIABLE: &str = "PODLAB_PROMPT_MARKS";
+const MARKS_VARIABLE: &str = "PODLAB_PROMPT_MARKS";
 
 /// The sequences of FinalTerm (133) and Visual Studio Code (633).
 pub(super) enum Mark<'a> {

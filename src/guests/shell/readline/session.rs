@@ -103,8 +103,7 @@ impl Session {
 }
 
 impl Shell {
-    /// Turns on what bash has at a prompt. Sessions of attempts that were saved before it existed
-    /// must not get it: their terminals have no size, and their machines no start-up files.
+    /// Turns on what bash has at a prompt.
     pub(crate) fn enable_readline(&mut self) {
         if std::mem::replace(&mut self.state.bash.uses_readline, true) {
             return;
@@ -127,20 +126,13 @@ impl Shell {
         }
     }
 
-    /// `unfinished` is the beginning of a command.
-    pub(crate) fn open_session(
-        &mut self,
-        unfinished: &str,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-    ) -> Box<Session> {
+    pub(crate) fn open_session(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Box<Session> {
         self.enable_readline();
         if let Some(file) = self.state.value("HISTFILE") {
             // The first session on a machine finds none.
             let _missing = self.read_history(&file, Portion::All, host, kernel);
         }
-        let lines = unfinished.lines().map(str::to_owned).collect();
-        Box::new(Session { lines, ..Session::default() })
+        Box::default()
     }
 
     pub(crate) fn close_session(
