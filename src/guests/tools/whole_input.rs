@@ -9,7 +9,7 @@ use podlab_machine::fs::content::TooLarge;
 use podlab_machine::guest::{
     Context, FileReader, Guest, GuestContext, Pace, ReadError, Step, write_line,
 };
-use podlab_machine::kernel::descriptor::{OpenId, OpenMode, WriteOutcome};
+use podlab_machine::kernel::descriptor::{OpenId, OpenMode, ReadOutcome, WriteOutcome};
 use podlab_model::limits::TOOL_INPUT_BYTES;
 
 use crate::paced::{self, FileWork};
@@ -115,8 +115,32 @@ pub(crate) fn read_option_file(
     if name == "-" || name == "/dev/stdin" || name.starts_with("/dev/fd/") {
         return Err("podlab reads no pipe here; use a file".to_owned());
     }
-    let text = GuestContext::new(context.host, context.kernel).read_text(name);
-    text.map_err(|error| error.to_string())
+
+    let ctx = &mut GuestContext::new(context.host, context.kernel);
+    let path = ctx.absolute_path(name);
+    if !is_stream(&path) {
+        return ctx.read_text(name).map_err(|error| error.to_string());
+    }
+
+    let open = ctx.kernel.open_path(ctx.host, &path, OpenMode::Read);
+    let open = open.map_err(|error| error.to_string())?;
+    let text = read_without_waiting(open, ctx);
+    ctx.kernel.release(open);
+    text
+}
+
+fn read_without_waiting(open: OpenId, ctx: &mut GuestContext<'_, '_>) -> Result<String, String> {
+    const BYTES_MAX: usize = 1 << 20;
+
+    let mut bytes = Vec::new();
+    while bytes.len() <= BYTES_MAX {
+        match ctx.kernel.read(open, BYTES_MAX).map_err(|error| error.to_string())? {
+            ReadOutcome::Bytes(more) => bytes.extend(more),
+            ReadOutcome::Eof => return Ok(String::from_utf8_lossy(&bytes).into_owned()),
+            _ => break,
+        }
+    }
+    Err("podlab reads no endless device here; use a file".to_owned())
 }
 
 /// Writes a file, or a device such as `/dev/stdout`. A pipe must have room for all of it.
@@ -127,13 +151,6 @@ pub(crate) fn write_file(
     ctx: &mut GuestContext<'_, '_>,
 ) -> Result<(), Errno> {
     let path = ctx.absolute_path(name);
-    if !is_stream(&path) {
-        if mode != OpenMode::Append {
-            ctx.view()?.truncate(&path)?;
-        }
-        return ctx.append(&path, bytes);
-    }
-
     let open = ctx.kernel.open_path(ctx.host, &path, mode)?;
     let result = write_all(open, bytes, ctx);
     ctx.kernel.release(open);

@@ -235,3 +235,19 @@ fn a_tool_whose_standard_error_is_closed_still_ends() {
     assert_eq!(run("cat /missing /etc/hostname 2>&-; echo $?"), "pod\n1\n[exit 0]");
     assert_eq!(run("cat /etc/hostname >&- 2>&-; echo $?"), "1\n[exit 0]");
 }
+
+#[test]
+fn a_file_that_an_option_names_may_be_a_device_or_come_from_the_kernel() {
+    let mut bench = Bench::new();
+    let id = bench.image("nginx");
+    let script = "echo a | sed -f /dev/null; echo b | grep -v -f /dev/null
+        echo Linux | grep -f /proc/sys/kernel/ostype; echo c | grep -f /dev/zero";
+
+    insta::assert_snapshot!(bench.run(id, &["sh", "-c", script]), @r"
+    a
+    b
+    Linux
+    grep: /dev/zero: podlab reads no endless device here; use a file
+    [exit 2]
+    ");
+}

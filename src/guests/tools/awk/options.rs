@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use podlab_machine::guest::{CommandError, Context, GuestContext};
+use podlab_machine::guest::{CommandError, Context};
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::options::{Arg, Parser};
 
@@ -13,6 +13,7 @@ use super::interpreter::Awk;
 use super::lexer::unescape;
 use super::parse::{SyntaxError, parse};
 use super::value::Value;
+use crate::whole_input::read_option_file;
 
 #[derive(Default)]
 struct Options {
@@ -66,12 +67,12 @@ fn parse_options(context: &mut Context<'_, '_>) -> Result<Options, CommandError>
                 options.variables.push((name.to_owned(), value.to_owned()));
             }
             'f' => {
-                let text = GuestContext::new(context.host, context.kernel).read(value);
+                let text = read_option_file(value, context);
                 let text = text.map_err(|error| (2, format!("cannot open {value} ({error})")))?;
 
                 // Several files make one program.
                 let program = options.program.get_or_insert_default();
-                program.push_str(&String::from_utf8_lossy(&text));
+                program.push_str(&text);
                 program.push('\n');
             }
             _ => options.program = Some(value.to_owned()),
