@@ -134,3 +134,14 @@ fn without_a_password_or_an_empty_folder_there_is_no_first_start() {
     assert!(bench.run(fine, &["pg_isready"]).ends_with("accepting connections\n"));
     insta::assert_snapshot!(bench.log(bare) + "\n" + &bench.log(full));
 }
+
+#[test]
+fn the_write_ahead_log_names_the_seed_and_the_request() {
+    let mut bench = Bench::new();
+    let id = bench.start(postgres("postgres:18", Vec::new(), &[SECRET]));
+    bench.seconds(3);
+    bench.run(id, &["psql", "-U", "postgres", "-c", "create table t (n int)"]);
+
+    let log = bench.run(id, &["sh", "-c", "cat $PGDATA/pg_wal/podlab.log"]);
+    assert!(log.contains(r#""seed":"#) && log.contains(r#""request":"#), "{log}");
+}

@@ -27,7 +27,6 @@ pub(crate) struct ReplayState {
     /// Unix microseconds; inside a transaction, its start time.
     pub(crate) now: i64,
     /// The random seed.
-    #[serde(rename = "dice")]
     pub(crate) seed: u64,
 }
 

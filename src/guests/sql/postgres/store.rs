@@ -41,9 +41,7 @@ pub(super) struct ControlFile {
 pub(super) struct WalRecord {
     /// Microseconds since 1970.
     pub(super) now: i64,
-    #[serde(rename = "dice")]
     pub(super) seed: u64,
-    #[serde(rename = "asked")]
     pub(super) request: PgRequest,
 }
 
