@@ -225,8 +225,8 @@ fn parse_call(
     })
 }
 
-/// A released lesson took the first line of `-w fields` for the revision, and that is now the
-/// cluster's ID. So that its attempts still replay, such a number means the current revision.
+/// The lesson `etcd-disk` of podlab 0.2 takes the first line of `-w fields` for the revision, but
+/// that is the cluster's ID. So that it can be solved, such a number means the current revision.
 pub(super) fn is_too_large(revision: u64) -> bool {
     i64::try_from(revision).is_err()
 }

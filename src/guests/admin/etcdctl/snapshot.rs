@@ -68,7 +68,8 @@ impl RestoreOptions {
         Ok(Self { file: (*file).to_owned(), data_dir, peers, bump: (bump > 0).then_some(bump) })
     }
 
-    /// podlab gives a single member the address of its machine, which saved attempts rely on.
+    /// podlab gives a single member the address of its machine, because the lesson `quorum` of
+    /// podlab 0.2 restores without a peer URL and then adds members.
     pub(super) fn warning(&self) -> Option<String> {
         (self.peers == ["localhost"]).then(|| {
             format!(

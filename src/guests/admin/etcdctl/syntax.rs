@@ -54,7 +54,8 @@ const ETCDCTL: [Syntax; 15] = [
     command("member list", "consistency=", ALL_FORMATS),
     command("member promote", "", ""),
     command("member remove", "", ""),
-    // The real one lacks `--cluster`. Saved attempts have it, so it is only warned of.
+    // The real one lacks `--cluster`. The lesson `etcd-disk` of podlab 0.2 tells learners to type
+    // it, so it is only warned of.
     command("move-leader", "cluster", ""),
     command("snapshot save", "", ALL_FORMATS),
     command("version", "", ALL_FORMATS),
