@@ -30,6 +30,7 @@
 //! | | `yaml` | YAML, read and written as kubectl does it; the other layers know it as [`model::yaml`] |
 //! | | `x509` | keys, certificates and their requests, for `openssl`, kubeadm, the signer and helm |
 //! | | `gotemplate` | Go's `text/template`, for kubectl and helm |
+//! | | `pflag` | command lines as Go's `pflag` reads them, into a struct of typed flags, for kubectl and every other program in Go |
 //! | | `terminal` | an xterm as a value: what a terminal of the workstation shows, and the commands run in it |
 //! | | `chrono_tz` | gives the dependency `cel` the time zones that podlab has anyway |
 //! | `api/`: the objects, and the way to them | [`model`] | the API objects and what they mean; the only crate that names the wire types |

@@ -4,7 +4,7 @@
 
 use serde_json::Value;
 
-use crate::flags::{FlagSet, FlagSpec, Flags, flags};
+use crate::flags::{FlagSet, FlagSpec, Line, flags};
 use crate::session::Session;
 
 /// Source: `polymorphichelpers.ChangeCauseAnnotation`.
@@ -42,9 +42,10 @@ struct CommandLine(String);
 impl FlagSet for CommandLine {
     fn declare_all(_: &mut Vec<FlagSpec>) {}
 
-    fn from_parsed(parsed: &Flags) -> Self {
-        let mut line: String = parsed.args.iter().map(|arg| format!(" {arg}")).collect();
-        for flag in &parsed.given {
+    fn from_parsed(parsed: &dyn Line) -> Self {
+        let (args, _) = parsed.args();
+        let mut line: String = args.iter().map(|arg| format!(" {arg}")).collect();
+        for flag in parsed.given() {
             line.extend(flag.values.iter().map(|value| format!(" --{}={value}", flag.name)));
         }
         Self(line)

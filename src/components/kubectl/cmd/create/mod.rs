@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use super::apply::with_last_applied;
 use super::raw::{self, Write};
 use crate::failure::Failure;
-use crate::flags::{Args, FlagSet, FlagSpec, Flags, Text, flags};
+use crate::flags::{Args, FlagSet, FlagSpec, Line, Text, flags};
 use crate::manifests::{FileFlags, ValidateFlag};
 use crate::output::{self, DryRun, DryRunFlag, OutputFlag};
 use crate::session::{Session, into_object};
@@ -91,7 +91,7 @@ impl FlagSet for WithoutTemplate {
         specs.pop();
     }
 
-    fn from_parsed(parsed: &Flags) -> Self {
+    fn from_parsed(parsed: &dyn Line) -> Self {
         Self(CreateFlags::from_parsed(parsed))
     }
 }

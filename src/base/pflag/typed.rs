@@ -5,13 +5,14 @@ use std::ops::Deref;
 
 use podlab_engine::{SimDuration, go_parse};
 
-use super::{FlagSpec, Flags, Name, ValueKind, parse_duration};
+use crate::parsed::split_at_commas;
+use crate::{FlagSpec, GivenFlag, Line, Name, ValueKind};
 
 /// Declares a struct whose fields are flags, in the order in which `--help` lists them.
 ///
 /// ```text
 /// flags! {
-///     pub(crate) struct DeleteFlags {
+///     struct DeleteFlags {
 ///         args: Args,                        the positional arguments
 ///         files: FileFlags,                  all flags of another such struct
 ///         all_namespaces: bool as 'A',       --all-namespaces, or -A
@@ -22,11 +23,12 @@ use super::{FlagSpec, Flags, Name, ValueKind, parse_duration};
 /// }
 /// ```
 ///
-/// The generated code only writes the fields, and the struct can derive nothing: a field that the
-/// verb does not read is dead code.
+/// The generated code only writes the fields, so one that the command does not read is dead code.
+/// Derive nothing but `Clone`, `Debug` and `Default`, which do not count as reading.
+#[macro_export]
 macro_rules! flags {
     (
-        $(#[doc = $doc:literal])*
+        $(#[$attribute:meta])*
         $vis:vis struct $name:ident {
             $(
                 $(#[doc = $field_doc:literal])*
@@ -34,25 +36,25 @@ macro_rules! flags {
             ),* $(,)?
         }
     ) => {
-        $(#[doc = $doc])*
+        $(#[$attribute])*
         $vis struct $name {
             $($(#[doc = $field_doc])* $field_vis $field: $type,)*
         }
 
-        impl $crate::flags::FlagSet for $name {
-            fn declare_all(specs: &mut Vec<$crate::flags::FlagSpec>) {
+        impl $crate::FlagSet for $name {
+            fn declare_all(specs: &mut Vec<$crate::FlagSpec>) {
                 $(
-                    let spec = $crate::flags::FlagSpec::new(
+                    let spec = $crate::FlagSpec::new(
                         stringify!($field),
-                        $crate::flags::flags!(@option $($letter)?),
-                        $crate::flags::flags!(@option $($implied)?),
+                        $crate::flags!(@option $($letter)?),
+                        $crate::flags!(@option $($implied)?),
                     );
-                    <$type as $crate::flags::Field>::declare(spec, specs);
+                    <$type as $crate::Field>::declare(spec, specs);
                 )*
             }
 
-            fn from_parsed(parsed: &$crate::flags::Flags) -> Self {
-                use $crate::flags::{Field, Name};
+            fn from_parsed(parsed: &dyn $crate::Line) -> Self {
+                use $crate::{Field, Name};
                 Self { $($field: Field::read(Name::new(stringify!($field)), parsed),)* }
             }
         }
@@ -61,14 +63,12 @@ macro_rules! flags {
     (@option $value:literal) => { Some($value) };
 }
 
-pub(crate) use flags;
-
-/// The flags of a verb, or a group that several verbs share. [`flags!`] implements it.
-pub(crate) trait FlagSet: Sized {
+/// The flags of a command, or a group that several commands share. [`flags!`] implements it.
+pub trait FlagSet: Sized {
     fn declare_all(specs: &mut Vec<FlagSpec>);
 
     /// A flag that the line does not have, or that its command does not know, is unset.
-    fn from_parsed(parsed: &Flags) -> Self;
+    fn from_parsed(parsed: &dyn Line) -> Self;
 
     fn specs() -> Vec<FlagSpec> {
         let mut specs = Vec::new();
@@ -78,11 +78,19 @@ pub(crate) trait FlagSet: Sized {
 }
 
 /// A type that a field in [`flags!`] may have.
-pub(crate) trait Field {
+pub trait Field {
     fn declare(spec: FlagSpec, specs: &mut Vec<FlagSpec>);
 
     /// The parser has checked that the values are of the declared kind.
-    fn read(name: Name, parsed: &Flags) -> Self;
+    fn read(name: Name, parsed: &dyn Line) -> Self;
+}
+
+fn find(name: Name, parsed: &dyn Line) -> Option<&GivenFlag> {
+    parsed.given().iter().find(|given| given.name == name)
+}
+
+fn last(name: Name, parsed: &dyn Line) -> Option<&str> {
+    find(name, parsed).map(|given| given.value.as_str())
 }
 
 /// A group adds its own flags; the name of the field that holds it is no flag.
@@ -91,7 +99,7 @@ impl<T: FlagSet> Field for T {
         Self::declare_all(specs);
     }
 
-    fn read(_: Name, parsed: &Flags) -> Self {
+    fn read(_: Name, parsed: &dyn Line) -> Self {
         Self::from_parsed(parsed)
     }
 }
@@ -101,8 +109,8 @@ impl Field for bool {
         specs.push(spec.of_kind(ValueKind::Switch));
     }
 
-    fn read(name: Name, parsed: &Flags) -> Self {
-        parsed.last(name).is_some_and(|text| go_parse::boolean(text) == Ok(true))
+    fn read(name: Name, parsed: &dyn Line) -> Self {
+        last(name, parsed) == Some("true")
     }
 }
 
@@ -111,8 +119,8 @@ impl Field for Option<bool> {
         specs.push(spec.of_kind(ValueKind::Switch));
     }
 
-    fn read(name: Name, parsed: &Flags) -> Self {
-        go_parse::boolean(parsed.last(name)?).ok()
+    fn read(name: Name, parsed: &dyn Line) -> Self {
+        last(name, parsed).map(|value| value == "true")
     }
 }
 
@@ -121,8 +129,18 @@ impl Field for Option<i64> {
         specs.push(spec.of_kind(ValueKind::Integer));
     }
 
-    fn read(name: Name, parsed: &Flags) -> Self {
-        parsed.last(name)?.parse().ok()
+    fn read(name: Name, parsed: &dyn Line) -> Self {
+        last(name, parsed)?.parse().ok()
+    }
+}
+
+impl Field for Option<u64> {
+    fn declare(spec: FlagSpec, specs: &mut Vec<FlagSpec>) {
+        specs.push(spec.of_kind(ValueKind::Unsigned));
+    }
+
+    fn read(name: Name, parsed: &dyn Line) -> Self {
+        last(name, parsed)?.parse().ok()
     }
 }
 
@@ -132,14 +150,17 @@ impl Field for Option<SimDuration> {
         specs.push(spec.of_kind(ValueKind::Duration));
     }
 
-    fn read(name: Name, parsed: &Flags) -> Self {
-        parse_duration(parsed.last(name)?)
+    fn read(name: Name, parsed: &dyn Line) -> Self {
+        Option::read(name, parsed).map(|duration| match duration {
+            SignedDuration::Negative => SimDuration::ZERO,
+            SignedDuration::NonNegative(duration) => duration,
+        })
     }
 }
 
 /// A duration for a flag that gives negative values a meaning of their own.
 #[derive(Clone, Copy)]
-pub(crate) enum SignedDuration {
+pub enum SignedDuration {
     Negative,
     NonNegative(SimDuration),
 }
@@ -149,33 +170,33 @@ impl Field for Option<SignedDuration> {
         specs.push(spec.of_kind(ValueKind::Duration));
     }
 
-    fn read(name: Name, parsed: &Flags) -> Self {
-        match parsed.last(name)? {
-            text if text.starts_with('-') => Some(SignedDuration::Negative),
-            text => parse_duration(text).map(SignedDuration::NonNegative),
-        }
+    fn read(name: Name, parsed: &dyn Line) -> Self {
+        Some(match u64::try_from(go_parse::duration(last(name, parsed)?).ok()?) {
+            Ok(nanos) => SignedDuration::NonNegative(SimDuration::from_micros(nanos / 1000)),
+            Err(_) => SignedDuration::Negative,
+        })
     }
 }
 
 /// The last value of a flag that takes a string.
-#[derive(Default)]
-pub(crate) struct Text(Option<String>);
+#[derive(Clone, Debug, Default)]
+pub struct Text(Option<String>);
 
 impl Text {
-    pub(crate) fn get(&self) -> Option<&str> {
+    pub fn get(&self) -> Option<&str> {
         self.0.as_deref()
     }
 
-    pub(crate) fn is_given(&self) -> bool {
+    pub fn is_given(&self) -> bool {
         self.0.is_some()
     }
 
-    pub(crate) fn or_empty(&self) -> &str {
+    pub fn or_empty(&self) -> &str {
         self.get().unwrap_or("")
     }
 
-    /// For the many flags of which kubectl takes an empty value as none.
-    pub(crate) fn non_empty(&self) -> Option<&str> {
+    /// For the many flags of which a program takes an empty value as none.
+    pub fn non_empty(&self) -> Option<&str> {
         self.get().filter(|text| !text.is_empty())
     }
 }
@@ -185,28 +206,28 @@ impl Field for Text {
         specs.push(spec);
     }
 
-    fn read(name: Name, parsed: &Flags) -> Self {
-        Self(parsed.last(name).map(str::to_owned))
+    fn read(name: Name, parsed: &dyn Line) -> Self {
+        Self(last(name, parsed).map(str::to_owned))
     }
 }
 
 /// All values of a flag that can be repeated.
-#[derive(Clone)]
-pub(crate) struct List(Vec<String>);
+#[derive(Clone, Debug, Default)]
+pub struct List(Vec<String>);
 
 impl List {
-    pub(crate) fn is_given(&self) -> bool {
+    pub fn is_given(&self) -> bool {
         !self.0.is_empty()
     }
 
     /// The values as they were given, like pflag's `StringArray`.
-    pub(crate) fn all(&self) -> &[String] {
+    pub fn all(&self) -> &[String] {
         &self.0
     }
 
     /// The values split at commas, like pflag's `StringSlice`.
-    pub(crate) fn split(&self) -> Vec<&str> {
-        self.0.iter().flat_map(|value| value.split(',')).filter(|part| !part.is_empty()).collect()
+    pub fn split(&self) -> Vec<&str> {
+        split_at_commas(&self.0)
     }
 }
 
@@ -215,36 +236,36 @@ impl Field for List {
         specs.push(spec.of_kind(ValueKind::List));
     }
 
-    fn read(name: Name, parsed: &Flags) -> Self {
-        Self(parsed.values(name).to_vec())
+    fn read(name: Name, parsed: &dyn Line) -> Self {
+        Self(find(name, parsed).map_or_else(Vec::new, |given| given.values.clone()))
     }
 }
 
-/// A flag of the real kubectl that podlab parses as a `T` and does not act on. Whoever gives it is
-/// warned, and the help lists it as not modelled. The name of its field begins with `_`, since
-/// nothing reads it.
-pub(crate) struct Ignored<T>(PhantomData<T>);
+/// A flag of the real program that podlab parses as a `T` and does not act on, which the command
+/// should warn of. The name of its field begins with `_`, since nothing reads it.
+pub struct Ignored<T>(PhantomData<T>);
 
 impl<T: Field> Field for Ignored<T> {
     fn declare(spec: FlagSpec, specs: &mut Vec<FlagSpec>) {
         T::declare(FlagSpec { is_ignored: true, ..spec }, specs);
     }
 
-    fn read(_: Name, _: &Flags) -> Self {
+    fn read(_: Name, _: &dyn Line) -> Self {
         Self(PhantomData)
     }
 }
 
-/// The positional arguments; alone, the flags of a verb that has none.
-pub(crate) struct Args {
+/// The positional arguments; alone, the flags of a command that has none.
+#[derive(Clone, Debug, Default)]
+pub struct Args {
     words: Vec<String>,
     /// The number of arguments before `--`, if there is one.
-    pub(crate) dash: Option<usize>,
+    pub dash: Option<usize>,
 }
 
 impl Args {
     /// The arguments before `--`, and those after it.
-    pub(crate) fn split_at_dash(&self) -> (&[String], &[String]) {
+    pub fn split_at_dash(&self) -> (&[String], &[String]) {
         self.words.split_at(self.dash.unwrap_or(self.words.len()))
     }
 }
@@ -260,7 +281,8 @@ impl Deref for Args {
 impl FlagSet for Args {
     fn declare_all(_: &mut Vec<FlagSpec>) {}
 
-    fn from_parsed(parsed: &Flags) -> Self {
-        Self { words: parsed.args.clone(), dash: parsed.dash }
+    fn from_parsed(parsed: &dyn Line) -> Self {
+        let (words, dash) = parsed.args();
+        Self { words: words.to_vec(), dash }
     }
 }

@@ -1,0 +1,78 @@
+//! The flags and the positional arguments of a command line.
+
+use crate::{Error, FlagSpec, Name};
+
+#[derive(Clone, Debug, Default)]
+pub struct Parsed {
+    /// In the order in which each first appears.
+    pub given: Vec<GivenFlag>,
+    /// Positional arguments.
+    pub args: Vec<String>,
+    /// The number of positional arguments before `--`.
+    pub dash: Option<usize>,
+}
+
+#[derive(Clone, Debug)]
+pub struct GivenFlag {
+    pub name: Name,
+    pub is_ignored: bool,
+    /// As they were typed, one for each time that the flag appears.
+    pub values: Vec<String>,
+    /// The value that counts unless the flag is a list: the last one, in its canonical form.
+    pub value: String,
+}
+
+impl Parsed {
+    /// Gives a flag one more value, as if it stood at the end of the line.
+    ///
+    /// # Errors
+    /// For a value of the wrong type.
+    pub fn set(&mut self, flag: &FlagSpec, typed: &str) -> Result<(), Error> {
+        let value = flag.kind.canonical(typed).map_err(|why| Error::invalid(flag, typed, &why))?;
+
+        if let Some(given) = self.given.iter_mut().find(|given| given.name == flag.name) {
+            given.values.push(typed.to_owned());
+            given.value = value;
+        } else {
+            let FlagSpec { name, is_ignored, .. } = *flag;
+            self.given.push(GivenFlag { name, is_ignored, values: vec![typed.to_owned()], value });
+        }
+        Ok(())
+    }
+
+    /// A flag by its spelling, for those that a table names. Other flags are fields of a struct.
+    #[must_use]
+    pub fn get(&self, spelling: &str) -> Option<&GivenFlag> {
+        self.given.iter().find(|given| given.name.is(spelling))
+    }
+}
+
+impl GivenFlag {
+    /// The values split at commas, like pflag's `StringSlice`.
+    #[must_use]
+    pub fn split(&self) -> Vec<&str> {
+        split_at_commas(&self.values)
+    }
+}
+
+pub(crate) fn split_at_commas(values: &[String]) -> Vec<&str> {
+    values.iter().flat_map(|value| value.split(',')).filter(|part| !part.is_empty()).collect()
+}
+
+/// What structs of flags are filled from: a [`Parsed`], or a program's own type with its parts.
+pub trait Line {
+    fn given(&self) -> &[GivenFlag];
+
+    /// The positional arguments, and how many of them stand before `--`.
+    fn args(&self) -> (&[String], Option<usize>);
+}
+
+impl Line for Parsed {
+    fn given(&self) -> &[GivenFlag] {
+        &self.given
+    }
+
+    fn args(&self) -> (&[String], Option<usize>) {
+        (&self.args, self.dash)
+    }
+}
