@@ -4,10 +4,10 @@
 //! Source:
 //! `pkg/kubeapiserver/options/{authentication,authorization}.go`, `apiserver/pkg/server/options`.
 
-use std::str::FromStr;
 use std::sync::Arc;
 
-use podlab_engine::{SimDuration, go_parse};
+use podlab_engine::SimDuration;
+use podlab_pflag::{FlagSet, FlagSpec, List, Parser, Text, ValueKind, flags};
 
 use crate::admission::Plugins;
 use crate::authentication::token_file::TokenFile;
@@ -18,8 +18,33 @@ use crate::status::aggregate;
 use crate::{audit, encryption};
 
 /// Flags that would change who has access, so that ignoring them would mislead.
-const NOT_MODELLED: [&str; 3] =
-    ["authorization-config", "authentication-config", "authentication-token-webhook-config-file"];
+const NOT_MODELLED: &str =
+    "authorization-config authentication-config authentication-token-webhook-config-file";
+
+flags! {
+    struct Flags {
+        anonymous_auth: Option<bool>,
+        audit: audit::Flags,
+        authorization_mode: List,
+        authorization_policy_file: Text,
+        authorization_webhook_cache_authorized_ttl: Option<SimDuration>,
+        authorization_webhook_cache_unauthorized_ttl: Option<SimDuration>,
+        authorization_webhook_config_file: Text,
+        authorization_webhook_version: Text,
+        disable_admission_plugins: List,
+        enable_admission_plugins: List,
+        enable_priority_and_fairness: Option<bool>,
+        encryption_provider_config: Text,
+        encryption_provider_config_automatic_reload: bool,
+        max_mutating_requests_inflight: Option<i64>,
+        max_requests_inflight: Option<i64>,
+        service_node_port_range: Text,
+        token_auth_file: Text,
+    }
+}
+
+/// Gives the text of a file that a flag names.
+pub(crate) type Read<'a> = &'a dyn Fn(&str) -> Option<String>;
 
 #[derive(Clone, Debug)]
 pub struct ServerOptions {
@@ -88,51 +113,42 @@ impl ServerOptions {
         modes: &[Mode],
         read: &dyn Fn(&str) -> Option<String>,
     ) -> Result<Self, String> {
-        let flags = Flags { args, read };
-        // Removed in v1.19.
-        if flags.last("basic-auth-file").is_some() {
-            return Err("unknown flag: --basic-auth-file".into());
-        }
-        if let Some(name) = NOT_MODELLED.iter().find(|name| flags.last(name).is_some()) {
-            return Err(format!("--{name} is not modelled by podlab"));
-        }
-
-        let node_ports = flags.node_ports()?;
-        let is_anonymous_on = flags.boolean("anonymous-auth", true)?;
-        let is_reloaded = flags.boolean("encryption-provider-config-automatic-reload", false)?;
+        let flags = Flags::parse(args)?;
+        let node_ports = PortRange::parse(flags.service_node_port_range.or_empty())?;
+        let is_reloaded = flags.encryption_provider_config_automatic_reload;
         let modes = flags.modes(modes)?;
 
         // The server reports these errors together, before it opens a file.
         let mut errors = Vec::new();
-        if is_reloaded && flags.path("encryption-provider-config").is_none() {
+        if is_reloaded && flags.encryption_provider_config.non_empty().is_none() {
             errors.push(
                 "--encryption-provider-config-automatic-reload must be set with \
                  --encryption-provider-config"
                     .to_owned(),
             );
         }
-        let audit_log = audit::LogOptions::parse(&flags, &mut errors)?;
-        let enabled = flags.list("enable-admission-plugins");
+        let audit_log = audit::LogOptions::parse(&flags.audit, &mut errors);
+        let enabled = flags.enable_admission_plugins.split();
         let plugins =
-            Plugins::parse(&enabled, &flags.list("disable-admission-plugins"), &mut errors);
+            Plugins::parse(&enabled, &flags.disable_admission_plugins.split(), &mut errors);
         if !errors.is_empty() {
             return Err(aggregate(&errors));
         }
 
         Ok(Self {
             limits: flags.limits()?,
-            policy: flags
-                .file("authorization-policy-file", abac::Policy::parse)?
+            policy: load(&flags.authorization_policy_file, read, abac::Policy::parse)?
                 .unwrap_or_default(),
-            webhook: flags.webhook()?,
-            token_file: flags.file("token-auth-file", TokenFile::parse)?.unwrap_or_default(),
+            webhook: flags.webhook(read)?,
+            token_file: load(&flags.token_auth_file, read, TokenFile::parse)?.unwrap_or_default(),
             // Source: `BuiltInAuthenticationOptions.ApplyAuthorization`.
-            allows_anonymous: is_anonymous_on && !modes.contains(&Mode::AlwaysAllow),
+            allows_anonymous: flags.anonymous_auth.unwrap_or(true)
+                && !modes.contains(&Mode::AlwaysAllow),
             modes,
             plugins,
             node_ports,
-            encryption: flags.encryption(is_reloaded)?,
-            audit: audit::Options::load(audit_log, &flags)?,
+            encryption: flags.encryption(read)?,
+            audit: audit::Options::load(audit_log, &flags.audit, read)?,
         })
     }
 
@@ -161,97 +177,41 @@ impl ServerOptions {
     }
 }
 
-pub(crate) struct Flags<'a> {
-    args: &'a [String],
-    read: &'a dyn Fn(&str) -> Option<String>,
-}
+impl Flags {
+    fn parse(args: &[String]) -> Result<Self, String> {
+        let mut specs = Self::specs();
+        specs.extend(FlagSpec::listed(NOT_MODELLED, ValueKind::Text));
+        // Removed in v1.19.
+        specs.push(FlagSpec::new("basic-auth-file", None, Some("")));
 
-impl Flags<'_> {
-    /// The values of `--name=value`, `--name value` and, as `true`, of a bare `--name`.
-    fn all(&self, name: &str) -> Vec<&str> {
-        let mut values = Vec::new();
-        for (index, arg) in self.args.iter().enumerate() {
-            match arg.strip_prefix("--").and_then(|flag| flag.strip_prefix(name)) {
-                Some("") => {
-                    let next = self.args.get(index + 1).filter(|next| !next.starts_with('-'));
-                    values.push(next.map_or("true", String::as_str));
-                }
-                // Without `=`, this is another flag whose name starts alike.
-                Some(rest) => values.extend(rest.strip_prefix('=')),
-                None => {}
-            }
+        let parser = Parser::new(&specs).with_underscores().skipping_unknown();
+        let parsed = parser.parse_with(args, &mut |flag, value| {
+            let is_range = flag.name.is("service-node-port-range");
+            if is_range { PortRange::parse(value).map(drop) } else { Ok(()) }
+        });
+        let parsed = parsed.map_err(|error| error.to_string())?;
+
+        if parsed.get("basic-auth-file").is_some() {
+            return Err("unknown flag: --basic-auth-file".into());
         }
-        values
+        match NOT_MODELLED.split(' ').find(|name| parsed.get(name).is_some()) {
+            Some(name) => Err(format!("--{name} is not modelled by podlab")),
+            None => Ok(Self::from_parsed(&parsed)),
+        }
     }
 
-    pub(crate) fn last(&self, name: &str) -> Option<&str> {
-        self.all(name).pop()
-    }
-
-    /// An empty path counts as none.
-    pub(crate) fn path(&self, name: &str) -> Option<&str> {
-        self.last(name).filter(|path| !path.is_empty())
-    }
-
-    /// The items of a flag that takes a list with commas, and may be repeated.
-    fn list(&self, name: &str) -> Vec<&str> {
-        let lists = self.all(name).into_iter().filter(|list| !list.is_empty());
-        lists.flat_map(|list| list.split(',')).collect()
-    }
-
-    fn boolean(&self, name: &str, default: bool) -> Result<bool, String> {
-        let Some(text) = self.last(name) else { return Ok(default) };
-        go_parse::boolean(text).map_err(|_| invalid_syntax(name, text, "ParseBool"))
-    }
-
-    pub(crate) fn integer(&self, name: &str, default: i64) -> Result<i64, String> {
-        let Some(text) = self.last(name) else { return Ok(default) };
-        text.parse().map_err(|_| invalid_syntax(name, text, "ParseInt"))
-    }
-
-    pub(crate) fn read(&self, path: &str) -> Result<String, String> {
-        read_file(path, (self.read)(path))
-    }
-
-    fn node_ports(&self) -> Result<PortRange, String> {
-        let name = "service-node-port-range";
-        let text = self.last(name).unwrap_or_default();
-        PortRange::parse(text).map_err(|error| format!("{}: {error}", invalid_argument(name, text)))
-    }
-
-    fn encryption(&self, is_reloaded: bool) -> Result<encryption::Options, String> {
-        let Some(path) = self.path("encryption-provider-config") else {
+    fn encryption(&self, read: Read<'_>) -> Result<encryption::Options, String> {
+        let Some(path) = self.encryption_provider_config.non_empty() else {
             return Ok(encryption::Options::default());
         };
 
-        let config = Arc::new(encryption::Config::load(path, self.read(path))?);
+        let config = Arc::new(encryption::Config::load(path, read_file(path, read(path)))?);
+        let is_reloaded = self.encryption_provider_config_automatic_reload;
         Ok(encryption::Options { config, path: Some(path.to_owned()), is_reloaded })
     }
 
-    fn parsed<T: FromStr>(&self, name: &str, default: T) -> Result<T, String> {
-        self.last(name)
-            .map_or(Ok(default), |text| text.parse().map_err(|_| invalid_argument(name, text)))
-    }
-
-    fn duration(&self, name: &str, default: SimDuration) -> Result<SimDuration, String> {
-        match self.last(name) {
-            None => Ok(default),
-            Some("0") => Ok(SimDuration::ZERO),
-            Some(text) => SimDuration::parse(text).ok_or_else(|| invalid_argument(name, text)),
-        }
-    }
-
-    fn file<T>(
-        &self,
-        name: &str,
-        parse: fn(&str, &str) -> Result<T, String>,
-    ) -> Result<Option<T>, String> {
-        let Some(path) = self.last(name) else { return Ok(None) };
-        parse(path, &self.read(path)?).map(Some)
-    }
-
     fn modes(&self, default: &[Mode]) -> Result<Vec<Mode>, String> {
-        let names = self.all("authorization-mode").into_iter().flat_map(|list| list.split(','));
+        let names = self.authorization_mode.all().iter().flat_map(|list| list.split(','));
         let given: Vec<Mode> = names.map(str::parse).collect::<Result<_, _>>()?;
         if given.iter().enumerate().any(|(index, mode)| given[..index].contains(mode)) {
             let quoted: Vec<_> =
@@ -264,19 +224,26 @@ impl Flags<'_> {
 
         let modes = if given.is_empty() { default.to_vec() } else { given };
         // A mode and its file must be given together.
-        for (mode, flag, file) in [
-            (Mode::Abac, "authorization-policy-file", "policy"),
-            (Mode::Webhook, "authorization-webhook-config-file", "config"),
+        for (mode, path, flag, file) in [
+            (Mode::Abac, &self.authorization_policy_file, "policy-file", "policy"),
+            (
+                Mode::Webhook,
+                &self.authorization_webhook_config_file,
+                "webhook-config-file",
+                "config",
+            ),
         ] {
             let name = mode.as_str();
-            match (modes.contains(&mode), self.last(flag)) {
+            match (modes.contains(&mode), path.get()) {
                 (true, None) => {
                     return Err(format!(
                         "authorization-mode {name}'s authorization {file} file not passed"
                     ));
                 }
                 (false, Some(_)) => {
-                    return Err(format!("cannot specify --{flag} without mode {name}"));
+                    return Err(format!(
+                        "cannot specify --authorization-{flag} without mode {name}"
+                    ));
                 }
                 _ => {}
             }
@@ -285,32 +252,41 @@ impl Flags<'_> {
         Ok(modes)
     }
 
-    fn webhook(&self) -> Result<Option<webhook::Config>, String> {
-        let Some(config) =
-            self.file("authorization-webhook-config-file", webhook::Config::parse)?
-        else {
-            return Ok(None);
-        };
+    fn webhook(&self, read: Read<'_>) -> Result<Option<webhook::Config>, String> {
+        let file = &self.authorization_webhook_config_file;
+        let Some(config) = load(file, read, webhook::Config::parse)? else { return Ok(None) };
 
-        let version = self.last("authorization-webhook-version");
+        let version = self.authorization_webhook_version.get();
+        let authorized_ttl = self.authorization_webhook_cache_authorized_ttl;
+        let unauthorized_ttl = self.authorization_webhook_cache_unauthorized_ttl;
         Ok(Some(webhook::Config {
             version: version.map_or(Ok(config.version), webhook::ReviewVersion::parse)?,
-            authorized_ttl: self
-                .duration("authorization-webhook-cache-authorized-ttl", config.authorized_ttl)?,
-            unauthorized_ttl: self.duration(
-                "authorization-webhook-cache-unauthorized-ttl",
-                config.unauthorized_ttl,
-            )?,
+            authorized_ttl: authorized_ttl.unwrap_or(config.authorized_ttl),
+            unauthorized_ttl: unauthorized_ttl.unwrap_or(config.unauthorized_ttl),
             ..config
         }))
     }
 
+    /// Source: `ServerRunOptions.Validate`.
     fn limits(&self) -> Result<Limits, String> {
+        let limit = |given: Option<i64>, name: &str, default| match given {
+            None => Ok(default),
+            Some(..0) => Err(format!("--{name} can not be negative value")),
+            Some(count) => {
+                count.try_into().map_err(|_| format!("--{name}={count} is not modelled by podlab"))
+            }
+        };
+
         let default = Limits::default();
+        let mutating = self.max_mutating_requests_inflight;
         let limits = Limits {
-            read_only: self.parsed("max-requests-inflight", default.read_only)?,
-            mutating: self.parsed("max-mutating-requests-inflight", default.mutating)?,
-            has_fairness: self.boolean("enable-priority-and-fairness", default.has_fairness)?,
+            read_only: limit(
+                self.max_requests_inflight,
+                "max-requests-inflight",
+                default.read_only,
+            )?,
+            mutating: limit(mutating, "max-mutating-requests-inflight", default.mutating)?,
+            has_fairness: self.enable_priority_and_fairness.unwrap_or(default.has_fairness),
             ..default
         };
 
@@ -329,13 +305,22 @@ pub(crate) fn read_file(path: &str, text: Option<String>) -> Result<String, Stri
     Ok(text.trim_start_matches('\u{feff}').to_owned())
 }
 
-fn invalid_syntax(name: &str, text: &str, function: &str) -> String {
-    format!(
-        "{}: strconv.{function}: parsing \"{text}\": invalid syntax",
-        invalid_argument(name, text)
-    )
+/// `None` if the flag was not given.
+fn load<T>(
+    flag: &Text,
+    read: Read<'_>,
+    parse: fn(&str, &str) -> Result<T, String>,
+) -> Result<Option<T>, String> {
+    flag.get().map(|path| parse(path, &read_file(path, read(path))?)).transpose()
 }
 
-fn invalid_argument(name: &str, text: &str) -> String {
-    format!("invalid argument \"{text}\" for \"--{name}\" flag")
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_list_of_honoured_flags_is_that_of_the_struct() {
+        let names: Vec<_> = Flags::specs().iter().map(|flag| flag.name.to_string()).collect();
+        assert_eq!(names, ServerOptions::FLAGS);
+    }
 }

@@ -25,7 +25,7 @@ use policy::Stage;
 
 pub(crate) use event::Annotations;
 pub use options::LogOptions;
-pub(crate) use options::Options;
+pub(crate) use options::{Flags, Options};
 
 /// One-way requests all have the same call ID, so they get new ones from here on.
 const ONE_WAY_ID_BASE: u64 = 1 << 63;

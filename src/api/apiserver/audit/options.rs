@@ -1,7 +1,20 @@
 //! The flags of the audit log. Source: `apiserver/pkg/server/options/audit.go`.
 
+use podlab_pflag::{Text, flags};
+
 use super::policy::Policy;
-use crate::options::Flags;
+use crate::options::{Read, read_file};
+
+flags! {
+    pub(crate) struct Flags {
+        audit_log_format: Text,
+        audit_log_maxage: Option<i64>,
+        audit_log_maxbackup: Option<i64>,
+        audit_log_maxsize: Option<i64>,
+        audit_log_path: Text,
+        audit_policy_file: Text,
+    }
+}
 
 /// Where the audit log goes, and how much of it is kept. The server's driver writes the files.
 #[derive(Clone, Debug)]
@@ -31,18 +44,10 @@ pub(crate) struct Options {
 }
 
 impl LogOptions {
-    /// Fails for a value of the wrong type, and adds to `errors` what is wrong beyond that.
-    pub(crate) fn parse(
-        flags: &Flags<'_>,
-        errors: &mut Vec<String>,
-    ) -> Result<Option<Self>, String> {
-        let mut negative = Vec::new();
-        let days_max = limit(flags, "audit-log-maxage", 366, &mut negative)?;
-        let backups_max = limit(flags, "audit-log-maxbackup", 100, &mut negative)?;
-        let megabytes_max = limit(flags, "audit-log-maxsize", 100, &mut negative)?;
-        let Some(path) = flags.path("audit-log-path") else { return Ok(None) };
-
-        let format = match flags.last("audit-log-format") {
+    /// Adds to `errors` what is wrong.
+    pub(crate) fn parse(flags: &Flags, errors: &mut Vec<String>) -> Option<Self> {
+        let path = flags.audit_log_path.non_empty()?.to_owned();
+        let format = match flags.audit_log_format.get() {
             None | Some("json") => Format::Json,
             Some("legacy") => Format::Legacy,
             Some(other) => {
@@ -52,14 +57,27 @@ impl LogOptions {
                 Format::Json
             }
         };
-        errors.append(&mut negative);
-        Ok(Some(Self { path: path.to_owned(), megabytes_max, backups_max, days_max, format }))
+
+        let mut limit = |name: &str, number: i64| {
+            if number < 0 {
+                errors.push(format!("--audit-log-{name} {number} can't be a negative number"));
+            }
+            number.unsigned_abs()
+        };
+        let days_max = limit("maxage", flags.audit_log_maxage.unwrap_or(366));
+        let backups_max = limit("maxbackup", flags.audit_log_maxbackup.unwrap_or(100));
+        let megabytes_max = limit("maxsize", flags.audit_log_maxsize.unwrap_or(100));
+        Some(Self { path, megabytes_max, backups_max, days_max, format })
     }
 }
 
 impl Options {
-    pub(crate) fn load(log: Option<LogOptions>, flags: &Flags<'_>) -> Result<Self, String> {
-        let policy = flags.path("audit-policy-file").map(|path| load_policy(path, flags));
+    pub(crate) fn load(
+        log: Option<LogOptions>,
+        flags: &Flags,
+        read: Read<'_>,
+    ) -> Result<Self, String> {
+        let policy = flags.audit_policy_file.non_empty().map(|path| load_policy(path, read));
         let policy =
             policy.transpose().map_err(|why| format!("loading audit policy file: {why}"))?;
         Ok(Self { log, policy })
@@ -72,22 +90,8 @@ impl Options {
     }
 }
 
-fn load_policy(path: &str, flags: &Flags<'_>) -> Result<Policy, String> {
-    let text = flags
-        .read(path)
+fn load_policy(path: &str, read: Read<'_>) -> Result<Policy, String> {
+    let text = read_file(path, read(path))
         .map_err(|error| format!("failed to read file path \"{path}\": {error}"))?;
     Policy::parse(&text).map_err(|error| format!("{error}: from file {path}"))
-}
-
-fn limit(
-    flags: &Flags<'_>,
-    name: &str,
-    default: i64,
-    errors: &mut Vec<String>,
-) -> Result<u64, String> {
-    let number = flags.integer(name, default)?;
-    if number < 0 {
-        errors.push(format!("--{name} {number} can't be a negative number"));
-    }
-    Ok(number.unsigned_abs())
 }

@@ -34,6 +34,13 @@ fn merge(kind: Kind, name: &str, change: Value) -> Request {
 }
 
 #[test]
+fn a_switch_takes_no_word_and_a_limit_is_not_negative() {
+    assert!(parse("--anonymous-auth false", "").unwrap().allows_anonymous());
+    let refused = parse("--max-requests-inflight -1", "").unwrap_err();
+    assert_eq!(refused, "--max-requests-inflight can not be negative value");
+}
+
+#[test]
 fn bad_flags_stop_the_server() {
     let errors = [
         "--enable-admission-plugins=Foo",
