@@ -89,8 +89,8 @@ impl Client {
 
         let reads_terminal = stdio::terminal(0, ctx.host, ctx.kernel).is_some();
         let takes_file = match line.verb {
-            Verb::Load => !line.has("input") && !reads_terminal,
-            Verb::Build => line.last("file") == Some("-") || line.operands == ["-"],
+            Verb::Load => !line.flags.input.is_given() && !reads_terminal,
+            Verb::Build => line.flags.build.file.get() == Some("-") || line.operands == ["-"],
             _ => false,
         };
         let input = if takes_file {
@@ -188,8 +188,8 @@ impl Client {
 /// What `prune` warns of before it asks.
 fn question(tool: Tool, line: &CommandLine) -> Option<&'static str> {
     Some(match line.verb {
-        _ if line.has("force") => return None,
-        Verb::ImagePrune if line.has("all") => tool.pick(
+        _ if line.flags.force => return None,
+        Verb::ImagePrune if line.flags.all => tool.pick(
             "will remove all images without at least one container associated to them",
             "command removes all images without at least one container associated with them",
         ),

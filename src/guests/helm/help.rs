@@ -1,6 +1,7 @@
 //! The commands and their flags, from `assets/helm-help.txt`, and `--help`.
 
 use podlab_engine::Sort;
+use podlab_pflag::{FlagSpec, ValueKind};
 
 const MANUAL: &str = include_str!("../../../assets/helm-help.txt");
 
@@ -17,13 +18,10 @@ pub(crate) enum Support {
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Flag {
-    pub(crate) name: &'static str,
-    pub(crate) letter: Option<char>,
+    pub(crate) spec: FlagSpec,
     /// As help shows it; empty for a switch.
     pub(crate) type_name: &'static str,
     pub(crate) default: &'static str,
-    /// The value when it is given without one; empty if it needs one.
-    pub(crate) bare: &'static str,
     pub(crate) support: Support,
     pub(crate) description: &'static str,
 }
@@ -39,19 +37,20 @@ impl Flag {
             _ => Support::Full,
         };
 
-        let (head, bare) = head[1..].split_once('?').unwrap_or((&head[1..], ""));
+        let (head, bare) =
+            head[1..].split_once('?').map_or((&head[1..], None), |(head, bare)| (head, Some(bare)));
         let (head, default) = head.split_once('=').unwrap_or((head, ""));
         let (head, type_name) = head.split_once(':').unwrap_or((head, ""));
         let (letter, name) = head.split_once('/').unwrap_or(("", head));
-        let bare = if type_name.is_empty() { "true" } else { bare };
-        Self { name, letter: letter.chars().next(), type_name, default, bare, support, description }
-    }
 
-    /// `-o, --output`.
-    pub(crate) fn label(&self) -> String {
-        self.letter.map(|letter| format!("-{letter}, ")).into_iter().collect::<String>()
-            + "--"
-            + self.name
+        let spec = FlagSpec::new(name, letter.chars().next(), bare).of_kind(match type_name {
+            "" => ValueKind::Switch,
+            "int" => ValueKind::Integer,
+            "uint" => ValueKind::Unsigned,
+            "duration" => ValueKind::Duration,
+            _ => ValueKind::Text,
+        });
+        Self { spec, type_name, default, support, description }
     }
 }
 
@@ -155,7 +154,7 @@ impl Manual {
                 .iter()
                 .chain(&self.root().flags)
                 .filter(|flag| flag.support == Support::Full);
-            flags.map(|flag| format!("--{}", flag.name)).collect()
+            flags.map(|flag| format!("--{}", flag.spec.name)).collect()
         } else {
             self.children(command).iter().map(|child| child.name().to_owned()).collect()
         };
@@ -212,15 +211,14 @@ impl Manual {
 fn flag_lines(flags: &[Flag]) -> String {
     let mut shown: Vec<&Flag> =
         flags.iter().filter(|flag| flag.support != Support::Deprecated).collect();
-    shown.stable_sort_by(|one, other| one.name.cmp(other.name));
+    shown.stable_sort_by_key(|flag| flag.spec.name.to_string());
 
     let mut rows = Vec::new();
     for flag in shown {
-        let margin = if flag.letter.is_some() { "  " } else { "      " };
-        let bare = if flag.type_name.is_empty() || flag.bare.is_empty() {
-            String::new()
-        } else {
-            format!("[={}]", flag.bare)
+        let margin = if flag.spec.shorthand.is_some() { "  " } else { "      " };
+        let bare = match flag.spec.implied {
+            Some(bare) if !flag.type_name.is_empty() => format!("[={bare}]"),
+            _ => String::new(),
         };
         let note = match flag.support {
             Support::NoEffect => " (no effect in podlab)".to_owned(),
@@ -229,11 +227,31 @@ fn flag_lines(flags: &[Flag]) -> String {
             _ => format!(" (default {})", flag.default),
         };
         rows.push((
-            format!("{margin}{} {}{bare}", flag.label(), flag.type_name),
+            format!("{margin}{} {}{bare}", flag.spec, flag.type_name),
             format!("{}{note}", flag.description),
         ));
     }
 
     let width = rows.iter().map(|(head, _)| head.len()).max().unwrap_or(0);
     rows.iter().map(|(head, description)| format!("{head:width$}   {description}\n")).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use podlab_engine::SortedSet;
+    use podlab_pflag::FlagSet;
+
+    use super::*;
+    use crate::flags::Flags;
+
+    #[test]
+    fn the_flags_with_an_effect_are_those_that_commands_read() {
+        let listed = Manual::read().0.into_iter().flat_map(|command| command.flags);
+        let modelled = listed.filter(|flag| flag.support == Support::Full);
+        let mut names: SortedSet<_> = modelled.map(|flag| flag.spec.name.to_string()).collect();
+        // Unlike the other old flags, it has no plain successor.
+        names.insert("validate".to_owned());
+
+        assert_eq!(names, Flags::specs().iter().map(|flag| flag.name.to_string()).collect());
+    }
 }

@@ -140,14 +140,16 @@ impl Helm<'_> {
     }
 
     pub(crate) fn repositories_file(&self) -> String {
-        self.arguments
-            .given("repository-config")
+        self.flags
+            .repository_config
+            .get()
             .map_or_else(|| self.home(Home::Config) + "/repositories.yaml", str::to_owned)
     }
 
     pub(crate) fn cache_folder(&self) -> String {
-        self.arguments
-            .given("repository-cache")
+        self.flags
+            .repository_cache
+            .get()
             .map_or_else(|| self.home(Home::Cache) + "/repository", str::to_owned)
     }
 

@@ -10,8 +10,8 @@
 //! **Not modelled:** plugins and post-renderers, OCI registries, signatures, Artifact Hub, and
 //! other storage than Secrets; each says so. `docs/helm.md` has the details.
 //!
-//! Reading order: `arguments`, `commands`, `chart`, `values`, `render`, `functions`, `release`,
-//! `cluster`, `repositories`.
+//! Reading order: `arguments`, `flags`, `commands`, `chart`, `values`, `render`, `functions`,
+//! `release`, `cluster`, `repositories`.
 
 mod archive;
 mod arguments;
@@ -21,6 +21,7 @@ mod cluster;
 mod commands;
 mod encoding;
 mod error;
+mod flags;
 mod functions;
 mod go_regex;
 mod help;
@@ -47,6 +48,7 @@ use podlab_kubectl::{Failure, Session};
 
 use arguments::Arguments;
 use error::{Result, bail};
+use flags::Flags;
 use host::Files;
 pub use host::{Change, FetchError, Host};
 pub use repositories::Repositories;
@@ -70,20 +72,21 @@ pub fn run(
 /// What the flags and variables say about the kubeconfig. The caller loads it into the session.
 #[must_use]
 pub fn kubeconfig_overrides(words: &[String], host: &dyn Host) -> Overrides {
-    let Ok(mut arguments) = Arguments::parse(words) else { return Overrides::default() };
-    arguments.take_variables(host);
+    let Ok(Arguments { flags, .. }) = Arguments::parse(words, host) else {
+        return Overrides::default();
+    };
 
     Overrides {
-        kubeconfig: arguments.text("kubeconfig").to_owned(),
-        context: arguments.text("kube-context").to_owned(),
-        namespace: arguments.text("namespace").to_owned(),
-        server: arguments.text("kube-apiserver").to_owned(),
-        tls_server_name: arguments.text("kube-tls-server-name").to_owned(),
-        certificate_authority: arguments.text("kube-ca-file").to_owned(),
-        insecure_skip_tls_verify: arguments.is_on("kube-insecure-skip-tls-verify"),
-        token: arguments.text("kube-token").to_owned(),
-        as_user: arguments.text("kube-as-user").to_owned(),
-        as_groups: arguments.all("kube-as-group").into_iter().map(str::to_owned).collect(),
+        kubeconfig: flags.kubeconfig.or_empty().to_owned(),
+        context: flags.kube_context.or_empty().to_owned(),
+        namespace: flags.namespace.or_empty().to_owned(),
+        server: flags.kube_apiserver.or_empty().to_owned(),
+        tls_server_name: flags.kube_tls_server_name.or_empty().to_owned(),
+        certificate_authority: flags.kube_ca_file.or_empty().to_owned(),
+        insecure_skip_tls_verify: flags.kube_insecure_skip_tls_verify,
+        token: flags.kube_token.or_empty().to_owned(),
+        as_user: flags.kube_as_user.or_empty().to_owned(),
+        as_groups: flags.kube_as_group.all().to_vec(),
         ..Overrides::default()
     }
 }
@@ -103,7 +106,9 @@ struct Start {
 
 /// A running command.
 struct Helm<'h> {
-    arguments: &'h Arguments,
+    /// Such as `repo add`.
+    command: &'static str,
+    flags: &'h Flags,
     files: Files<'h>,
     started: Timestamp,
     seed: Seed,
@@ -111,24 +116,24 @@ struct Helm<'h> {
 
 fn start(words: &[String], session: &mut Session<'_>, host: &dyn Host) -> Result<()> {
     let start = session.once(|session| {
-        let mut arguments = Arguments::parse(words)?;
-        arguments.take_variables(host);
+        let arguments = Arguments::parse(words, host)?;
         session.err(&arguments.warnings);
         Ok(Arc::new(Start { arguments, now: cluster::now(session), seed: host.seed() }))
     })?;
 
     let helm = Helm {
-        arguments: &start.arguments,
+        command: start.arguments.command,
+        flags: &start.arguments.flags,
         files: Files::new(host),
         started: start.now,
         seed: start.seed,
     };
-    choose_identity(helm.arguments, session)?;
-    commands::run(&helm, session)
+    choose_identity(helm.flags, session)?;
+    commands::run(&start.arguments, &helm, session)
 }
 
 /// Applies the flags that choose a context, a namespace and a user.
-fn choose_identity(arguments: &Arguments, session: &mut Session<'_>) -> Result<()> {
+fn choose_identity(flags: &Flags, session: &mut Session<'_>) -> Result<()> {
     let kubeconfig = &session.defaults().kubeconfig;
     match kubeconfig.client() {
         // The flags took effect when the files were read.
@@ -139,29 +144,28 @@ fn choose_identity(arguments: &Arguments, session: &mut Session<'_>) -> Result<(
         }
         // Many commands need no cluster. The others fail with their first request.
         Some(Err(_)) => {
-            let namespace = arguments.given("namespace").filter(|name| !name.is_empty());
+            let namespace = flags.namespace.non_empty();
             session.set_namespace(namespace.unwrap_or("default"));
             return Ok(());
         }
         None => {}
     }
 
-    let name = arguments.given("kube-context").unwrap_or(kubeconfig.current_name());
+    let name = flags.kube_context.get().unwrap_or(kubeconfig.current_name());
     let Some(context) = kubeconfig.contexts().get(name) else {
         bail!("{}: context {name:?} does not exist", cluster::UNREACHABLE)
     };
 
     let mut user = kubeconfig.user(&context.user);
-    user.token = arguments.given("kube-token").map(str::to_owned).or(user.token);
+    user.token = flags.kube_token.get().map(str::to_owned).or(user.token);
 
     let mut credentials = user.credentials();
-    if let Some(user) = arguments.given("kube-as-user") {
-        credentials.impersonate = Some(Arc::new(User::new(user, &arguments.all("kube-as-group"))));
+    if let Some(user) = flags.kube_as_user.get() {
+        let groups: Vec<&str> = flags.kube_as_group.all().iter().map(String::as_str).collect();
+        credentials.impersonate = Some(Arc::new(User::new(user, &groups)));
     }
 
     session.set_credentials(credentials);
-    session.set_namespace(
-        arguments.given("namespace").filter(|name| !name.is_empty()).unwrap_or(&context.namespace),
-    );
+    session.set_namespace(flags.namespace.non_empty().unwrap_or(&context.namespace));
     Ok(())
 }

@@ -2,12 +2,12 @@
 
 use podlab_gotemplate::Value;
 
-use crate::arguments::Arguments;
 use crate::encoding;
+use crate::flags::Flags;
 
 /// The value as `-o` asks for it; `None` for a table.
-pub(crate) fn structured(arguments: &Arguments, value: &dyn Fn() -> Value) -> Option<String> {
-    match arguments.text("output") {
+pub(crate) fn structured(flags: &Flags, value: &dyn Fn() -> Value) -> Option<String> {
+    match flags.output.or_empty() {
         "json" => Some(encoding::write_json(&value()) + "\n"),
         "yaml" => Some(encoding::write_yaml(encoding::to_json(&value()))),
         _ => None,
@@ -18,7 +18,7 @@ pub(crate) fn structured(arguments: &Arguments, value: &dyn Fn() -> Value) -> Op
 pub(crate) type Column = (&'static str, &'static str);
 
 /// Rows as `-o`, `--no-headers` and `--max-col-width` ask for them.
-pub(crate) fn rows(arguments: &Arguments, columns: &[Column], rows: &[Vec<Value>]) -> String {
+pub(crate) fn rows(flags: &Flags, columns: &[Column], rows: &[Vec<Value>]) -> String {
     let keys = columns.iter().map(|(_, key)| *key);
     let as_list = || {
         Value::list(
@@ -27,16 +27,19 @@ pub(crate) fn rows(arguments: &Arguments, columns: &[Column], rows: &[Vec<Value>
                 .collect(),
         )
     };
-    if let Some(text) = structured(arguments, &as_list) {
+    if let Some(text) = structured(flags, &as_list) {
         return text;
     }
 
     let mut cells = Vec::new();
-    if !arguments.is_on("no-headers") {
+    if !flags.no_headers {
         cells.push(columns.iter().map(|(heading, _)| (*heading).to_owned()).collect());
     }
     cells.extend(rows.iter().map(|row| row.iter().map(cell_text).collect()));
-    table(&cells, arguments.count("max-col-width"))
+    table(
+        &cells,
+        flags.max_col_width.map_or(0, |width| usize::try_from(width).unwrap_or(usize::MAX)),
+    )
 }
 
 fn cell_text(value: &Value) -> String {

@@ -8,7 +8,7 @@ use super::{bad_arguments, usage_error};
 
 pub(super) fn add(
     names: &[&str],
-    url: Option<String>,
+    url: Option<&str>,
     is_learner: bool,
 ) -> Result<Call, CommandError> {
     match (names, url) {
@@ -16,7 +16,7 @@ pub(super) fn add(
         ([_], None) => Err(bad_arguments("member peer urls not provided")),
         ([name], Some(url)) => Ok(Call::AddMember {
             name: (*name).to_owned(),
-            address: peer_address(&url)?,
+            address: peer_address(url)?,
             is_learner,
         }),
         _ => Err(bad_arguments("too many arguments")),

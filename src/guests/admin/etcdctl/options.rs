@@ -1,14 +1,12 @@
 //! What the command line of `etcdctl` or `etcdutl` asks for.
 
-use podlab_engine::{SimDuration, go_parse};
+use podlab_engine::SimDuration;
 use podlab_machine::data::etcd::Call;
 use podlab_machine::guest::{CommandError, Context};
-use podlab_machine::image::spec::parse_duration;
-use podlab_machine::kernel::environment::Variables;
 
 use super::query::Query;
 use super::snapshot::RestoreOptions;
-use super::syntax::CommandLine;
+use super::syntax::{AddFlags, ClusterFlag, CommandLine, ConsistencyFlag, FormatFlag, GlobalFlags};
 use super::tls::{HandshakeError, Keys};
 use super::{EXIT_NOT_SAVED, VERSION, bad_arguments, bad_feature, membership, usage_error};
 
@@ -50,47 +48,19 @@ pub(super) struct Options {
     pub(super) warnings: Vec<String>,
 }
 
-/// The flags of a command line. One that is missing is taken from its `ETCDCTL_` variable.
-pub(super) struct Settings<'a> {
-    line: CommandLine<'a>,
-    env: &'a Variables,
-}
-
-impl Settings<'_> {
-    pub(super) fn text(&self, name: &str) -> Option<String> {
-        let variable = format!("ETCDCTL_{}", name.to_uppercase().replace('-', "_"));
-        let given = self.line.flags.iter().rfind(|(own, _)| *own == name).map(|(_, value)| *value);
-        let value = given.or_else(|| self.env.get(&variable).map(String::as_str))?;
-        (!value.is_empty()).then(|| value.to_owned())
-    }
-
-    pub(super) fn is_on(&self, name: &str) -> bool {
-        self.text(name).is_some_and(|value| value != "false")
-    }
-
-    /// 0 if it is missing or negative.
-    pub(super) fn number(&self, name: &str) -> Result<u64, CommandError> {
-        let Some(text) = self.text(name) else { return Ok(0) };
-        let number: i64 = text.parse().map_err(|_| {
-            invalid_argument(
-                name,
-                &text,
-                &format!("strconv.ParseInt: parsing {text:?}: invalid syntax"),
-            )
-        })?;
-        Ok(number.try_into().unwrap_or(0))
-    }
-
+impl ConsistencyFlag {
     pub(super) fn is_serializable(&self) -> Result<bool, CommandError> {
-        match self.text("consistency").as_deref() {
+        match self.consistency.non_empty() {
             None | Some("l") => Ok(false),
             Some("s") => Ok(true),
             Some(other) => Err(bad_feature(&format!("unknown consistency flag {other:?}"))),
         }
     }
+}
 
-    pub(super) fn format(&self) -> Result<Format, CommandError> {
-        match self.text("write-out").as_deref() {
+impl FormatFlag {
+    pub(super) fn parse(&self) -> Result<Format, CommandError> {
+        match self.write_out.non_empty() {
             None | Some("simple") => Ok(Format::Simple),
             Some("table") => Ok(Format::Table),
             Some("json") => Ok(Format::Json),
@@ -99,25 +69,20 @@ impl Settings<'_> {
             Some(_) => Err(bad_feature("unsupported output format")),
         }
     }
+}
 
-    fn timeout(&self) -> Result<SimDuration, CommandError> {
-        const NAME: &str = "command-timeout";
-        let Some(text) = self.text(NAME) else { return Ok(SimDuration::from_secs(5)) };
-        let wrong = || invalid_argument(NAME, &text, &go_parse::duration_error(&text));
-        parse_duration(&text).ok_or_else(wrong)
+fn warnings(line: &CommandLine, subcommand: &Subcommand) -> Vec<String> {
+    let CommandLine { syntax, warnings, .. } = line;
+    let mut warnings = warnings.clone();
+
+    if let Some(format) = line.flags::<FormatFlag>().write_out.non_empty()
+        && format != "simple"
+        && !syntax.formats.contains(format)
+    {
+        warnings.push(format!("podlab: {} prints only in the simple format", syntax.name));
     }
-
-    fn warnings(&self, subcommand: &Subcommand) -> Vec<String> {
-        let CommandLine { syntax, warnings, .. } = &self.line;
-        let mut warnings = warnings.clone();
-
-        if let Some(format) = self.text("write-out").filter(|format| format != "simple")
-            && !syntax.formats.contains(&format)
-        {
-            warnings.push(format!("podlab: {} prints only in the simple format", syntax.name));
-        }
-        match subcommand {
-            Subcommand::Request(Call::MoveLeader(_)) if self.is_on("cluster") => warnings.push(
+    match subcommand {
+            Subcommand::Request(Call::MoveLeader(_)) if line.flags::<ClusterFlag>().cluster => warnings.push(
                 "podlab: the real move-leader refuses --cluster; name the members with --endpoints"
                     .into(),
             ),
@@ -128,21 +93,16 @@ impl Settings<'_> {
             Subcommand::SnapshotRestore(restore) => warnings.extend(restore.warning()),
             _ => {}
         }
-        warnings
-    }
-}
-
-fn invalid_argument(flag: &str, value: &str, why: &str) -> CommandError {
-    usage_error(format!("Error: invalid argument {value:?} for \"--{flag}\" flag: {why}"))
+    warnings
 }
 
 impl Options {
     pub(super) fn parse(context: &Context<'_, '_>) -> Result<Self, CommandError> {
-        let line = CommandLine::parse(context.name(), &context.argv[1..])?;
-        let settings = Settings { line, env: &context.env };
-        let subcommand = parse_subcommand(&settings, context.name())?;
+        let line = CommandLine::parse(context.name(), &context.argv[1..], &context.env)?;
+        let subcommand = parse_subcommand(&line, context.name())?;
 
-        let endpoints = settings.text("endpoints").unwrap_or_else(|| "127.0.0.1:2379".into());
+        let global: GlobalFlags = line.flags();
+        let endpoints = global.endpoints.non_empty().unwrap_or("127.0.0.1:2379");
         let endpoints: Vec<String> = endpoints.split(',').map(str::to_owned).collect();
         if matches!(subcommand, Subcommand::SnapshotSave(_)) && endpoints.len() > 1 {
             let text = format!(
@@ -153,33 +113,34 @@ impl Options {
         }
 
         Ok(Self {
-            warnings: settings.warnings(&subcommand),
+            warnings: warnings(&line, &subcommand),
             subcommand,
             endpoints,
-            all_members: settings.is_on("cluster"),
+            all_members: line.flags::<ClusterFlag>().cluster,
             keys: Keys {
-                authority: settings.text("cacert").unwrap_or_default(),
-                certificate: settings.text("cert").unwrap_or_default(),
-                key: settings.text("key").unwrap_or_default(),
-                trusts_anyone: settings.is_on("insecure-skip-tls-verify"),
+                authority: global.cacert.or_empty().to_owned(),
+                certificate: global.cert.or_empty().to_owned(),
+                key: global.key.or_empty().to_owned(),
+                trusts_anyone: global.insecure_skip_tls_verify,
             },
             handshake: None,
-            format: settings.format()?,
-            timeout: settings.timeout()?,
+            format: global.format.parse()?,
+            timeout: global.command_timeout.unwrap_or(SimDuration::from_secs(5)),
         })
     }
 }
 
-fn parse_subcommand(settings: &Settings<'_>, tool: &str) -> Result<Subcommand, CommandError> {
-    let operands = settings.line.operands.as_slice();
+fn parse_subcommand(line: &CommandLine, tool: &str) -> Result<Subcommand, CommandError> {
+    let operands: Vec<&str> = line.parsed.args.iter().map(String::as_str).collect();
+    let operands = operands.as_slice();
     let one = |mistake: &str| match operands {
         [only] => Ok((*only).to_owned()),
         _ => Err(bad_arguments(mistake)),
     };
 
-    Ok(match settings.line.syntax.name {
+    Ok(match line.syntax.name {
         "endpoint health" => Subcommand::Health,
-        "get" => Subcommand::Get(Query::parse(operands, settings)?),
+        "get" => Subcommand::Get(Query::parse(operands, &line.flags())?),
         "snapshot save" => {
             Subcommand::SnapshotSave(one("snapshot save expects one argument <filename>")?)
         }
@@ -187,26 +148,25 @@ fn parse_subcommand(settings: &Settings<'_>, tool: &str) -> Result<Subcommand, C
             Subcommand::SnapshotStatus(one("snapshot status requires exactly one argument")?)
         }
         "snapshot restore" => {
-            Subcommand::SnapshotRestore(RestoreOptions::parse(operands, settings)?)
+            Subcommand::SnapshotRestore(RestoreOptions::parse(operands, &line.flags())?)
         }
         // With the exit code 0 the text goes to standard output.
         "version" => return Err((0, format!("{tool} version: {VERSION}\nAPI version: 3.6"))),
-        name => Subcommand::Request(parse_call(name, operands, settings)?),
+        name => Subcommand::Request(parse_call(name, operands, line)?),
     })
 }
 
-fn parse_call(
-    name: &str,
-    operands: &[&str],
-    settings: &Settings<'_>,
-) -> Result<Call, CommandError> {
+fn parse_call(name: &str, operands: &[&str], line: &CommandLine) -> Result<Call, CommandError> {
     Ok(match (name, operands) {
         ("endpoint status", _) => Call::Status,
         ("defrag", _) => Call::Defragment,
-        ("member list", _) if settings.is_serializable()? => Call::LocalMembers,
+        ("member list", _) if line.flags::<ConsistencyFlag>().is_serializable()? => {
+            Call::LocalMembers
+        }
         ("member list", _) => Call::Members,
         ("member add", names) => {
-            membership::add(names, settings.text("peer-urls"), settings.is_on("learner"))?
+            let flags: AddFlags = line.flags();
+            membership::add(names, flags.peer_urls.non_empty(), flags.learner)?
         }
         ("member remove", ids) => Call::RemoveMember(membership::id(ids)?),
         ("member promote", ids) => Call::PromoteMember(membership::id(ids)?),

@@ -5,9 +5,31 @@
 use podlab_engine::Sort;
 use podlab_machine::data::etcd::{Call, Entry};
 use podlab_machine::guest::CommandError;
+use podlab_pflag::{Text, flags};
 
-use super::options::{Format, Settings};
+use super::options::Format;
+use super::syntax::{ConsistencyFlag, FormatFlag};
 use super::{bad_arguments, bad_feature};
+
+flags! {
+    pub(super) struct GetFlags {
+        consistency: ConsistencyFlag,
+        format: FormatFlag,
+        order: Text,
+        sort_by: Text,
+        limit: Option<i64>,
+        prefix: bool,
+        from_key: bool,
+        rev: Option<i64>,
+        keys_only: bool,
+        count_only: bool,
+        print_value_only: bool,
+        min_create_rev: Option<i64>,
+        max_create_rev: Option<i64>,
+        min_mod_rev: Option<i64>,
+        max_mod_rev: Option<i64>,
+    }
+}
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Query {
@@ -65,35 +87,34 @@ pub(super) struct Found<'e> {
 }
 
 impl Query {
-    pub(super) fn parse(operands: &[&str], settings: &Settings<'_>) -> Result<Self, CommandError> {
+    pub(super) fn parse(operands: &[&str], flags: &GetFlags) -> Result<Self, CommandError> {
         let [key, rest @ ..] = operands else {
             let text =
                 "get command needs one argument as key and an optional argument as range_end";
             return Err(bad_arguments(text));
         };
 
-        let order = settings.text("order").unwrap_or_default();
+        let order = flags.order.or_empty();
         let is_descending = match order.to_uppercase().as_str() {
             "" | "ASCEND" => false,
             "DESCEND" => true,
             _ => return Err(bad_feature(&format!("bad sort order {order}"))),
         };
-        let bounds = |of: &str| -> Result<Bounds, CommandError> {
-            let min = settings.number(&format!("min-{of}-rev"))?;
-            Ok(Bounds { min, max: settings.number(&format!("max-{of}-rev"))? })
-        };
+        // A negative number counts as none, like 0.
+        let number = |flag: Option<i64>| flag.map_or(0, |number| number.max(0).unsigned_abs());
+        let bounds = |min, max| Bounds { min: number(min), max: number(max) };
 
         Ok(Self {
             key: (*key).to_owned(),
-            extent: extent(rest.first().copied(), settings)?,
-            revision: settings.number("rev")?,
-            is_serializable: settings.is_serializable()?,
-            limit: usize::try_from(settings.number("limit")?).unwrap_or(0),
-            target: sort_target(&settings.text("sort-by").unwrap_or_default())?,
+            extent: extent(rest.first().copied(), flags)?,
+            revision: number(flags.rev),
+            is_serializable: flags.consistency.is_serializable()?,
+            limit: usize::try_from(number(flags.limit)).unwrap_or(0),
+            target: sort_target(flags.sort_by.or_empty())?,
             is_descending,
-            created: bounds("create")?,
-            modified: bounds("mod")?,
-            shown: shown(settings)?,
+            created: bounds(flags.min_create_rev, flags.max_create_rev),
+            modified: bounds(flags.min_mod_rev, flags.max_mod_rev),
+            shown: shown(flags)?,
         })
     }
 
@@ -153,8 +174,8 @@ impl Bounds {
     }
 }
 
-fn extent(end: Option<&str>, settings: &Settings<'_>) -> Result<Extent, CommandError> {
-    match (settings.is_on("prefix"), settings.is_on("from-key"), end) {
+fn extent(end: Option<&str>, flags: &GetFlags) -> Result<Extent, CommandError> {
+    match (flags.prefix, flags.from_key, end) {
         (true, true, _) => Err(bad_arguments(
             "`--prefix` and `--from-key` cannot be set at the same time, choose one",
         )),
@@ -179,11 +200,11 @@ fn sort_target(name: &str) -> Result<SortTarget, CommandError> {
     })
 }
 
-fn shown(settings: &Settings<'_>) -> Result<Shown, CommandError> {
-    let format = settings.format()?;
-    let keys = settings.is_on("keys-only");
-    let count = settings.is_on("count-only");
-    let values = settings.is_on("print-value-only");
+fn shown(flags: &GetFlags) -> Result<Shown, CommandError> {
+    let format = flags.format.parse()?;
+    let keys = flags.keys_only;
+    let count = flags.count_only;
+    let values = flags.print_value_only;
 
     let mistake = match format {
         _ if keys && count => {

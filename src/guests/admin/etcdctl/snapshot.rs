@@ -7,13 +7,28 @@ use podlab_machine::fs::{Errno, View};
 use podlab_machine::guest::{CommandError, format_time, unix_millis};
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
+use podlab_pflag::{Ignored, Text, flags};
 
 use super::membership::peer_address;
-use super::options::Settings;
 use super::{bad_arguments, usage_error, with_view};
 
 /// Source: `etcdutl/etcdutl/snapshot_command.go`.
 const DEFAULT_PEER_URL: &str = "http://localhost:2380";
+
+flags! {
+    pub(super) struct RestoreFlags {
+        data_dir: Text,
+        name: Text,
+        initial_cluster: Text,
+        initial_advertise_peer_urls: Text,
+        bump_revision: Option<u64>,
+        mark_compacted: bool,
+        _initial_cluster_token: Text,
+        _skip_hash_check: bool,
+        _wal_dir: Ignored<Text>,
+        _initial_memory_map_size: Ignored<Option<u64>>,
+    }
+}
 
 /// The arguments of `etcdutl snapshot restore`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,23 +40,22 @@ pub(super) struct RestoreOptions {
 }
 
 impl RestoreOptions {
-    pub(super) fn parse(files: &[&str], settings: &Settings<'_>) -> Result<Self, CommandError> {
+    pub(super) fn parse(files: &[&str], flags: &RestoreFlags) -> Result<Self, CommandError> {
         let [file] = files else {
             return Err(bad_arguments("snapshot restore requires exactly one argument"));
         };
 
-        let bump = settings.text("bump-revision").map_or(Ok(0), |text| text.parse());
-        let Ok(bump @ ..=Restore::BUMP_MAX) = bump else {
+        let bump @ ..=Restore::BUMP_MAX = flags.bump_revision.unwrap_or(0) else {
             let max = Restore::BUMP_MAX;
             return Err(usage_error(format!("podlab: --bump-revision takes a number up to {max}")));
         };
-        if (bump > 0) != settings.is_on("mark-compacted") {
+        if (bump > 0) != flags.mark_compacted {
             return Err(bad_arguments("--mark-compacted required if --revision-bump > 0"));
         }
 
-        let name = settings.text("name").unwrap_or_else(|| "default".into());
-        let cluster = settings.text("initial-cluster");
-        let cluster = cluster.unwrap_or_else(|| format!("default={DEFAULT_PEER_URL}"));
+        let name = flags.name.non_empty().unwrap_or("default");
+        let alone = format!("default={DEFAULT_PEER_URL}");
+        let cluster = flags.initial_cluster.non_empty().unwrap_or(&alone);
         let members =
             cluster.split(',').map(|member| member.split_once('=').unwrap_or(("", member)));
         let Some((_, own_url)) = members.clone().find(|(member, _)| *member == name) else {
@@ -50,8 +64,7 @@ impl RestoreOptions {
             )));
         };
 
-        let advertised = settings.text("initial-advertise-peer-urls");
-        let advertised = advertised.as_deref().unwrap_or(DEFAULT_PEER_URL);
+        let advertised = flags.initial_advertise_peer_urls.non_empty().unwrap_or(DEFAULT_PEER_URL);
         if advertised != own_url {
             // The real one adds in parentheses what it has resolved the two to.
             return Err(usage_error(format!(
@@ -64,7 +77,8 @@ impl RestoreOptions {
         peers.stable_sort();
         peers.dedup();
 
-        let data_dir = settings.text("data-dir").unwrap_or_else(|| format!("{name}.etcd"));
+        let data_dir =
+            flags.data_dir.non_empty().map_or_else(|| format!("{name}.etcd"), str::to_owned);
         Ok(Self { file: (*file).to_owned(), data_dir, peers, bump: (bump > 0).then_some(bump) })
     }
 

@@ -7,13 +7,13 @@ use podlab_engine::{SimDuration, SimTime};
 use podlab_guest_common::calls::Calls;
 use podlab_guest_common::server::{Started, fail, not_modelled};
 use podlab_machine::cri::{HttpRequest, HttpResponse};
-use podlab_machine::flags::Flags;
 use podlab_machine::guest::{Guest, GuestContext};
 use podlab_machine::http::reason_phrase;
 use podlab_machine::kernel::process::ExitStatus;
 use podlab_machine::kernel::run::Step;
 use podlab_machine::ready;
 use podlab_model::jwt;
+use podlab_pflag::{Text, flags};
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
@@ -74,14 +74,17 @@ struct InClusterClient {
     due: SimTime,
 }
 
+flags! { pub(super) struct InClusterFlags { poll_interval: Option<i64> } }
+
 pub(super) fn start_in_cluster_client(
-    flags: &Flags<'_>,
+    flags: &InClusterFlags,
     ctx: &mut GuestContext<'_, '_>,
 ) -> Started {
     ctx.eprintln("started");
     read_token(TOKEN_FILE, ctx)?;
-    let interval =
-        SimDuration::from_secs(flags.number::<u32>("--poll-interval").unwrap_or(30).max(1).into());
+    let interval = SimDuration::from_secs(
+        flags.poll_interval.unwrap_or(30).clamp(1, u32::MAX.into()).unsigned_abs(),
+    );
     Ok(Box::new(InClusterClient { client: Client::default(), interval, due: ctx.now() + interval }))
 }
 
@@ -120,8 +123,18 @@ struct IssuerDiscovery {
     awaits_keys: bool,
 }
 
-pub(super) fn start_issuer_discovery(flags: &Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
-    let token = read_token(flags.text("--token-path").unwrap_or_default(), ctx)?;
+flags! {
+    pub(super) struct DiscoveryFlags {
+        audience: Text,
+        token_path: Text,
+    }
+}
+
+pub(super) fn start_issuer_discovery(
+    flags: &DiscoveryFlags,
+    ctx: &mut GuestContext<'_, '_>,
+) -> Started {
+    let token = read_token(flags.token_path.or_empty(), ctx)?;
     ctx.eprintln("OK: Got token\nvalidating with in-cluster discovery");
 
     let claims = jwt::unverified_claims(&token).ok_or_else(|| fail("oidc: malformed jwt", ctx))?;
@@ -130,7 +143,7 @@ pub(super) fn start_issuer_discovery(flags: &Flags<'_>, ctx: &mut GuestContext<'
 
     let mut client = Client::default();
     client.get(format!("{issuer}/.well-known/openid-configuration"), ctx)?;
-    let audience = flags.text("--audience").unwrap_or_default().to_owned();
+    let audience = flags.audience.or_empty().to_owned();
     Ok(Box::new(IssuerDiscovery { client, token, claims, issuer, audience, awaits_keys: false }))
 }
 

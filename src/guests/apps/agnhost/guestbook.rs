@@ -5,13 +5,13 @@ use std::sync::Arc;
 
 use podlab_engine::{SimDuration, SimTime};
 use podlab_guest_common::calls::Calls;
-use podlab_guest_common::server::{LATENCY, fail, not_found, reply};
+use podlab_guest_common::server::{LATENCY, Started, fail, not_found, reply};
 use podlab_machine::cri::{HttpRequest, HttpResponse, SocketId};
-use podlab_machine::flags::Flags;
 use podlab_machine::guest::{Guest, GuestContext, Reply};
 use podlab_machine::http::{parameter, split_target};
 use podlab_machine::kernel::run::Step;
 use podlab_machine::ready;
+use podlab_pflag::{Text, flags};
 use serde_json::{Value, json};
 
 use super::{CLIENT_TIMEOUT, json_reply};
@@ -38,15 +38,22 @@ enum Purpose {
     Replicate { socket: SocketId, target: Arc<str>, replica: usize },
 }
 
+flags! {
+    pub(super) struct Flags {
+        backend_port: Option<i64>,
+        replicaof: Text,
+    }
+}
+
 impl Guestbook {
-    pub(super) fn new(flags: &Flags<'_>, now: SimTime) -> Self {
-        let primary = flags.text("--replicaof");
-        Self {
-            backend_port: flags.number("--backend-port").unwrap_or(6379),
+    pub(super) fn start(flags: &Flags, ctx: &mut GuestContext<'_, '_>) -> Started {
+        let primary = flags.replicaof.non_empty();
+        Ok(Box::new(Self {
+            backend_port: super::port(flags.backend_port.unwrap_or(6379), ctx)?,
             primary: primary.unwrap_or_default().to_owned(),
-            register_at: primary.map(|_| now),
+            register_at: primary.map(|_| ctx.now()),
             ..Self::default()
-        }
+        }))
     }
 
     fn call(

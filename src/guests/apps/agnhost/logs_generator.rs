@@ -2,10 +2,9 @@
 
 use podlab_engine::{SimDuration, SimTime};
 use podlab_guest_common::server::{Started, fail};
-use podlab_machine::flags::Flags;
 use podlab_machine::guest::{Guest, GuestContext, format_time};
-use podlab_machine::image::spec::parse_duration;
 use podlab_machine::kernel::run::Step;
+use podlab_pflag::flags;
 
 /// The shortest pause between two lines; podlab's own limit, so that time passes.
 const PAUSE_MIN: SimDuration = SimDuration::from_millis(1);
@@ -18,14 +17,20 @@ struct LogsGenerator {
     due: SimTime,
 }
 
-pub(super) fn start(flags: &Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
-    let total: u32 = flags.number("--log-lines-total").unwrap_or(5);
+flags! {
+    pub(super) struct Flags {
+        log_lines_total: Option<i64> as 't',
+        run_duration: Option<SimDuration> as 'd',
+    }
+}
+
+pub(super) fn start(flags: &Flags, ctx: &mut GuestContext<'_, '_>) -> Started {
+    let total = flags.log_lines_total.unwrap_or(5).clamp(0, u32::MAX.into()) as u32;
     if total == 0 {
         return Err(fail("Invalid total number of lines: 0", ctx));
     }
 
-    let duration =
-        flags.text("--run-duration").and_then(parse_duration).unwrap_or(SimDuration::from_secs(5));
+    let duration = flags.run_duration.unwrap_or(SimDuration::from_secs(5));
     Ok(Box::new(LogsGenerator {
         written: 0,
         total,

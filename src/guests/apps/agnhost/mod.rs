@@ -18,9 +18,10 @@ use podlab_engine::SimDuration;
 use podlab_guest_common::connection::Received;
 use podlab_guest_common::server::{LATENCY, Started, fail, finished, not_modelled};
 use podlab_machine::cri::{Certificate, HttpResponse};
-use podlab_machine::flags::Flags;
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::{GuestContext, Reply};
+use podlab_machine::kernel::process::ExitStatus;
+use podlab_pflag::{ErrorKind, FlagSet, Parser};
 
 const NOT_MODELLED: [&str; 10] = [
     "audit-proxy",
@@ -39,26 +40,25 @@ const CLIENT_TIMEOUT: SimDuration = SimDuration::from_secs(5);
 
 pub fn start(ctx: &mut GuestContext<'_, '_>) -> Started {
     let argv = ctx.argv();
-    let flags = &Flags::scan(argv.get(2..).unwrap_or_default());
     let dns = &ctx.kernel.sandbox.config.dns;
 
     // Servers and clients become guests. The other subcommands print one thing and exit.
     let output = match argv.get(1).map_or("", String::as_str) {
-        "connect" => return connect::start(flags, ctx),
+        "connect" => return connect::start(&flags(ctx)?, ctx),
         "crd-conversion-webhook" => return Ok(Box::new(conversion::ConversionWebhook)),
-        "guestbook" => return Ok(Box::new(guestbook::Guestbook::new(flags, ctx.now()))),
-        "inclusterclient" => return api_clients::start_in_cluster_client(flags, ctx),
-        "logs-generator" => return logs_generator::start(flags, ctx),
-        "mounttest" => return mounttest::start(flags, ctx),
-        "netexec" => return netexec::start(flags, ctx),
+        "guestbook" => return guestbook::Guestbook::start(&flags(ctx)?, ctx),
+        "inclusterclient" => return api_clients::start_in_cluster_client(&flags(ctx)?, ctx),
+        "logs-generator" => return logs_generator::start(&flags(ctx)?, ctx),
+        "mounttest" => return mounttest::start(&flags(ctx)?, ctx),
+        "netexec" => return netexec::start(&flags(ctx)?, ctx),
         "nettest" => return Ok(Box::new(servers::Nettest::default())),
         "port-forward-tester" => return port_forward_tester::start(ctx),
-        "porter" => return servers::start_porter(flags, ctx),
-        "serve-hostname" => return servers::start_serve_hostname(flags, ctx),
+        "porter" => return servers::start_porter(&flags(ctx)?, ctx),
+        "serve-hostname" => return servers::start_serve_hostname(&flags(ctx)?, ctx),
         "test-service-account-issuer-discovery" => {
-            return api_clients::start_issuer_discovery(flags, ctx);
+            return api_clients::start_issuer_discovery(&flags(ctx)?, ctx);
         }
-        "webhook" => return Ok(Box::new(webhook::Webhook::new(flags))),
+        "webhook" => return Ok(Box::new(webhook::Webhook::new(&flags(ctx)?))),
         "entrypoint-tester" => format!("[{}]", argv.join(" ")),
         "dns-suffix" => dns.searches.join(","),
         "dns-server-list" => {
@@ -83,6 +83,22 @@ pub fn start(ctx: &mut GuestContext<'_, '_>) -> Started {
 
     ctx.println(&output);
     finished(0)
+}
+
+/// The flags of the subcommand. podlab knows only some of them, and skips the others.
+fn flags<F: FlagSet>(ctx: &mut GuestContext<'_, '_>) -> Result<F, ExitStatus> {
+    match Parser::new(&F::specs()).with_underscores().skipping_unknown().parse(&ctx.argv()[2..]) {
+        Ok(parsed) => Ok(F::from_parsed(&parsed)),
+        Err(error) if error.kind == ErrorKind::Help => {
+            Err(not_modelled("agnhost's help is not modelled.", ctx))
+        }
+        Err(error) => Err(fail(&format!("Error: {error}"), ctx)),
+    }
+}
+
+/// Fails as Go's `net` does for a number that is no port.
+fn port(number: i64, ctx: &mut GuestContext<'_, '_>) -> Result<u16, ExitStatus> {
+    number.try_into().map_err(|_| fail(&format!("address {number}: invalid port"), ctx))
 }
 
 /// Go's `*os.PathError`.

@@ -2,11 +2,11 @@
 
 use podlab_engine::{SimDuration, SimTime};
 use podlab_guest_common::server::{Started, finished};
-use podlab_machine::flags::Flags;
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Errno, Meta};
 use podlab_machine::guest::{Guest, GuestContext};
 use podlab_machine::kernel::run::Step;
+use podlab_pflag::{Text, flags};
 
 use super::open_error;
 
@@ -25,17 +25,42 @@ struct ReadLoop {
     last_read_failed: bool,
 }
 
+flags! {
+    pub(super) struct Flags {
+        fs_type: Text,
+        new_file_0644: Text,
+        new_file_0666: Text,
+        new_file_0660: Text,
+        new_file_0777: Text,
+        file_mode: Text,
+        file_perm: Text,
+        file_owner: Text,
+        file_content: Text,
+        file_content_in_loop: Text,
+        retry_time: Option<i64>,
+        break_on_expected_content: Option<bool>,
+    }
+}
+
 /// The order of the steps is fixed, whatever that of the flags.
-pub(super) fn start(flags: &Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
-    let mut results = Vec::from_iter(flags.text("--fs_type").map(|path| file_system(path, ctx)));
-    for mode in [0o644, 0o666, 0o660, 0o777] {
-        let path = flags.text(&format!("--new_file_0{mode:o}"));
-        results.extend(path.map(|path| create(path, mode, ctx)));
+pub(super) fn start(flags: &Flags, ctx: &mut GuestContext<'_, '_>) -> Started {
+    let mut results = Vec::from_iter(flags.fs_type.non_empty().map(|path| file_system(path, ctx)));
+    for (flag, mode) in [
+        (&flags.new_file_0644, 0o644),
+        (&flags.new_file_0666, 0o666),
+        (&flags.new_file_0660, 0o660),
+        (&flags.new_file_0777, 0o777),
+    ] {
+        results.extend(flag.non_empty().map(|path| create(path, mode, ctx)));
     }
-    for flag in ["--file_mode", "--file_perm", "--file_owner"] {
-        results.extend(flags.text(flag).map(|path| metadata(flag, path, ctx)));
+    for (flag, shown) in [
+        (&flags.file_mode, Shown::Mode),
+        (&flags.file_perm, Shown::Permissions),
+        (&flags.file_owner, Shown::Owner),
+    ] {
+        results.extend(flag.non_empty().map(|path| metadata(shown, path, ctx)));
     }
-    results.extend(flags.text("--file_content").map(|path| content(path, ctx)));
+    results.extend(flags.file_content.non_empty().map(|path| content(path, ctx)));
 
     // A step that fails does not stop the others, and its error goes to standard output too.
     for Ok(line) | Err(line) in &results {
@@ -43,16 +68,16 @@ pub(super) fn start(flags: &Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Starte
     }
 
     let earlier_step_failed = results.iter().any(Result::is_err);
-    let Some(path) = flags.text("--file_content_in_loop") else {
+    let Some(path) = flags.file_content_in_loop.non_empty() else {
         return finished(i32::from(earlier_step_failed));
     };
 
-    let retry_time = flags.number::<u32>("--retry_time").unwrap_or(180);
+    let retry_time = flags.retry_time.unwrap_or(180).clamp(0, u32::MAX.into());
     Ok(Box::new(ReadLoop {
         path: path.to_owned(),
         due: ctx.now(),
-        until: ctx.now() + SimDuration::from_secs(retry_time.into()),
-        stops_on_new_content: flags.switch("--break_on_expected_content").unwrap_or(true),
+        until: ctx.now() + SimDuration::from_secs(retry_time.unsigned_abs()),
+        stops_on_new_content: flags.break_on_expected_content.unwrap_or(true),
         earlier_step_failed,
         last_read_failed: false,
     }))
@@ -83,7 +108,13 @@ fn create(path: &str, mode: u16, ctx: &mut GuestContext<'_, '_>) -> Result<Strin
     content(path, ctx)
 }
 
-fn metadata(flag: &str, path: &str, ctx: &mut GuestContext<'_, '_>) -> Result<String, String> {
+enum Shown {
+    Mode,
+    Permissions,
+    Owner,
+}
+
+fn metadata(shown: Shown, path: &str, ctx: &mut GuestContext<'_, '_>) -> Result<String, String> {
     let full = ctx.absolute_path(path);
     let found = ctx.view().and_then(|view| match view.find(&full)? {
         NodeRef::File(file) => Ok((file.meta, "")),
@@ -94,10 +125,10 @@ fn metadata(flag: &str, path: &str, ctx: &mut GuestContext<'_, '_>) -> Result<St
         format!("error from Stat({path:?}): stat {path}: {}", error.go_message())
     })?;
 
-    Ok(match flag {
-        "--file_mode" => format!("mode of file {path:?}: {}", format_mode(kind, mode)),
-        "--file_perm" => format!("perms of file {path:?}: {}", format_mode("", mode & 0o777)),
-        _ => format!("owner UID of {path:?}: {owner}\nowner GID of {path:?}: {group}"),
+    Ok(match shown {
+        Shown::Mode => format!("mode of file {path:?}: {}", format_mode(kind, mode)),
+        Shown::Permissions => format!("perms of file {path:?}: {}", format_mode("", mode & 0o777)),
+        Shown::Owner => format!("owner UID of {path:?}: {owner}\nowner GID of {path:?}: {group}"),
     })
 }
 

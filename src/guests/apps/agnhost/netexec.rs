@@ -7,7 +7,6 @@ use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_guest_common::calls::Calls;
 use podlab_guest_common::server::{LATENCY, Started, reply};
 use podlab_machine::cri::{HttpRequest, HttpResponse, SocketId, UDP};
-use podlab_machine::flags::Flags;
 use podlab_machine::guest::{Guest, GuestContext, Reply, format_time};
 use podlab_machine::http::{parameter, split_target};
 use podlab_machine::image::spec::parse_duration;
@@ -15,6 +14,7 @@ use podlab_machine::kernel::descriptor::{OpenId, ReadOutcome};
 use podlab_machine::kernel::process::HostPid;
 use podlab_machine::kernel::run::Step;
 use podlab_machine::signal::Signal;
+use podlab_pflag::{Text, flags};
 use serde_json::json;
 
 use super::{CLIENT_TIMEOUT, dial_error, load_certificate};
@@ -63,16 +63,26 @@ struct Shell {
     output: Vec<u8>,
 }
 
-pub(super) fn start(flags: &Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
-    let udp_port = flags.text("--udp-port").unwrap_or("8081").parse().ok();
+flags! {
+    pub(super) struct Flags {
+        http_override: Text,
+        http_port: Option<i64>,
+        tls_cert_file: Text,
+        udp_port: Option<i64>,
+    }
+}
+
+pub(super) fn start(flags: &Flags, ctx: &mut GuestContext<'_, '_>) -> Started {
+    // With -1 there is no UDP server.
+    let udp_port = u16::try_from(flags.udp_port.unwrap_or(8081)).ok();
     if let Some(port) = udp_port {
         ctx.listen_udp(port);
         ctx.eprintln(&format!("Started UDP server on port  {port}"));
     }
-    if let Some(file) = flags.text("--tls-cert-file") {
-        load_certificate(flags.number("--http-port").unwrap_or(8080), file, ctx);
+    if let Some(file) = flags.tls_cert_file.non_empty() {
+        load_certificate(super::port(flags.http_port.unwrap_or(8080), ctx)?, file, ctx);
     }
-    let fixed_target = flags.text("--http-override").map(Arc::from);
+    let fixed_target = flags.http_override.non_empty().map(Arc::from);
     Ok(Box::new(Netexec { fixed_target, has_udp: udp_port.is_some(), ..Netexec::default() }))
 }
 

@@ -3,9 +3,9 @@
 use podlab_engine::SortedMap;
 use podlab_guest_common::server::{LATENCY, Started, fail, not_found, reply};
 use podlab_machine::cri::{HttpRequest, HttpResponse, SocketId};
-use podlab_machine::flags::Flags;
 use podlab_machine::guest::{Guest, GuestContext, Reply};
 use podlab_machine::http::split_target;
+use podlab_pflag::flags;
 use serde_json::{Value, json};
 
 use super::{json_reply, load_certificate};
@@ -17,7 +17,9 @@ struct Porter {
     is_json: bool,
 }
 
-pub(super) fn start_porter(flags: &Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
+flags! { pub(super) struct PorterFlags { json_response: bool } }
+
+pub(super) fn start_porter(flags: &PorterFlags, ctx: &mut GuestContext<'_, '_>) -> Started {
     let env = ctx.env();
     let mut bodies = SortedMap::new();
     for (name, body) in env.iter() {
@@ -37,7 +39,7 @@ pub(super) fn start_porter(flags: &Flags<'_>, ctx: &mut GuestContext<'_, '_>) ->
         }
         bodies.insert(port, body.clone());
     }
-    Ok(Box::new(Porter { bodies, is_json: flags.switch("--json-response").unwrap_or(false) }))
+    Ok(Box::new(Porter { bodies, is_json: flags.json_response }))
 }
 
 impl Guest for Porter {
@@ -68,18 +70,29 @@ struct ServeHostname {
     is_raw: bool,
 }
 
-pub(super) fn start_serve_hostname(flags: &Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
-    let port = flags.number("--port").unwrap_or(9376);
-    let [is_raw, is_udp] = ["--tcp", "--udp"].map(|name| flags.switch(name).unwrap_or(false));
-    if is_udp {
+flags! {
+    pub(super) struct ServeHostnameFlags {
+        port: Option<i64>,
+        http: Option<bool>,
+        tcp: bool,
+        udp: bool,
+    }
+}
+
+pub(super) fn start_serve_hostname(
+    flags: &ServeHostnameFlags,
+    ctx: &mut GuestContext<'_, '_>,
+) -> Started {
+    let port = super::port(flags.port.unwrap_or(9376), ctx)?;
+    if flags.udp {
         ctx.listen_udp(port);
     }
-    if is_raw || flags.switch("--http").unwrap_or(true) {
+    if flags.tcp || flags.http.unwrap_or(true) {
         ctx.listen(port)
             .map_err(|_| fail(&format!("listen tcp :{port}: bind: address already in use"), ctx))?;
     }
     ctx.eprintln(&format!("Serving on port {port}."));
-    Ok(Box::new(ServeHostname { is_raw }))
+    Ok(Box::new(ServeHostname { is_raw: flags.tcp }))
 }
 
 impl Guest for ServeHostname {

@@ -3,10 +3,10 @@
 use podlab_engine::SimDuration;
 use podlab_guest_common::server::{not_found, reply};
 use podlab_machine::cri::{HttpRequest, SocketId};
-use podlab_machine::flags::Flags;
 use podlab_machine::guest::{Guest, GuestContext, Reply};
 use podlab_machine::http::split_target;
 use podlab_model::ByteString;
+use podlab_pflag::{Text, flags};
 use serde_json::{Value, json};
 
 use super::json_reply;
@@ -20,9 +20,11 @@ pub(super) struct Webhook {
     sidecar_image: Option<String>,
 }
 
+flags! { pub(super) struct Flags { sidecar_image: Text } }
+
 impl Webhook {
-    pub(super) fn new(flags: &Flags<'_>) -> Self {
-        Self { sidecar_image: flags.text("--sidecar-image").map(str::to_owned) }
+    pub(super) fn new(flags: &Flags) -> Self {
+        Self { sidecar_image: flags.sidecar_image.non_empty().map(str::to_owned) }
     }
 
     /// `None` for an unknown path.

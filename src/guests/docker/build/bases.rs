@@ -31,7 +31,7 @@ fn parse(name: &str) -> StepResult<Reference> {
 
 /// The image of this name in the tool's own store, unless `--pull` asks for the registry's.
 fn local(call: &Call<'_>, name: &str) -> Option<Arc<Image>> {
-    let found = call.store().find_image(call.tool, name).filter(|_| !call.line.has("pull"));
+    let found = call.store().find_image(call.tool, name).filter(|_| !call.line.flags.build.pull);
     found.map(|found| found.stored.image)
 }
 

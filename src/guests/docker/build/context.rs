@@ -38,7 +38,7 @@ struct Rule {
 
 pub(super) fn read(call: &Call<'_>) -> Result<(Context, Source), Failure> {
     let (tool, line) = (call.tool, call.line);
-    let file = line.last("file");
+    let file = line.flags.build.file.get();
     // podman takes the folder of the Dockerfile, or else the present one.
     let beside = file.and_then(|file| file.rsplit_once('/')).map(|(folder, _)| folder);
     let typed = line.operands.first().map(String::as_str).or(beside).unwrap_or(".");

@@ -108,7 +108,7 @@ pub(crate) fn start(call: &mut Call<'_>) -> Turn {
     let tags = plan::check_options(call)?;
     let (context, source) = context::read(call)?;
 
-    let is_quiet = call.line.has("quiet") || call.line.last("progress") == Some("quiet");
+    let is_quiet = call.line.flags.quiet || call.line.flags.build.progress.get() == Some("quiet");
     let mut progress = Progress::new(is_quiet);
     let mut listing = Listing { name: source.name.clone(), text: String::new() };
     let plan = read_plan(call, &source, &mut listing, &mut progress)

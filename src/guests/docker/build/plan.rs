@@ -43,18 +43,18 @@ pub(super) enum Origin {
 /// Checks the options that need no Dockerfile, and returns the names of the image.
 pub(super) fn check_options(call: &Call<'_>) -> Result<Vec<Reference>, Failure> {
     let (tool, line) = (call.tool, call.line);
-    for (option, modelled) in [
-        ("platform", &[PLATFORM][..]),
-        ("progress", &["auto", "plain", "quiet"]),
-        ("format", &["oci", "docker"]),
+    for (option, flag, modelled) in [
+        ("platform", &line.flags.build.platform, &[PLATFORM][..]),
+        ("progress", &line.flags.build.progress, &["auto", "plain", "quiet"]),
+        ("format", &line.flags.format, &["oci", "docker"]),
     ] {
-        if let Some(value) = line.last(option).filter(|value| !modelled.contains(value)) {
+        if let Some(value) = flag.get().filter(|value| !modelled.contains(value)) {
             return Err(Failure::not_modelled(&format!("build --{option}={value}")));
         }
     }
 
     let mut tags = Vec::new();
-    for text in line.all("tag") {
+    for text in line.flags.build.tag.all() {
         tags.push(names::local(tool, text).map_err(|error| {
             tool.error(&tool.pick(
                 format!("ERROR: failed to build: invalid tag \"{text}\": {error}"),
@@ -62,7 +62,7 @@ pub(super) fn check_options(call: &Call<'_>) -> Result<Vec<Reference>, Failure> 
             ))
         })?);
     }
-    if line.has("push") && tags.is_empty() {
+    if line.flags.build.push && tags.is_empty() {
         return Err(tool.error("ERROR: failed to build: tag is needed when pushing to registry"));
     }
     Ok(tags)
@@ -71,7 +71,8 @@ pub(super) fn check_options(call: &Call<'_>) -> Result<Vec<Reference>, Failure> 
 impl Plan {
     pub(super) fn new(call: &Call<'_>, file: Dockerfile) -> StepResult<Self> {
         let mut given = Variables::default();
-        for (name, value) in call.line.all("build-arg").iter().filter_map(|it| call.assignment(it))
+        for (name, value) in
+            call.line.flags.build.build_arg.all().iter().filter_map(|it| call.assignment(it))
         {
             given.set(&name, &value);
         }
@@ -98,7 +99,7 @@ impl Plan {
 
     fn target(&self, call: &Call<'_>) -> StepResult<usize> {
         let count = self.file.stages.len();
-        let Some(name) = call.line.last("target") else { return Ok(count - 1) };
+        let Some(name) = call.line.flags.build.target.get() else { return Ok(count - 1) };
 
         self.file.stage_named(name, count).ok_or_else(|| {
             Stop::new(call.tool.pick(
@@ -216,7 +217,7 @@ fn globals(file: &Dockerfile, given: &Variables) -> StepResult<Variables> {
 fn label_instruction(call: &Call<'_>) -> Option<Instruction> {
     let mut text = "LABEL".to_owned();
     let mut pairs = Vec::new();
-    for label in call.line.all("label") {
+    for label in call.line.flags.build.label.all() {
         let (name, value) = label.split_once('=').unwrap_or((label, ""));
         text += &format!(" {}={}", quote(name), quote(value));
         pairs.push(Pair { name: words::escape(name), value: words::escape(value) });

@@ -48,7 +48,7 @@ impl Build {
             Tool::Docker => self.export_as_docker(call, &image)?,
             Tool::Podman => self.export_as_podman(call, &image),
         }
-        if let Some(file) = call.line.last("iidfile") {
+        if let Some(file) = call.line.flags.build.iidfile.get() {
             call.write_file(file, image.id.as_bytes());
         }
         Ok(())
@@ -59,7 +59,7 @@ impl Build {
         progress.begin(call, "exporting to image");
         progress.status(call, "exporting layers done");
         progress.status(call, &format!("writing image {} done", image.id));
-        for (tag, typed) in self.tags.iter().zip(call.line.all("tag")) {
+        for (tag, typed) in self.tags.iter().zip(call.line.flags.build.tag.all()) {
             // The tag is shown only if it was written.
             let name = if typed.ends_with(":latest") || tag.tag.as_deref() != Some("latest") {
                 tag.to_string()
@@ -70,7 +70,7 @@ impl Build {
         }
         progress.done(call);
 
-        for tag in self.tags.iter().filter(|_| call.line.has("push")) {
+        for tag in self.tags.iter().filter(|_| call.line.flags.build.push) {
             progress.begin(call, &format!("pushing {tag} with docker"));
             let pushed = push_layers(call, image, tag);
             pushed.map_err(|failure| Stop { note: failure.note, ..Stop::new(failure.text) })?;
@@ -95,7 +95,7 @@ impl Build {
 
     fn export_as_podman(&self, call: &mut Call<'_>, image: &Image) {
         let stage = *self.plan.order.last().expect("the target is among them");
-        let first_tag = call.line.all("tag").first().copied().unwrap_or_default();
+        let first_tag = call.line.flags.build.tag.all().first().map_or("", String::as_str);
         let commit = format!("{}COMMIT {first_tag}", self.stage_prefix(stage));
         self.progress.say(call, commit.trim_end());
         self.progress.say(call, &format!("--> {}", short(&image.id)));

@@ -104,7 +104,8 @@ impl Build {
 
     /// Returns whether the cache had the result.
     fn reuse(&mut self, call: &mut Call<'_>, pending: &Pending) -> bool {
-        let cached = call.store().steps.get(&pending.key).filter(|_| !call.line.has("no-cache"));
+        let cached =
+            call.store().steps.get(&pending.key).filter(|_| !call.line.flags.build.no_cache);
         let Some(step) = cached.cloned() else { return false };
 
         self.progress.cached(call);

@@ -1,17 +1,17 @@
-//! Reads a command line as cobra and pflag do, with each tool's errors.
+//! Reads a command line as cobra does, with each tool's errors.
 //!
 //! Source: the messages of docker 29.5, buildx 0.34 and podman 5.8.
 
+mod flags;
 mod table;
 
-use podlab_engine::go_parse;
-use podlab_gotemplate::text::quote;
-use podlab_machine::options::{Arg, Parser};
+use podlab_pflag::{ErrorKind, FlagSet, FlagSpec, Parser};
 
 pub(crate) use table::Verb;
 
 use crate::tool::{Failure, TOOL_FAILED, Tool};
-use table::{Entry, Flag};
+use flags::Flags;
+use table::Entry;
 
 /// The heading of the tool itself in the table.
 const TOP: &str = ".";
@@ -19,29 +19,8 @@ const TOP: &str = ".";
 #[derive(Clone, Debug)]
 pub(crate) struct CommandLine {
     pub(crate) verb: Verb,
-    /// By their long names. A switch that is set has an empty value.
-    options: Vec<(&'static str, String)>,
+    pub(crate) flags: Flags,
     pub(crate) operands: Vec<String>,
-}
-
-impl CommandLine {
-    pub(crate) fn has(&self, name: &str) -> bool {
-        self.last(name).is_some()
-    }
-
-    pub(crate) fn last(&self, name: &str) -> Option<&str> {
-        self.options.iter().rfind(|(own, _)| *own == name).map(|(_, value)| value.as_str())
-    }
-
-    pub(crate) fn all(&self, name: &str) -> Vec<&str> {
-        let named = self.options.iter().filter(|(own, _)| *own == name);
-        named.map(|(_, value)| value.as_str()).collect()
-    }
-
-    /// Of an option whose type is `int`.
-    pub(crate) fn number(&self, name: &str) -> Option<i64> {
-        self.last(name).map(|text| text.parse().expect("it was checked when it was read"))
-    }
 }
 
 /// A command that has been found in the table.
@@ -143,91 +122,19 @@ impl Command<'_> {
     }
 
     fn read(&self, verb: Verb, args: &[String]) -> Result<CommandLine, Failure> {
-        let mut line = CommandLine { verb, options: Vec::new(), operands: Vec::new() };
-        let mut parser = Parser::new(args);
-
-        while let Some(arg) = parser.next() {
-            if let Arg::Operand(operand) = arg {
-                line.operands.push(operand.to_owned());
-                // What follows is the command in the container, with options of its own.
-                if matches!(verb, Verb::Run | Verb::Exec) {
-                    line.operands.extend_from_slice(parser.rest());
-                    break;
-                }
-                continue;
+        let specs: Vec<FlagSpec> = self.entry.flags.iter().map(|flag| flag.spec).collect();
+        // After their first operand comes the command in the container, with options of its own.
+        let parser = Parser::new(&specs).interspersed(!matches!(verb, Verb::Run | Verb::Exec));
+        let parsed = parser.parse(args).map_err(|error| match &error.kind {
+            ErrorKind::Help => self.help(),
+            ErrorKind::Unknown(flag) if self.entry.others.contains(&flag.as_str()) => {
+                self.not_modelled(flag, "options")
             }
-
-            let flag = self.find_flag(arg, parser.word())?;
-            match self.value_of(flag, arg, &mut parser)? {
-                Some(value) => line.options.push((flag.long, value.to_owned())),
-                None => line.options.retain(|(name, _)| *name != flag.long),
-            }
-        }
-
-        self.check_count(verb, line.operands.len())?;
-        Ok(line)
-    }
-
-    fn find_flag(&self, arg: Arg<'_>, word: &str) -> Result<Flag, Failure> {
-        let (typed, message) = match arg {
-            Arg::Short(letter) => {
-                (format!("-{letter}"), format!("unknown shorthand flag: '{letter}' in {word}"))
-            }
-            Arg::Long(name) | Arg::Operand(name) => {
-                (format!("--{name}"), format!("unknown flag: --{name}"))
-            }
-        };
-
-        let is_meant = |flag: &&Flag| {
-            arg == Arg::Long(flag.long) || flag.short.is_some_and(|short| arg == Arg::Short(short))
-        };
-        match self.entry.flags.iter().find(is_meant) {
-            Some(flag) => Ok(*flag),
-            None if typed == "--help" || typed == "-h" => Err(self.help()),
-            None if self.entry.others.contains(&typed.as_str()) => {
-                Err(self.not_modelled(&typed, "options"))
-            }
-            None => Err(self.wrong_flag(&message)),
-        }
-    }
-
-    /// `None` for a switch that is turned off.
-    fn value_of<'a>(
-        &self,
-        flag: Flag,
-        arg: Arg<'a>,
-        parser: &mut Parser<'a>,
-    ) -> Result<Option<&'a str>, Failure> {
-        let is_short = matches!(arg, Arg::Short(_));
-        let invalid = |value: &str, parse: &str| {
-            let value = quote(value);
-            self.wrong_flag(&format!(
-                "invalid argument {value} for \"{}\" flag: strconv.{parse}: parsing {value}: invalid syntax",
-                flag.names()
-            ))
-        };
-
-        if flag.value.is_none() {
-            let text = parser.attached().filter(|_| !is_short).unwrap_or("true");
-            let is_on = go_parse::boolean(text).map_err(|_| invalid(text, "ParseBool"))?;
-            return Ok(is_on.then_some(""));
-        }
-
-        let word = parser.word();
-        let is_attached = parser.attached().is_some();
-        let value = parser.value().map_err(|_| match arg {
-            Arg::Short(letter) => {
-                self.wrong_flag(&format!("flag needs an argument: '{letter}' in {word}"))
-            }
-            _ => self.wrong_flag(&format!("flag needs an argument: {word}")),
+            _ => self.wrong_flag(&error.to_string()),
         })?;
 
-        // pflag also reads `-t=name`.
-        let value = value.strip_prefix('=').filter(|_| is_short && is_attached).unwrap_or(value);
-        if flag.value == Some("int") && value.parse::<i64>().is_err() {
-            return Err(invalid(value, "ParseInt"));
-        }
-        Ok(Some(value))
+        self.check_count(verb, parsed.args.len())?;
+        Ok(CommandLine { verb, flags: Flags::from_parsed(&parsed), operands: parsed.args })
     }
 
     fn check_count(&self, verb: Verb, count: usize) -> Result<(), Failure> {

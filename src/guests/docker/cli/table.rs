@@ -1,5 +1,6 @@
 //! The commands and their options, read from `assets/docker.txt`, and their help.
 
+use podlab_pflag::{FlagSpec, ValueKind};
 use podlab_printers::tabwriter::{Spacing, align};
 
 use crate::tool::Tool;
@@ -76,11 +77,9 @@ pub(super) struct Entry {
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Flag {
-    /// Without dashes.
-    pub(super) long: &'static str,
-    pub(super) short: Option<char>,
-    /// `string`, `list` or `int`; `None` for a switch.
-    pub(super) value: Option<&'static str>,
+    pub(super) spec: FlagSpec,
+    /// `string`, `list` or `int`; empty for a switch.
+    type_name: &'static str,
     about: &'static str,
 }
 
@@ -156,32 +155,37 @@ impl Flag {
     /// `-e --env list | Sets a variable`
     fn read(line: &'static str) -> Self {
         let (syntax, about) = line.split_once(" | ").expect("an option has a description");
-        let mut flag = Self { long: "", short: None, value: None, about };
-        for word in syntax.split(' ') {
-            match (word.strip_prefix("--"), word.strip_prefix('-')) {
-                (Some(long), _) => flag.long = long,
-                (None, Some(short)) => flag.short = short.chars().next(),
-                (None, None) => flag.value = Some(word),
-            }
-        }
-        flag
-    }
+        let (short, long) = syntax.split_once("--").expect("an option has a long name");
+        let (name, type_name) = long.split_once(' ').unwrap_or((long, ""));
 
-    /// As pflag names it in errors: `-t, --timeout`.
-    pub(super) fn names(&self) -> String {
-        let short = self.short.map(|short| format!("-{short}, ")).unwrap_or_default();
-        format!("{short}--{}", self.long)
+        let spec = FlagSpec::new(name, short.chars().nth(1), None).of_kind(match type_name {
+            "" => ValueKind::Switch,
+            "int" => ValueKind::Integer,
+            _ => ValueKind::Text,
+        });
+        Self { spec, type_name, about }
     }
 
     fn row(&self) -> String {
-        let indent = if self.short.is_some() { "  " } else { "      " };
-        format!("{indent}{} {}\t{}", self.names(), self.value.unwrap_or_default(), self.about)
+        let indent = if self.spec.shorthand.is_some() { "  " } else { "      " };
+        format!("{indent}{} {}\t{}", self.spec, self.type_name, self.about)
     }
 }
 
 #[cfg(test)]
 mod tests {
+    use podlab_engine::SortedSet;
+    use podlab_pflag::FlagSet;
+
     use super::*;
+    use crate::cli::flags::Flags;
+
+    #[test]
+    fn the_options_of_the_table_are_those_of_the_structs() {
+        let listed = Tool::ALL.into_iter().flat_map(entries).flat_map(|entry| entry.flags);
+        let names: SortedSet<_> = listed.map(|flag| flag.spec.name.to_string()).collect();
+        assert_eq!(names, Flags::specs().iter().map(|flag| flag.name.to_string()).collect());
+    }
 
     #[test]
     fn both_tools_have_every_verb() {

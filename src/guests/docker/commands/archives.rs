@@ -21,7 +21,7 @@ pub(super) fn save(call: &mut Call<'_>) -> Turn {
     }
 
     let layout = layout(call)?;
-    let output = line.last("output");
+    let output = line.flags.output.get();
     check_output(call, output, layout)?;
     let images = match tool {
         Tool::Docker => docker_images(call)?,
@@ -30,7 +30,7 @@ pub(super) fn save(call: &mut Call<'_>) -> Turn {
 
     for Saved { image, .. } in &images {
         call.daemon.saved.insert(digest_of(image.config_json().as_bytes()), Arc::clone(image));
-        if tool == Tool::Podman && !line.has("quiet") && output.is_some() {
+        if tool == Tool::Podman && !line.flags.quiet && output.is_some() {
             call.eprintln(&copy_lines(image)[1..].join("\n"));
         }
     }
@@ -48,7 +48,7 @@ pub(super) fn save(call: &mut Call<'_>) -> Turn {
 }
 
 fn layout(call: &Call<'_>) -> Result<Layout, Failure> {
-    match call.line.last("format") {
+    match call.line.flags.format.get() {
         None | Some("docker-archive") => Ok(call.tool.pick(Layout::Docker, Layout::Flat)),
         Some("oci-archive") => Ok(Layout::Oci),
         Some(format @ ("oci-dir" | "docker-dir")) => {
@@ -113,7 +113,7 @@ fn docker_images(call: &Call<'_>) -> Result<Vec<Saved>, Failure> {
 /// Without `-m`, further names are more tags of the first image.
 fn podman_images(call: &Call<'_>, layout: Layout) -> Result<Vec<Saved>, Failure> {
     let (tool, line) = (call.tool, call.line);
-    let is_multiple = line.has("multi-image-archive");
+    let is_multiple = line.flags.multi_image_archive;
     if layout == Layout::Oci && line.operands.len() > 1 {
         return Err(Failure::not_modelled("an oci-archive of several names"));
     }
@@ -143,7 +143,7 @@ fn add(images: &mut Vec<Saved>, image: Arc<crate::image::Image>, name: Option<St
 
 pub(super) fn load(call: &mut Call<'_>) -> Turn {
     let (tool, invocation) = (call.tool, call.invocation);
-    let bytes = match call.line.last("input") {
+    let bytes = match call.line.flags.input.get() {
         Some(file) => {
             call.check_length(file)?;
             call.read(file).map_err(|error| {
@@ -180,7 +180,7 @@ fn load_one(call: &mut Call<'_>, listed: &Listed) -> Result<(), Failure> {
     let image = call.daemon.saved.get(&listed.config).cloned().ok_or_else(|| {
         Failure::not_modelled("loading an image that was not saved on this workstation")
     })?;
-    if tool == Tool::Podman && !call.line.has("quiet") {
+    if tool == Tool::Podman && !call.line.flags.quiet {
         call.eprintln(&copy_lines(&image).join("\n"));
     }
 

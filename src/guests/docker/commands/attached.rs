@@ -76,14 +76,14 @@ impl Attached {
 }
 
 fn attach(call: &mut Call<'_>, forwards_signals: bool) {
-    let sends_input = call.line.has("interactive");
-    let has_terminal = call.line.has("tty");
+    let sends_input = call.line.flags.interactive;
+    let has_terminal = call.line.flags.tty;
     call.send(ToClient::Attach(Attachment { sends_input, has_terminal, forwards_signals }));
 }
 
 /// `-it` needs a terminal to read from.
 pub(super) fn check_terminal(call: &mut Call<'_>) -> Result<(), Failure> {
-    if !call.line.has("tty") || !call.line.has("interactive") || call.invocation.reads_terminal {
+    if !call.line.flags.tty || !call.line.flags.interactive || call.invocation.reads_terminal {
         return Ok(());
     }
     if call.tool == Tool::Docker {
@@ -108,7 +108,7 @@ pub(super) fn exec(call: &mut Call<'_>) -> Turn {
     }
     check_terminal(call)?;
 
-    let live = Some(StreamOptions { stdin: line.has("interactive"), tty: line.has("tty") });
+    let live = Some(StreamOptions { stdin: line.flags.interactive, tty: line.flags.tty });
     let config = ExecConfig { argv: line.operands[1..].to_vec(), live, ..ExecConfig::default() };
     let exec = call.machine.exec(call.now, container.run(), config, CauseId::NONE);
     attach(call, false);
@@ -130,7 +130,7 @@ fn exec_failure(tool: Tool, error: &RuntimeError) -> Turn {
 
 pub(super) fn logs(call: &mut Call<'_>) -> Turn {
     let (tool, line) = (call.tool, call.line);
-    if line.has("follow") && line.has("timestamps") {
+    if line.flags.follow && line.flags.timestamps {
         return Err(Failure::not_modelled("logs with both --follow and --timestamps"));
     }
 
@@ -138,15 +138,15 @@ pub(super) fn logs(call: &mut Call<'_>) -> Turn {
     let all = container.runs.iter().flat_map(|run| call.machine.logs(*run));
     let all: Vec<LogLine> = all.cloned().collect();
     // Anything but a count means all lines.
-    let count = line.last("tail").and_then(|count| count.parse().ok()).unwrap_or(all.len());
+    let count = line.flags.tail.get().and_then(|count| count.parse().ok()).unwrap_or(all.len());
 
     let shown = &all[all.len().saturating_sub(count)..];
     for lines in shown.chunk_by(|one, next| one.stream == next.stream) {
-        let text: String = lines.iter().map(|it| log_text(it, line.has("timestamps"))).collect();
+        let text: String = lines.iter().map(|it| log_text(it, line.flags.timestamps)).collect();
         call.write(lines[0].stream, text.as_bytes());
     }
 
-    let run = Some(container.run()).filter(|_| line.has("follow"));
+    let run = Some(container.run()).filter(|_| line.flags.follow);
     // A container that has ended has no more to say.
     match run.map(|run| call.machine.attach(call.now, run, false, CauseId::NONE)) {
         Some(Ok(exec)) => Ok(Attached { exec, main: None }.wait()),

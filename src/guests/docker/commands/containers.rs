@@ -19,7 +19,7 @@ const RUNS_MAX: usize = 8;
 
 /// The operands, or with podman's `--all` the names of all containers.
 pub(super) fn operands(call: &Call<'_>) -> Result<Vec<String>, Failure> {
-    if call.line.has("all") {
+    if call.line.flags.all {
         return Ok(call.store().containers.iter().map(|container| container.id.clone()).collect());
     }
     if call.line.operands.is_empty() {
@@ -30,7 +30,7 @@ pub(super) fn operands(call: &Call<'_>) -> Result<Vec<String>, Failure> {
 
 /// Of `--signal`.
 pub(super) fn signal(call: &Call<'_>) -> Result<Option<Signal>, Failure> {
-    let parsed = call.line.last("signal").map(str::parse::<Signal>).transpose();
+    let parsed = call.line.flags.signal.get().map(str::parse::<Signal>).transpose();
     parsed.map_err(|error| call.tool.daemon_error(&error.to_string(), &error.to_string()))
 }
 

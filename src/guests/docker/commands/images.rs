@@ -38,7 +38,7 @@ pub(super) fn tag(call: &mut Call<'_>) -> Turn {
 
 pub(super) fn remove(call: &mut Call<'_>) -> Turn {
     let mut operands = call.line.operands.clone();
-    if call.line.has("all") {
+    if call.line.flags.all {
         for stored in &call.store().images {
             operands.extend(stored.names.iter().map(Reference::to_string));
             operands.extend(stored.names.is_empty().then(|| stored.image.id.clone()));
@@ -51,7 +51,7 @@ pub(super) fn remove(call: &mut Call<'_>) -> Turn {
 
 fn remove_one(call: &mut Call<'_>, text: &str) -> Result<(), Failure> {
     let tool = call.tool;
-    let is_forced = call.line.has("force");
+    let is_forced = call.line.flags.force;
     let Found { stored, name } = match call.store().image(tool, text) {
         Ok(found) => found,
         Err(_) if is_forced && tool == Tool::Podman => return Ok(()),
@@ -155,7 +155,7 @@ fn in_use(tool: Tool, name: Option<&str>, user: &Container, is_running: bool) ->
 pub(super) fn prune(call: &mut Call<'_>) -> Turn {
     let mut unused = call.store().images.clone();
     unused.retain(|stored| {
-        (stored.names.is_empty() || call.line.has("all")) && users_of(call, stored).is_empty()
+        (stored.names.is_empty() || call.line.flags.all) && users_of(call, stored).is_empty()
     });
 
     let is_unused = |stored: &Stored| unused.iter().any(|it| it.image.id == stored.image.id);

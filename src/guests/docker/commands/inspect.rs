@@ -25,7 +25,7 @@ enum Kind {
 
 pub(super) fn inspect(call: &mut Call<'_>) -> Turn {
     let (tool, line) = (call.tool, call.line);
-    let kind = match (line.verb, line.last("type")) {
+    let kind = match (line.verb, line.flags.r#type.get()) {
         (Verb::ImageInspect, _) | (_, Some("image")) => Kind::Image,
         (Verb::ContainerInspect, _) | (_, Some("container")) => Kind::Container,
         (_, None | Some("all")) => Kind::Any,
@@ -41,7 +41,7 @@ pub(super) fn inspect(call: &mut Call<'_>) -> Turn {
         }
     }
 
-    let text = match line.last("format") {
+    let text = match line.flags.format.get() {
         Some("json") if tool == Tool::Docker => format::json(&Value::list(values)) + "\n",
         None | Some("" | "json") => format::indented_json(tool, &Value::list(values)),
         Some(template) => format::execute(template, values).map_err(|error| {

@@ -22,9 +22,9 @@ const NONE: &str = "<none>";
 /// Prints the rows in the user's format, as ids, or else as a table with these columns.
 fn print(call: &mut Call<'_>, listing: &Listing, columns: &[&str]) -> Turn {
     let cells: Vec<String> = columns.iter().map(|name| format!("{{{{.{name}}}}}")).collect();
-    let prefix = if call.line.has("noheading") { "" } else { "table " };
-    let format = match call.line.last("format") {
-        _ if call.line.has("quiet") => "{{.ID}}".to_owned(),
+    let prefix = if call.line.flags.noheading { "" } else { "table " };
+    let format = match call.line.flags.format.get() {
+        _ if call.line.flags.quiet => "{{.ID}}".to_owned(),
         None | Some("" | "table") => format!("{prefix}{}", cells.join("\t")),
         Some(format) => format.to_owned(),
     };
@@ -36,7 +36,7 @@ fn print(call: &mut Call<'_>, listing: &Listing, columns: &[&str]) -> Turn {
 /// The values of `--filter`, each with a name that podlab knows.
 fn filters<'a>(call: &Call<'a>, known: &[&str]) -> Result<Vec<(&'a str, &'a str)>, Failure> {
     let mut filters = Vec::new();
-    for text in call.line.all("filter") {
+    for text in call.line.flags.filter.all() {
         let wrong = "bad format of filter (expected name=value)";
         let (name, value) = text.split_once('=').ok_or_else(|| call.tool.error(wrong))?;
         if !known.contains(&name) {
@@ -55,7 +55,7 @@ fn passes(filters: &[(&str, &str)], matches: &dyn Fn(&str, &str) -> bool) -> boo
 }
 
 fn id_cell(call: &Call<'_>, id: &str) -> String {
-    if call.line.has("no-trunc") { id } else { short(id) }.to_owned()
+    if call.line.flags.no_trunc { id } else { short(id) }.to_owned()
 }
 
 pub(super) fn images(call: &mut Call<'_>) -> Turn {
@@ -87,7 +87,7 @@ pub(super) fn images(call: &mut Call<'_>) -> Turn {
         ("Tag", "TAG"),
     ];
     let mut columns = vec!["Repository", "Tag", "Digest", "ID", "CreatedSince", "Size"];
-    columns.retain(|name| *name != "Digest" || line.has("digests"));
+    columns.retain(|name| *name != "Digest" || line.flags.digests);
     print(call, &Listing { type_name: "*formatter.imageContext", fields, rows }, &columns)
 }
 
@@ -178,7 +178,7 @@ pub(super) fn history(call: &mut Call<'_>) -> Turn {
 fn history_row(call: &Call<'_>, entry: &History, id: Option<&String>) -> Vec<String> {
     let created_by = entry.created_by.replace('\t', " ");
     let created_by = match call.tool {
-        _ if call.line.has("no-trunc") => created_by,
+        _ if call.line.flags.no_trunc => created_by,
         Tool::Docker => cut(&created_by, 45, 44, "…"),
         Tool::Podman => cut(&created_by, 45, 42, "..."),
     };
@@ -197,14 +197,14 @@ pub(super) fn containers(call: &mut Call<'_>) -> Turn {
     let line = call.line;
     let filters = filters(call, &["ancestor", "id", "name", "status"])?;
     let shows_all =
-        line.has("all") || line.has("latest") || filters.iter().any(|(name, _)| *name == "status");
+        line.flags.all || line.flags.latest || filters.iter().any(|(name, _)| *name == "status");
 
     let mut shown: Vec<&Container> = call.store().containers.iter().rev().collect();
     shown.retain(|container| {
         (shows_all || container.is_running(call.machine))
             && passes(&filters, &|filter, value| is_container_like(call, container, filter, value))
     });
-    if line.has("latest") {
+    if line.flags.latest {
         shown.truncate(1);
     }
     if call.tool == Tool::Podman {
@@ -245,7 +245,7 @@ fn is_container_like(call: &Call<'_>, container: &Container, filter: &str, value
 
 fn container_row(call: &Call<'_>, container: &Container) -> Vec<String> {
     let command = container.instance(call.machine).argv.join(" ");
-    let command = match (call.tool, call.line.has("no-trunc")) {
+    let command = match (call.tool, call.line.flags.no_trunc) {
         (Tool::Docker, true) => quote(&command),
         (Tool::Docker, false) => quote(&cut(&command, 20, 19, "…")),
         (Tool::Podman, true) => command,

@@ -33,13 +33,13 @@ const SCIENTISTS: [&str; 8] =
 
 pub(super) fn run(call: &mut Call<'_>) -> Turn {
     let (tool, line) = (call.tool, call.line);
-    let policy = line.last("pull").unwrap_or("missing");
+    let policy = line.flags.run.pull.get().unwrap_or("missing");
     if !matches!(policy, "always" | "missing" | "never") {
         let choices = "must be one of \"always\", \"missing\" or \"never\"";
         return Err(invalid(tool, &format!("invalid pull option: '{policy}': {choices}")));
     }
     let options = RunOptions::read(call)?;
-    if !line.has("detach") {
+    if !line.flags.run.detach {
         check_terminal(call)?;
     }
 
@@ -57,7 +57,7 @@ pub(super) fn run(call: &mut Call<'_>) -> Turn {
         return Err(run_error(tool, TOOL_FAILED, &docker, &format!("{typed}: image not known")));
     }
 
-    let stream = Some(LogStream::Stderr).filter(|_| !line.has("quiet"));
+    let stream = Some(LogStream::Stderr).filter(|_| !line.flags.quiet);
     if tool == Tool::Docker && policy == "missing" && stream.is_some() {
         call.eprintln(&format!("Unable to find image '{shown}' locally"));
     }
@@ -89,13 +89,13 @@ fn create_and_start(
     let container = create(call, image, name, options)?;
     call.store_mut().containers.push(container.clone());
 
-    let is_detached = line.has("detach");
+    let is_detached = line.flags.run.detach;
     let started = check_ports(call, &container).and_then(|()| {
         let (now, run) = (call.now, container.run());
         let result = if is_detached {
             call.machine.start_container(now, run, CauseId::NONE).map(|()| None)
         } else {
-            call.machine.start_attached(now, run, line.has("interactive"), CauseId::NONE).map(Some)
+            call.machine.start_attached(now, run, line.flags.interactive, CauseId::NONE).map(Some)
         };
         result.map_err(|error| not_started(tool, &error))
     });
@@ -152,18 +152,18 @@ fn create(
 
     let config = ContainerConfig {
         name: name.as_str().into(),
-        env: line.has("tty").then(|| ("TERM".to_owned(), "xterm".to_owned())).into_iter().collect(),
+        env: line.flags.tty.then(|| ("TERM".to_owned(), "xterm".to_owned())).into_iter().collect(),
         mounts: options.mounts.clone(),
         memory_limit: options.memory,
-        read_only_root: line.has("read-only"),
-        stdin: line.has("interactive"),
-        stdin_once: !line.has("detach"),
-        tty: line.has("tty"),
+        read_only_root: line.flags.run.read_only,
+        stdin: line.flags.interactive,
+        stdin_once: !line.flags.run.detach,
+        tty: line.flags.tty,
         ..ContainerConfig::default()
     };
     let address = call.free_address();
     let (sandbox, run) = call
-        .create(&image, line.last("hostname").unwrap_or(short(&id)), config)
+        .create(&image, line.flags.run.hostname.get().unwrap_or(short(&id)), config)
         .map_err(|error| invalid(tool, &error.to_string()))?;
 
     let full_name = image_name.map_or(short(&image.id).to_owned(), Reference::to_string);
@@ -177,8 +177,8 @@ fn create(
         address,
         runs: vec![run],
         ports: with_free_ports(call, &options.ports),
-        is_removed_at_exit: line.has("rm"),
-        stop_timeout: line.number("stop-timeout").unwrap_or(STOP_SECONDS),
+        is_removed_at_exit: line.flags.run.rm,
+        stop_timeout: line.flags.run.stop_timeout.unwrap_or(STOP_SECONDS),
     })
 }
 
@@ -188,7 +188,7 @@ fn configured(call: &Call<'_>, image: &Image, options: &RunOptions) -> Result<Im
     let mut image = image.clone();
     let config = &mut image.config;
 
-    if let Some(text) = line.last("entrypoint") {
+    if let Some(text) = line.flags.run.entrypoint.get() {
         // podman also takes a list in JSON.
         let list = serde_json::from_str(text).ok().filter(|_| call.tool == Tool::Podman);
         let single = Some(text.to_owned()).filter(|text| !text.is_empty());
@@ -202,17 +202,17 @@ fn configured(call: &Call<'_>, image: &Image, options: &RunOptions) -> Result<Im
     for (name, value) in &options.env {
         config.env.set(name, value);
     }
-    for (option, field) in [
-        ("user", &mut config.user),
-        ("workdir", &mut config.working_dir),
-        ("stop-signal", &mut config.stop_signal),
+    for (flag, field) in [
+        (&line.flags.run.user, &mut config.user),
+        (&line.flags.run.workdir, &mut config.working_dir),
+        (&line.flags.run.stop_signal, &mut config.stop_signal),
     ] {
-        if let Some(value) = line.last(option) {
+        if let Some(value) = flag.get() {
             value.clone_into(field);
         }
     }
 
-    match line.last("workdir").filter(|folder| !folder.starts_with('/')) {
+    match line.flags.run.workdir.get().filter(|folder| !folder.starts_with('/')) {
         Some(folder) => {
             let text = format!(
                 "the working directory '{folder}' is invalid, it needs to be an absolute path"
@@ -230,7 +230,7 @@ fn choose_name(call: &mut Call<'_>, id: &str) -> Result<String, Failure> {
         all.find(|container| container.name == name).map(|container| container.id.clone())
     };
 
-    let Some(name) = line.last("name") else {
+    let Some(name) = line.flags.run.name.get() else {
         let hash = (fnv::hash_64a(id.as_bytes()) >> 32) as usize;
         let plain = format!("{}_{}", ADJECTIVES[hash % 8], SCIENTISTS[hash / 8 % 8]);
         let numbered = (2..=CONTAINERS_MAX + 1).map(|number| format!("{plain}{number}"));
@@ -253,7 +253,7 @@ fn choose_name(call: &mut Call<'_>, id: &str) -> Result<String, Failure> {
     }
 
     match owner_of(name) {
-        Some(owner) if line.has("replace") => {
+        Some(owner) if line.flags.run.replace => {
             call.daemon.store_mut(tool).remove_container(&owner, call.machine, call.now);
         }
         Some(owner) => return Err(name_in_use(tool, name, &owner)),

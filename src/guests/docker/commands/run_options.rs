@@ -41,7 +41,7 @@ pub(super) fn invalid(tool: Tool, text: &str) -> Failure {
 impl RunOptions {
     pub(super) fn read(call: &mut Call<'_>) -> Result<Self, Failure> {
         let (tool, line) = (call.tool, call.line);
-        if let Some(Err(error)) = line.last("stop-signal").map(str::parse::<Signal>) {
+        if let Some(Err(error)) = line.flags.run.stop_signal.get().map(str::parse::<Signal>) {
             return Err(invalid(tool, &error.to_string()));
         }
 
@@ -49,12 +49,12 @@ impl RunOptions {
             env: variables(call)?,
             ports: Vec::new(),
             mounts: Vec::new(),
-            memory: line.last("memory").map(|text| memory(tool, text)).transpose()?,
+            memory: line.flags.run.memory.get().map(|text| memory(tool, text)).transpose()?,
         };
-        for text in line.all("publish") {
+        for text in line.flags.run.publish.all() {
             options.ports.push(port(tool, text)?);
         }
-        for text in line.all("volume") {
+        for text in line.flags.run.volume.all() {
             options.mounts.push(mount(call, text)?);
         }
         Ok(options)
@@ -64,13 +64,13 @@ impl RunOptions {
 /// Those of files come first, so that `-e` wins.
 fn variables(call: &Call<'_>) -> Result<Vec<(String, String)>, Failure> {
     let mut texts = Vec::new();
-    for file in call.line.all("env-file") {
+    for file in call.line.flags.run.env_file.all() {
         let text = tree::read_text(call.machine.host_files(), &call.invocation.cwd, file)
             .map_err(|error| invalid(call.tool, &format!("open {file}: {}", error.go_message())))?;
         let lines = text.lines().map(str::trim_start);
         texts.extend(lines.filter(|it| !it.is_empty() && !it.starts_with('#')).map(str::to_owned));
     }
-    texts.extend(call.line.all("env").into_iter().map(str::to_owned));
+    texts.extend(call.line.flags.run.env.all().iter().cloned());
 
     match texts.iter().find(|text| text.is_empty() || text.starts_with('=')) {
         Some(text) => Err(invalid(call.tool, &format!("invalid environment variable: {text}"))),

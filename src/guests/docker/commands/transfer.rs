@@ -31,7 +31,7 @@ fn say(call: &mut Call<'_>, stream: Option<LogStream>, line: &str) {
 
 /// Where the progress of `pull` and `push` goes.
 fn own_stream(call: &Call<'_>) -> Option<LogStream> {
-    Some(call.tool.pick(LogStream::Stdout, LogStream::Stderr)).filter(|_| !call.line.has("quiet"))
+    Some(call.tool.pick(LogStream::Stdout, LogStream::Stderr)).filter(|_| !call.line.flags.quiet)
 }
 
 impl Pull {
@@ -147,7 +147,7 @@ fn docker_push(call: &mut Call<'_>) -> Result<(), Failure> {
     let wanted = Reference::parse(typed).map_err(|error| tool.error(&error))?;
     let stream = own_stream(call);
 
-    let takes_all = line.has("all-tags");
+    let takes_all = line.flags.all_tags;
     match (names::has_tag(typed), takes_all) {
         (true, true) => return Err(tool.error("tag can't be used with --all-tags/-a")),
         (false, false) => say(call, stream, "Using default tag: latest"),
@@ -221,7 +221,7 @@ fn podman_push(call: &mut Call<'_>) -> Result<(), Failure> {
 
     say(call, stream, &lines.join("\n"));
     call.publish(&image, &destination);
-    if let Some(file) = line.last("digestfile") {
+    if let Some(file) = line.flags.digestfile.get() {
         call.write_file(file, image.digest.as_bytes());
     }
     Ok(())

@@ -47,7 +47,7 @@ pub(super) fn wait(call: &mut Call<'_>) -> Turn {
 }
 
 pub(super) fn remove(call: &mut Call<'_>) -> Turn {
-    Watch::begin(call, &|call, watched| match (watched.exit_code, call.line.has("force")) {
+    Watch::begin(call, &|call, watched| match (watched.exit_code, call.line.flags.force) {
         (None, false) => Err(is_running(call.tool, watched)),
         // Docker kills at once, and podman stops.
         _ => {
@@ -130,7 +130,7 @@ impl Watched {
     fn find(call: &mut Call<'_>, typed: &str) -> Result<Option<Self>, Failure> {
         let container = match call.store().container(call.tool, typed) {
             Ok(container) => container,
-            Err(failure) if call.line.has("force") => {
+            Err(failure) if call.line.flags.force => {
                 if call.tool == Tool::Docker {
                     call.eprintln(&failure.text);
                 }
@@ -152,7 +152,7 @@ impl Watched {
 
     /// `first` replaces the container's own stop signal.
     fn stop(&mut self, call: &mut Call<'_>, first: Option<Signal>) {
-        let given = call.line.number("timeout").or(call.line.number("time"));
+        let given = call.line.flags.timeout.or(call.line.flags.time);
         let seconds = u64::try_from(given.unwrap_or(self.container.stop_timeout)).ok();
         let seconds = seconds.filter(|seconds| *seconds < SECONDS_MAX);
 

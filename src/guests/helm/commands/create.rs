@@ -24,7 +24,7 @@ const SCAFFOLD: &[(&str, &str)] = assets![
 
 pub(super) fn run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
     let files = &helm.files;
-    let given = &helm.arguments.operands[0];
+    let given = &helm.flags.operands[0];
     session.line(&format!("Creating {given}"));
 
     let name = path::base(given);

@@ -20,7 +20,7 @@ use crate::{Helm, path};
 const COLUMNS: [Column; 4] = [("NAME", ""), ("VERSION", ""), ("REPOSITORY", ""), ("STATUS", "")];
 
 fn chart_folder(helm: &Helm<'_>) -> String {
-    path::clean(helm.arguments.operands.first().map_or(".", String::as_str))
+    path::clean(helm.flags.operands.first().map_or(".", String::as_str))
 }
 
 pub(super) fn list(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
@@ -48,7 +48,7 @@ pub(super) fn list(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
         };
         rows.push([name, range, repository, status].map(Value::from).to_vec());
     }
-    session.line(&output::rows(helm.arguments, &COLUMNS, &rows));
+    session.line(&output::rows(helm.flags, &COLUMNS, &rows));
 
     for name in helm.files.list(&charts).iter().flatten() {
         let file = path::join(&charts, name);
@@ -168,7 +168,7 @@ impl<'m> Manager<'m> {
     }
 
     fn refresh(&self, session: &mut Session<'_>) {
-        if self.helm.arguments.is_on("skip-refresh") {
+        if self.helm.flags.skip_refresh {
             return;
         }
 

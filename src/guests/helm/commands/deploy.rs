@@ -31,7 +31,7 @@ pub(super) enum DryRun {
 
 /// Reads `--dry-run`, and warns of its old forms.
 pub(super) fn dry_run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<DryRun> {
-    let value = helm.arguments.text("dry-run");
+    let value = helm.flags.dry_run.or_empty();
     let (mode, warning) = match (value, go_parse::boolean(value).ok()) {
         ("none", _) => return Ok(DryRun::None),
         ("client", _) => return Ok(DryRun::Client),
@@ -79,7 +79,7 @@ impl Input {
     ) -> Result<Self> {
         stage(session, &|session| {
             let mut chart = super::source::load(helm, session, reference)?;
-            let config = values::from_flags(helm.arguments, &helm.files)?;
+            let config = values::from_flags(helm.flags, &helm.files)?;
             if chart.metadata.text("type") == "library" {
                 bail!("library charts are not installable");
             }
@@ -87,7 +87,7 @@ impl Input {
                 session.err(&log_line("WARN", "this chart is deprecated", &[]));
             }
 
-            if chart.check_dependencies().is_err() && helm.arguments.is_on("dependency-update") {
+            if chart.check_dependencies().is_err() && helm.flags.dependency_update {
                 super::dependency::update_chart(helm, session, reference)?;
                 chart = Chart::load(&helm.files, reference)
                     .context("failed reloading chart after repo update")?;
@@ -120,8 +120,7 @@ impl Input {
         name: &str,
         mut labels: SortedMap<String, String>,
     ) -> Result<Release> {
-        for (key, value) in
-            helm.arguments.list("labels").iter().filter_map(|pair| pair.split_once('='))
+        for (key, value) in helm.flags.labels.split().iter().filter_map(|pair| pair.split_once('='))
         {
             if storage::SYSTEM_LABELS.contains(&key) {
                 bail!(
@@ -149,7 +148,7 @@ impl Input {
             hooks: Arc::default(),
             notes: "".into(),
             labels,
-            is_server_side: helm.arguments.text("server-side") != "false",
+            is_server_side: helm.flags.server_side.or_empty() != "false",
         })
     }
 }
@@ -165,7 +164,7 @@ pub(super) fn final_values(
     let values = coalescer.chart(chart, config.clone())?;
     *log += &coalescer.log;
 
-    if !helm.arguments.is_on("skip-schema-validation") {
+    if !helm.flags.skip_schema_validation {
         schema::check_chart(chart, &values)?;
     }
     Ok(values)
@@ -188,7 +187,7 @@ pub(super) fn render(
     discovery: Option<&Discovery>,
 ) -> Result<Rendered> {
     stage(session, &|session| {
-        let arguments = helm.arguments;
+        let flags = helm.flags;
         let values = stage(session, &|session| {
             let mut log = String::new();
             let values = final_values(helm, &release.chart, &release.config, &mut log);
@@ -201,11 +200,10 @@ pub(super) fn render(
                 discovery.kube_version(),
                 &discovery.custom_kinds,
             ))),
-            None => Capabilities::assumed(
-                arguments.text("kube-version"),
-                &arguments.list("api-versions"),
-            )
-            .map(Arc::new),
+            None => {
+                Capabilities::assumed(flags.kube_version.or_empty(), &flags.api_versions.split())
+                    .map(Arc::new)
+            }
         })?;
 
         let job = Job {
@@ -276,14 +274,10 @@ fn sort(
     mut files: Files,
     rendered: &mut Rendered,
 ) -> Result<()> {
-    let arguments = helm.arguments;
+    let flags = helm.flags;
     let release = &mut rendered.release;
-    release.notes = manifests::take_notes(
-        &mut files,
-        release.chart.name(),
-        arguments.is_on("render-subchart-notes"),
-    )
-    .into();
+    release.notes =
+        manifests::take_notes(&mut files, release.chart.name(), flags.render_subchart_notes).into();
 
     let mut log = String::new();
     let (mut sorted, hooks) = manifests::sort(&files, &mut log).inspect_err(|_| {
@@ -293,7 +287,7 @@ fn sort(
     })?;
     session.err(&log);
 
-    if arguments.is_on("include-crds") {
+    if flags.include_crds {
         let crds = release.chart.crds().into_iter().map(|file| Manifest {
             text: file.text(),
             path: file.name,
@@ -303,7 +297,7 @@ fn sort(
     }
 
     let texts = sorted.iter().map(|manifest| {
-        let is_hidden = manifest.kind == "Secret" && arguments.is_on("hide-secret");
+        let is_hidden = manifest.kind == "Secret" && flags.hide_secret;
         with_source(
             &manifest.path,
             if is_hidden {
@@ -322,13 +316,15 @@ fn sort(
 impl Helm<'_> {
     /// Whether objects are waited for, and not only hooks.
     pub(super) fn waits(&self) -> bool {
-        matches!(self.arguments.text("wait"), "watcher" | "legacy")
-            || self.arguments.is_on("rollback-on-failure")
+        let wait = self.flags.wait.or_empty();
+        matches!(wait, "watcher" | "legacy")
+            || go_parse::boolean(wait) == Ok(true)
+            || self.flags.rollback_on_failure
     }
 
     /// Whether to apply on the server, given whether the revision before was.
     pub(super) fn is_server_side(&self, was_before: bool) -> Result<bool> {
-        match self.arguments.text("server-side") {
+        match self.flags.server_side.or_empty() {
             "auto" => Ok(was_before),
             "true" => Ok(true),
             "false" => Ok(false),
@@ -339,8 +335,8 @@ impl Helm<'_> {
     pub(super) fn method(&self, release: &Release) -> Method {
         Method {
             is_server_side: release.is_server_side,
-            forces_conflicts: self.arguments.is_on("force-conflicts"),
-            replaces: self.arguments.is_on("force-replace"),
+            forces_conflicts: self.flags.force_conflicts,
+            replaces: self.flags.force_replace,
         }
     }
 
@@ -351,7 +347,7 @@ impl Helm<'_> {
         release: &mut Release,
         event: &'static str,
     ) -> Result<()> {
-        if self.arguments.is_on("no-hooks") {
+        if self.flags.no_hooks {
             return Ok(());
         }
 
@@ -359,7 +355,7 @@ impl Helm<'_> {
         Runner {
             discovery,
             event,
-            timeout: self.arguments.timeout(),
+            timeout: self.flags.timeout(),
             waits: self.waits(),
             is_server_side,
             is_chosen: &|_| true,
@@ -368,10 +364,9 @@ impl Helm<'_> {
     }
 
     pub(super) fn wait(&self, session: &mut Session<'_>, resources: &[Resource]) -> Result<()> {
-        let goal =
-            if self.arguments.is_on("wait-for-jobs") { Goal::ReadyWithJobs } else { Goal::Ready };
+        let goal = if self.flags.wait_for_jobs { Goal::ReadyWithJobs } else { Goal::Ready };
         if self.waits() {
-            wait::until(session, resources, goal, self.arguments.timeout())
+            wait::until(session, resources, goal, self.flags.timeout())
         } else {
             Ok(())
         }
@@ -379,7 +374,7 @@ impl Helm<'_> {
 
     /// `--description`, or the usual words.
     pub(super) fn description<'d>(&'d self, usual: &'d str) -> &'d str {
-        self.arguments.given("description").filter(|given| !given.is_empty()).unwrap_or(usual)
+        self.flags.description.non_empty().unwrap_or(usual)
     }
 }
 

@@ -9,9 +9,9 @@ use crate::render::capabilities::{BUILD_INFO, GIT_COMMIT, HELM_VERSION, build_in
 use crate::render::render_text;
 
 pub(super) fn version(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
-    if let Some(template) = helm.arguments.given("template") {
+    if let Some(template) = helm.flags.template.get() {
         session.out(&render_text("_", template, build_info(), helm.started, helm.seed)?);
-    } else if helm.arguments.is_on("short") {
+    } else if helm.flags.short {
         session.line(&format!("{HELM_VERSION}+g{}", &GIT_COMMIT[..7]));
     } else {
         let fields = BUILD_INFO.map(|(name, _, value)| format!("{name}:{value:?}"));
@@ -21,7 +21,7 @@ pub(super) fn version(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> 
 }
 
 pub(super) fn variables(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
-    let arguments = helm.arguments;
+    let flags = helm.flags;
     let variables = [
         ("BIN", "helm".to_owned()),
         ("BURST_LIMIT", "100".to_owned()),
@@ -29,18 +29,15 @@ pub(super) fn variables(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()
         ("CONFIG_HOME", helm.home(Home::Config)),
         ("CONTENT_CACHE", helm.home(Home::Cache) + "/content"),
         ("DATA_HOME", helm.home(Home::Data)),
-        ("DEBUG", arguments.is_on("debug").to_string()),
-        ("KUBEAPISERVER", arguments.text("kube-apiserver").to_owned()),
-        ("KUBEASGROUPS", arguments.all("kube-as-group").join(",")),
-        ("KUBEASUSER", arguments.text("kube-as-user").to_owned()),
-        ("KUBECAFILE", arguments.text("kube-ca-file").to_owned()),
-        ("KUBECONTEXT", arguments.text("kube-context").to_owned()),
-        (
-            "KUBEINSECURE_SKIP_TLS_VERIFY",
-            arguments.is_on("kube-insecure-skip-tls-verify").to_string(),
-        ),
-        ("KUBETLS_SERVER_NAME", arguments.text("kube-tls-server-name").to_owned()),
-        ("KUBETOKEN", arguments.text("kube-token").to_owned()),
+        ("DEBUG", flags.debug.to_string()),
+        ("KUBEAPISERVER", flags.kube_apiserver.or_empty().to_owned()),
+        ("KUBEASGROUPS", flags.kube_as_group.all().join(",")),
+        ("KUBEASUSER", flags.kube_as_user.or_empty().to_owned()),
+        ("KUBECAFILE", flags.kube_ca_file.or_empty().to_owned()),
+        ("KUBECONTEXT", flags.kube_context.or_empty().to_owned()),
+        ("KUBEINSECURE_SKIP_TLS_VERIFY", flags.kube_insecure_skip_tls_verify.to_string()),
+        ("KUBETLS_SERVER_NAME", flags.kube_tls_server_name.or_empty().to_owned()),
+        ("KUBETOKEN", flags.kube_token.or_empty().to_owned()),
         ("MAX_HISTORY", helm.files.variable("HELM_MAX_HISTORY").unwrap_or_else(|| "10".to_owned())),
         ("NAMESPACE", session.namespace().to_string()),
         ("PLUGINS", helm.home(Home::Data) + "/plugins"),
@@ -50,7 +47,7 @@ pub(super) fn variables(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()
         ("REPOSITORY_CONFIG", helm.repositories_file()),
     ];
 
-    match arguments.operands.first() {
+    match flags.operands.first() {
         Some(wanted) => {
             let found =
                 variables.iter().find(|(name, _)| wanted.strip_prefix("HELM_") == Some(name));

@@ -13,7 +13,7 @@ use crate::{Helm, clock, output};
 
 pub(super) fn run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
     let release = status::chosen_release(helm, session)?;
-    let text = match (helm.arguments.command, helm.arguments.given("template")) {
+    let text = match (helm.command, helm.flags.template.get()) {
         ("get hooks", _) => status::hooks(&release),
         ("get manifest", _) => format!("{}\n", release.manifest),
         ("get metadata", _) => metadata(helm, &release),
@@ -32,13 +32,13 @@ pub(super) fn run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
 }
 
 fn values(helm: &Helm<'_>, release: &Release) -> Result<String> {
-    let (heading, values) = if helm.arguments.is_on("all") {
+    let (heading, values) = if helm.flags.all {
         ("COMPUTED", status::all_values(release)?)
     } else {
         ("USER-SUPPLIED", status::given_values(release))
     };
 
-    let structured = output::structured(helm.arguments, &|| to_value(&values));
+    let structured = output::structured(helm.flags, &|| to_value(&values));
     Ok(structured.unwrap_or_else(|| format!("{heading} VALUES:\n{}", encoding::write_yaml(values))))
 }
 
@@ -68,7 +68,7 @@ fn metadata(helm: &Helm<'_>, release: &Release) -> String {
         fields.retain(|(_, value)| value.is_true() || value.as_str().is_some());
         encoding::ordered(fields)
     };
-    if let Some(text) = output::structured(helm.arguments, &as_value) {
+    if let Some(text) = output::structured(helm.flags, &as_value) {
         return text;
     }
 

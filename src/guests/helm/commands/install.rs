@@ -26,7 +26,7 @@ pub(super) fn run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
     let dry_run = deploy::dry_run(helm, session)?;
     let installed = name_and_chart(helm, session, None).and_then(|(name, reference)| {
         let input = Input::read(helm, session, reference)?;
-        Installation { helm, name: &name, dry_run, replaces: helm.arguments.is_on("replace") }
+        Installation { helm, name: &name, dry_run, replaces: helm.flags.replace }
             .run(session, &input)
     });
 
@@ -35,13 +35,10 @@ pub(super) fn run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
 
 /// Prints a release that was installed or upgraded.
 pub(super) fn report(helm: &Helm<'_>, session: &mut Session<'_>, release: &Release) -> Result<()> {
-    let arguments = helm.arguments;
-    let layout = Report {
-        has_values: arguments.is_on("debug"),
-        has_notes: !arguments.is_on("hide-notes"),
-        ..Report::default()
-    };
-    let structured = crate::output::structured(arguments, &|| release.whole_value());
+    let flags = helm.flags;
+    let layout =
+        Report { has_values: flags.debug, has_notes: !flags.hide_notes, ..Report::default() };
+    let structured = crate::output::structured(flags, &|| release.whole_value());
     session.out(&structured.map_or_else(|| layout.text(release), Ok)?);
     Ok(())
 }
@@ -52,11 +49,11 @@ pub(super) fn name_and_chart<'h>(
     session: &mut Session<'_>,
     usual_name: Option<&str>,
 ) -> Result<(String, &'h str)> {
-    let arguments = helm.arguments;
-    let template = arguments.given("name-template");
-    let generates = arguments.is_on("generate-name");
+    let flags = helm.flags;
+    let template = flags.name_template.get();
+    let generates = flags.generate_name;
 
-    match (arguments.operands.as_slice(), template, usual_name) {
+    match (&*flags.operands, template, usual_name) {
         ([_, _], ..) if generates => bail!("cannot set --generate-name and also specify a name"),
         ([_, _], Some(_), _) => bail!("cannot set --name-template and also specify a name"),
         ([name, chart], ..) => Ok((name.clone(), chart)),
@@ -137,8 +134,8 @@ impl Installation<'_> {
     /// All that comes before the first change, but for the CRDs.
     pub(super) fn plan(&self, session: &mut Session<'_>, input: &Input) -> Result<Plan> {
         stage(session, &|session| {
-            let arguments = self.helm.arguments;
-            if self.dry_run == DryRun::None && arguments.is_on("hide-secret") {
+            let flags = self.helm.flags;
+            if self.dry_run == DryRun::None && flags.hide_secret {
                 bail!("hiding Kubernetes secrets requires a dry-run mode");
             }
 
@@ -149,8 +146,7 @@ impl Installation<'_> {
 
             let discovery =
                 if self.dry_run == DryRun::Client { None } else { Some(Discovery::ask(session)?) };
-            let purpose =
-                if arguments.is_on("is-upgrade") { Purpose::Upgrade } else { Purpose::Install };
+            let purpose = if flags.is_upgrade { Purpose::Upgrade } else { Purpose::Install };
             let release = input.release(self.helm, session, self.name, SortedMap::new())?;
             let rendered =
                 deploy::render(self.helm, session, &release, purpose, discovery.as_ref())?;
@@ -184,7 +180,7 @@ impl Installation<'_> {
         resources: &Resources,
         release: &Release,
     ) -> Result<bool> {
-        let takes_any = self.helm.arguments.is_on("take-ownership");
+        let takes_any = self.helm.flags.take_ownership;
         objects::check_ownership(session, &[], resources, release, takes_any)
             .context("unable to continue with install")
     }
@@ -225,10 +221,7 @@ impl Installation<'_> {
     fn install_crds(&self, session: &mut Session<'_>, input: &Input) -> Result<()> {
         stage(session, &|session| {
             let files: Arc<[_]> = stage(session, &|_| Ok(input.chart.crds().into()))?;
-            if files.is_empty()
-                || self.dry_run == DryRun::Client
-                || self.helm.arguments.is_on("skip-crds")
-            {
+            if files.is_empty() || self.dry_run == DryRun::Client || self.helm.flags.skip_crds {
                 return Ok(());
             }
             if self.dry_run == DryRun::Server {
@@ -240,8 +233,8 @@ impl Installation<'_> {
 
             let discovery = Discovery::ask(session)?;
             let method = Method {
-                forces_conflicts: self.helm.arguments.is_on("force-conflicts"),
-                ..Method::plain(self.helm.arguments.text("server-side") != "false")
+                forces_conflicts: self.helm.flags.force_conflicts,
+                ..Method::plain(self.helm.flags.server_side.or_empty() != "false")
             };
             let installed = session.try_each(&files, |session, file| {
                 let context = format!(
@@ -268,7 +261,7 @@ impl Installation<'_> {
         discovery: &Discovery,
         release: &Release,
     ) -> Result<()> {
-        if !self.helm.arguments.is_on("create-namespace") {
+        if !self.helm.flags.create_namespace {
             return Ok(());
         }
 
@@ -310,7 +303,7 @@ impl Installation<'_> {
         let failure = deploy::note_cancellation(session, name, failure);
         release
             .set_status(Status::Failed, format!("Release {name:?} failed: {}", failure.message()));
-        if !self.helm.arguments.is_on("rollback-on-failure") {
+        if !self.helm.flags.rollback_on_failure {
             storage::record(session, &release)?;
             return Ok(failure);
         }

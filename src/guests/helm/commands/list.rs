@@ -7,9 +7,9 @@ use podlab_gotemplate::Value;
 use podlab_kubectl::Session;
 use podlab_model::selector::{Labels, Selector};
 
-use crate::arguments::Arguments;
 use crate::cluster::storage;
 use crate::error::{Result, bail, error};
+use crate::flags::{Flags, count};
 use crate::output::{self, Column};
 use crate::release::{self, Release};
 use crate::{Helm, clock, go_regex};
@@ -33,28 +33,23 @@ const HISTORY_COLUMNS: [Column; 6] = [
     ("DESCRIPTION", "description"),
 ];
 
-/// Flags that choose the statuses whose names start like theirs.
-const STATUS_FLAGS: [&str; 6] =
-    ["deployed", "failed", "pending", "superseded", "uninstalled", "uninstalling"];
-
 pub(super) fn releases(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
-    let arguments = helm.arguments;
-    let namespace = if arguments.is_on("all-namespaces") { "".into() } else { session.namespace() };
+    let flags = helm.flags;
+    let namespace = if flags.all_namespaces { "".into() } else { session.namespace() };
     let all = storage::all(session, &namespace)?;
 
-    let mut releases = choose(arguments, &all)?;
-    if arguments.is_on("date") {
+    let mut releases = choose(flags, &all)?;
+    if flags.date {
         releases.stable_sort_by_key(|release| release.last_deployed);
     }
-    if arguments.is_on("reverse") {
+    if flags.reverse {
         releases.reverse();
     }
 
-    let most = Some(arguments.count("max")).filter(|most| *most > 0).unwrap_or(usize::MAX);
-    let shown: Vec<&Release> =
-        releases.into_iter().skip(arguments.count("offset")).take(most).collect();
-    if arguments.is_on("short") {
-        let names = output::structured(arguments, &|| {
+    let most = Some(count(flags.max)).filter(|most| *most > 0).unwrap_or(usize::MAX);
+    let shown: Vec<&Release> = releases.into_iter().skip(count(flags.offset)).take(most).collect();
+    if flags.short {
+        let names = output::structured(flags, &|| {
             Value::list(shown.iter().map(|release| release.name.as_str().into()).collect())
         });
         session.out(&names.unwrap_or_else(|| {
@@ -63,18 +58,29 @@ pub(super) fn releases(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()>
         return Ok(());
     }
 
-    let layout = arguments.given("time-format").unwrap_or(clock::STRING);
+    let layout = flags.time_format.get().unwrap_or(clock::STRING);
     let rows: Vec<_> = shown.iter().map(|release| release_row(release, layout)).collect();
-    session.out(&output::rows(arguments, &RELEASE_COLUMNS, &rows));
+    session.out(&output::rows(flags, &RELEASE_COLUMNS, &rows));
     Ok(())
 }
 
 /// The last revisions that the flags ask for, by name.
-fn choose<'r>(arguments: &Arguments, all: &'r [Release]) -> Result<Vec<&'r Release>> {
+fn choose<'r>(flags: &Flags, all: &'r [Release]) -> Result<Vec<&'r Release>> {
+    // Each flag chooses the statuses whose names start like its own.
+    let wanted = [
+        (flags.deployed, "deployed"),
+        (flags.failed, "failed"),
+        (flags.pending, "pending"),
+        (flags.superseded, "superseded"),
+        (flags.uninstalled, "uninstalled"),
+        (flags.uninstalling, "uninstalling"),
+    ];
     let statuses: Vec<&str> =
-        STATUS_FLAGS.into_iter().filter(|flag| arguments.is_on(flag)).collect();
-    let filter = arguments.given("filter").map(go_regex::compile).transpose().map_err(error)?;
-    let selector = Selector::parse(arguments.text("selector")).map_err(error)?;
+        wanted.into_iter().filter_map(|(is_on, name)| is_on.then_some(name)).collect();
+    // It is a list only for `helm test`.
+    let filter = flags.filter.all().last();
+    let filter = filter.map(|pattern| go_regex::compile(pattern)).transpose().map_err(error)?;
+    let selector = Selector::parse(flags.selector.or_empty()).map_err(error)?;
 
     // Later revisions replace earlier ones, unless those are what is wanted.
     let mut latest = SortedMap::new();
@@ -108,8 +114,8 @@ fn release_row(release: &Release, layout: &str) -> Vec<Value> {
 }
 
 pub(super) fn history(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
-    let arguments = helm.arguments;
-    let name = &arguments.operands[0];
+    let flags = helm.flags;
+    let name = &flags.operands[0];
     if release::check_name(name).is_err() {
         bail!("release name is invalid: {name}");
     }
@@ -120,10 +126,10 @@ pub(super) fn history(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> 
     }
 
     let layout =
-        if arguments.text("output") == "table" { clock::ANSIC } else { clock::RFC3339_NANO };
-    let shown = &history[history.len().saturating_sub(arguments.count("max"))..];
+        if flags.output.or_empty() == "table" { clock::ANSIC } else { clock::RFC3339_NANO };
+    let shown = &history[history.len().saturating_sub(count(flags.max))..];
     let rows: Vec<_> = shown.iter().map(|release| history_row(release, layout)).collect();
-    session.out(&output::rows(arguments, &HISTORY_COLUMNS, &rows));
+    session.out(&output::rows(flags, &HISTORY_COLUMNS, &rows));
     Ok(())
 }
 

@@ -23,10 +23,10 @@ mod upgrade;
 use podlab_kubectl::Session;
 
 use crate::Helm;
+use crate::arguments::Arguments;
 use crate::error::{Result, not_modelled};
 
-pub(crate) fn run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
-    let arguments = helm.arguments;
+pub(crate) fn run(arguments: &Arguments, helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
     if let Some(help) = &arguments.help {
         session.out(help);
         return Ok(());

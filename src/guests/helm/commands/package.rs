@@ -8,22 +8,22 @@ use crate::semver::{self, Version};
 use crate::{Helm, archive, path};
 
 pub(super) fn package(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
-    let arguments = helm.arguments;
-    if arguments.operands.is_empty() {
+    let flags = helm.flags;
+    if flags.operands.is_empty() {
         bail!("need at least one argument, the path to the chart");
     }
 
-    for folder in &arguments.operands {
+    for folder in flags.operands.iter() {
         if !helm.files.exists(folder) {
             bail!("stat {folder}: no such file or directory");
         }
-        if arguments.is_on("dependency-update") {
+        if flags.dependency_update {
             super::dependency::update_chart(helm, session, folder)?;
         }
 
         let mut chart = Chart::from_folder(&helm.files, folder)?;
-        for (flag, field) in [("version", "version"), ("app-version", "appVersion")] {
-            if let Some(value) = arguments.given(flag).filter(|value| !value.is_empty()) {
+        for (flag, field) in [(&flags.version, "version"), (&flags.app_version, "appVersion")] {
+            if let Some(value) = flag.non_empty() {
                 chart.metadata.set(field, value);
             }
         }
@@ -32,7 +32,7 @@ pub(super) fn package(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> 
         }
         chart.check_dependencies()?;
 
-        let destination = match arguments.text("destination") {
+        let destination = match flags.destination.or_empty() {
             "." => helm.files.absolute("."),
             given => given.to_owned(),
         };
@@ -44,18 +44,18 @@ pub(super) fn package(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> 
 }
 
 pub(super) fn pull(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
-    let arguments = helm.arguments;
-    let destination = arguments.text("destination");
+    let flags = helm.flags;
+    let destination = flags.destination.or_empty();
 
-    for reference in &arguments.operands {
+    for reference in flags.operands.iter() {
         let url = super::source::find_url(helm, session, reference)?;
         let bytes = helm.files.fetch(&url)?;
-        if !arguments.is_on("untar") {
+        if !flags.untar {
             helm.files.write(&path::join(destination, path::base(&url)), &bytes)?;
             continue;
         }
 
-        let parent = match arguments.text("untardir") {
+        let parent = match flags.untardir.or_empty() {
             absolute if absolute.starts_with('/') => absolute.to_owned(),
             relative => path::join(destination, relative),
         };

@@ -9,16 +9,14 @@ use crate::index::{self, Index, Repository};
 use crate::{Helm, output, path};
 
 pub(super) fn add(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
-    let [name, url] = helm.arguments.operands.as_slice() else {
-        unreachable!("the operands were counted")
-    };
+    let [name, url] = &*helm.flags.operands else { unreachable!("the operands were counted") };
     if name.contains('/') {
         bail!("repository name ({name}) contains '/', please specify a different name without '/'");
     }
 
     let mut repositories = helm.repositories()?;
     let place = repositories.iter().position(|known| known.name == *name);
-    if let Some(index) = place.filter(|_| !helm.arguments.is_on("force-update")) {
+    if let Some(index) = place.filter(|_| !helm.flags.force_update) {
         if repositories[index].url != *url {
             bail!("repository name ({name}) already exists, please specify a different name");
         }
@@ -47,10 +45,10 @@ pub(super) fn list(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
         .into_iter()
         .map(|Repository { name, url }| vec![name.into(), url.into()])
         .collect();
-    if rows.is_empty() && helm.arguments.text("output") == "table" {
+    if rows.is_empty() && helm.flags.output.or_empty() == "table" {
         session.err_line("no repositories to show");
     } else {
-        session.out(&output::rows(helm.arguments, &[("NAME", "name"), ("URL", "url")], &rows));
+        session.out(&output::rows(helm.flags, &[("NAME", "name"), ("URL", "url")], &rows));
     }
     Ok(())
 }
@@ -61,7 +59,7 @@ pub(super) fn remove(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
         bail!("no repositories configured");
     }
 
-    for name in &helm.arguments.operands {
+    for name in helm.flags.operands.iter() {
         let Some(index) = repositories.iter().position(|known| known.name == *name) else {
             bail!("no repo named {name:?} found")
         };
@@ -77,7 +75,7 @@ pub(super) fn remove(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
 }
 
 pub(super) fn update(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
-    let names = &helm.arguments.operands;
+    let names = &helm.flags.operands;
     let mut repositories = helm.repositories()?;
     if repositories.is_empty() {
         bail!("no repositories found. You must add one before updating");
@@ -125,9 +123,9 @@ pub(super) fn refresh_all(
 }
 
 pub(super) fn index(helm: &Helm<'_>, _: &mut Session<'_>) -> Result<()> {
-    let arguments = helm.arguments;
+    let flags = helm.flags;
     let files = &helm.files;
-    let folder = files.absolute(&arguments.operands[0]);
+    let folder = files.absolute(&flags.operands[0]);
     let Some(top) = files.list(&folder) else {
         bail!("open {folder}/index.yaml: no such file or directory")
     };
@@ -148,18 +146,16 @@ pub(super) fn index(helm: &Helm<'_>, _: &mut Session<'_>) -> Result<()> {
     for name in names.iter().filter(|name| name.ends_with(".tgz")) {
         let Some(bytes) = files.try_read(&path::join(&folder, name)) else { continue };
         let Ok(chart) = Chart::from_archive(name, &bytes) else { continue };
-        let url =
-            arguments.given("url").map_or_else(|| name.clone(), |url| index::below(url, name));
+        let url = flags.url.get().map_or_else(|| name.clone(), |url| index::below(url, name));
         index.add_archive(&chart, &bytes, &url, helm.started);
     }
 
-    if let Some(bytes) = arguments.given("merge").and_then(|name| files.try_read(name)) {
+    if let Some(bytes) = flags.merge.get().and_then(|name| files.try_read(name)) {
         let older = Index::parse(&bytes).context("merge failed")?;
         older.0.values().flat_map(items_of).for_each(|entry| index.add(entry.clone()));
     }
 
     let json = index.to_json(helm.started);
-    let text =
-        if arguments.is_on("json") { format!("{json:#}") } else { encoding::write_yaml(json) };
+    let text = if flags.json { format!("{json:#}") } else { encoding::write_yaml(json) };
     files.write(&path::join(&folder, "index.yaml"), text.as_bytes())
 }

@@ -9,10 +9,11 @@ use super::deploy::{self, DryRun};
 use crate::Helm;
 use crate::cluster::{self, Discovery, manifest, objects, storage};
 use crate::error::{Context, Result, bail, caught, log_line};
+use crate::flags::count;
 use crate::release::{self, Release, Status};
 
 pub(super) fn run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
-    let operands = &helm.arguments.operands;
+    let operands = &helm.flags.operands;
     let written = operands.get(1).map_or("0", String::as_str);
     let Ok(revision) = written.parse() else {
         bail!(
@@ -63,7 +64,7 @@ pub(super) fn roll_back(
         return Ok(());
     }
 
-    storage::trim(session, &history, helm.arguments.count("history-max"))?;
+    storage::trim(session, &history, count(helm.flags.history_max))?;
     storage::create(session, &release)?;
     deploy(helm, session, last, &mut release)?;
 
@@ -94,7 +95,7 @@ fn deploy(
         storage::record(session, &Release { status: Status::Superseded, ..last.clone() })?;
         storage::record(session, release)?;
 
-        if helm.arguments.is_on("cleanup-on-fail") {
+        if helm.flags.cleanup_on_fail {
             objects::delete(session, &update.created, Propagation::Background).context(
                 "an error occurred while cleaning up resources. original rollback \
                     error: unable to cleanup resources",

@@ -31,17 +31,17 @@ pub(super) fn run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
     let mut hits = search(helm, session)?;
     hits.stable_sort_by(|one, other| (one.score, &one.name).cmp(&(other.score, &other.name)));
 
-    let arguments = helm.arguments;
-    if hits.is_empty() && arguments.is_on("fail-on-no-result") {
+    let flags = helm.flags;
+    if hits.is_empty() && flags.fail_on_no_result {
         bail!("no results found");
     }
-    if hits.is_empty() && arguments.text("output") == "table" {
+    if hits.is_empty() && flags.output.or_empty() == "table" {
         session.line("No results found");
         return Ok(());
     }
 
     let rows: Vec<_> = hits.iter().map(row).collect();
-    session.out(&output::rows(arguments, &COLUMNS, &rows));
+    session.out(&output::rows(flags, &COLUMNS, &rows));
     Ok(())
 }
 
@@ -52,23 +52,19 @@ fn row(hit: &Hit) -> Vec<Value> {
 }
 
 fn search(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<Vec<Hit>> {
-    let arguments = helm.arguments;
+    let flags = helm.flags;
     let repositories = helm.repositories()?;
     if repositories.is_empty() {
         bail!("no repositories configured");
     }
 
-    let usual = if arguments.is_on("devel") { ">0.0.0-0" } else { ">0.0.0" };
-    let range = Range::parse(arguments.given("version").unwrap_or(usual))
+    let usual = if flags.devel { ">0.0.0-0" } else { ">0.0.0" };
+    let range = Range::parse(flags.version.get().unwrap_or(usual))
         .map_err(error)
         .context("an invalid version/constraint format")?;
-    let keyword = arguments.operands.join(" ");
-    let regex = arguments
-        .is_on("regexp")
-        .then(|| go_regex::compile(&keyword))
-        .transpose()
-        .map_err(error)?;
-    let most = if arguments.is_on("versions") { usize::MAX } else { 1 };
+    let keyword = flags.operands.join(" ");
+    let regex = flags.regexp.then(|| go_regex::compile(&keyword)).transpose().map_err(error)?;
+    let most = if flags.versions { usize::MAX } else { 1 };
 
     let mut hits = Vec::new();
     for repository in repositories {

@@ -9,16 +9,16 @@ use crate::encoding;
 use crate::error::{Context, Result, error};
 
 pub(super) fn run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
-    let arguments = helm.arguments;
-    let chart = super::source::load(helm, session, &arguments.operands[0])?;
-    let part = &arguments.command["show ".len()..];
+    let flags = helm.flags;
+    let chart = super::source::load(helm, session, &flags.operands[0])?;
+    let part = &helm.command["show ".len()..];
     let separator = if part == "all" { "---\n" } else { "" };
 
     if matches!(part, "all" | "chart") {
         session.line(&chart.metadata.to_yaml());
     }
 
-    if let Some(path) = arguments.given("jsonpath") {
+    if let Some(path) = flags.jsonpath.get() {
         session.out(&select(&chart, path)?);
     } else if let Some(file) = chart
         .raw

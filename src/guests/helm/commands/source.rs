@@ -11,7 +11,7 @@ use crate::{Helm, index, path};
 
 pub(super) fn load(helm: &Helm<'_>, session: &mut Session<'_>, name: &str) -> Result<Chart> {
     let name = name.trim();
-    if helm.arguments.given("repo").is_none() {
+    if !helm.flags.repo.is_given() {
         if helm.files.exists(name) {
             return Chart::load(&helm.files, &helm.files.absolute(name));
         }
@@ -30,9 +30,9 @@ pub(super) fn find_url(
     session: &mut Session<'_>,
     reference: &str,
 ) -> Result<String> {
-    let arguments = helm.arguments;
-    let range = match arguments.text("version").trim() {
-        "" if arguments.is_on("devel") => ">0.0.0-0",
+    let flags = helm.flags;
+    let range = match flags.version.or_empty().trim() {
+        "" if flags.devel => ">0.0.0-0",
         given => given,
     };
 
@@ -48,7 +48,7 @@ pub(super) fn find_url(
             .unwrap_or(reference.to_owned()));
     }
 
-    if let Some(url) = arguments.given("repo") {
+    if let Some(url) = flags.repo.get() {
         if let Some(archive) = pinned(helm, url, reference, range) {
             return Ok(archive);
         }

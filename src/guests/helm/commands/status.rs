@@ -52,9 +52,8 @@ pub(super) fn run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
         .map(|(title, objects)| format!("==> {title}\n{}\n", rows(objects, session.now())))
         .collect();
     let report = Report { resources, has_notes: true, ..Report::default() };
-    session.out(
-        &output::structured(helm.arguments, &as_value).map_or_else(|| report.text(&release), Ok)?,
-    );
+    session
+        .out(&output::structured(helm.flags, &as_value).map_or_else(|| report.text(&release), Ok)?);
     Ok(())
 }
 
@@ -62,8 +61,8 @@ pub(super) fn run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
 pub(super) fn chosen_release(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<Release> {
     storage::revision(
         session,
-        &helm.arguments.operands[0],
-        helm.arguments.text("revision").parse().unwrap_or(0),
+        &helm.flags.operands[0],
+        helm.flags.revision.and_then(|revision| revision.try_into().ok()).unwrap_or(0),
     )
 }
 

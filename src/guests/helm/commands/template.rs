@@ -10,13 +10,13 @@ use crate::render::manifests::{self, with_source};
 use crate::{Helm, path};
 
 pub(super) fn run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
-    let arguments = helm.arguments;
+    let flags = helm.flags;
     let dry_run = match deploy::dry_run(helm, session)? {
         DryRun::None => bail!(
             "invalid dry-run value ({:?}). Must be \"server\" or \"client\"",
-            arguments.text("dry-run")
+            flags.dry_run.or_empty()
         ),
-        _ if arguments.is_on("validate") => DryRun::Server,
+        _ if flags.validate => DryRun::Server,
         given => given,
     };
 
@@ -26,7 +26,7 @@ pub(super) fn run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
         Installation { helm, name: &name, dry_run, replaces: true }.plan(session, &input)?.rendered;
 
     match &rendered.failure {
-        Some(failure) if !arguments.is_on("debug") => {
+        Some(failure) if !flags.debug => {
             bail!("{}\n\nUse --debug flag to render out invalid YAML", failure.message())
         }
         _ => print(helm, session, &rendered)?,
@@ -35,18 +35,15 @@ pub(super) fn run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
 }
 
 fn print(helm: &Helm<'_>, session: &mut Session<'_>, rendered: &Rendered) -> Result<()> {
-    let arguments = helm.arguments;
+    let flags = helm.flags;
     let release = &rendered.release;
-    let hooks = if arguments.is_on("no-hooks") { &[] } else { release.hooks.as_slice() };
-    let hooks = hooks.iter().filter(|hook| !(arguments.is_on("skip-tests") && hook.is_for("test")));
+    let hooks = if flags.no_hooks { &[] } else { release.hooks.as_slice() };
+    let hooks = hooks.iter().filter(|hook| !(flags.skip_tests && hook.is_for("test")));
     let hooks = hooks.map(|hook| (&hook.path, &hook.manifest));
 
-    if let Some(folder) = arguments.given("output-dir") {
-        let folder = if arguments.is_on("release-name") {
-            path::join(folder, &release.name)
-        } else {
-            folder.to_owned()
-        };
+    if let Some(folder) = flags.output_dir.get() {
+        let folder =
+            if flags.release_name { path::join(folder, &release.name) } else { folder.to_owned() };
         let mut files: SortedMap<String, String> = SortedMap::new();
         for (name, text) in
             rendered.manifests.iter().map(|manifest| (&manifest.path, &manifest.text)).chain(hooks)
@@ -61,7 +58,7 @@ fn print(helm: &Helm<'_>, session: &mut Session<'_>, rendered: &Rendered) -> Res
 
     let mut text = format!("{}\n", release.manifest.trim());
     text.extend(hooks.map(|(name, text)| with_source(name, text)));
-    match arguments.all("show-only").as_slice() {
+    match flags.show_only.all() {
         [] => session.out(&text),
         patterns => session.out(&select(&text, patterns)?),
     }
@@ -69,7 +66,7 @@ fn print(helm: &Helm<'_>, session: &mut Session<'_>, rendered: &Rendered) -> Res
 }
 
 /// The documents from the templates that the patterns name.
-fn select(text: &str, patterns: &[&str]) -> Result<String> {
+fn select(text: &str, patterns: &[String]) -> Result<String> {
     let mut selected = String::new();
     for pattern in patterns {
         let glob = path::glob(pattern);

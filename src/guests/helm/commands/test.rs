@@ -13,15 +13,15 @@ use crate::error::{Context, Result};
 use crate::release::Hook;
 
 pub(super) fn run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
-    let arguments = helm.arguments;
-    let mut release = storage::revision(session, &arguments.operands[0], 0)?;
+    let flags = helm.flags;
+    let mut release = storage::revision(session, &flags.operands[0], 0)?;
     let discovery = Discovery::ask(session)?;
-    let filters = arguments.list("filter");
+    let filters = flags.filter.split();
 
     let runner = Runner {
         discovery: &discovery,
         event: "test",
-        timeout: arguments.timeout(),
+        timeout: flags.timeout(),
         waits: true,
         is_server_side: release.is_server_side,
         is_chosen: &|hook| is_chosen(&filters, hook),
@@ -31,7 +31,7 @@ pub(super) fn run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
     storage::update(session, &release)?;
 
     stage(session, &|session| Report::default().text(&release).map(|text| session.out(&text)))?;
-    if arguments.is_on("logs") {
+    if flags.logs {
         session.line("");
         session.try_each(&release.hooks, |session, hook| {
             if hook.is_for("test") && hook.kind == "Pod" && is_chosen(&filters, hook) {

@@ -20,7 +20,7 @@ const NOT_PURGED: &str = "uninstall: Failed to purge the release";
 
 pub(super) fn run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
     propagation(helm)?;
-    let removed = session.try_each(&helm.arguments.operands, |session, name| {
+    let removed = session.try_each(&helm.flags.operands, |session, name| {
         let kept = uninstall(helm, session, name)?;
         if !kept.is_empty() {
             session.line(&format!("These resources were kept due to the resource policy:\n{kept}"));
@@ -32,7 +32,7 @@ pub(super) fn run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
 }
 
 fn propagation(helm: &Helm<'_>) -> Result<Propagation> {
-    match helm.arguments.given("cascade") {
+    match helm.flags.cascade.get() {
         None | Some("background") => Ok(Propagation::Background),
         Some("foreground") => Ok(Propagation::Foreground),
         Some("orphan") => Ok(Propagation::Orphan),
@@ -48,8 +48,10 @@ pub(super) fn uninstall(
     session: &mut Session<'_>,
     name: &str,
 ) -> Result<Arc<str>> {
-    let arguments = helm.arguments;
-    let keeps_history = arguments.is_on("keep-history");
+    let flags = helm.flags;
+    // Here it is a switch, and for other commands a text.
+    let is_dry_run = flags.dry_run.get() == Some("true");
+    let keeps_history = flags.keep_history;
     if release::check_name(name).is_err() {
         bail!("uninstall: Release name is invalid: {name}");
     }
@@ -60,10 +62,10 @@ pub(super) fn uninstall(
         other => other.context(&not_loaded)?,
     };
     let mut release = match history.last() {
-        None if arguments.is_on("ignore-not-found") => return Ok("".into()),
-        None if arguments.is_on("dry-run") => bail!("{}", storage::NOT_FOUND),
+        None if flags.ignore_not_found => return Ok("".into()),
+        None if is_dry_run => bail!("{}", storage::NOT_FOUND),
         None => bail!("{not_loaded}: {}", storage::NOT_FOUND),
-        Some(_) if arguments.is_on("dry-run") => return Ok("".into()),
+        Some(_) if is_dry_run => return Ok("".into()),
         Some(last) if last.status != Status::Uninstalled => last.clone(),
         Some(_) if keeps_history => bail!("the release named {name:?} is already deleted"),
         Some(_) => {
@@ -83,7 +85,7 @@ pub(super) fn uninstall(
 
     let mut results = Vec::new();
     if helm.waits() {
-        results.push(caught(wait::until(session, &deleted, Goal::Gone, arguments.timeout()))?);
+        results.push(caught(wait::until(session, &deleted, Goal::Gone, flags.timeout()))?);
     }
     results.push(caught(helm.run_hooks(session, &discovery, &mut release, "post-delete"))?);
 

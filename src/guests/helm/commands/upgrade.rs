@@ -15,6 +15,7 @@ use crate::cluster::objects::{self, Resources};
 use crate::cluster::storage::History;
 use crate::cluster::{Discovery, manifest, stage, storage};
 use crate::error::{Context, Result, bail, caught, log_line, wrap};
+use crate::flags::count;
 use crate::release::{self, Release, Status};
 use crate::render::Purpose;
 use crate::values::{Coalescer, Nulls};
@@ -22,16 +23,14 @@ use crate::values::{Coalescer, Nulls};
 const FAILED: &str = "UPGRADE FAILED";
 
 pub(super) fn run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
-    let arguments = helm.arguments;
-    let [name, reference] = arguments.operands.as_slice() else {
-        unreachable!("the operands were counted")
-    };
-    let is_table = arguments.text("output") == "table";
+    let flags = helm.flags;
+    let [name, reference] = &*flags.operands else { unreachable!("the operands were counted") };
+    let is_table = flags.output.or_empty() == "table";
     let dry_run = deploy::dry_run(helm, session)?;
 
     // The host is read before the first wait, though helm reports its errors later.
     let input = caught(Input::read(helm, session, reference))?;
-    let installs = arguments.is_on("install");
+    let installs = flags.install;
     if release::check_name(name).is_err() {
         bail!("{}release name is invalid: {name}", if installs { "" } else { "UPGRADE FAILED: " });
     }
@@ -78,7 +77,7 @@ impl Upgrade<'_> {
             return Ok(release);
         }
 
-        storage::trim(session, &self.history, self.helm.arguments.count("history-max"))?;
+        storage::trim(session, &self.history, count(self.helm.flags.history_max))?;
         storage::create(session, &release)?;
 
         let mut created = Resources::default();
@@ -110,7 +109,7 @@ impl Upgrade<'_> {
 
     fn plan(&self, session: &mut Session<'_>, input: &Input) -> Result<Plan> {
         let helm = self.helm;
-        if self.dry_run == DryRun::None && helm.arguments.is_on("hide-secret") {
+        if self.dry_run == DryRun::None && helm.flags.hide_secret {
             bail!("hiding Kubernetes secrets requires a dry-run mode");
         }
 
@@ -130,35 +129,26 @@ impl Upgrade<'_> {
         let targets = manifest::build(session, &discovery, &new.manifest, Some(&new))?;
         let current = manifest::build(session, &discovery, &old.manifest, None)
             .context("unable to build kubernetes objects from current release manifest")?;
-        objects::check_ownership(
-            session,
-            &current,
-            &targets,
-            &new,
-            helm.arguments.is_on("take-ownership"),
-        )
-        .context("unable to continue with update")?;
+        objects::check_ownership(session, &current, &targets, &new, helm.flags.take_ownership)
+            .context("unable to continue with update")?;
         Ok(Plan { discovery, old: old.clone(), new, current, targets })
     }
 
     fn reuse_values(&self, input: &Input, old: &Release) -> Result<Input> {
-        let arguments = self.helm.arguments;
+        let flags = self.helm.flags;
         let mut input = input.clone();
         let mut coalescer = Coalescer::new(Nulls::Remove);
-        if arguments.is_on("reset-values") {
+        if flags.reset_values {
             return Ok(input);
         }
 
         // The defaults of the new chart then play no part.
-        if arguments.is_on("reuse-values") {
+        if flags.reuse_values {
             Arc::make_mut(&mut input.chart).values = coalescer
                 .chart(&old.chart, (*old.config).clone())
                 .context("failed to rebuild old values")?;
         }
-        if arguments.is_on("reuse-values")
-            || arguments.is_on("reset-then-reuse-values")
-            || input.config.is_empty()
-        {
+        if flags.reuse_values || flags.reset_then_reuse_values || input.config.is_empty() {
             coalescer.tables(Arc::make_mut(&mut input.config), (*old.config).clone(), "");
         }
         Ok(input)
@@ -200,7 +190,7 @@ impl Upgrade<'_> {
         release.set_status(Status::Failed, format!("Upgrade {name:?} failed: {message}"));
         storage::record(session, &release)?;
 
-        if self.helm.arguments.is_on("cleanup-on-fail")
+        if self.helm.flags.cleanup_on_fail
             && let Err(second) = caught(objects::delete(session, created, Propagation::Background))?
         {
             let context = format!(
@@ -210,11 +200,7 @@ impl Upgrade<'_> {
             return Ok(wrap(&context, second));
         }
 
-        if self.helm.arguments.is_on("rollback-on-failure") {
-            self.undo(session, failure)
-        } else {
-            Ok(failure)
-        }
+        if self.helm.flags.rollback_on_failure { self.undo(session, failure) } else { Ok(failure) }
     }
 
     /// Returns to the last revision that was deployed, and returns the error to report.

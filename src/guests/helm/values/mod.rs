@@ -9,10 +9,10 @@ mod set;
 use podlab_gotemplate::Map;
 use serde_json::Value as Json;
 
-use crate::arguments::Arguments;
 use crate::chart::{Chart, File};
 use crate::encoding::{self, Table};
 use crate::error::{Context, Result, bail, error, log_line};
+use crate::flags::Flags;
 use crate::host::Files;
 use crate::limits::{self, ValuesBudget};
 use set::Style;
@@ -32,14 +32,14 @@ pub(crate) fn read(text: &str) -> Result<Table> {
 }
 
 /// What `-f` and the `--set` flags say. Their kind decides which wins, and only then their order.
-pub(crate) fn from_flags(arguments: &Arguments, files: &Files<'_>) -> Result<Table> {
+pub(crate) fn from_flags(flags: &Flags, files: &Files<'_>) -> Result<Table> {
     let mut values = Table::new();
-    for name in arguments.list("values") {
+    for name in flags.values.split() {
         let text = File::new("", &files.read_input(name)?).text();
         overlay(&mut values, read(&text).context(&format!("failed to parse {name}"))?);
     }
 
-    for text in arguments.all("set-json") {
+    for text in flags.set_json.all() {
         if text.trim_start().starts_with('{') {
             let Ok(Json::Object(table)) = encoding::read_json(text) else {
                 bail!("failed parsing --set-json data JSON: {text}")
@@ -51,13 +51,13 @@ pub(crate) fn from_flags(arguments: &Arguments, files: &Files<'_>) -> Result<Tab
         }
     }
 
-    for (flag, style) in [
-        ("set", Style::Typed),
-        ("set-string", Style::Text),
-        ("set-file", Style::File(files)),
-        ("set-literal", Style::Literal),
+    for (flag, texts, style) in [
+        ("set", &flags.set, Style::Typed),
+        ("set-string", &flags.set_string, Style::Text),
+        ("set-file", &flags.set_file, Style::File(files)),
+        ("set-literal", &flags.set_literal, Style::Literal),
     ] {
-        for text in arguments.all(flag) {
+        for text in texts.all() {
             set::apply(text, &mut values, style)
                 .context(&format!("failed parsing --{flag} data"))?;
         }

@@ -1,7 +1,7 @@
 //! yq's command line. Source: yq's `cmd/root.go` and `cmd/utils.go`.
 
-use podlab_engine::go_parse;
 use podlab_machine::fs::Errno;
+use podlab_pflag::{ErrorKind, FlagSet, Parser, Text, flags};
 
 use super::error::{Outcome, fail, not_modelled};
 use super::formats::{Encoder, Format};
@@ -38,65 +38,33 @@ Flags:
   -V, --version                 print the version
 ";
 
-const SHORT_FLAGS: &[(char, &str)] = &[
-    ('C', "colors"),
-    ('e', "exit-status"),
-    ('f', "front-matter"),
-    ('h', "help"),
-    ('I', "indent"),
-    ('i', "inplace"),
-    ('j', "tojson"),
-    ('p', "input-format"),
-    ('M', "no-colors"),
-    ('N', "no-doc"),
-    ('0', "nul-output"),
-    ('n', "null-input"),
-    ('o', "output-format"),
-    ('P', "prettyPrint"),
-    ('s', "split-exp"),
-    ('r', "unwrapScalar"),
-    ('v', "verbose"),
-    ('V', "version"),
-    ('c', "yaml-compact-seq-indent"),
-];
-
-const FLAGS_WITH_VALUE: &[&str] =
-    &["expression", "from-file", "indent", "input-format", "output-format"];
-
-/// How the names of the real yq's other flags start.
-const OTHER_FLAGS: &[&str] = &[
-    "colors",
-    "csv-",
-    "debug-node-info",
-    "front-matter",
-    "header-preprocess",
-    "lua-",
-    "properties-",
-    "security-",
-    "shell-",
-    "split-exp",
-    "string-interpolation",
-    "tojson",
-    "tsv-",
-    "verbose",
-    "xml-",
-    "yaml-fix-merge",
-];
-
-/// The flags as they were given.
-#[derive(Default)]
-struct Flags {
-    answer: Option<&'static str>,
-    expression: Option<String>,
-    expression_file: Option<String>,
-    input: Option<String>,
-    output: Option<String>,
-    indent: Option<usize>,
-    unwraps: Option<bool>,
-    is_compact: bool,
-    has_no_separators: bool,
-    switches: Switches,
+flags! {
+    #[expect(non_snake_case, reason = "yq spells two flags so")]
+    struct Flags {
+        exit_status: bool as 'e',
+        expression: Text,
+        from_file: Text,
+        help: bool as 'h',
+        indent: Option<i64> as 'I',
+        inplace: bool as 'i',
+        input_format: Text as 'p',
+        /// There are none anyway.
+        _no_colors: bool as 'M',
+        no_doc: bool as 'N',
+        nul_output: bool as '0',
+        null_input: bool as 'n',
+        output_format: Text as 'o',
+        prettyPrint: bool as 'P',
+        unwrapScalar: Option<bool> as 'r',
+        version: bool as 'V',
+        yaml_compact_seq_indent: bool as 'c',
+    }
 }
+
+/// How the real yq's other flags start.
+const OTHER_FLAGS: &str = "-C --colors --csv- --debug-node-info -f --front-matter \
+    --header-preprocess --lua- --properties- --security- --shell- -s --split-exp \
+    --string-interpolation -j --tojson --tsv- -v --verbose --xml- --yaml-fix-merge";
 
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Switches {
@@ -124,115 +92,62 @@ pub(super) enum Request {
 }
 
 pub(super) fn parse(args: &[String], host: &mut dyn Host) -> Outcome<Request> {
-    let mut flags = Flags::default();
-    let mut operands = Vec::new();
-    let mut rest = args.iter();
-    while let Some(arg) = rest.next() {
-        match arg.strip_prefix('-') {
-            None | Some("") => operands.push(arg.clone()),
-            Some("-") => operands.extend(rest.by_ref().cloned()),
-            Some(long) if long.starts_with('-') => flags.read_long(&long[1..], &mut rest)?,
-            Some(letters) => flags.read_letters(letters, &mut rest)?,
+    let parsed = Parser::new(&Flags::specs()).parse(args).or_else(|error| match &error.kind {
+        ErrorKind::Unknown(flag) if OTHER_FLAGS.split(' ').any(|other| flag.starts_with(other)) => {
+            not_modelled(format!("the flag {flag}"))
         }
-    }
+        _ => fail(error.to_string()),
+    })?;
+    let flags = Flags::from_parsed(&parsed);
+    let mut operands = parsed.args;
 
+    let mut is_eval_all = false;
     match operands.first().map(String::as_str) {
-        Some("eval" | "e" | "eval-all" | "ea") => {
-            flags.switches.is_eval_all = matches!(operands.remove(0).as_str(), "eval-all" | "ea");
-        }
-        Some("help") => flags.answer = Some(HELP),
         Some("completion" | "shell-completion") => return not_modelled("`yq completion`"),
+        first if flags.help || first == Some("help") => return Ok(Request::Print(HELP)),
+        _ if flags.version => return Ok(Request::Print(VERSION)),
+        Some("eval" | "e" | "eval-all" | "ea") => {
+            is_eval_all = matches!(operands.remove(0).as_str(), "eval-all" | "ea");
+        }
         _ => {}
     }
-    flags.answer.map_or_else(|| flags.into_request(operands, host), |text| Ok(Request::Print(text)))
+
+    let switches = Switches {
+        is_eval_all,
+        in_place: flags.inplace,
+        null_input: flags.null_input,
+        is_pretty: flags.prettyPrint,
+        ends_with_nul: flags.nul_output,
+        exit_status: flags.exit_status,
+    };
+    flags.request(switches, operands, host)
 }
 
-type Rest<'a, 'r> = &'r mut std::slice::Iter<'a, String>;
-
 impl Flags {
-    fn read_long(&mut self, flag: &str, rest: Rest<'_, '_>) -> Outcome<()> {
-        match flag.split_once('=') {
-            Some((name, value)) => self.set(name, value),
-            None if !FLAGS_WITH_VALUE.contains(&flag) => self.set(flag, "true"),
-            None => rest.next().map_or_else(
-                || fail(format!("flag needs an argument: --{flag}")),
-                |it| self.set(flag, it),
-            ),
-        }
-    }
-
-    fn read_letters(&mut self, letters: &str, rest: Rest<'_, '_>) -> Outcome<()> {
-        for (at, letter) in letters.char_indices() {
-            let Some((_, name)) = SHORT_FLAGS.iter().find(|(short, _)| *short == letter) else {
-                return fail(format!("unknown shorthand flag: '{letter}' in -{}", &letters[at..]));
-            };
-
-            let attached = &letters[at + 1..];
-            let value = match attached.strip_prefix('=') {
-                Some(value) => Some(value),
-                None if !FLAGS_WITH_VALUE.contains(name) => {
-                    self.set(name, "true")?;
-                    continue;
-                }
-                None if attached.is_empty() => rest.next().map(String::as_str),
-                None => Some(attached),
-            };
-            let missing = format!("flag needs an argument: '{letter}' in -{letter}");
-            return value.map_or_else(|| fail(missing), |value| self.set(name, value));
-        }
-        Ok(())
-    }
-
-    fn set(&mut self, name: &str, value: &str) -> Outcome<()> {
-        let text = Some(value.to_owned());
-        match name {
-            "expression" => self.expression = text,
-            "from-file" => self.expression_file = text,
-            "input-format" => self.input = text.filter(|name| !is_automatic(name)),
-            "output-format" => self.output = text.filter(|name| !is_automatic(name)),
-            "indent" => match value.parse() {
-                Ok(indent @ 0..=INDENT_MAX) => self.indent = Some(indent as usize),
-                Ok(_) => return not_modelled(format!("an indentation of {value}")),
-                Err(_) => return invalid(value, "-I, --indent", "ParseInt"),
-            },
-            "help" => self.answer = Some(HELP),
-            "version" => self.answer = Some(VERSION),
-            "unwrapScalar" => self.unwraps = Some(switch(name, value)?),
-            "yaml-compact-seq-indent" => self.is_compact = switch(name, value)?,
-            "no-doc" => self.has_no_separators = switch(name, value)?,
-            "inplace" => self.switches.in_place = switch(name, value)?,
-            "null-input" => self.switches.null_input = switch(name, value)?,
-            "prettyPrint" => self.switches.is_pretty = switch(name, value)?,
-            "nul-output" => self.switches.ends_with_nul = switch(name, value)?,
-            "exit-status" => self.switches.exit_status = switch(name, value)?,
-            // There are none anyway.
-            "no-colors" => {}
-            _ if OTHER_FLAGS.iter().any(|other| name.starts_with(other)) => {
-                return not_modelled(format!("the flag --{name}"));
-            }
-            _ => return fail(format!("unknown flag: --{name}")),
-        }
-        Ok(())
-    }
-
-    fn into_request(mut self, mut files: Vec<String>, host: &mut dyn Host) -> Outcome<Request> {
+    fn request(
+        &self,
+        switches: Switches,
+        mut files: Vec<String>,
+        host: &mut dyn Host,
+    ) -> Outcome<Request> {
         // The first operand is the expression, unless a file has this name.
         let starts_with_file =
             files.first().is_some_and(|first| first == "-" || host.read_file(first).is_ok());
-        if starts_with_file && files[0].ends_with(".yq") && self.expression_file.is_none() {
-            self.expression_file = Some(files.remove(0));
+        let mut expression_file = self.from_file.get().map(str::to_owned);
+        if starts_with_file && files[0].ends_with(".yq") && expression_file.is_none() {
+            expression_file = Some(files.remove(0));
         }
-        let expression = match (&self.expression_file, self.expression.take()) {
+        let expression = match (&expression_file, self.expression.get()) {
             (Some(file), _) => match host.read_file(file) {
                 Ok(bytes) => String::from_utf8_lossy(&bytes).replace("\r\n", "\n"),
                 Err(errno) => return fail(file_error(file, errno)),
             },
-            (None, Some(expression)) => expression,
+            (None, Some(expression)) => expression.to_owned(),
             (None, None) if starts_with_file || files.is_empty() => String::new(),
             (None, None) => files.remove(0),
         };
 
-        let Switches { null_input, in_place, .. } = self.switches;
+        let Switches { null_input, in_place, .. } = switches;
         if files.is_empty() && !null_input && !host.is_terminal(0) {
             files.push("-".to_owned());
         }
@@ -253,13 +168,15 @@ impl Flags {
         }
 
         let (input, encoder) = self.formats(files.first())?;
-        Ok(Request::Run(Options { expression, files, input, encoder, switches: self.switches }))
+        Ok(Request::Run(Options { expression, files, input, encoder, switches }))
     }
 
     fn formats(&self, first_file: Option<&String>) -> Outcome<(Format, Encoder)> {
+        let [input_name, output_name] = [&self.input_format, &self.output_format]
+            .map(|flag| flag.non_empty().filter(|name| !matches!(*name, "a" | "auto")));
         let extension =
             first_file.and_then(|file| file.rsplit_once('.')).map(|(_, it)| it.to_lowercase());
-        let input = match (&self.input, extension) {
+        let input = match (input_name, extension) {
             (Some(name), _) => format(name)?,
             (None, Some(extension)) => Format::named(&extension)?.unwrap_or(Format::Yaml),
             (None, None) => Format::Yaml,
@@ -268,23 +185,25 @@ impl Flags {
             return not_modelled("input other than YAML and JSON");
         }
 
-        let output = match (&self.output, &self.input) {
+        let output = match (output_name, input_name) {
             (Some(name), _) => format(name)?,
             (None, Some(_)) => Format::Yaml,
             (None, None) => input,
         };
+        let indent = match self.indent.unwrap_or(2) {
+            indent @ 0..=INDENT_MAX => indent as usize,
+            other => return not_modelled(format!("an indentation of {other}")),
+        };
         let encoder = Encoder {
             format: output,
-            layout: Layout { indent: self.indent.unwrap_or(2), is_compact: self.is_compact },
-            unwraps: self.unwraps.unwrap_or(matches!(output, Format::Yaml | Format::Properties)),
-            separates: !self.has_no_separators,
+            layout: Layout { indent, is_compact: self.yaml_compact_seq_indent },
+            unwraps: self
+                .unwrapScalar
+                .unwrap_or(matches!(output, Format::Yaml | Format::Properties)),
+            separates: !self.no_doc,
         };
         Ok((input, encoder))
     }
-}
-
-fn is_automatic(name: &str) -> bool {
-    matches!(name, "" | "a" | "auto")
 }
 
 fn format(name: &str) -> Outcome<Format> {
@@ -292,15 +211,4 @@ fn format(name: &str) -> Outcome<Format> {
                        base64|uri|toml|hcl|h|shell|s|lua|l|ini|i";
     Format::named(name)?
         .map_or_else(|| fail(format!("unknown format '{name}' please use [{ALL}]")), Ok)
-}
-
-fn switch(name: &str, value: &str) -> Outcome<bool> {
-    go_parse::boolean(value).or_else(|_| invalid(value, &format!("--{name}"), "ParseBool"))
-}
-
-fn invalid<T>(value: &str, flag: &str, function: &str) -> Outcome<T> {
-    fail(format!(
-        "invalid argument {value:?} for {flag:?} flag: \
-         strconv.{function}: parsing {value:?}: invalid syntax"
-    ))
 }

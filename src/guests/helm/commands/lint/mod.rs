@@ -30,13 +30,13 @@ struct Finding {
 }
 
 pub(super) fn run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
-    let arguments = helm.arguments;
-    let capabilities = Capabilities::assumed(arguments.text("kube-version"), &[])?;
-    let values = values::from_flags(arguments, &helm.files)?;
+    let flags = helm.flags;
+    let capabilities = Capabilities::assumed(flags.kube_version.or_empty(), &[])?;
+    let values = values::from_flags(flags, &helm.files)?;
     let paths = paths(helm);
 
-    let shown = if arguments.is_on("quiet") { Severity::Warning } else { Severity::Info };
-    let failing = if arguments.is_on("strict") { Severity::Warning } else { Severity::Error };
+    let shown = if flags.quiet { Severity::Warning } else { Severity::Info };
+    let failing = if flags.strict { Severity::Warning } else { Severity::Error };
     let mut report = String::new();
     let mut failed = 0;
 
@@ -77,14 +77,13 @@ pub(super) fn run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
 }
 
 fn paths(helm: &Helm<'_>) -> Vec<String> {
-    let mut paths = helm.arguments.operands.clone();
+    let mut paths = helm.flags.operands.to_vec();
     if paths.is_empty() {
         paths.push(".".to_owned());
     }
 
     let mut next = 0;
-    while helm.arguments.is_on("with-subcharts") && next < paths.len().min(crate::limits::SUBCHARTS)
-    {
+    while helm.flags.with_subcharts && next < paths.len().min(crate::limits::SUBCHARTS) {
         let charts = path::join(&paths[next], "charts");
         let nested =
             helm.files.list(&charts).into_iter().flatten().map(|name| path::join(&charts, &name));
@@ -178,8 +177,8 @@ impl Linter<'_> {
             return;
         };
 
-        if let Some(schema) = find(files, "values.schema.json")
-            .filter(|_| !self.helm.arguments.is_on("skip-schema-validation"))
+        if let Some(schema) =
+            find(files, "values.schema.json").filter(|_| !self.helm.flags.skip_schema_validation)
         {
             let mut values = self.values.clone();
             Coalescer::new(Nulls::Remove).tables(&mut values, defaults, "");

@@ -10,6 +10,7 @@ use podlab_machine::cri::HttpResponse;
 use podlab_machine::flags::Flags;
 use podlab_machine::guest::GuestContext;
 use podlab_machine::signal::Signal;
+use podlab_pflag::{FlagSet, Parser, Text, flags};
 
 use self::directives::Reader;
 use super::Dialect;
@@ -23,31 +24,46 @@ const USAGE: &str =
 #[derive(Debug)]
 struct Caddy;
 
+flags! {
+    /// Those of its subcommands that podlab knows. It skips the others.
+    struct CaddyFlags {
+        browse: bool,
+        config: Text as 'c',
+        from: Text,
+        listen: Text,
+        root: Text,
+        to: Text,
+    }
+}
+
 pub fn start() -> Started {
     super::start(&Caddy)
 }
 
 impl Dialect for Caddy {
-    fn read(&self, flags: &Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Result<Settings, String> {
-        let file = flags.first(&["--config", "-c"]).unwrap_or("Caddyfile");
+    fn read(&self, line: &Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Result<Settings, String> {
+        let parsed = Parser::new(&CaddyFlags::specs()).skipping_unknown().parse(&ctx.argv()[1..]);
+        let flags = CaddyFlags::from_parsed(&parsed.map_err(|error| format!("Error: {error}"))?);
+
+        let file = flags.config.get().unwrap_or("Caddyfile");
         if file.ends_with(".json") {
             return Err("podlab reads only a Caddyfile, not JSON".into());
         }
 
         // The commands that need no file are turned into the Caddyfile that does the same.
-        let text = match flags.subcommand() {
+        let text = match line.subcommand() {
             Some("run" | "validate") => ctx.read_text(file).map_err(|error| {
                 format!("Error: reading config file: open {file}: {}", error.go_message())
             })?,
             Some("file-server") => {
-                let address = flags.first(&["--listen"]).unwrap_or(":80");
-                let root = flags.first(&["--root"]).unwrap_or(".");
-                let browse = if flags.has("--browse") { "browse" } else { "" };
+                let address = flags.listen.get().unwrap_or(":80");
+                let root = flags.root.get().unwrap_or(".");
+                let browse = if flags.browse { "browse" } else { "" };
                 format!("{address}\nroot * {root}\nfile_server {browse}")
             }
             Some("reverse-proxy") => {
-                let from = flags.first(&["--from"]).unwrap_or("localhost");
-                format!("{from}\nreverse_proxy {}", flags.first(&["--to"]).unwrap_or(""))
+                let from = flags.from.get().unwrap_or("localhost");
+                format!("{from}\nreverse_proxy {}", flags.to.get().unwrap_or(""))
             }
             _ => return Err(USAGE.into()),
         };

@@ -1,6 +1,8 @@
 //! Names and types of earlier releases, which podlab itself no longer uses.
 #![expect(deprecated, reason = "old items refer to each other")]
 
+pub(crate) mod flags;
+
 use podlab_engine::SimTime;
 
 use crate::cri::{ContainerId, MachineConfig, MachineEventKind, SandboxId};
