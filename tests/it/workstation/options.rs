@@ -93,3 +93,28 @@ fn kubectl_refuses_a_bad_flag_of_help_and_a_bad_timeout_in_a_path() {
     [exit 1]
     "#);
 }
+
+#[test]
+fn programs_in_go_follow_the_same_rules_of_pflag() {
+    let mut cluster = cluster();
+    for (line, expected) in [
+        ("kubectl get namespace default --no_headers -o name", "namespace/default"),
+        (
+            "kubectl create deployment a --image=b --replicas=0x10 --dry-run=client -o yaml",
+            "replicas: 16",
+        ),
+        ("kubectl get pods ---all", "bad flag syntax: ---all"),
+        ("kubectl get pods --watch=x", r#"for "-w, --watch" flag"#),
+        ("helm list ---all", "bad flag syntax: ---all"),
+        ("docker images -q=false", "REPOSITORY"),
+        ("docker ps -aY", "unknown shorthand flag: 'Y' in -Y"),
+        ("yq -n --inplace=x 1", r#"for "-i, --inplace" flag"#),
+        ("ssh node-1 kubeadm reset -fY", "unknown shorthand flag: 'Y' in -Y"),
+        ("ssh node-1 kubeadm token list -o", "flag needs an argument: 'o' in -o"),
+        ("ssh node-1 etcdctl get a --prefix=x", r#"for "--prefix" flag: strconv.ParseBool"#),
+        ("ssh node-1 etcdctl version --dial-timeout=3", "missing unit in duration"),
+    ] {
+        let output = sh(&mut cluster, &format!("{line} 2>&1"));
+        assert!(output.contains(expected), "{line}: {output}");
+    }
+}

@@ -107,7 +107,7 @@ impl Launch<'_> {
         flags: &Flags,
     ) -> Result<Configuration, ServiceFailure> {
         let mut configuration = Configuration::default();
-        if let Some(name) = flags.text("config") {
+        if let Some(name) = flags.files.config.non_empty() {
             let file = path::absolute("/", name);
             let values = self.read_configuration(&file).map_err(|error| {
                 let message = format!(
@@ -124,7 +124,7 @@ impl Launch<'_> {
             configuration.file = file;
         }
 
-        if let Some(folder) = flags.text("config-dir") {
+        if let Some(folder) = flags.files.config_dir.non_empty() {
             self.merge_drop_ins(folder, &mut configuration)?;
         }
 

@@ -1,4 +1,4 @@
-//! The command line of a kubelet, with the errors of pflag.
+//! The command line of a kubelet.
 //!
 //! Source: `cmd/kubelet/app/options`.
 
@@ -7,6 +7,7 @@ use serde_json::{Map, Value};
 use podlab_engine::go_parse;
 use podlab_kubelet::log::Line;
 use podlab_model::version::Version;
+use podlab_pflag::{FlagSet, FlagSpec, Parser, Text, ValueKind, flags};
 
 use super::fields::{self, Field, Type, parse_duration};
 use crate::node_pool::parse_taint;
@@ -15,11 +16,11 @@ use crate::node_pool::parse_taint;
 const SWITCHES: &str = "enable-load-reader exit-on-lock-contention \
     experimental-allocatable-ignore-eviction help log-cadvisor-usage log-json-split-stream \
     log-text-split-stream seccomp-default storage-driver-secure version";
-const WITH_VALUE: &str = "application-metrics-count-limit boot-id-file bootstrap-kubeconfig \
-    cert-dir cloud-provider config config-dir container-hints containerd containerd-namespace \
+const WITH_VALUE: &str = "application-metrics-count-limit boot-id-file cert-dir cloud-provider \
+    container-hints containerd containerd-namespace \
     event-storage-age-limit event-storage-event-limit experimental-mounter-path \
     global-housekeeping-interval hostname-override housekeeping-interval \
-    image-credential-provider-bin-dir image-credential-provider-config kubeconfig lock-file \
+    image-credential-provider-bin-dir image-credential-provider-config lock-file \
     log-flush-frequency log-json-info-buffer-size log-text-info-buffer-size logging-format \
     machine-id-file max-housekeeping-interval maximum-dead-containers \
     maximum-dead-containers-per-container minimum-container-ttl-duration node-ip node-labels \
@@ -38,8 +39,19 @@ const OWN_LABELS: &str = "beta.kubernetes.io/arch, beta.kubernetes.io/instance-t
     kubernetes.io/os, node.kubernetes.io/instance-type, topology.kubernetes.io/region, \
     topology.kubernetes.io/zone";
 
+flags! {
+    #[derive(Default)]
+    pub(super) struct FileFlags {
+        pub(super) bootstrap_kubeconfig: Text,
+        pub(super) config: Text,
+        pub(super) config_dir: Text,
+        pub(super) kubeconfig: Text,
+    }
+}
+
 #[derive(Default)]
 pub(super) struct Flags {
+    pub(super) files: FileFlags,
     /// Those that override a field, with its value.
     pub(super) overrides: Vec<(Field, Value)>,
     /// The others, by their names without dashes.
@@ -56,60 +68,33 @@ pub(super) struct FlagError {
 impl Flags {
     pub(super) fn parse(args: &[String], version: Version) -> Result<Self, FlagError> {
         let mut flags = Self::default();
-        let mut operand = None;
-        let mut words = args.iter();
-        while let Some(word) = words.next() {
-            if word.len() < 2 || !word.starts_with('-') {
-                operand = operand.or(Some(word));
-            } else if let Err(error) = flags.read(word, &mut words, version) {
-                let message = format!("failed to parse kubelet flag: {error}");
-                return Err(FlagError { word: word.clone(), message });
-            }
-        }
-
-        if let Some(word) = operand {
+        let parsed = Parser::new(&specs(version))
+            .with_underscores()
+            .parse_with(args, &mut |flag, text| flags.read(flag, text))
+            .map_err(|error| FlagError {
+                message: format!("failed to parse kubelet flag: {error}"),
+                word: error.word,
+            })?;
+        if let Some(word) = parsed.args.first() {
             return Err(FlagError {
                 word: word.clone(),
                 message: format!("unknown command {word}"),
             });
         }
+
+        flags.files = FileFlags::from_parsed(&parsed);
         flags.check_labels()?;
         Ok(flags)
     }
 
-    fn read(
-        &mut self,
-        word: &str,
-        rest: &mut std::slice::Iter<'_, String>,
-        version: Version,
-    ) -> Result<(), String> {
-        let (typed, attached) = split(word)?;
-        let name = typed.replace('_', "-");
-        let field = fields::all().iter().find(|field| !name.is_empty() && field.flag == name);
-
-        let is_switch =
-            is_listed(&name, SWITCHES) || field.is_some_and(|it| it.type_ == Type::Bool);
-        let is_old = name == PAUSE_IMAGE && version.minor < PAUSE_IMAGE_REMOVED;
-        if field.is_none() && !is_switch && !is_old && !is_listed(&name, WITH_VALUE) {
-            return Err(format!("unknown flag: --{typed}"));
+    fn read(&mut self, flag: &FlagSpec, text: &str) -> Result<(), String> {
+        match fields::all().iter().find(|field| flag.name.is(field.flag)) {
+            Some(field) => self.overrides.push((*field, value(*field, text)?)),
+            None if flag.name.is("node-labels") => self.labels.extend(pairs(text, '=')?),
+            None if FileFlags::specs().iter().any(|file| file.name == flag.name) => {}
+            None => self.others.push((flag.name.to_string(), text.to_owned())),
         }
-
-        let text = match attached {
-            Some(text) => text,
-            None if is_switch => "true",
-            None => rest.next().ok_or_else(|| format!("flag needs an argument: {word}"))?,
-        };
-        let result = match field {
-            Some(field) => value(*field, text).map(|value| self.overrides.push((*field, value))),
-            None if name == "node-labels" => {
-                pairs(text, '=').map(|pairs| self.labels.extend(pairs))
-            }
-            None => {
-                self.others.push((name.clone(), text.to_owned()));
-                Ok(())
-            }
-        };
-        result.map_err(|error| format!("invalid argument {text:?} for \"--{name}\" flag: {error}"))
+        Ok(())
     }
 
     /// Source: `ValidateKubeletFlags`.
@@ -128,12 +113,6 @@ impl Flags {
         Err(FlagError { word: (*first).to_owned(), message })
     }
 
-    /// The last value; an empty one counts as none.
-    pub(super) fn text(&self, name: &str) -> Option<&str> {
-        let (_, text) = self.others.iter().rfind(|(own, _)| own == name)?;
-        Some(text.as_str()).filter(|text| !text.is_empty())
-    }
-
     pub(super) fn deprecations(&self) -> impl Iterator<Item = Line> {
         self.overrides.iter().map(|(field, _)| {
             let text = format!(
@@ -148,25 +127,18 @@ impl Flags {
     }
 }
 
-/// The name of a flag, and the value in the same word.
-fn split(word: &str) -> Result<(&str, Option<&str>), String> {
-    if let Some(long) = word.strip_prefix("--") {
-        return Ok(long.split_once('=').map_or((long, None), |(name, value)| (name, Some(value))));
+fn specs(version: Version) -> Vec<FlagSpec> {
+    let mut specs = FileFlags::specs();
+    specs.extend(FlagSpec::listed(SWITCHES, ValueKind::Switch));
+    specs.extend(FlagSpec::listed(WITH_VALUE, ValueKind::Text));
+    if version.minor < PAUSE_IMAGE_REMOVED {
+        specs.push(FlagSpec::new(PAUSE_IMAGE, None, None));
     }
-
-    match word.strip_prefix("-v") {
-        Some("") => Ok(("v", None)),
-        Some(level) => Ok(("v", Some(level.trim_start_matches('=')))),
-        None if word == "-h" => Ok(("help", None)),
-        None => {
-            let letter = word.chars().nth(1).expect("it is more than a dash");
-            Err(format!("unknown shorthand flag: '{letter}' in {word}"))
-        }
+    for field in fields::all() {
+        let kind = if field.type_ == Type::Bool { ValueKind::Switch } else { ValueKind::Text };
+        specs.extend(FlagSpec::listed(field.flag, kind));
     }
-}
-
-fn is_listed(name: &str, list: &str) -> bool {
-    list.split(' ').any(|listed| listed == name)
+    specs.into_iter().map(|flag| flag.with_shorthand_from(&[('h', "help"), ('v', "v")])).collect()
 }
 
 fn may_set_label(key: &str) -> bool {
@@ -183,8 +155,7 @@ fn value(field: Field, text: &str) -> Result<Value, String> {
     Ok(match field.type_ {
         Type::Bool => go_parse::boolean(text)?.into(),
         Type::Int32 | Type::Int64 => {
-            let error = format!("strconv.ParseInt: parsing {text:?}: invalid syntax");
-            text.parse::<i64>().map_err(|_| error)?.into()
+            ValueKind::Integer.canonical(text)?.parse::<i64>().expect("it is canonical").into()
         }
         Type::Duration => parse_duration(text).map(|_| text)?.into(),
         Type::Texts => list.collect(),

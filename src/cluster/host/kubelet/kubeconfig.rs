@@ -75,14 +75,16 @@ impl Launch<'_> {
         flags: &Flags,
         configuration: &Configuration,
     ) -> Result<Connection, ServiceFailure> {
-        let Some(file) = flags.text("kubeconfig") else { return self.stand_alone(configuration) };
+        let Some(file) = flags.files.kubeconfig.non_empty() else {
+            return self.stand_alone(configuration);
+        };
         let rotates = configuration.value("rotateCertificates") == true;
         if rotates {
             let text = "\"Client rotation is on, will bootstrap in background\"";
             self.log.push(Line::info("server.go:991", text));
         }
 
-        let bootstrap = flags.text("bootstrap-kubeconfig");
+        let bootstrap = flags.files.bootstrap_kubeconfig.non_empty();
         let unusable = match self.load_kubeconfig(file, bootstrap.is_some()) {
             Ok(server) => {
                 let obstacle = self.find_obstacle(&server).map(|status| {

@@ -37,7 +37,6 @@ const MODELLED_FIELDS: [&str; 17] = [
     "staticPodPath",
     "systemReserved",
 ];
-const MODELLED_FLAGS: [&str; 4] = ["bootstrap-kubeconfig", "config", "config-dir", "kubeconfig"];
 const RESTART_PERIOD: &str = "crashLoopBackOff.maxContainerRestartPeriod";
 /// `nodeStatusUpdateFrequency`: a kubelet looks at its status no more often.
 const STATUS_PERIOD_MIN: SimDuration = SimDuration::from_secs(10);
@@ -139,7 +138,7 @@ impl Launch<'_> {
             let is_as_it_is = match name.as_str() {
                 "hostname-override" => *value == *self.node.name,
                 "node-ip" => value.parse() == Ok(self.node.config.address),
-                _ => MODELLED_FLAGS.contains(&name.as_str()),
+                _ => false,
             };
             if !is_as_it_is {
                 self.not_modelled(&format!("the kubelet's flag --{name}={value}"));

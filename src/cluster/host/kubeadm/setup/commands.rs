@@ -94,7 +94,7 @@ pub(super) fn start(workflow: &mut Workflow<'_>) -> Attempt {
         let names = COMMANDS.map(|command| command.words.to_owned());
         return workflow.refuse_incomplete("kubeadm", &words, &names);
     };
-    if workflow.run.arguments.is_on("help") {
+    if workflow.run.arguments.flags.help {
         workflow.print_help(&format!("{} {}", command.words, command.operands), command.flags);
         return Ok(());
     }
@@ -141,7 +141,7 @@ impl Workflow<'_> {
         for rest in names.iter().filter_map(|name| name.strip_prefix(&known)) {
             self.say(&format!("  {rest}"));
         }
-        if self.run.arguments.is_on("help") {
+        if self.run.arguments.flags.help {
             Ok(())
         } else {
             Err("subcommand is required".to_owned().into())
@@ -173,7 +173,7 @@ fn print_init_defaults(workflow: &mut Workflow<'_>) -> Attempt {
     cluster["kubernetesVersion"] = version.number().into();
     let mut documents = vec![to_yaml(&fields::init_sample()), to_yaml(&cluster)];
 
-    for kind in workflow.run.arguments.values("component-configs") {
+    for kind in workflow.run.arguments.flags.component_configs.split() {
         if kind != "KubeletConfiguration" {
             return Err(Failure::NotModelled(format!("the defaults of {kind} are not modelled")));
         }

@@ -130,11 +130,11 @@ pub(super) fn aggregate(errors: &[String]) -> Result<(), String> {
 fn document_of(arguments: &Arguments, flags: &[(&str, &str)]) -> Value {
     let mut document = json!({});
     for (flag, path) in flags {
-        let Some(text) = arguments.value(flag) else { continue };
+        let Some(given) = arguments.setting(flag) else { continue };
         let value = match path.strip_suffix("[]") {
-            Some(_) => json!(arguments.values(flag)),
-            None if path.ends_with("Port") => json!(text.parse::<i32>().ok()),
-            None => json!(text),
+            Some(_) => json!(given.split()),
+            None if path.ends_with("Port") => json!(given.value.parse::<i64>().ok()),
+            None => json!(given.value),
         };
         let names = path.trim_end_matches("[]").split('.');
         *names.fold(&mut document, |parent, name| &mut parent[name]) = value;
@@ -152,7 +152,7 @@ impl Workflow<'_> {
             ..Configuration::default()
         };
 
-        match self.run.arguments.value("config").map(str::to_owned) {
+        match self.run.arguments.flags.config.get().map(str::to_owned) {
             Some(file) => self.read_configuration(&file, kind)?,
             None if kind == JOIN => self.take_join_flags()?,
             None => self.take_init_flags()?,
@@ -200,11 +200,11 @@ impl Workflow<'_> {
             let discovery = &mut node["discovery"]["bootstrapToken"];
             discovery["apiServerEndpoint"] = endpoint.as_str().into();
             discovery["unsafeSkipCAVerification"] =
-                arguments.is_on("discovery-token-unsafe-skip-ca-verification").into();
+                arguments.flags.discovery_token_unsafe_skip_ca_verification.into();
         }
 
         let server = document_of(arguments, &SERVER_FLAGS);
-        if arguments.is_on("control-plane") {
+        if arguments.flags.control_plane {
             node["controlPlane"] = server;
         } else if server != json!({}) {
             let text = "[preflight] WARNING: --control-plane is also required when passing \
@@ -347,7 +347,7 @@ impl Workflow<'_> {
     /// Those of the flag count together with those of the file.
     fn take_ignored_checks(&mut self) -> Attempt {
         let mut names = self.run.configuration.list("/nodeRegistration/ignorePreflightErrors");
-        let flags = self.run.arguments.values("ignore-preflight-errors");
+        let flags = self.run.arguments.flags.ignore_preflight_errors.split();
         names.extend(flags.into_iter().map(str::to_owned));
 
         let mut names: Vec<String> = names.iter().map(|name| name.to_lowercase()).collect();

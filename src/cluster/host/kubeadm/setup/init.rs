@@ -122,7 +122,7 @@ pub(super) fn start_phase(workflow: &mut Workflow<'_>, words: &[String]) -> Atte
 
     let row = PHASE_FLAGS.into_iter().find(|(start, _)| given.starts_with(start));
     let flags = format!("config dry-run {}", row.expect("the last row fits all").1);
-    if workflow.run.arguments.is_on("help") {
+    if workflow.run.arguments.flags.help {
         workflow.print_help(&format!("init phase {given}"), &flags);
         return Ok(());
     }
@@ -189,7 +189,7 @@ impl Workflow<'_> {
     /// With the file of `--kubeconfig`, or else with `admin.conf`.
     pub(super) fn connect_as_administrator(&mut self) -> Attempt {
         self.cluster.publish_kubeadm_objects();
-        match self.run.arguments.value("kubeconfig").map(str::to_owned) {
+        match self.run.arguments.flags.kubeconfig.get().map(str::to_owned) {
             Some(file) => Ok(self.connect_by_file(&file).map(drop)?),
             None if self.run.configuration.is_join() => {
                 Ok(self.connect_by_file(ADMIN_CONF).map(drop)?)
@@ -270,7 +270,7 @@ fn create_tokens(workflow: &mut Workflow<'_>) -> Attempt {
     let tokens = workflow.tokens();
     let texts: Vec<String> = tokens.iter().map(BootstrapToken::text).collect();
     match &texts[..] {
-        _ if workflow.run.arguments.is_on("skip-token-print") => {}
+        _ if workflow.run.arguments.flags.skip_token_print => {}
         [only] => workflow.say(&format!("[bootstrap-token] Using token: {only}")),
         _ => workflow.say(&format!("[bootstrap-token] Using tokens: [{}]", texts.join(" "))),
     }
@@ -338,10 +338,9 @@ fn show_join_command(workflow: &mut Workflow<'_>) -> Attempt {
     for token in workflow.tokens() {
         let arguments = &workflow.run.arguments;
         let configuration = &workflow.run.configuration;
-        let token =
-            if arguments.is_on("skip-token-print") { WITHHELD.into() } else { token.text() };
+        let token = if arguments.flags.skip_token_print { WITHHELD.into() } else { token.text() };
         let key = match configuration.certificate_key() {
-            Some(_) if arguments.is_on("skip-certificate-key-print") => WITHHELD,
+            Some(_) if arguments.flags.skip_certificate_key_print => WITHHELD,
             key => key.unwrap_or_default(),
         };
 
@@ -349,7 +348,7 @@ fn show_join_command(workflow: &mut Workflow<'_>) -> Attempt {
         let control_plane = token::join_command(&server, &token, Some(key))?;
         let more_servers = match configuration.endpoint() {
             None => String::new(),
-            Some(_) if arguments.is_on("upload-certs") => format!(
+            Some(_) if arguments.flags.upload_certs => format!(
                 "You can now join any number of control-plane nodes running the following command on each as root:\n\n  \
                  {control_plane}\n\n\
                  Please note that the certificate-key gives access to cluster sensitive data, keep it secret!\n\

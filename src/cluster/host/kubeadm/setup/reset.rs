@@ -38,7 +38,7 @@ For information on how to perform this cleanup manually, please see:
 pub(super) fn start(workflow: &mut Workflow<'_>) -> Attempt {
     workflow.configure(INIT)?;
 
-    let file = workflow.run.arguments.value("kubeconfig").unwrap_or(ADMIN_CONF).to_owned();
+    let file = workflow.run.arguments.flags.kubeconfig.get().unwrap_or(ADMIN_CONF).to_owned();
     if workflow.connect_by_file(&file).is_ok() {
         workflow.cluster.publish_kubeadm_objects();
         workflow.announce_reading("reset");
@@ -67,7 +67,7 @@ fn on_configuration(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) -
 }
 
 fn preflight(workflow: &mut Workflow<'_>) -> Attempt {
-    if !workflow.run.arguments.is_on("force") {
+    if !workflow.run.arguments.flags.force {
         let text = "[reset] WARNING: Changes made to this host by 'kubeadm init' or 'kubeadm join' will be reverted.";
         workflow.log('W', "preflight.go:56", text);
         workflow.then(Step::Confirm("[reset] Are you sure you want to proceed?"));
@@ -139,7 +139,7 @@ fn clean_up(workflow: &mut Workflow<'_>) -> Attempt {
     }
 
     let mut folders = CLEARED_FOLDERS.to_vec();
-    if workflow.run.arguments.is_on("cleanup-tmp-dir") {
+    if workflow.run.arguments.flags.cleanup_tmp_dir {
         clear_folder(workflow.node_mut(), TEMPORARY);
         folders.push(TEMPORARY);
     }

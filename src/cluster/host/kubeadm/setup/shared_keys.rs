@@ -85,7 +85,7 @@ fn decrypt(key: &str, sealed: &[u8]) -> Option<Vec<u8>> {
 }
 
 pub(super) fn upload(workflow: &mut Workflow<'_>) -> Attempt {
-    if !workflow.run.arguments.is_on("upload-certs") {
+    if !workflow.run.arguments.flags.upload_certs {
         workflow.say("[upload-certs] Skipping phase. Please see --upload-certs");
         return Ok(());
     }
@@ -123,7 +123,7 @@ fn store(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) -> Attempt {
     for object in objects::shared_keys(&data, &owner) {
         workflow.then_put(object, "error uploading certs");
     }
-    if !workflow.run.arguments.is_on("skip-certificate-key-print") {
+    if !workflow.run.arguments.flags.skip_certificate_key_print {
         workflow.then_say(&format!("[upload-certs] Using certificate key:\n{key}"));
     }
     Ok(())
