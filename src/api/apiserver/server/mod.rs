@@ -61,6 +61,7 @@ use pending::{Pending, Stage};
 use timers::Timer;
 
 pub use super::verbs::cause_detail::CauseDetail;
+pub use super::verbs::cause_verb::CauseVerb;
 
 /// One kube-apiserver.
 #[derive(Clone, Debug)]

@@ -9,6 +9,8 @@
 use std::fmt;
 use std::sync::Arc;
 
+use super::cause_verb::CauseVerb;
+
 /// What a cause stands for. Most causes have no detail, because nothing reads one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -73,17 +75,16 @@ impl CauseDetail {
         matches!(self, Self::LeaseRenewed | Self::NodeStatusRepeated)
     }
 
-    /// The verb of the cause. Saved attempts hold a checksum of the verbs, and the screen `why`
-    /// finds its translations by them.
+    /// The verb of the cause. The screen `why` finds its translation by it.
     #[must_use]
     pub fn verb(&self) -> &'static str {
         match self {
-            Self::ManifestsApplied { .. } | Self::ScenarioCommand { .. } => "run",
+            Self::ManifestsApplied { .. } | Self::ScenarioCommand { .. } => CauseVerb::Run.as_str(),
             Self::Deleted => "delete",
             Self::Evicted => "evict",
             Self::LeaseRenewed => "update",
             Self::NodeStatusRepeated => "patch status",
-            Self::Bound { .. } => "bind",
+            Self::Bound { .. } => CauseVerb::Bind.as_str(),
             Self::PodEnded { .. } => "end pod",
             Self::PodGone => "object gone",
             Self::ContainerStopping { .. } => "stop container",
@@ -129,7 +130,7 @@ impl fmt::Display for CauseDetail {
 /// What a write is called in the trace.
 #[derive(Clone, Debug)]
 pub(crate) enum Action {
-    /// A verb that only people read.
+    /// A verb without a detail.
     Plain(&'static str),
     Detailed(CauseDetail),
 }

@@ -8,6 +8,7 @@ use podlab_model::flowcontrol::PriorityLevelConfiguration;
 use podlab_model::pod_event::{PodEvent, StoredPodEvent};
 use podlab_model::{Kind, Meta, Object};
 
+use super::cause_verb::CauseVerb;
 use super::{Reply, Step, TakenBody, Write, WriteCtx};
 use crate::admission;
 use crate::admission::cache::{AdmissionCache, AdmittedPod};
@@ -71,7 +72,12 @@ fn create_pod_event(ctx: &mut WriteCtx<'_>) -> Option<Step> {
     let event = StoredPodEvent { event, uid: ctx.random.uuid_bytes(), created_at: ctx.now };
     let ownership = ctx.interner.event_ownership(ctx.writer());
 
-    let cause = ctx.record_cause_of("create".into(), &|| request.key(), None, &String::new);
+    let cause = ctx.record_cause_of(
+        CauseVerb::Create.as_str().into(),
+        &|| request.key(),
+        None,
+        &String::new,
+    );
     let key = storage_key::for_object(Kind::Event, &request.namespace, &request.name);
     let txn = Txn::create(key.clone(), Stored::of_event(event, cause, ownership), ctx.lease);
     Some(
@@ -225,7 +231,7 @@ fn build_txn(
     let has_generated_name =
         object.common().generate_name.as_ref().is_some_and(|prefix| !prefix.is_empty());
 
-    let cause = ctx.record_cause("create".into(), &object, None, &String::new);
+    let cause = ctx.record_cause(CauseVerb::Create.as_str().into(), &object, None, &String::new);
     let key = storage_key::for_object(object.kind(), object.namespace(), object.name());
     let lease = if object.kind() == Kind::Event { ctx.lease } else { None };
     let value = Stored::with_ownership(Record::Object(object), cause, ownership);

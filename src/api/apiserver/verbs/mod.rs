@@ -7,6 +7,7 @@
 mod apply;
 pub(super) mod binding;
 pub(super) mod cause_detail;
+pub(super) mod cause_verb;
 pub(super) mod create;
 pub(super) mod delete;
 pub(super) mod eviction;

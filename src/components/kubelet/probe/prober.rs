@@ -5,7 +5,7 @@
 use std::net::IpAddr;
 use std::sync::Arc;
 
-use podlab_client::{EventType, Timer};
+use podlab_client::{CauseVerb, EventType, Timer};
 use podlab_engine::SimTime;
 use podlab_machine::cri::SocketOutcome;
 use podlab_machine::{Machine, MachineEventKind, SocketId};
@@ -243,7 +243,11 @@ impl<'a> Prober<'a> {
             (ProbeKind::Readiness, _) => self.set_ready(is_good, scope),
             (ProbeKind::Startup | ProbeKind::Liveness, false) => {
                 let text = format!("{} probe failed {run} times in a row", kind.as_str());
-                scope.ctx.record("probe failed", self.slot.trace_path(self.pod), text);
+                scope.ctx.record(
+                    CauseVerb::ProbeFailed.as_str(),
+                    self.slot.trace_path(self.pod),
+                    text,
+                );
                 self.set_unhealthy(kind, probe.termination_grace_period_seconds)
             }
         }
