@@ -44,6 +44,27 @@ impl<'a> Timeline<'a> {
         self.trace.record(Cause { parent, at: self.now, actor: actor.into(), verb, object, text })
     }
 
+    /// Like [`Self::record`], with a value that programs read in place of the verb and the text.
+    pub(crate) fn record_with<D: PartialEq + Send + Sync + 'static>(
+        &mut self,
+        parent: CauseId,
+        actor: &str,
+        verb: &'static str,
+        object: &str,
+        text: &str,
+        detail: D,
+    ) -> CauseId {
+        let cause = Cause {
+            parent,
+            at: self.now,
+            actor: actor.into(),
+            verb,
+            object: object.into(),
+            text: text.into(),
+        };
+        self.trace.record_with(cause, detail)
+    }
+
     /// Records a cause from outside the cluster, with what programs may read of it.
     pub(crate) fn record_input(
         &mut self,
@@ -52,15 +73,7 @@ impl<'a> Timeline<'a> {
         text: &str,
         detail: CauseDetail,
     ) -> CauseId {
-        let cause = Cause {
-            parent: CauseId::NONE,
-            at: self.now,
-            actor: actor.into(),
-            verb: detail.verb(),
-            object: object.into(),
-            text: text.into(),
-        };
-        self.trace.record_with(cause, detail)
+        self.record_with(CauseId::NONE, actor, detail.verb(), object, text, detail)
     }
 
     pub(crate) fn schedule_after(&mut self, delay: SimDuration, signal: Signal) {

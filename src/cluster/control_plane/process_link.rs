@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use podlab_apiserver::ApiServer;
+use podlab_apiserver::server::CauseVerb;
 use podlab_engine::{CauseId, SimDuration};
 use podlab_etcd::Member;
 use podlab_kubelet::Kubelet;
@@ -51,7 +52,7 @@ impl Cluster {
         self.record(
             cause,
             component.as_str(),
-            "stop",
+            CauseVerb::Stop.as_str(),
             &Arc::clone(&self.control_plane[host].name),
             "",
         );

@@ -166,7 +166,14 @@ impl Cluster {
         // The preview is also the check that the target exists.
         let fault = &self.resolve_targets(fault)?;
         let affected = self.preview(fault)?;
-        let cause = self.record(CauseId::NONE, "fault", fault.name(), &fault.target(), &affected);
+        let cause = self.timeline().record_with(
+            CauseId::NONE,
+            "fault",
+            fault.name(),
+            &fault.target(),
+            &affected,
+            fault.clone(),
+        );
 
         match fault {
             Fault::NodeDown { node } => self.power_off(node, cause),

@@ -93,7 +93,7 @@ impl Cluster {
 
     fn change_state(&mut self, change: &StateChange, cause: CauseId) {
         let StateChange { name, old, new } = change;
-        let cause = self.record(cause, "hall", "report", name, new.as_str());
+        let cause = self.timeline().record_with(cause, "hall", "report", name, new.as_str(), *new);
 
         if let Some(node) = self.nodes.find(name) {
             let percent = if *new == ServerState::Throttled { THROTTLE_PERCENT } else { 0 };

@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use podlab_apiserver::server::CauseVerb;
 use podlab_engine::{CauseId, SimDuration, Sort};
 use podlab_kubelet::Kubelet;
 use podlab_kubelet::config::STATIC_POD_PATH;
@@ -122,7 +123,7 @@ impl Cluster {
                 node.kubelet.lose_runtime(socket, self.now);
             }
         }
-        self.record(cause, unit.name(), "stop", &name, "");
+        self.record(cause, unit.name(), CauseVerb::Stop.as_str(), &name, "");
     }
 
     /// `RestartSec` of a service that has failed may be over.

@@ -3,7 +3,7 @@
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
-use podlab_apiserver::server::CauseDetail;
+use podlab_apiserver::server::{CauseDetail, CauseVerb};
 use podlab_engine::{Cause, CauseId, SimDuration};
 use podlab_machine::cri::{
     ConntrackTable, DnsOutcome, HttpResponse, Outgoing, OutgoingId, OutgoingResult, RecordType,
@@ -63,7 +63,7 @@ impl Cluster {
         line: &str,
     ) -> CauseId {
         if !self.workstation_session(peer).is_some_and(Session::is_of_scenario) {
-            return self.record(parent, program, "run", "", line);
+            return self.record(parent, program, CauseVerb::Run.as_str(), "", line);
         }
 
         // A scenario hands its manifests to kubectl on standard input.
