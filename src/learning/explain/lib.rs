@@ -4,8 +4,8 @@
 //! screens put into the user's language.
 //!
 //! **Invariants.** An explanation only reads, and keeps no state between two calls. It knows
-//! nothing of lessons, so it works on any cluster, and on any instant of its past. It reads the
-//! [`CauseDetail`] of a cause, and never takes its verb or text apart.
+//! nothing of lessons, so it works on any cluster, and on any instant of its past. It finds a cause
+//! by its [`CauseVerb`] or its detail, such as a [`CauseDetail`] or a fault, and never by its wording.
 //!
 //! | module | the question that it answers |
 //! |---|---|
@@ -31,7 +31,7 @@ pub mod volume_chain;
 pub mod volume_problem;
 pub mod why;
 
-pub use podlab_apiserver::server::CauseDetail;
+pub use podlab_apiserver::server::{CauseDetail, CauseVerb};
 
 pub use actor::Actor;
 pub use inspect::{ContainerInspection, PodInspection};

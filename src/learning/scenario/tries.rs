@@ -2,6 +2,7 @@
 //!
 //! This decides what is shown, never whether a goal is reached.
 
+use podlab_apiserver::server::CauseVerb;
 use podlab_cluster::kubectl::SCRIPTED_INVOCATIONS;
 use podlab_cluster::{Cluster, Input};
 use podlab_engine::{Cause, SimTime};
@@ -91,12 +92,12 @@ fn is_changed(before: Option<&Node>, after: Option<&Node>) -> bool {
 }
 
 fn is_change(cause: &Cause) -> bool {
-    match (cause.verb, &*cause.actor) {
-        ("run", program @ ("kubectl" | "helm" | "docker" | "podman" | "dcim")) => {
+    match (CauseVerb::Run.is_of(cause), &*cause.actor) {
+        (true, program @ ("kubectl" | "helm" | "docker" | "podman" | "dcim")) => {
             Effect::of(&format!("{program} {}", cause.text)) == Effect::Change
         }
         // The text is a host and its script. What is typed after a login cannot be told from here.
-        ("run", "ssh") => cause
+        (true, "ssh") => cause
             .text
             .split_once(' ')
             .is_none_or(|(_, script)| Effect::of(script) == Effect::Change),

@@ -21,7 +21,7 @@ pub mod assessment {
 
 #[deprecated(note = "moved to `wording::cause_sentence`")]
 pub mod cause_sentence {
-    use podlab_explain::{CauseDetail, WhyLink};
+    use podlab_explain::{CauseDetail, CauseVerb, WhyLink};
     use podlab_model::ObjectKey;
 
     use crate::locale::Locale;
@@ -31,9 +31,12 @@ pub mod cause_sentence {
     /// A cause as a sentence. Without the trace, its detail is guessed from its text.
     #[must_use]
     pub fn sentence(locale: &Locale, link: &WhyLink, about: &ObjectKey) -> String {
-        let detail = match (link.verb, link.text.strip_prefix("to ")) {
-            ("bind", Some(node)) => Some(CauseDetail::Bound { node: node.into() }),
-            ("run", _) if link.text.ends_with("apply -f -") => {
+        let has_verb = |verb: CauseVerb| link.verb == verb.as_str();
+        let detail = match link.text.strip_prefix("to ") {
+            Some(node) if has_verb(CauseVerb::Bind) => {
+                Some(CauseDetail::Bound { node: node.into() })
+            }
+            _ if has_verb(CauseVerb::Run) && link.text.ends_with("apply -f -") => {
                 Some(CauseDetail::ManifestsApplied { command_line: link.text.clone() })
             }
             _ => None,

@@ -3,14 +3,14 @@
 use std::sync::Arc;
 
 use podlab_apiserver::{Stored, storage_key};
-use podlab_cluster::Cluster;
+use podlab_cluster::{Cluster, Fault};
 use podlab_engine::{Cause, CauseId};
 use podlab_etcd::{KeyRange, KeyValue};
 use podlab_model::ObjectKey;
 use serde_json::Value;
 
 use super::field::Field;
-use crate::{Actor, CauseDetail};
+use crate::{CauseDetail, CauseVerb};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Root {
@@ -33,16 +33,46 @@ pub enum Culprit {
     Action(CauseId),
 }
 
+pub(super) type FaultKind = fn(&Fault) -> bool;
+
+/// The [`FaultKind`] of some variants of [`Fault`]: `fault_kind!(NodeDown | NodeShutdown)`.
+macro_rules! fault_kind {
+    ($($variant:ident)|+) => {
+        (|fault| matches!(fault, $(podlab_cluster::Fault::$variant { .. })|+)) as $crate::diagnosis::root::FaultKind
+    };
+}
+
+pub(super) use fault_kind;
+
 impl Culprit {
-    /// The latest fault with one of these [names](podlab_cluster::Fault::name) whose
-    /// [target](podlab_cluster::Fault::target) names `target`, or names nothing in particular.
-    pub(super) fn fault(cluster: &Cluster, names: &[&str], target: &str) -> Option<Self> {
-        Self::action(cluster, &|cause| {
+    /// The latest fault of a kind whose [target](Fault::target) names `target`, or names nothing in
+    /// particular. [`fault_kind!`] gives `is_of_kind`.
+    pub(super) fn fault(cluster: &Cluster, is_of_kind: FaultKind, target: &str) -> Option<Self> {
+        Self::injection(cluster, &|fault, cause| {
             let is_everywhere = cause.object.is_empty() || cause.object.ends_with("every machine");
             let is_named = cause.object.split([' ', ',']).any(|word| word == target);
-            Actor::named(&cause.actor) == Actor::Fault
-                && names.contains(&cause.verb)
-                && (target.is_empty() || is_everywhere || is_named)
+            is_of_kind(fault) && (target.is_empty() || is_everywhere || is_named)
+        })
+    }
+
+    /// The latest fault that is wanted. One that the cluster has refused does not count.
+    pub(super) fn injection(
+        cluster: &Cluster,
+        is_wanted: &dyn Fn(&Fault, &Cause) -> bool,
+    ) -> Option<Self> {
+        let trace = cluster.trace();
+        let mut causes = trace.iter().rev();
+        let found = causes
+            .find(|(id, cause)| trace.detail(*id).is_some_and(|fault| is_wanted(fault, cause)));
+        found.map(|(id, _)| Self::Action(id))
+    }
+
+    /// The latest command that has all these words, with the name of its program among them.
+    pub(super) fn command(cluster: &Cluster, words: &[&str]) -> Option<Self> {
+        Self::action(cluster, &|cause| {
+            let typed = cause.text.split([' ', '\n', '\'', '"']).chain([&*cause.actor]);
+            CauseVerb::Run.is_of(cause)
+                && words.iter().all(|word| typed.clone().any(|own| own == *word))
         })
     }
 
@@ -79,7 +109,7 @@ fn deletion_of(cluster: &Cluster, key: &ObjectKey) -> Option<CauseId> {
     let trace = cluster.trace();
     let path = key.path();
     let own = trace.iter().rev().filter(|(_, cause)| *cause.object == *path);
-    let since_creation = own.take_while(|(_, cause)| cause.verb != "create");
+    let since_creation = own.take_while(|(_, cause)| !CauseVerb::Create.is_of(cause));
     let is_deletion =
         |id| matches!(trace.detail(id), Some(CauseDetail::Deleted | CauseDetail::Evicted));
     since_creation.map(|(id, _)| id).filter(|id| is_deletion(*id)).last()
@@ -112,6 +142,7 @@ fn only_old_write(cluster: &Cluster, key: &ObjectKey) -> Option<CauseId> {
     let is_unchanged = cluster.object(key)?.meta().generation == Some(1);
     let path = key.path();
     let mut causes = cluster.trace().iter().rev();
-    let (id, _) = causes.find(|(_, cause)| cause.verb == "create" && *cause.object == *path)?;
+    let (id, _) =
+        causes.find(|(_, cause)| CauseVerb::Create.is_of(cause) && *cause.object == *path)?;
     is_unchanged.then_some(id)
 }

@@ -7,6 +7,7 @@ use podlab_model::yaml;
 
 use crate::diagnosis::message::findings;
 use crate::diagnosis::node::host::{is_reachable, ssh};
+use crate::diagnosis::root::fault_kind;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Message, Remedy};
 
@@ -68,7 +69,10 @@ pub(in crate::diagnosis) fn problem(
             .remedy(new_kubeconfig(cluster, component, name)),
         _ => Verdict::unwell(Finding::ClientExpired { component, node }).remedy(renew_all(cluster)),
     };
-    Some(verdict.rooted_in(Culprit::fault(cluster, &["AgeCertificates"], "").unwrap_or(file)))
+    Some(
+        verdict
+            .rooted_in(Culprit::fault(cluster, fault_kind!(AgeCertificates), "").unwrap_or(file)),
+    )
 }
 
 /// For an API that works, but refuses the learner.

@@ -7,6 +7,7 @@ use podlab_cluster::{Cluster, ComponentName, ControlPlaneNode, ControlPlaneProbl
 use super::etcd_member;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::node::host::{component_on, is_reachable, size, ssh};
+use crate::diagnosis::root::fault_kind;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Remedy};
 
@@ -85,7 +86,8 @@ pub(super) fn leader(cluster: &Cluster) -> Option<&ControlPlaneNode> {
 fn no_space(cluster: &Cluster) -> Option<Verdict> {
     let backend = cluster.store().filter(|store| store.is_read_only())?.backend();
     let finding = Finding::NoSpace { used: size(backend.size()), quota: size(backend.quota()) };
-    let verdict = Verdict::unwell(finding).blame(Culprit::fault(cluster, &["FillEtcd"], ""));
+    let verdict =
+        Verdict::unwell(finding).blame(Culprit::fault(cluster, fault_kind!(FillEtcd), ""));
     let Some(host) = leader(cluster) else {
         return Some(verdict.remedy(Remedy::advice(Finding::Compact {})));
     };

@@ -10,6 +10,7 @@ use podlab_machine::data::etcd::DATABASE_FILE;
 use super::{etcd, manifest, process};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::node::host::{anywhere, is_reachable, ssh};
+use crate::diagnosis::root::fault_kind;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Remedy};
 
@@ -55,7 +56,7 @@ pub(super) fn outage(cluster: &Cluster, host: &ControlPlaneNode) -> Option<Verdi
     let path = host.etcd_data_dir().unwrap_or_else(|| DATA_DIR.into());
     let directory = Culprit::File { machine: Arc::clone(&node), path: path.clone() };
     if has_lost_data(cluster, host) {
-        let fault = Culprit::fault(cluster, &["LoseEtcdData"], &node);
+        let fault = Culprit::fault(cluster, fault_kind!(LoseEtcdData), &node);
         let remedy = recovery(cluster, host, &path);
         let verdict = Verdict::unwell(Finding::DataLost { node, path });
         return Some(verdict.rooted_in(fault.unwrap_or(directory)).remedy(remedy));
@@ -166,6 +167,6 @@ pub(super) fn slow_disk(cluster: &Cluster, host: &ControlPlaneNode) -> Option<Ve
     let repair = Fault::SlowDisk { node: node.to_string(), millis };
     let finding = Finding::SlowDisk { node, fsync: settings.fsync, heartbeat: settings.heartbeat };
     let verdict =
-        Verdict::unwell(finding).blame(Culprit::fault(cluster, &["SlowDisk"], &host.name));
+        Verdict::unwell(finding).blame(Culprit::fault(cluster, fault_kind!(SlowDisk), &host.name));
     Some(verdict.remedy(Remedy::repair(Finding::FasterDisk {}, repair)))
 }

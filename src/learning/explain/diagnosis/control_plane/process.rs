@@ -90,11 +90,13 @@ fn stopped(
 
     // Without a machine there is no manifest, and only a fault stops a component for good.
     let Some(machine) = cluster.node(&node) else {
-        let faults = ["StopComponent", "StartComponent", "NodeUp"];
-        let latest = Culprit::action(cluster, &|cause| {
-            let names_it = cause.verb == "NodeUp" || cause.object.starts_with(component.as_str());
-            let is_here = cause.object.ends_with(&*node) || cause.object.ends_with("every machine");
-            faults.contains(&cause.verb) && names_it && is_here
+        let latest = Culprit::injection(cluster, &|fault, _| match fault {
+            Fault::NodeUp { node: name } => **name == *node,
+            Fault::StopComponent { component: named, node: name }
+            | Fault::StartComponent { component: named, node: name } => {
+                *named == component && name.as_deref().is_none_or(|name| *name == *node)
+            }
+            _ => false,
         });
         let fault = fault.filter(|fault| latest.as_ref() == Some(fault))?;
         let verdict = Verdict::unwell(Finding::Stopped { component, node }).rooted_in(fault);

@@ -1,11 +1,12 @@
 //! The equipment of the hall: broken, switched off, or without what it depends on.
 
-use podlab_cluster::hall::{Hall, Rack, Thermal, Unit};
+use podlab_cluster::hall::{Hall, Rack, ServerState, Thermal, Unit};
 use podlab_cluster::{Cluster, Fault};
 use podlab_engine::{Cause, CauseId};
 
 use crate::diagnosis::message::findings;
 use crate::diagnosis::node::host::{is_fault, machine};
+use crate::diagnosis::root::fault_kind;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Remedy, Subject};
 
@@ -31,7 +32,7 @@ pub(in crate::diagnosis) fn examine(cluster: &Cluster, unit: Unit) -> Verdict {
     let name = unit.to_string();
     let servers = racks_behind(hall, unit).map(|rack| rack.servers.len()).sum();
     if hall.failed.contains(&unit) {
-        let fault = Culprit::fault(cluster, &["EquipmentDown"], &name);
+        let fault = Culprit::fault(cluster, fault_kind!(EquipmentDown), &name);
         let finding = Finding::Failed { unit: name, kind: kind_of(unit), servers };
         return Verdict::unwell(finding).blame(fault).remedy(repair(unit));
     }
@@ -64,21 +65,13 @@ pub(super) fn dead_link(hall: &Hall, rack: &Rack) -> Option<Unit> {
 pub(super) fn report<'a>(
     cluster: &'a Cluster,
     name: &str,
-    state: &str,
+    state: ServerState,
 ) -> Option<(CauseId, &'a Cause)> {
-    let mut causes = cluster.trace().iter().rev();
-    causes.find(|(_, cause)| {
-        &*cause.actor == "hall" && *cause.object == *name && *cause.text == *state
-    })
-}
-
-/// The last run of `dcim` with these words among its arguments.
-pub(super) fn command_with(cluster: &Cluster, words: &[&str]) -> Option<Culprit> {
-    Culprit::action(cluster, &|cause| {
-        let own = cause.text.split(' ').chain([&*cause.actor]);
-        let mut wanted = words.iter().chain(&["dcim"]);
-        cause.verb == "run" && wanted.all(|word| own.clone().any(|own| own == *word))
-    })
+    let trace = cluster.trace();
+    trace
+        .iter()
+        .rev()
+        .find(|(id, cause)| *cause.object == *name && trace.detail(*id) == Some(&state))
 }
 
 fn racks_behind(hall: &Hall, unit: Unit) -> impl Iterator<Item = &Rack> {
@@ -134,7 +127,7 @@ fn switched_off(cluster: &Cluster, hall: &Hall, unit: Unit, servers: usize) -> V
         None => {
             // The servers notice at once that a unit is off, unless it is their cooling.
             let noticed = origin.filter(|_| !matches!(unit, Unit::Cooling(_))).map(Culprit::Action);
-            let root = command_with(cluster, &["off", &name]).or(noticed);
+            let root = Culprit::command(cluster, &["dcim", "off", &name]).or(noticed);
             Verdict::unwell(Finding::SwitchedOff { unit: name, servers }).blame(root)
         }
     };
@@ -146,9 +139,9 @@ fn origin_of_outage(cluster: &Cluster, hall: &Hall, unit: Unit) -> Option<CauseI
     let rack =
         racks_behind(hall, unit).max_by_key(|rack| rack.has_both_feeds == (unit != Unit::FeedA))?;
     let state = match unit {
-        Unit::Switch(_) => "no-network",
+        Unit::Switch(_) => ServerState::NoNetwork,
         Unit::Uplink | Unit::FeedB => return None,
-        _ => "no-power",
+        _ => ServerState::NoPower,
     };
     let (id, report) = report(cluster, &hall.servers_in(rack).first()?.name, state)?;
     Some(if report.parent.is_some() { report.parent } else { id })
@@ -169,7 +162,7 @@ fn lossy(cluster: &Cluster, rack: &Rack) -> Option<Verdict> {
     let unit = Unit::Switch(rack.number);
     (rack.loss > 0).then(|| {
         Verdict::unwell(Finding::LosesPackets { unit: unit.to_string(), percent: rack.loss })
-            .blame(Culprit::fault(cluster, &["LossySwitch"], &unit.to_string()))
+            .blame(Culprit::fault(cluster, fault_kind!(LossySwitch), &unit.to_string()))
             .remedy(repair(unit))
     })
 }

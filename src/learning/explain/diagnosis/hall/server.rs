@@ -1,11 +1,11 @@
 //! A machine in a rack: what the hall withholds from it, and the repair of its own parts.
 
-use podlab_cluster::Cluster;
 use podlab_cluster::hall::{Hall, Rack, Server, ServerState, Thermal, Ticket, TicketState, Unit};
+use podlab_cluster::{Cluster, Fault};
 use podlab_engine::SimDuration;
 use podlab_kubelet::NodeInfo;
 
-use super::equipment::{command_with, dead_link, dead_supply, report};
+use super::equipment::{dead_link, dead_supply, report};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Remedy, Subject};
@@ -100,9 +100,9 @@ fn kernel_problem(cluster: &Cluster, hall: &Hall, server: &Server) -> Option<Ver
             let good = sound.map_or(NodeInfo::default().kernel, |other| other.kernel.to_string());
             let command = format!("dcim patch {good} {node}");
 
-            let reboot = report(cluster, &node, ServerState::Rebooting.as_str());
+            let reboot = report(cluster, &node, ServerState::Rebooting);
             let reboot = reboot.map(|(id, _)| Culprit::Action(id));
-            let patch = command_with(cluster, &["patch", &kernel]);
+            let patch = Culprit::command(cluster, &["dcim", "patch", &kernel]);
             let verdict =
                 Verdict::unwell(Finding::BadKernel { node, kernel }).blame(patch.or(reboot));
             Some(verdict.remedy(Remedy::commands(Finding::OtherKernel { kernel: good }, command)))
@@ -145,10 +145,11 @@ fn broken(cluster: &Cluster, hall: &Hall, ticket: &Ticket) -> Verdict {
     };
 
     // A part that has worn out has no fault behind it, only the hall's report.
-    let fault = Culprit::action(cluster, &|cause| {
-        cause.verb == "BreakServer" && *cause.object == *name && cause.at == ticket.failed_at
+    let fault = Culprit::injection(cluster, &|fault, cause| {
+        matches!(fault, Fault::BreakServer { .. })
+            && *cause.object == *name
+            && cause.at == ticket.failed_at
     });
-    let worn =
-        report(cluster, name, ServerState::Broken.as_str()).map(|(id, _)| Culprit::Action(id));
+    let worn = report(cluster, name, ServerState::Broken).map(|(id, _)| Culprit::Action(id));
     Verdict::unwell(finding).blame(fault.or(worn)).remedy(remedy)
 }

@@ -10,6 +10,7 @@ use podlab_network::ETHERNET_MTU;
 
 use super::walk::{Failure, Symptom, Walk, Way};
 use crate::diagnosis::message::findings;
+use crate::diagnosis::root::fault_kind;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Remedy, Subject};
 
@@ -82,20 +83,24 @@ pub(super) fn impaired(cluster: &Cluster, machine: Arc<str>) -> Box<Failure> {
         let repair = Fault::LossySwitch { rack: rack.number, percent: 0 };
         let verdict =
             Verdict::unwell(finding).remedy(Remedy::repair(Finding::RepairSwitch {}, repair));
-        let verdict = verdict.blame(Culprit::fault(cluster, &["LossySwitch"], &switch));
+        let verdict = verdict.blame(Culprit::fault(cluster, fault_kind!(LossySwitch), &switch));
         return Failure::at(Symptom::Flaky, Subject::Equipment(unit), verdict);
     }
 
     let name = Arc::clone(&machine);
     let (symptom, fault, finding) = match link.loss {
-        0 => (Symptom::Timeout, "SlowNetwork", Finding::Delay { machine, delay: link.delay }),
-        percent => (Symptom::Flaky, "LossyNetwork", Finding::Loss { machine, percent }),
+        0 => (
+            Symptom::Timeout,
+            fault_kind!(SlowNetwork),
+            Finding::Delay { machine, delay: link.delay },
+        ),
+        percent => (Symptom::Flaky, fault_kind!(LossyNetwork), Finding::Loss { machine, percent }),
     };
     let verdict = Verdict::unwell(finding).remedy(Remedy::repair(Finding::Repair {}, Fault::Heal));
     Failure::at(
         symptom,
         Subject::Machine(Arc::clone(&name)),
-        verdict.blame(Culprit::fault(cluster, &[fault], &name)),
+        verdict.blame(Culprit::fault(cluster, fault, &name)),
     )
 }
 
@@ -115,7 +120,7 @@ pub(super) fn too_large(walk: &Walk<'_>, server: &Arc<str>, bytes: u64) -> Optio
         Verdict::unwell(Finding::Mtu { bytes, machine: Arc::clone(machine), link, pods });
     if link < ETHERNET_MTU {
         verdict = verdict
-            .blame(Culprit::fault(cluster, &["SmallPackets"], machine))
+            .blame(Culprit::fault(cluster, fault_kind!(SmallPackets), machine))
             .remedy(Remedy::repair(Finding::Repair {}, Fault::Heal));
     }
     let verdict = verdict.remedy(Remedy::advice(Finding::LowerMtu {}));

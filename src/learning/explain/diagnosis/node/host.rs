@@ -5,8 +5,8 @@ use podlab_engine::CauseId;
 use podlab_kubectl::words::quoted;
 use podlab_machine::fs::{Directory, Node};
 
-use crate::Actor;
 use crate::diagnosis::Subject;
+use crate::{Actor, CauseVerb};
 
 pub(in crate::diagnosis) fn machine(name: &str) -> Subject {
     Subject::Machine(name.into())
@@ -48,7 +48,7 @@ pub(in crate::diagnosis) fn stop_of(
 
 pub(super) fn stop_of_process(cluster: &Cluster, name: &str, node: &str) -> Option<CauseId> {
     let (id, stop) = cluster.trace().iter().rev().find(|(_, cause)| {
-        cause.verb == "stop" && *cause.actor == *name && *cause.object == *node
+        CauseVerb::Stop.is_of(cause) && *cause.actor == *name && *cause.object == *node
     })?;
     Some(if is_fault(cluster, stop.parent) { stop.parent } else { id })
 }

@@ -5,6 +5,7 @@ use podlab_engine::SimDuration;
 use podlab_network::plugin::{ETHERNET_MTU, Plugin};
 
 use crate::diagnosis::message::findings;
+use crate::diagnosis::root::{FaultKind, fault_kind};
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Remedy};
 
@@ -21,8 +22,9 @@ findings! {
 
 pub(super) fn partition(cluster: &Cluster, name: &str) -> Option<Verdict> {
     let is_cut_off = cluster.is_partitioned(name);
-    is_cut_off
-        .then(|| faulty(cluster, name, "Partition", Finding::Partitioned { node: name.into() }))
+    is_cut_off.then(|| {
+        faulty(cluster, name, fault_kind!(Partition), Finding::Partitioned { node: name.into() })
+    })
 }
 
 /// The machine can be reached, but badly.
@@ -31,7 +33,7 @@ pub(super) fn impairment(cluster: &Cluster, name: &str) -> Option<Verdict> {
     let node = name.to_owned();
     if network.loss > 0 {
         let finding = Finding::LosesPackets { node, percent: network.loss };
-        return Some(faulty(cluster, name, "LossyNetwork", finding));
+        return Some(faulty(cluster, name, fault_kind!(LossyNetwork), finding));
     }
 
     let overhead = overhead(&network);
@@ -41,7 +43,7 @@ pub(super) fn impairment(cluster: &Cluster, name: &str) -> Option<Verdict> {
 
         // On a sound link it is the MTU of the Pods that leaves no room for the tunnel's header.
         let verdict = if mtu < ETHERNET_MTU {
-            faulty(cluster, name, "SmallPackets", finding)
+            faulty(cluster, name, fault_kind!(SmallPackets), finding)
         } else {
             Verdict::unwell(finding)
         };
@@ -51,7 +53,7 @@ pub(super) fn impairment(cluster: &Cluster, name: &str) -> Option<Verdict> {
 
     let is_slow = network.delay > SimDuration::ZERO;
     let finding = Finding::Slow { node, delay: network.delay };
-    is_slow.then(|| faulty(cluster, name, "SlowNetwork", finding))
+    is_slow.then(|| faulty(cluster, name, fault_kind!(SlowNetwork), finding))
 }
 
 /// The bytes that the network plugin adds to a packet between two machines.
@@ -60,8 +62,8 @@ fn overhead(network: &MachineNetwork) -> u32 {
     models.find(|model| Some(model.title) == network.plugin).map_or(0, |model| model.overhead)
 }
 
-fn faulty(cluster: &Cluster, name: &str, fault: &str, finding: Finding) -> Verdict {
+fn faulty(cluster: &Cluster, name: &str, fault: FaultKind, finding: Finding) -> Verdict {
     Verdict::unwell(finding)
-        .blame(Culprit::fault(cluster, &[fault], name))
+        .blame(Culprit::fault(cluster, fault, name))
         .remedy(Remedy::repair(Finding::Repair {}, Fault::Heal))
 }

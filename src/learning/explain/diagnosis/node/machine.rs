@@ -8,6 +8,7 @@ use super::host::component_on;
 use super::{kubelet, link, plugin, pressure, service};
 use crate::diagnosis::lookup::read;
 use crate::diagnosis::message::findings;
+use crate::diagnosis::root::fault_kind;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Remedy, control_plane, hall};
 
@@ -60,8 +61,9 @@ fn power(cluster: &Cluster, name: &str) -> Option<Verdict> {
         return Some(verdict.remedy(Remedy::advice(Finding::PowerOnLater {})));
     }
 
-    let fault = Culprit::fault(cluster, &["NodeDown", "NodeShutdown"], name);
-    let was_graceful = fault.is_some() && fault == Culprit::fault(cluster, &["NodeShutdown"], name);
+    let fault = Culprit::fault(cluster, fault_kind!(NodeDown | NodeShutdown), name);
+    let was_graceful =
+        fault.is_some() && fault == Culprit::fault(cluster, fault_kind!(NodeShutdown), name);
     let finding = if was_graceful { Finding::ShutDown { node } } else { Finding::NoPower { node } };
     let repair = Fault::NodeUp { node: name.into() };
     let remedy = Remedy::repair(Finding::PowerOn { node: name.into() }, repair);
@@ -73,7 +75,9 @@ fn power(cluster: &Cluster, name: &str) -> Option<Verdict> {
 fn shutdown_under_way(cluster: &Cluster, name: &str) -> Option<Culprit> {
     read::<Node>(cluster, "", name).filter(|node| !node.is_ready())?;
     let started_at = cluster.node(name)?.machine.host_system().kubelet?.started_at;
-    Culprit::action(cluster, &|cause| {
-        cause.verb == "NodeShutdown" && *cause.object == *name && cause.at > started_at
+    Culprit::injection(cluster, &|fault, cause| {
+        matches!(fault, Fault::NodeShutdown { .. })
+            && *cause.object == *name
+            && cause.at > started_at
     })
 }

@@ -10,6 +10,7 @@ use podlab_model::{Kind, Meta, ObjectKey, Pod};
 
 use crate::diagnosis::lookup::{kubectl, pod_key};
 use crate::diagnosis::message::findings;
+use crate::diagnosis::root::fault_kind;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Remedy};
 
@@ -66,7 +67,7 @@ pub(super) fn problem(cluster: &Cluster, host: &ClusterNode) -> Option<Verdict> 
             Fault::MendNetworkPlugin { node: name.into() },
         ),
     };
-    let fault = Culprit::fault(cluster, &["LoseNetworkPlugin", "BreakNetworkPlugin"], name);
+    let fault = Culprit::fault(cluster, fault_kind!(LoseNetworkPlugin | BreakNetworkPlugin), name);
     let folder = Culprit::File { machine: name.into(), path: cni::FOLDER.into() };
     Some(verdict.rooted_in(fault.unwrap_or(folder)).remedy(remedy))
 }

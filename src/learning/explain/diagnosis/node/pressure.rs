@@ -13,6 +13,7 @@ use podlab_model::ObjectKey;
 use super::host::{Heaviest, bytes_of, heaviest, size, ssh};
 use crate::diagnosis::lookup::pod_key;
 use crate::diagnosis::message::findings;
+use crate::diagnosis::root::fault_kind;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Field, Remedy};
 
@@ -115,8 +116,12 @@ fn shortage(cluster: &Cluster, host: &ClusterNode, short: Resource, seen: Observ
         User::Images => Verdict::unwell(Finding::Images { node, free, all, used })
             .remedy(Remedy::advice(Finding::LargerDisk {})),
         User::Other => {
-            let name = if short == Resource::Inodes { "FillInodes" } else { "FillDisk" };
-            let fault = Culprit::fault(cluster, &[name], &node);
+            let kind = if short == Resource::Inodes {
+                fault_kind!(FillInodes)
+            } else {
+                fault_kind!(FillDisk)
+            };
+            let fault = Culprit::fault(cluster, kind, &node);
             let repair = Fault::FreeDisk { node: node.to_string() };
             Verdict::unwell(Finding::Other { node, resource, free, all, used })
                 .blame(fault)

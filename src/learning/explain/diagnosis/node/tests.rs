@@ -66,6 +66,19 @@ fn a_node_without_power_is_unwell_before_kubernetes_notices() {
 }
 
 #[test]
+fn a_fault_that_the_cluster_has_refused_is_not_blamed() {
+    let mut lab = after(Fault::Partition { nodes: vec![node()] }, 1);
+    let before = lab.why("machine/node-1");
+
+    let refused = Fault::Partition { nodes: vec![node(), "nowhere".into()] };
+    lab.cluster.submit(podlab_cluster::Input::Fault(refused));
+    lab.cluster.run_until(lab.cluster.now());
+
+    let root = |text: &str| text.lines().find(|line| line.starts_with("root:")).unwrap().to_owned();
+    assert_eq!(root(&lab.why("machine/node-1")), root(&before));
+}
+
+#[test]
 fn a_machine_was_shut_down_or_cut_off() {
     let lab = after(Fault::NodeShutdown { node: node() }, 1);
     assert_snapshot!(lab.why("machine/node-1"), @"

@@ -20,7 +20,7 @@ use crate::diagnosis::field::Field;
 use crate::diagnosis::lookup::{in_namespace, read};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
-use crate::diagnosis::root::Culprit;
+use crate::diagnosis::root::{Culprit, fault_kind};
 use crate::diagnosis::subject::Subject;
 use crate::diagnosis::verdict::Verdict;
 
@@ -227,17 +227,17 @@ impl<'c> Wanted<'c> {
         };
         let (mut verdict, fault) = match state {
             RegistryState::Reachable | RegistryState::Private => return None,
-            RegistryState::Down => (fails("down"), "RegistryDown"),
-            RegistryState::TimesOut => (fails("silent"), "RegistryTimesOut"),
-            RegistryState::RateLimited => (fails("limited"), "RegistryRateLimited"),
+            RegistryState::Down => (fails("down"), fault_kind!(RegistryDown)),
+            RegistryState::TimesOut => (fails("silent"), fault_kind!(RegistryTimesOut)),
+            RegistryState::RateLimited => (fails("limited"), fault_kind!(RegistryRateLimited)),
             RegistryState::Slow(percent) => {
                 let registry = registry.clone();
                 let finding = ImageFinding::RegistrySlow { image, registry, percent };
-                (Verdict::progressing(finding), "RegistrySlow")
+                (Verdict::progressing(finding), fault_kind!(RegistrySlow))
             }
         };
 
-        if let Some(culprit) = Culprit::fault(self.member.cluster(), &[fault], &registry) {
+        if let Some(culprit) = Culprit::fault(self.member.cluster(), fault, &registry) {
             verdict = verdict.rooted_in(culprit);
         }
         if is_present {
@@ -269,7 +269,7 @@ impl<'c> Wanted<'c> {
         let Some(reference) = named.get(index) else {
             let verdict =
                 Verdict::unwell(ImageFinding::NeedsLogin { image, registry: registry.to_owned() });
-            let verdict = match Culprit::fault(cluster, &["RegistryPrivate"], registry) {
+            let verdict = match Culprit::fault(cluster, fault_kind!(RegistryPrivate), registry) {
                 Some(fault) if found.spec.credentials.is_none() => verdict.rooted_in(fault),
                 _ => verdict.at_field(list.clone()),
             };

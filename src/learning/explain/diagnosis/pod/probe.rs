@@ -10,6 +10,7 @@ use super::attempt::{Answer, Check};
 use super::rehearsal::{Rehearsal, Stage};
 use super::site::{Member, last_probe_warning, latest_warning};
 use super::{dependency, probe_failure};
+use crate::CauseVerb;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::verdict::Verdict;
@@ -170,7 +171,7 @@ pub(super) fn killer<'c>(member: Member<'c>, instance: &Instance) -> Option<Chec
     let started_at = instance.started_at?;
     let causes = member.cluster().trace().chain(signal.cause).map(|(_, cause)| cause);
     let mut own = causes.take_while(|cause| cause.at >= started_at);
-    let failure = own.find(|cause| cause.verb == "probe failed")?;
+    let failure = own.find(|cause| CauseVerb::ProbeFailed.is_of(cause))?;
 
     let kind = ProbeKind::ALL.into_iter().find(|kind| failure.text.starts_with(kind.as_str()))?;
     Check::of(member, kind)

@@ -10,6 +10,7 @@ use podlab_model::time::{self, Timestamp};
 
 use super::{Attempt, server};
 use crate::diagnosis::message::findings;
+use crate::diagnosis::root::fault_kind;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Remedy, Subject};
 
@@ -108,7 +109,7 @@ fn unreached(
         {
             let date = Timestamp::from_second(end).unwrap_or(Timestamp::MIN).to_string();
             let verdict = refused.then(this, Finding::CertificateExpired { date }).remedy(renew);
-            match Culprit::fault(cluster, &["AgeCertificates"], "") {
+            match Culprit::fault(cluster, fault_kind!(AgeCertificates), "") {
                 Some(fault) => verdict.rooted_in(fault),
                 None => verdict,
             }

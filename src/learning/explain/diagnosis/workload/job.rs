@@ -13,12 +13,12 @@ use serde_json::json;
 use super::controller::{self, Wanted};
 use super::pods::{Pods, count};
 use super::stale_cache;
-use crate::CauseDetail;
 use crate::diagnosis::field::JOB_SELECTOR;
 use crate::diagnosis::lookup::{controller_of, kubectl, pod_key};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Field, Remedy};
+use crate::{CauseDetail, CauseVerb};
 
 findings! {
     enum Finding {
@@ -168,7 +168,7 @@ fn first_failure(cluster: &Cluster, job: &ObjectKey) -> Option<(Finding, CauseId
 
     let mut first = None;
     for (id, cause) in trace.iter().rev() {
-        if cause.verb == "create" && *cause.object == *path {
+        if CauseVerb::Create.is_of(cause) && *cause.object == *path {
             break;
         }
         if cause.object.starts_with(&prefix)

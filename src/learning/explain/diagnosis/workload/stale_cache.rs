@@ -2,12 +2,13 @@
 //! not bump the revision.
 
 use podlab_cluster::{Cluster, ComponentName};
-use podlab_engine::SimDuration;
+use podlab_engine::{Cause, SimDuration};
 use podlab_model::apps::ReplicaSet;
 use podlab_model::{Meta, Object, ObjectKey, Pod};
 
 use super::controller;
 use super::pods::{self, Pods};
+use crate::CauseVerb;
 use crate::diagnosis::lookup::pod_key;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::refusal::written_at;
@@ -92,10 +93,11 @@ pub(super) fn examine(
 
 /// The command, if it was given to ssh, or else the stop of etcd by which it took effect.
 fn restore(cluster: &Cluster) -> Option<Culprit> {
-    Culprit::action(cluster, &|cause| {
-        cause.verb == "run" && cause.text.contains("snapshot restore")
-    })
-    .or_else(|| Culprit::action(cluster, &|cause| &*cause.actor == "etcd" && cause.verb == "stop"))
+    let is_stop = |cause: &Cause| {
+        CauseVerb::Stop.is_of(cause) && *cause.actor == *ComponentName::Etcd.as_str()
+    };
+    Culprit::command(cluster, &["snapshot", "restore"])
+        .or_else(|| Culprit::action(cluster, &is_stop))
 }
 
 /// Source: "Operating etcd clusters for Kubernetes", which advises this after a restore.
