@@ -28,6 +28,20 @@ jobs:
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --component clippy,rustfmt --target wasm32-unknown-unknown
       - run: .ci/run
 
+  # Broken links in the comments of all crates. This takes ten minutes, which the gate does not have.
+  rustdoc:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    env:
+      RUSTUP_TOOLCHAIN: "1.95.0"
+      RUSTDOCFLAGS: -D warnings
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
+      - run: cargo doc --locked --no-deps --document-private-items
+
   # The lints, the browser, PostgreSQL and the comparisons with real shells, kubectl and helm are left to Linux.
   other-systems:
     strategy:
