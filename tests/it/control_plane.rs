@@ -155,6 +155,7 @@ fn certificates_expire_and_clients_reload_them_only_when_they_start() {
         kubectl logs -n kube-system kube-scheduler-master-1 --tail=1
         ssh node-1 journalctl -u kubelet -n 3
         ssh master-1 'crictl stop $(crictl ps -q --name ^kube-) | wc -l'
+        wait 11s
         problems";
     insta::assert_snapshot!(play(&mut cluster(1, |_| ()), script));
 }

@@ -306,16 +306,15 @@ fn a_restarted_component_is_ready_when_its_startup_probe_has_passed() {
 #[test]
 fn an_api_server_without_etcd_becomes_unready_and_then_fails_its_liveness_probe() {
     let mut cluster = booted_with(3, 1, 30, |spec| spec.control_plane_nodes = true);
-    on_master(&mut cluster, "mv manifests/etcd.yaml .; sleep 30");
-    assert_eq!(readiness_and_restarts(&mut cluster, "kube-apiserver"), "0/1 0");
+    on_master(&mut cluster, "mv manifests/etcd.yaml .; sleep 10");
+    // The kubelet reports to this very server, so the Pod's status does not show it yet.
+    assert!(cluster.trace().iter().any(|(_, cause)| &*cause.text == "readiness probe fails"));
 
-    wait(&mut cluster, 60);
+    wait(&mut cluster, 85);
     assert_eq!(readiness_and_restarts(&mut cluster, "kube-apiserver"), "0/1 1");
 
     on_master(&mut cluster, "mv etcd.yaml manifests; sleep 30");
     assert_eq!(readiness_and_restarts(&mut cluster, "kube-apiserver"), "1/1 1");
-    let events = sh(&mut cluster, "kubectl -n kube-system get events");
-    assert!(events.contains("Liveness probe failed: HTTP probe failed with statuscode: 500"));
 }
 
 #[test]

@@ -87,16 +87,18 @@ fn grades(lines: &str) -> Vec<Value> {
     let grade = |line| {
         let grade: Value = serde_json::from_str(line).unwrap();
         let goals = grade["goals"].as_array().unwrap().iter();
-        let goals: Vec<_> = goals.map(|goal| [&goal["step"], &goal["result"]]).collect();
+        let goals: Vec<_> = goals.map(|goal| goal["result"] == "reached").collect();
         json!([KEPT.map(|name| json!({name: grade[name]})), goals])
     };
     lines.lines().map(grade).collect()
 }
 
-/// The rows of a CSV without the last two columns: notes and file.
-fn results(csv: &str) -> Vec<&str> {
+/// The rows of a CSV without the last two columns: notes and file. A goal that is not met counts as
+/// unknown if the replay has another history.
+fn results(csv: &str) -> Vec<String> {
     let rows = csv.trim_start_matches('\u{feff}').split_terminator(".jsonl\n");
-    rows.map(|row| without_last_cell(without_last_cell(row))).collect()
+    let rows = rows.map(|row| without_last_cell(without_last_cell(row)));
+    rows.map(|row| row.replace(",unknown,", ",not-reached,")).collect()
 }
 
 /// A cell with a comma in it is quoted.

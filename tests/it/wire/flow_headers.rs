@@ -9,7 +9,7 @@ const SCHEMA: &str = r#"{"metadata": {"name": "noxu"}, "spec": {
     "priorityLevelConfiguration": {"name": "slow"},
     "rules": [{
         "subjects": [{"kind": "User", "user": {"name": "noxu"}}],
-        "nonResourceRules": [{"verbs": ["get"], "nonResourceURLs": ["/version", "/readyz"]}],
+        "nonResourceRules": [{"verbs": ["get"], "nonResourceURLs": ["/version", "/apis"]}],
         "resourceRules": [
             {"verbs": ["list"], "apiGroups": [""], "resources": ["secrets"], "clusterScope": true}
         ]}]}}"#;
@@ -39,7 +39,7 @@ fn a_response_names_the_flow_schema_and_the_priority_level() {
     };
 
     assert_eq!(named("noxu", "/version"), ours);
-    assert_eq!(named("noxu", "/readyz/etcd"), ours);
+    assert_eq!(named("noxu", "/apis/apps"), ours);
     // Also if it is forbidden.
     assert_eq!(named("noxu", "/api/v1/secrets"), ours);
 
