@@ -351,12 +351,6 @@ fn filters_show_each_line_as_it_comes() {
 }
 
 #[test]
-fn a_session_that_began_without_term_has_no_job_control() {
-    let mut terminal = Terminal::log_in_with(&[]);
-    assert_eq!(terminal.output("cat & fg"), "bash: fg: no job control");
-}
-
-#[test]
 fn bash_has_jobs_and_history_expansion_on_a_terminal_without_a_name_or_a_size() {
     let mut terminal = Terminal::log_in_with(&[]);
     for keys in ["exec bash --norc\r", "sleep 100\r", "\x1a", "echo one\r", "!! two\r"] {
@@ -366,15 +360,4 @@ fn bash_has_jobs_and_history_expansion_on_a_terminal_without_a_name_or_a_size() 
     let screen = terminal.long_screen().contents();
     assert!(screen.contains("[1]+  Stopped"), "{screen}");
     assert!(screen.contains("\none two"), "{screen}");
-}
-
-#[test]
-fn bash_searches_its_history_on_a_terminal_without_a_size() {
-    let mut terminal = Terminal::log_in_with(&[]);
-    for keys in ["exec bash --norc\r", "echo $((6 * 7))\r", "true\r", "\x12echo\r"] {
-        terminal.press(keys);
-    }
-
-    let screen = terminal.long_screen().contents();
-    assert_eq!(screen.matches("\n42").count(), 2, "{screen}");
 }

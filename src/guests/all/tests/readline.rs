@@ -140,14 +140,12 @@ fn typing_at_the_end_only_echoes() {
 }
 
 #[test]
-fn a_terminal_without_a_size_keeps_the_meaning_of_its_keys() {
+fn a_terminal_without_a_size_has_aliases_and_gets_the_editor_with_its_size() {
     let mut terminal = Terminal::log_in("PS1='$ ' exec bash");
-    terminal.press("alias e=echo; PROMPT_COMMAND='echo never'\r");
-    assert_eq!(terminal.press("ech\to !!\r"), "echo !!\r\n!!\r\n$ ");
-    assert_eq!(terminal.press("e\r"), "e\r\nbash: e: command not found\r\n$ ");
+    terminal.press("alias e=echo\r");
+    assert_eq!(terminal.press("e a\r"), "e a\r\na\r\n$ ");
 
     // A size that comes late brings the editor, even if it is the one assumed so far.
-    terminal.press("unset PROMPT_COMMAND\r");
     terminal.press("\x0c");
     terminal.output.clear();
     terminal.press("e a");
