@@ -41,6 +41,7 @@
 //! | `machine/` | [`machine`] | the computer under the kubelet: kernel, files, images, container runtime; it knows no program |
 //! | `components/`: the clients of the API | [`scheduler`] [`controllers`] [`kubelet`] [`network`] [`storage`] [`monitoring`] | one file per plugin, controller, duty; they never import each other |
 //! | | [`kubectl`] | the kubectl verbs, as resumable programs |
+//! | | `host` | what a node has besides its kubelet: systemd, the journal, apt, kubeadm; it knows the cluster only as a `Link` |
 //! | `guests/`: what runs on a machine | `shell`, `tools`, `sql`, `web` and others | each program is a [`Guest`](machine::guest::Guest) |
 //! | | `helm`, `kubectl` | helm, which waits as a kubectl verb does; and the processes of both, with their files, streams and channel to the API |
 //! | | `all` | the [`Registry`](machine::guest::Registry) in which the kernel finds them. Only this crate and `web/` depend on it: they [link](podlab_guests::link) it |
@@ -68,6 +69,7 @@
 //! | a tool of containers, like `ls` | a file in `guests/tools/` with a function, or with a [`Guest`](machine::guest::Guest) if it takes time; a filter like `rev` goes into `guests/tools/filters/` | the table in `guests/tools/table.rs`, which also says which images have it; its options in `assets/tools.txt` |
 //! | a server with code of its own, like nginx | a file in `guests/web/` or `guests/apps/` with a [`Guest`](machine::guest::Guest) | [`BuiltinKind`](machine::image::spec::BuiltinKind), `start_builtin` in `guests/all/lib.rs` |
 //! | a kubectl verb | a file in `components/kubectl/cmd/` with its flags as a struct | the table in `commands/table.rs` beside it; an example and its flags in `assets/kubectl-help.txt` |
+//! | a tool that administers a node, like `systemctl` | a file in `components/host/`; a `Request` in its `link.rs` for what only the cluster can do | `Tool` in `protocol.rs` and `begin_round` in `run.rs` beside it; the table in `guests/admin/lib.rs` |
 //! | a controller | a file in [`controllers`] with a [`Controller`](client::Controller) | [`controllers::all`] |
 //! | a scheduler plugin | a file in [`scheduler::plugins`] with a [`Plugin`](scheduler::framework::Plugin) | [`scheduler::plugins::default_set`], or [`optional_set`](scheduler::plugins::optional_set) if profiles have to ask for it |
 //! | what the API server knows of a kind | a file in `api/apiserver/registry/` with a `Strategy` | the list in its `mod.rs`; columns in [`printers::table`] |

@@ -4,8 +4,11 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use podlab_model::{Kind, Object, yaml};
+use podlab_host::kubeadm::setup::objects;
+use podlab_model::Object;
 use podlab_network::CLUSTER_DOMAIN;
+
+pub(crate) use objects::parse_manifest;
 
 /// Rancher's local-path-provisioner, with its StorageClass.
 pub(crate) const LOCAL_PATH: &str = include_str!("../../assets/addons/local-path.yaml");
@@ -97,10 +100,10 @@ impl Addon {
                 include_str!("../../assets/addons/heapster-standalone.yaml")
             }
             Self::FlowControl => podlab_apiserver::flow_control::DEFAULT_OBJECTS,
-            Self::CoreDns => include_str!("../../assets/addons/coredns.yaml"),
+            Self::CoreDns => objects::CORE_DNS,
             Self::SkyDns => include_str!("../../assets/addons/skydns.yaml"),
             Self::NodeLocalDns => include_str!("../../assets/addons/node-local-dns.yaml"),
-            Self::KubeProxy => include_str!("../../assets/addons/kube-proxy.yaml"),
+            Self::KubeProxy => objects::KUBE_PROXY,
             Self::Prometheus => include_str!("../../assets/addons/prometheus.yaml"),
             Self::Metallb => include_str!("../../assets/addons/metallb.yaml"),
             Self::IngressNginx => include_str!("../../assets/addons/ingress-nginx.yaml"),
@@ -122,18 +125,6 @@ impl Addon {
     pub fn objects(self, domain: &str) -> Vec<Object> {
         parse_manifest(&self.manifest().replace(CLUSTER_DOMAIN, domain))
     }
-}
-
-/// Parses a bundled manifest, skipping invalid documents.
-pub(crate) fn parse_manifest(manifest: &str) -> Vec<Object> {
-    let documents = yaml::read("addon.yaml", manifest).unwrap_or_default();
-    documents
-        .into_iter()
-        .filter_map(|yaml::Document { value, .. }| {
-            let kind = Kind::from_gvk(value["apiVersion"].as_str()?, value["kind"].as_str()?)?;
-            Object::from_value(kind, value, &mut Vec::new()).ok()
-        })
-        .collect()
 }
 
 #[cfg(test)]

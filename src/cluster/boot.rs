@@ -7,8 +7,10 @@ use std::sync::Arc;
 use podlab_apiserver::{ApiServer, User};
 use podlab_client::{EffectBuffer, Identity};
 use podlab_engine::trace::Recording;
-use podlab_engine::{Agenda, CauseId, Seed, SimDuration, SimTime, Trace};
+use podlab_engine::{Agenda, CauseId, Seed, SimDuration, SimTime, SortedMap, Trace};
 use podlab_etcd::{Member, MemberId, Settings, Store};
+use podlab_host::manifests::Manifest;
+use podlab_host::state::Hosts;
 use podlab_kubelet::{Kubelet, KubeletConfig, NodeNetwork};
 use podlab_machine::{Catalogue, Machine, fs};
 use podlab_model::jwt::Key;
@@ -17,18 +19,15 @@ use podlab_scheduler::Scheduler;
 
 use crate::actor::{Actor, ActorId, Role};
 use crate::control_plane::ControlPlane;
+use crate::control_plane::installation::Installation;
 use crate::control_plane::launch::Controllers;
 use crate::control_plane::manager::new_manager;
-use crate::control_plane::manifests::{Installation, Manifest};
 use crate::control_plane::node::ControlPlaneNode;
 use crate::control_plane::server_files::AuditSink;
 use crate::control_plane::standard_objects;
 use crate::control_plane::static_pods::StaticPods;
 use crate::external::ExternalClients;
 use crate::fast_start::FastStart;
-use crate::host::Hosts;
-use crate::host::kubeadm::setup::Installer;
-use crate::host::kubeadm::setup::pod_network::Subnet;
 use crate::host::sshd;
 use crate::host::sshd::SshServers;
 use crate::index::{ControlPlaneIndex, IndexVec};
@@ -80,6 +79,7 @@ impl Cluster {
             catalogue
         };
 
+        let hosts = Hosts::new(spec.blueprint(), seed);
         let mut cluster = Self {
             now: spec.start_time(),
             agenda: Agenda::new(),
@@ -89,9 +89,9 @@ impl Cluster {
             control_plane: ControlPlane::new(&spec),
             nodes: Nodes::default(),
             hall: None,
-            pki: Pki::new(spec.control_planes as usize, spec.start_time()),
-            hosts: Hosts::default(),
-            installer: Installer::default(),
+            pki: Pki::new(spec.control_planes as usize, spec.start_time(), &hosts.authority),
+            hosts,
+            tools: SortedMap::new(),
             sshd: SshServers::default(),
             networking: Networking::new(&spec, seed),
             loads: LoadClients::new(&spec.dns.domain),
@@ -168,7 +168,7 @@ impl Cluster {
             ..Settings::default()
         };
         let key = signing_key(&self.spec, self.seed);
-        let pods = Some(Subnet::of(&self.spec));
+        let pods = Some(self.spec.pod_subnet());
 
         for (index, name) in names.iter().enumerate() {
             let scheduler = self.add_leader_elected_actor(
@@ -449,7 +449,7 @@ impl Cluster {
 
         if let Role::Kubelet(node) = role
             && incarnation == 0
-            && !self.is_as_kubeadm_left_it(node)
+            && !self.hosts.is_as_kubeadm_left_it(self.nodes[node].view())
         {
             return self.boot_services(node);
         }
@@ -468,7 +468,7 @@ impl Cluster {
                     host.scheduler.1 = new_scheduler(config.or(self.spec.scheduler.as_ref()));
                 }
                 Role::ControllerManager(control_plane) => {
-                    let pods = self.pod_subnet_of(control_plane);
+                    let pods = self.control_plane[control_plane].pod_subnet();
                     let host = &mut self.control_plane[control_plane];
                     host.manager.1 =
                         new_manager(&self.spec, self.seed, &host.static_pods.controllers, pods);

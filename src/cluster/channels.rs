@@ -3,10 +3,10 @@
 //! The type of a message says which part it is for.
 
 use podlab_engine::CauseId;
+use podlab_host::protocol::ToHost;
 use podlab_kubectl::connection::ToServer;
 use podlab_machine::Machine;
 use podlab_machine::cri::{ChannelId, Message, SandboxId};
-use podlab_machine::data::kubeadm::ToKubeadm;
 use podlab_machine::data::ssh::ToSshServer;
 
 use crate::index::NodeIndex;
@@ -39,15 +39,16 @@ impl Cluster {
             && !self.serve_task_host(peer, message)
         {
             self.on_ssh_message(peer, message.clone(), cause);
-        } else if let Some(message) = message.get::<ToKubeadm>() {
-            self.on_kubeadm_message(peer, message.clone(), cause);
+        } else if let Some(message) = message.get::<ToHost>() {
+            self.on_tool_message(peer, message.clone(), cause);
         }
     }
 
     /// The process has closed its channel, or has exited.
     pub(crate) fn on_channel_closed(&mut self, peer: Peer) {
         self.close_api_connection(peer);
-        self.close_kubeadm(peer);
+        // What an interrupted tool has done stays as it is.
+        self.tools.remove(&peer);
         self.close_word_call(peer);
         self.close_docker_client(peer);
         self.hang_up_ssh_session(peer);

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use podlab_host::kubelet::parse_taint;
 use podlab_kubelet::KubeletConfiguration;
 use podlab_model::quantity::Quantity;
 
@@ -107,17 +108,4 @@ fn is_valid_name(name: &str) -> bool {
     (1..=200).contains(&name.len())
         && !name.starts_with('-')
         && name.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.'))
-}
-
-/// Parses `key=value:Effect` or `key:Effect`.
-#[must_use]
-pub fn parse_taint(text: &str) -> Option<(String, Option<String>, String)> {
-    let (rest, effect) = text.rsplit_once(':')?;
-    if !matches!(effect, "NoSchedule" | "PreferNoSchedule" | "NoExecute") || rest.is_empty() {
-        return None;
-    }
-    Some(match rest.split_once('=') {
-        Some((key, value)) => (key.to_owned(), Some(value.to_owned()), effect.to_owned()),
-        None => (rest.to_owned(), None, effect.to_owned()),
-    })
 }

@@ -7,13 +7,13 @@ use std::sync::Arc;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use podlab_host::apt;
 use podlab_machine::fs::{Directory, File, Node, path};
 use podlab_model::Object;
 use podlab_network::Plugin;
 
 use crate::addon::{self, Addon};
 use crate::control_plane::balancer;
-use crate::host::apt;
 use crate::index::{ControlPlaneIndex, NodeIndex};
 use crate::networking::connection_path::API_PORT;
 use crate::spec::{ClusterSpec, NetworkSpec, NodePool, SpecError};

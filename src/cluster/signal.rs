@@ -5,9 +5,9 @@ use podlab_apiserver::{CallId, Inbound, Stored};
 use podlab_client::Incoming;
 use podlab_engine::CauseId;
 use podlab_etcd::{MemberId, Message};
+use podlab_host::systemd::Unit;
 
 use crate::actor::ActorId;
-use crate::host::systemd::Unit;
 use crate::index::{ControlPlaneIndex, EtcdIndex, HeapsterIndex, NodeIndex, PrometheusIndex};
 use crate::input::Input;
 use crate::networking::hop::Hop;

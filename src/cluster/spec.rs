@@ -18,11 +18,12 @@ use podlab_storage::DiskSpec;
 use crate::addon::Addon;
 use crate::control_plane::server_options::ApiServerSpec;
 use crate::hall::HallSpec;
-pub use crate::host::kubeadm::setup::Setup;
+pub use crate::host::setup::Setup;
 use crate::internet::Download;
-pub use crate::node_pool::{NodePool, parse_taint};
+pub use crate::node_pool::NodePool;
 use crate::profile::{self, Profile};
 use crate::users::UserSpec;
+pub use podlab_host::kubelet::parse_taint;
 
 /// The machines of a cluster and how it is set up.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]

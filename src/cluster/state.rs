@@ -3,16 +3,17 @@
 use std::sync::Arc;
 
 use podlab_client::Incoming;
-use podlab_engine::{Agenda, CauseId, Seed, SimDuration, SimTime, Trace};
+use podlab_engine::{Agenda, CauseId, Seed, SimDuration, SimTime, SortedMap, Trace};
+use podlab_host::state::Hosts;
 
 use crate::actor::{ActorId, Actors};
+use crate::channels::Peer;
 use crate::control_plane::ControlPlane;
 use crate::external::ExternalClients;
 use crate::fast_start::FastStart;
 use crate::hall::Hall;
-use crate::host::Hosts;
-use crate::host::kubeadm::setup::Installer;
 use crate::host::sshd::SshServers;
+use crate::host::tools::RunningTool;
 use crate::kubectl::Kubectl;
 use crate::limits::Limits;
 use crate::monitoring::Monitoring;
@@ -47,7 +48,7 @@ pub struct Cluster {
     pub(crate) hall: Option<Box<Hall>>,
     pub(crate) pki: Pki,
     pub(crate) hosts: Hosts,
-    pub(crate) installer: Installer,
+    pub(crate) tools: SortedMap<Peer, RunningTool>,
     pub(crate) sshd: SshServers,
     pub(crate) networking: Networking,
     pub(crate) loads: LoadClients,

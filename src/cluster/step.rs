@@ -2,6 +2,7 @@
 
 use podlab_client::{Component, Ctx, Incoming, Timer};
 use podlab_engine::{CauseId, SimDuration, SimTime};
+use podlab_host::services;
 use podlab_kubelet::StreamInput;
 
 use crate::actor::{ActorId, Role};
@@ -41,7 +42,9 @@ impl Cluster {
             ),
             Signal::WatchBatch { actor, call_id } => self.on_watch_batch(actor, call_id),
             Signal::Start { actor, incarnation } => self.on_start(actor, incarnation),
-            Signal::ServiceRestart { node, unit } => self.on_service_restart(node, unit),
+            Signal::ServiceRestart { node, unit } => {
+                services::on_restart_due(&mut self.host_link(node, CauseId::NONE), unit)
+            }
             Signal::MachineWake(node_index) => self.on_machine_wake(node_index),
             Signal::WorkstationWake => self.on_workstation_wake(),
             Signal::Hop(hop) => self.on_hop(*hop),

@@ -16,8 +16,7 @@ use podlab_model::rbac::{ClusterRoleBinding, RoleBinding, RoleRef, Subject};
 
 use crate::spec::{ClusterSpec, SpecError};
 
-/// The group of `admin.conf`. Source: kubeadm's `ClusterAdminsGroupAndClusterRoleBinding`.
-pub(crate) const CLUSTER_ADMINS: &str = "kubeadm:cluster-admins";
+pub(crate) use podlab_host::kubeadm::setup::objects::CLUSTER_ADMINS;
 
 /// A user with a client certificate, or else with a token or a password.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]

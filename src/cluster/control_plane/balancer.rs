@@ -8,17 +8,11 @@
 //! **Not modelled.** The five seconds (`timeout connect`) until HAProxy gives up on a machine that
 //! does not answer at all.
 
-use std::net::{IpAddr, Ipv4Addr};
-
 use podlab_engine::SimDuration;
 
 use crate::index::ControlPlaneIndex;
 
-pub(crate) const NAME: &str = "balancer";
-/// The address before those of the control-plane nodes.
-pub(crate) const ADDRESS: IpAddr = IpAddr::V4(Ipv4Addr::new(10, 0, 0, 10));
-/// The `server` of the cluster's kubeconfigs.
-pub(crate) const URL: &str = "https://balancer:6443";
+pub(crate) use podlab_host::balancer::{ADDRESS, NAME, URL};
 
 /// Time between two checks. Source: HAProxy's default `inter 2s`.
 pub(crate) const CHECK_PERIOD: SimDuration = SimDuration::from_secs(2);

@@ -15,8 +15,7 @@ use crate::index::ControlPlaneIndex;
 use crate::nodes::node::ClusterNode;
 use crate::spec::ClusterSpec;
 
-/// kubeadm's default.
-pub(crate) const DATA_DIR: &str = "/var/lib/etcd";
+pub(crate) use podlab_host::manifests::DATA_DIR;
 
 /// Why etcd does not start with its flags and data directory.
 #[derive(Debug, thiserror::Error)]

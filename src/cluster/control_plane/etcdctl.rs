@@ -10,6 +10,7 @@ use podlab_etcd::{
     AdminResponse, Alarm, Change, Effect, EtcdError, KeyRange, Member, MemberId, RequestId,
     Revision, Store,
 };
+use podlab_host::manifests::ETCD_TAG;
 use podlab_machine::cri::{HttpResponse, OutgoingResult};
 use podlab_machine::data::etcd::{
     Call, Entry, EtcdReply, EtcdRequest, EtcdResponse, Header, MemberStatus, Snapshot,
@@ -19,7 +20,6 @@ use podlab_model::Kind;
 use super::etcd_data::Disks;
 use super::etcd_membership::{Members, cluster_id};
 use super::node::ControlPlaneNode;
-use crate::control_plane::manifests::ETCD_TAG;
 use crate::index::ControlPlaneIndex;
 use crate::networking::fabric::Fabric;
 use crate::networking::hop::Origin;

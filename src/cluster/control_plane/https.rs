@@ -25,15 +25,6 @@ use crate::pki::files::serving_names;
 use crate::pki::{self, Pki};
 use crate::state::Cluster;
 
-/// Names that the certificate of every API server has. Source: kubeadm,
-/// `cmd/kubeadm/app/util/pkiutil/pki_helpers.go`.
-pub(crate) const CERTIFICATE_NAMES: [&str; 5] = [
-    "kubernetes",
-    "kubernetes.default",
-    "kubernetes.default.svc",
-    "kubernetes.default.svc.cluster.local",
-    "10.96.0.1",
-];
 const TEXT: &str = "text/plain; charset=utf-8";
 
 /// The requests that programs in the cluster have sent to the API servers.

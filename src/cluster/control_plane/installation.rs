@@ -1,27 +1,93 @@
 //! What `kubeadm init`, `join` and `reset` do to the control plane: a new etcd with its first
 //! objects, members that come and go, and a machine that has none of it.
 
-use std::sync::Arc;
-
 use podlab_apiserver::{Body, Request, Verb};
 use podlab_engine::CauseId;
-use podlab_etcd::MemberId;
+use podlab_host::link::EtcdMember;
+use podlab_host::manifests::{Manifest, Manifests};
 use podlab_machine::data::etcd::Call;
-use podlab_model::Object;
+use podlab_model::version::Version;
+use podlab_model::{Object, ObjectKey};
 
 use super::bootstrap::Bootstrap;
 use super::etcd_data;
+use super::etcd_membership::EtcdSummary;
 use super::static_pods::COMPONENTS;
-use super::{Etcd, first_objects, standard_objects};
-use crate::actor::{ActorId, Role};
+use super::transport::Transport;
+use super::{ControlPlane, Etcd, first_objects, standard_objects};
+use crate::actor::{ActorId, Actors, Role};
+use crate::fault::ComponentName;
 use crate::index::ControlPlaneIndex;
+use crate::networking::fabric::Fabric;
+use crate::spec::ClusterSpec;
 use crate::state::Cluster;
 
-/// A machine's place among the members of etcd.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Seat {
-    pub(crate) id: MemberId,
-    pub(crate) is_voter: bool,
+/// What kubeadm knows when it writes the manifests of a machine.
+#[derive(Clone, Copy)]
+pub(crate) struct Installation<'a> {
+    pub(crate) host: ControlPlaneIndex,
+    pub(crate) version: Version,
+    pub(crate) spec: &'a ClusterSpec,
+}
+
+impl Installation<'_> {
+    pub(crate) fn manifests(self) -> Vec<Manifest> {
+        COMPONENTS.map(|component| self.manifest(component)).into()
+    }
+
+    pub(crate) fn manifest(self, component: ComponentName) -> Manifest {
+        let blueprint = &self.spec.blueprint();
+        Manifests { host: self.host.0, version: self.version, blueprint }.of(component)
+    }
+
+    pub(super) fn default_flags(self, component: ComponentName) -> Vec<String> {
+        let blueprint = &self.spec.blueprint();
+        Manifests { host: self.host.0, version: self.version, blueprint }.default_flags(component)
+    }
+}
+
+impl ControlPlane {
+    /// The next etcd that starts without data on this machine begins a new cluster.
+    pub(crate) fn allow_new_etcd(&mut self, host: ControlPlaneIndex) {
+        self.etcd_disks.founder = Some(host);
+    }
+
+    /// The members of a summary as the machine `from` finds them.
+    pub(crate) fn etcd_members(
+        &self,
+        summary: &EtcdSummary,
+        from: &str,
+        fabric: &Fabric,
+    ) -> Vec<EtcdMember> {
+        let members = summary.configuration.members().map(|id| EtcdMember {
+            id: id.0,
+            address: self.etcd_peers.get(id).address.clone(),
+            is_voter: summary.configuration.is_voter(id),
+            is_reachable: self.nodes.iter().any(|host| {
+                host.etcd.id() == id && host.is_etcd_running() && fabric.can_reach(from, &host.name)
+            }),
+        });
+        members.collect()
+    }
+}
+
+impl Transport<'_> {
+    pub(crate) fn update_as_api_server(&mut self, object: Object) {
+        self.send_as_api_server(Verb::Update, &object.key(), Body::Object(object));
+    }
+
+    /// Nobody waits for the answer.
+    pub(crate) fn send_as_api_server(&mut self, verb: Verb, key: &ObjectKey, body: Body) {
+        let id = hooks_actor(self.actors);
+        let identity = &self.actors[id].identity;
+        let request =
+            Request::new(&identity.user, &identity.agent, verb, key.kind, &*key.namespace);
+        self.send_as(id, CauseId::NONE, request.named(&*key.name).body(body));
+    }
+}
+
+fn hooks_actor(actors: &Actors) -> ActorId {
+    actors.position(|actor| actor.role == Role::Bootstrap).expect("every cluster has it")
 }
 
 impl Cluster {
@@ -48,11 +114,6 @@ impl Cluster {
         }
     }
 
-    /// The next etcd that starts without data on this machine begins a new cluster.
-    pub(crate) fn allow_new_etcd(&mut self, host: ControlPlaneIndex) {
-        self.control_plane.etcd_disks.founder = Some(host);
-    }
-
     /// Runs periodically. The first API server of a new cluster creates the first objects, and what
     /// all machines share begins to watch.
     pub(super) fn complete_new_cluster(&mut self) {
@@ -65,7 +126,7 @@ impl Cluster {
         let servers = vec![self.control_plane[host].address];
         self.control_plane.bootstrap = Bootstrap::new(servers, first_objects(&self.spec));
         standard_objects::install_flow_control(self);
-        let hooks = self.hooks_actor();
+        let hooks = hooks_actor(&self.actors);
         self.transport().stop_actor(hooks);
 
         for id in self.actors.indices() {
@@ -77,58 +138,12 @@ impl Cluster {
         }
     }
 
-    fn hooks_actor(&self) -> ActorId {
-        self.actors.position(|actor| actor.role == Role::Bootstrap).expect("every cluster has it")
-    }
-
-    pub(crate) fn write_as_api_server(&mut self, verb: Verb, object: Object) {
-        let id = self.hooks_actor();
-        if verb == Verb::Create {
-            // This one is tried until it succeeds.
-            let mut ctx = self.actors[id].context(self.now, CauseId::NONE, &mut self.trace);
-            self.control_plane.bootstrap.create(object, &mut ctx);
-            return self.transport().apply_effects(id);
-        }
-
-        let identity = &self.actors[id].identity;
-        let request =
-            Request::new(&identity.user, &identity.agent, verb, object.kind(), object.namespace());
-        self.send_as_api_server(request.named(object.name()).body(Body::Object(object)));
-    }
-
-    /// Nobody waits for the answer.
-    pub(crate) fn send_as_api_server(&mut self, mut request: Request) {
-        let id = self.hooks_actor();
-        request.user = Arc::clone(&self.actors[id].identity.user);
-        request.agent = Arc::clone(&self.actors[id].identity.agent);
-        self.transport().send_as(id, CauseId::NONE, request);
-    }
-
-    /// The member that has this machine's address, whether it has started or not.
-    pub(crate) fn etcd_seat_of(&self, host: ControlPlaneIndex) -> Option<Seat> {
-        let address = self.control_plane[host].address.to_string();
-        let configuration = self.etcd_summary().configuration;
-        let peers = &self.control_plane.etcd_peers;
-        let id = configuration.members().find(|id| peers.get(*id).address == address)?;
-        Some(Seat { id, is_voter: configuration.is_voter(id) })
-    }
-
-    /// The value of etcd's `--initial-cluster` for a member that has been added.
-    pub(crate) fn etcd_initial_cluster(&self) -> String {
-        let hosts = self.control_plane.nodes.iter_enumerated();
-        let members = hosts.filter(|(index, _)| self.etcd_seat_of(*index).is_some());
-        let entries =
-            members.map(|(_, host)| format!("{}=https://{}:2380", host.name, host.address));
-        entries.collect::<Vec<_>>().join(",")
-    }
-
-    /// The address of a voter that does not answer this machine.
-    pub(crate) fn silent_etcd_voter(&mut self, from: ControlPlaneIndex) -> Option<String> {
-        let configuration = self.etcd_summary().configuration;
-        let Etcd { members, .. } = self.control_plane.etcd(&self.networking.fabric);
-        let silent =
-            configuration.voters.iter().find(|id| members.reachable(from, **id).is_none())?;
-        Some(members.peers.get(*silent).address.clone())
+    /// The request is tried until it succeeds.
+    pub(crate) fn create_as_api_server(&mut self, object: Object) {
+        let id = hooks_actor(&self.actors);
+        let mut ctx = self.actors[id].context(self.now, CauseId::NONE, &mut self.trace);
+        self.control_plane.bootstrap.create(object, &mut ctx);
+        self.transport().apply_effects(id);
     }
 
     /// Proposes a change to etcd's leader, and does not wait for it.

@@ -3,13 +3,13 @@
 use podlab_controllers::certificate_signing::{CertificateApprover, CertificateSigner};
 use podlab_controllers::{BootstrapSigner, ControllerManager, TokenCleaner};
 use podlab_engine::Seed;
+use podlab_host::subnet::Subnet;
 use podlab_model::time::EPOCH_UNIX_SECONDS;
 use podlab_storage::attach_detach::AttachDetach;
 use podlab_x509::kubeadm::Authority;
 
 use super::launch::Controllers;
 use crate::boot::{manager_options, signing_key};
-use crate::host::kubeadm::setup::pod_network::Subnet;
 use crate::spec::ClusterSpec;
 
 /// A manager with the `wanted` controllers. Nodes get their Pod addresses from `pods`, if any.

@@ -2,7 +2,7 @@
 //! requests.
 //!
 //! Reading order:
-//! 1. `node`, `bootstrap` with `standard_objects`. A component starts by its `manifests`:
+//! 1. `node`, `bootstrap` with `standard_objects`. A component starts by its manifest:
 //!    `static_pod` reads one, `launch` checks it, `static_pods` keeps the result, and `process_link`
 //!    starts and stops the component.
 //!    `server_files` and `audit_log` are what a running API server reads and writes on its machine.
@@ -25,10 +25,9 @@ mod etcdctl;
 mod exchange;
 mod health;
 pub(crate) mod https;
-mod installation;
+pub(crate) mod installation;
 pub(crate) mod launch;
 pub(crate) mod manager;
-pub(crate) mod manifests;
 pub(crate) mod node;
 pub(crate) mod open_requests;
 pub(crate) mod problem;

@@ -8,12 +8,13 @@ use podlab_apiserver::{ApiServer, Stored};
 use podlab_controllers::ControllerManager;
 use podlab_engine::SimTime;
 use podlab_etcd::Member;
+use podlab_host::subnet::{NODE_LENGTH, Subnet};
 use podlab_model::version::Version;
 use podlab_scheduler::Scheduler;
 
 use crate::actor::{ActorId, Actors};
+use crate::control_plane::installation::Installation;
 use crate::control_plane::launch::failure::Blame;
-use crate::control_plane::manifests::Installation;
 use crate::control_plane::server_files::AuditSink;
 use crate::control_plane::static_pods::StaticPods;
 use crate::fault::ComponentName;
@@ -91,6 +92,14 @@ impl ControlPlaneNode {
         let index = spec.control_plane_names().position(|name| name == *self.name);
         let host = ControlPlaneIndex(index.expect("the machines are those of the specification"));
         Installation { host, version: self.server_version(), spec }
+    }
+
+    /// The range that the controller manager divides among the nodes; `None` if it leaves that to
+    /// the network plugin.
+    pub(crate) fn pod_subnet(&self) -> Option<Subnet> {
+        let pod = self.static_pods.pod(ComponentName::KubeControllerManager)?.ok()?;
+        pod.flag("allocate-node-cidrs").filter(|value| *value != "false")?;
+        Subnet::parse(pod.flag("cluster-cidr")?).filter(|subnet| subnet.length <= NODE_LENGTH)
     }
 
     /// The actor of the scheduler or the controller manager, which alone are clients of the API.

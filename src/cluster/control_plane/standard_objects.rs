@@ -3,11 +3,11 @@
 
 use std::sync::Arc;
 
-use podlab_apiserver::{Verb, flow_control};
+use podlab_apiserver::flow_control;
+use podlab_host::kubeadm::setup::{bare, objects};
 use podlab_model::{Kind, Object, ObjectKey};
 
 use crate::addon::Addon;
-use crate::host::kubeadm::setup::objects;
 use crate::state::Cluster;
 
 /// For a cluster that is being booted.
@@ -22,8 +22,9 @@ pub(crate) fn install(cluster: &mut Cluster) {
     let administrators = Object::from_value(kind, objects::administrators(), &mut Vec::new());
     let mut all = vec![administrators.expect("podlab has written it")];
     // The others are there for the kubelets, and are made from the settings of the first one.
-    if !cluster.nodes.is_empty() {
-        all.extend(cluster.kubeadm_objects());
+    if let Some(first) = cluster.nodes.first() {
+        let version = cluster.control_plane.version;
+        all.extend(bare::kubeadm_objects(&cluster.hosts, first.view(), version));
     }
     cluster.control_plane.bootstrap.install(all, cluster.seed);
 }
@@ -53,5 +54,5 @@ pub(super) fn upload_new_version(cluster: &mut Cluster) {
             *text = text.replace(line, &format!("{FIELD}{version}"));
         }
     }
-    cluster.write_as_api_server(Verb::Update, Object::ConfigMap(map));
+    cluster.transport().update_as_api_server(Object::ConfigMap(map));
 }

@@ -4,22 +4,17 @@
 use std::sync::Arc;
 
 use podlab_engine::{SortedMap, SortedSet};
+use podlab_host::manifests::manifest_file;
 use podlab_kubelet::static_pods::manifests;
 use podlab_model::version::Version;
 
+use super::installation::Installation;
 use super::launch::Controllers;
 use super::launch::failure::Failure;
-use super::manifests::{Installation, manifest_file};
 use super::static_pod::StaticPod;
 use crate::fault::ComponentName;
 
-/// The components that run as static Pods.
-pub(crate) const COMPONENTS: [ComponentName; 4] = [
-    ComponentName::Etcd,
-    ComponentName::KubeApiserver,
-    ComponentName::KubeControllerManager,
-    ComponentName::KubeScheduler,
-];
+pub(crate) use podlab_host::component::COMPONENTS;
 
 #[derive(Clone, Debug)]
 pub(crate) struct StaticPods {
@@ -75,7 +70,7 @@ impl StaticPods {
         self.versions[&component]
     }
 
-    pub(super) fn versions(&self) -> impl Iterator<Item = (ComponentName, Version)> {
+    pub(crate) fn versions(&self) -> impl Iterator<Item = (ComponentName, Version)> {
         self.versions.iter().map(|(component, version)| (*component, *version))
     }
 

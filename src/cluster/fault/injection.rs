@@ -3,13 +3,14 @@
 use std::sync::Arc;
 
 use podlab_engine::{CauseId, SimDuration};
+use podlab_host::services;
+use podlab_host::systemd::Unit;
 use podlab_kubelet::Kubelet;
 use podlab_machine::Signal as UnixSignal;
 use podlab_machine::cri::{ContainerState, RegistryState};
 
 use super::api_fault;
 use crate::fault::{ComponentName, Fault, FaultError};
-use crate::host::systemd::Unit;
 use crate::index::{ControlPlaneIndex, NodeIndex};
 use crate::nodes::Nodes;
 use crate::state::Cluster;
@@ -375,7 +376,7 @@ impl Cluster {
     /// machine; the others are static Pods.
     pub(crate) fn stop_component(&mut self, component: ComponentName, host: &str, cause: CauseId) {
         match (unit_of(component), self.find_control_plane_node(host), self.nodes.find(host)) {
-            (Some(unit), _, Some(node)) => self.stop_service(node, unit, cause),
+            (Some(unit), _, Some(node)) => services::stop(&mut self.host_link(node, cause), unit),
             (Some(_), ..) | (_, Err(_), _) => {}
             (_, Ok(control_plane), _) => {
                 // The kubelet would restart a static Pod, so its manifest is taken away too.
@@ -387,9 +388,11 @@ impl Cluster {
 
     pub(crate) fn start_component(&mut self, component: ComponentName, host: &str) {
         match (unit_of(component), self.find_control_plane_node(host), self.nodes.find(host)) {
-            (Some(unit), _, Some(node)) if unit.exists_on(&self.nodes[node]) => {
+            (Some(unit), _, Some(node))
+                if services::exists(&self.host_link(node, CauseId::NONE), unit) =>
+            {
                 // The journal says why a start has failed.
-                drop(self.start_service(node, unit, CauseId::NONE));
+                drop(services::start(&mut self.host_link(node, CauseId::NONE), unit));
             }
             (Some(Unit::KubeProxy), ..) => self.networking.services.start_proxy(host),
             (Some(_), ..) | (_, Err(_), _) => {}

@@ -10,6 +10,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::hall::Part;
 
+pub use podlab_host::component::ComponentName;
+
 /// A fault to inject, or its repair.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(tag = "kind", rename_all_fields = "camelCase", deny_unknown_fields)]
@@ -218,50 +220,6 @@ pub enum Fault {
         /// Milliseconds per fsync.
         millis: u64,
     },
-}
-
-/// A component that can be stopped.
-#[derive(
-    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
-)]
-#[serde(rename_all = "kebab-case")]
-pub enum ComponentName {
-    /// Stores the cluster's state.
-    Etcd,
-    /// Serves the Kubernetes API.
-    KubeApiserver,
-    /// Assigns Pods to nodes.
-    KubeScheduler,
-    /// Runs the controllers.
-    KubeControllerManager,
-    /// Runs Pods.
-    Kubelet,
-    /// Programs the rules that route Service traffic to endpoints.
-    KubeProxy,
-}
-
-impl ComponentName {
-    pub const ALL: [Self; 6] = [
-        Self::Etcd,
-        Self::KubeApiserver,
-        Self::KubeScheduler,
-        Self::KubeControllerManager,
-        Self::Kubelet,
-        Self::KubeProxy,
-    ];
-
-    /// The process name.
-    #[must_use]
-    pub fn as_str(self) -> &'static str {
-        match self {
-            Self::Etcd => "etcd",
-            Self::KubeApiserver => "kube-apiserver",
-            Self::KubeScheduler => "kube-scheduler",
-            Self::KubeControllerManager => "kube-controller-manager",
-            Self::Kubelet => "kubelet",
-            Self::KubeProxy => "kube-proxy",
-        }
-    }
 }
 
 /// Why a fault cannot be applied.

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use podlab_apiserver::CallId;
 use podlab_client::{Incoming, Timer};
 use podlab_engine::{CauseId, SimDuration, SortedMap};
-use podlab_kubectl::Defaults;
 use podlab_kubectl::connection::{FromServer, RemoteInput, ToServer};
+use podlab_kubectl::{Defaults, Reply};
 use podlab_kubelet::{StreamId, StreamInput};
 use podlab_machine::cri::Message;
 
@@ -155,7 +155,9 @@ impl Cluster {
         }
 
         match self.reply_for(peer, incoming) {
-            Some(reply) if self.is_kubeadm(peer) => self.on_kubeadm_reply(peer, reply),
+            Some(Reply::Response { id, outcome }) if self.tools.contains_key(&peer) => {
+                self.advance_tool(peer, |run, link| run.on_response(id, outcome, link))
+            }
             Some(reply) => self.send_to(peer, Message::new(FromServer::Reply(reply))),
             None => {}
         }

@@ -16,8 +16,8 @@ use crate::networking::Networking;
 use crate::nodes::Nodes;
 use crate::nodes::node::ClusterNode;
 
-/// Where API servers listen. Source: kube-apiserver's default `--secure-port`.
-pub(crate) const API_PORT: u16 = 6_443;
+pub(crate) use podlab_host::balancer::API_PORT;
+
 /// The source address of external clients. Source: RFC 5737, a block for documentation.
 pub(crate) const EXTERNAL_IP: IpAddr = IpAddr::V4(Ipv4Addr::new(203, 0, 113, 7));
 

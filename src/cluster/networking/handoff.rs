@@ -3,12 +3,11 @@
 use podlab_engine::CauseId;
 use podlab_etcd::RequestId;
 use podlab_machine::cri::{HttpRequest, OutgoingId, OutgoingResult, SocketOutcome};
-use podlab_machine::data::host::HostCall;
 
 use super::daemon_ports::DaemonCall;
 use super::hop::Origin;
 use crate::control_plane::https;
-use crate::index::{ControlPlaneIndex, NodeIndex};
+use crate::index::ControlPlaneIndex;
 
 /// What the network cannot finish by itself. It is the last thing that the network does for a
 /// signal, so nothing changes its order by waiting for the link to pass it on.
@@ -26,13 +25,6 @@ pub(super) enum Handoff {
         origin: Origin,
         host: ControlPlaneIndex,
         body: Vec<u8>,
-    },
-    /// A tool such as `kubeadm` acts on its own machine.
-    HostCall {
-        origin: Origin,
-        node: NodeIndex,
-        call: HostCall,
-        cause: CauseId,
     },
     WorkstationResult {
         request: OutgoingId,

@@ -4,16 +4,23 @@
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
+use serde_json::json;
+
+use podlab_apiserver::{Body, PatchType, Verb};
+use podlab_controllers::node_ipam::CidrSet;
 use podlab_engine::CauseId;
+use podlab_host::subnet::NODE_LENGTH;
 use podlab_kubelet::NodeNetwork;
 use podlab_machine::cri::{DnsOutcome, HttpRequest, Outgoing, SocketOutcome};
-use podlab_model::Meta;
+use podlab_model::core::Node;
+use podlab_model::{Kind, Meta, ObjectKey};
 use podlab_network::{CLUSTER_DNS, Load, LoadSpec, Plugin};
 
 use super::connection_path::Sender;
 use super::dispatch::Dispatcher;
 use super::dns::{self, NameServerState, Resolver};
 use super::fabric::MachineNetwork;
+use super::flannel::{self, FlannelProblem, Range};
 use super::handoff::Handoff;
 use super::hop::{Hop, Origin};
 use super::outgoing::Requester;
@@ -21,6 +28,7 @@ use super::request_log::EndedRequest;
 use super::traffic::{Dial, Traffic};
 use super::{load_clients, ping, plugins};
 use crate::actor::Role;
+use crate::boot::manager_options;
 use crate::fault::Fault;
 use crate::index::NodeIndex;
 use crate::kubectl::tunnels;
@@ -161,9 +169,6 @@ impl Cluster {
             }
             Handoff::Daemon(call) => self.on_daemon_call(&call),
             Handoff::Etcd { origin, host, body } => self.on_etcd_call(origin, host, &body),
-            Handoff::HostCall { origin, node, call, cause } => {
-                self.on_host_call(origin, node, &call, cause)
-            }
             Handoff::WorkstationResult { request, result } => {
                 self.on_workstation_result(request, result)
             }
@@ -232,6 +237,48 @@ impl Cluster {
             self.networking.fabric.start_enforcing_policies();
             self.call_actor(actor, cause, None);
         }
+    }
+
+    /// Why flannel's agent on a machine has exited at its last start.
+    #[must_use]
+    pub fn flannel_problem(&self, machine: &str) -> Option<&FlannelProblem> {
+        self.networking.flannel.get(&self.nodes.find(machine)?)
+    }
+
+    /// Lets the agent of a network plugin exit if it lacks something. Returns whether it runs on.
+    fn admit_plugin_agent(&mut self, agent: Placement) -> bool {
+        self.networking.flannel.remove(&agent.node);
+        let node = &self.nodes[agent.node];
+        let object = self.object(&ObjectKey::new(Kind::Node, "", &*node.name));
+        let range = object.and_then(|it| it.get::<Node>()?.spec.as_ref()?.pod_cidr.clone());
+
+        if node.machine.component_of(agent.container) == Some("flannel") {
+            let range = match range {
+                _ if !self.hosts.is_home_made => Range::Fitting,
+                range => range.map_or(Range::Missing, Range::Given),
+            };
+            let Some(problem) = flannel::start(agent, range, &mut self.machines()) else {
+                return true;
+            };
+            self.networking.flannel.insert(agent.node, problem);
+            return false;
+        }
+
+        // The other plugins manage addresses themselves. podlab routes by the ranges of Nodes, so
+        // it writes one there.
+        let mut hosts = self.control_plane.nodes.iter();
+        if self.hosts.has_objects && range.is_none() && hosts.all(|it| it.pod_subnet().is_none()) {
+            let ranges = CidrSet::new(manager_options(&self.spec).cluster_cidr, NODE_LENGTH);
+            let range = ranges.cidr(agent.node.0 as u32);
+            let patch = json!({"spec": {"podCIDR": range, "podCIDRs": [range]}});
+            let key = ObjectKey::new(Kind::Node, "", &*node.name);
+            self.transport().send_as_api_server(
+                Verb::Patch,
+                &key,
+                Body::Patch(PatchType::Merge, patch),
+            );
+        }
+        true
     }
 
     /// Removes, breaks or restores the plugin on a node.

@@ -3,8 +3,9 @@
 //!
 //! Reading order: `fabric` and `connection_path` say where a packet goes, and `traffic` sends it
 //! there, one `hop` at a time. The senders are `outgoing` (with `ping` and `dns`), `load_clients`
-//! and `reverse_proxy`; `dispatch` brings them their results. `addons`, `plugins` and `kube_proxy`
-//! run in Pods. `request_log` is for the screens. `handoff` and `link` connect all that to the cluster.
+//! and `reverse_proxy`; `dispatch` brings them their results. `addons`, `plugins`, `flannel` and
+//! `kube_proxy` run in Pods. `request_log` is for the screens. `handoff` and `link` connect all that
+//! to the cluster.
 
 pub(crate) mod addons;
 pub(crate) mod connection_path;
@@ -12,6 +13,7 @@ mod daemon_ports;
 mod dispatch;
 pub(crate) mod dns;
 pub(crate) mod fabric;
+pub(crate) mod flannel;
 mod handoff;
 pub(crate) mod hop;
 pub(crate) mod kube_proxy;
@@ -33,6 +35,7 @@ use podlab_network::Network;
 use crate::networking::addons::NetworkAddons;
 use crate::networking::dns::BuiltInDns;
 use crate::networking::fabric::{Fabric, Isolation};
+use crate::networking::flannel::FlannelProblems;
 use crate::networking::request_log::RequestLog;
 use crate::spec::ClusterSpec;
 
@@ -46,6 +49,7 @@ pub(crate) struct Networking {
     stale_proxies: SortedSet<Arc<str>>,
     dns: BuiltInDns,
     pub(crate) addons: NetworkAddons,
+    flannel: FlannelProblems,
     requests: RequestLog,
 
     /// Decides endpoint choices and packet loss.
@@ -64,6 +68,7 @@ impl Networking {
             stale_proxies: SortedSet::new(),
             dns: BuiltInDns::new(spec, &KubeletConfig::new("", spec.worker_address(0)).host_dns),
             addons: NetworkAddons::default(),
+            flannel: FlannelProblems::new(),
             requests: RequestLog::default(),
 
             random: seed.stream("traffic"),

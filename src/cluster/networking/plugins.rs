@@ -8,6 +8,7 @@ use std::sync::{Arc, OnceLock};
 use serde_json::Value;
 
 use podlab_engine::SimTime;
+use podlab_host::installation::put;
 use podlab_kubelet::NodeNetwork;
 use podlab_machine::fs::{Directory, File, Node};
 use podlab_machine::runtime::cni;
@@ -17,7 +18,6 @@ use podlab_network::Plugin;
 
 use crate::addon::parse_manifest;
 use crate::fault::Fault;
-use crate::host::installation::put;
 
 /// The agents' component names in the image catalogue.
 pub(crate) const COMPONENTS: [&str; 4] = ["flannel", "calico-node", "weave", "openvswitch"];

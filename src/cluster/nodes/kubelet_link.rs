@@ -53,7 +53,7 @@ impl Cluster {
 
         // A fast start records nothing.
         for line in entry.kubelet.take_log().into_iter().filter(|_| !self.fast_start.is_on) {
-            self.hosts.log_kubelet(entry, self.now, line);
+            self.hosts.log_kubelet(entry.view(), self.now, line);
         }
 
         self.transport().apply_effects(id);

@@ -1,6 +1,6 @@
 //! The machines as other parts use them: whoever gives one work has to wake it.
 
-use podlab_engine::SimTime;
+use podlab_engine::{CauseId, SimTime};
 
 use super::{Nodes, Placement};
 use crate::index::NodeIndex;
@@ -56,6 +56,17 @@ impl<'a> Machines<'a> {
                 self.wake(index);
             }
         }
+    }
+
+    /// Removes the sandboxes of all Pods from a machine, and leaves those of logins.
+    pub(crate) fn remove_pods(&mut self, node: NodeIndex, cause: CauseId) {
+        let now = self.now();
+        let machine = &mut self.nodes[node].machine;
+        let pods = machine.sandboxes().filter(|sandbox| !sandbox.is_login());
+        for sandbox in pods.map(|sandbox| sandbox.id).collect::<Vec<_>>() {
+            machine.remove_sandbox(now, sandbox, cause);
+        }
+        self.wake(node);
     }
 
     /// Writes a line to the log of a component's container.

@@ -4,9 +4,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_engine::SimTime;
+use podlab_host::node::{NodeMut, NodeRef};
 use podlab_kubelet::{Kubelet, KubeletConfig, StreamId};
 use podlab_machine::cri::SocketId;
-use podlab_machine::fs::{File, Node, path};
+use podlab_machine::fs::path;
 use podlab_machine::{ContainerId, Machine};
 use podlab_network::Plugin;
 
@@ -52,24 +53,27 @@ impl ClusterNode {
         system.bridge = plugin.model().bridge;
     }
 
+    pub(crate) fn view(&self) -> NodeRef<'_> {
+        let Self { name, config, machine, is_on, .. } = self;
+        NodeRef { name, config, machine, is_on: *is_on }
+    }
+
+    pub(crate) fn view_mut(&mut self) -> NodeMut<'_> {
+        let Self { name, config, machine, is_on, .. } = self;
+        NodeMut { name, config, machine, is_on: *is_on }
+    }
+
     pub(crate) fn read_file(&self, file: &str) -> Option<String> {
-        match self.machine.host_files().get(&path::parts("/", file))? {
-            Node::File(file) => Some(String::from_utf8_lossy(&file.bytes()).into_owned()),
-            _ => None,
-        }
+        self.view().read_file(file)
+    }
+
+    pub(crate) fn write_file(&mut self, file: &str, text: &str, now: SimTime) {
+        self.view_mut().write_file(file, text, now);
     }
 
     /// The manifest that has the name of this file in the kubelet's `staticPodPath`.
     pub(crate) fn read_manifest(&self, file: &str) -> Option<String> {
         let folder = Some(&*self.config.static_pod_path).filter(|folder| !folder.is_empty())?;
         self.read_file(&path::absolute(folder, path::base_name(file)))
-    }
-
-    /// If the user has put a file in the place of a directory, nothing is written, and the reader
-    /// reports a missing file.
-    pub(crate) fn write_file(&mut self, file: &str, text: &str, now: SimTime) {
-        let mut content = File::new(text, 0o600);
-        content.meta.modified = now;
-        drop(self.machine.host_files_mut().put(&path::parts("/", file), Node::File(content)));
     }
 }

@@ -10,18 +10,14 @@
 //! **Not modelled.** The expiry of the authorities and of the certificates used towards etcd,
 //! kubelets and aggregated APIs; the CertificateSigningRequest of a rotation.
 
-pub(crate) mod files;
-pub(crate) mod kubeconfig;
 mod link;
 pub(crate) mod tls;
-pub(crate) mod x509;
 
 use std::sync::Arc;
 
 use podlab_apiserver::{Status, User};
 use podlab_engine::{SimTime, SortedMap};
 use podlab_machine::cri::Certificate;
-use podlab_machine::fs::File;
 use podlab_model::time;
 
 use crate::actor::{Actor, ActorId, Role};
@@ -32,10 +28,8 @@ use crate::index::ControlPlaneIndex;
 use crate::nodes::Nodes;
 use crate::nodes::node::ClusterNode;
 
-const DAY: i64 = 86_400;
-/// kubeadm's `certificateValidityPeriod`, and the controller manager's
-/// `--cluster-signing-duration`.
-pub(crate) const YEAR: i64 = 365 * DAY;
+pub(crate) use podlab_host::pki::{DAY, YEAR, files, kubeconfig, unix_seconds, x509};
+
 /// What is left of a certificate when the kubelet rotates it. Upstream picks from 10 % to 30 % of
 /// its lifetime.
 const ROTATION_MARGIN: i64 = YEAR / 5;
@@ -60,8 +54,6 @@ pub(crate) struct Pki {
     servers: usize,
     /// The certificate of the cluster's authority, in PEM.
     authority: Arc<[u8]>,
-    /// The same on every machine, which all share its bytes.
-    kubelet_conf: File,
 }
 
 /// A request for which the server or the client has no valid certificate.
@@ -79,20 +71,14 @@ enum Rotation {
     Backdated,
 }
 
-pub(crate) fn unix_seconds(at: SimTime) -> i64 {
-    time::EPOCH_UNIX_SECONDS.saturating_add_unsigned(at.as_secs())
-}
-
 impl Pki {
-    pub(crate) fn new(servers: usize, now: SimTime) -> Self {
-        let authority = x509::to_pem(&files::CA.certificate(unix_seconds(now)));
+    pub(crate) fn new(servers: usize, now: SimTime, authority: &Arc<[u8]>) -> Self {
         Self {
             initial: unix_seconds(now) + YEAR,
             reloaded: SortedMap::new(),
             logged: SortedMap::new(),
             servers,
-            kubelet_conf: File::new(kubeconfig::of_kubelets(authority.as_bytes()), 0o600),
-            authority: authority.as_bytes().into(),
+            authority: Arc::clone(authority),
         }
     }
 
@@ -125,7 +111,7 @@ impl Pki {
 
     /// An API server rereads its certificate whenever the file may have changed.
     pub(crate) fn load_serving(&mut self, server: ControlPlaneIndex, node: &ClusterNode) {
-        if let Some(certificate) = node.read_certificate(files::SERVING) {
+        if let Some(certificate) = node.view().read_certificate(files::SERVING) {
             self.load(Holder::Server(server), Some(&certificate));
         }
     }
@@ -209,10 +195,10 @@ impl Pki {
         if self.expiry(holder) < at || servers.all(|server| self.serving_expiry(server) < at) {
             return false;
         }
-        let Some(old) = node.kubelet_certificate() else { return false };
+        let Some(old) = node.view().kubelet_certificate() else { return false };
 
         let new = files::CA.issue(&old.subject, at);
-        node.write_certificate(files::KUBELET_CURRENT, &new, now);
+        node.view_mut().write_certificate(files::KUBELET_CURRENT, &new, now);
         self.load(holder, Some(&new));
         true
     }
@@ -225,7 +211,7 @@ impl Pki {
         self.logged.clear();
 
         for node in nodes.indices() {
-            nodes[node].backdate_certificates(seconds, now);
+            nodes[node].view_mut().backdate_certificates(seconds, now);
         }
     }
 
@@ -272,13 +258,14 @@ fn certificate_on_disk(
 ) -> Option<(ComponentName, Option<Certificate>)> {
     let node = &nodes[nodes.find(&actor.identity.host)?];
     Some(match actor.role {
-        Role::Kubelet(_) => (ComponentName::Kubelet, node.kubelet_certificate()),
+        Role::Kubelet(_) => (ComponentName::Kubelet, node.view().kubelet_certificate()),
         Role::Scheduler(_) => {
-            (ComponentName::KubeScheduler, node.read_certificate(files::SCHEDULER_CONF))
+            (ComponentName::KubeScheduler, node.view().read_certificate(files::SCHEDULER_CONF))
         }
-        Role::ControllerManager(_) => {
-            (ComponentName::KubeControllerManager, node.read_certificate(files::MANAGER_CONF))
-        }
+        Role::ControllerManager(_) => (
+            ComponentName::KubeControllerManager,
+            node.view().read_certificate(files::MANAGER_CONF),
+        ),
         _ => return None,
     })
 }

@@ -2,13 +2,13 @@
 
 use podlab_apiserver::Status;
 use podlab_engine::SimTime;
+use podlab_host::state::Hosts;
 use podlab_kubelet::log::Line;
 
 use super::{Pki, Rotation};
 use crate::actor::{Actor, Role};
 use crate::control_plane::launch::failure::lease_error;
 use crate::fault::ComponentName;
-use crate::host::Hosts;
 use crate::index::{ControlPlaneIndex, NodeIndex};
 use crate::nodes::Nodes;
 
@@ -40,7 +40,7 @@ impl<'a> Tls<'a> {
     ) -> Result<(), Box<Status>> {
         // Kubelets make requests all the time, so rotation needs no timer.
         if let Role::Kubelet(node) = client.role {
-            if let Some(status) = self.hosts.kubelet_obstacle(&self.nodes[node]) {
+            if let Some(status) = self.hosts.kubelet_obstacle(self.nodes[node].view()) {
                 return Err(Box::new(status.clone()));
             }
             self.rotate_if_due(node, Rotation::Now);
@@ -67,11 +67,11 @@ impl<'a> Tls<'a> {
     pub(super) fn rotate_if_due(&mut self, node: NodeIndex, rotation: Rotation) {
         // After years have been skipped, the backdated certificate may be due again.
         while self.pki.is_rotation_due(self.nodes[node].actor, self.now)
-            && self.hosts.rotates_certificate(&self.nodes[node])
+            && self.hosts.rotates_certificate(self.nodes[node].view())
             && self.pki.rotate(&mut self.nodes[node], rotation, self.now)
         {
             let line = Line::info("transport.go:147", ROTATED);
-            self.hosts.log_kubelet(&self.nodes[node], self.now, line);
+            self.hosts.log_kubelet(self.nodes[node].view(), self.now, line);
         }
     }
 }

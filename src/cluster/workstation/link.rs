@@ -6,9 +6,8 @@ use std::sync::Arc;
 use podlab_apiserver::server::{CauseDetail, CauseVerb};
 use podlab_engine::{Cause, CauseId, SimDuration};
 use podlab_machine::cri::{
-    ConntrackTable, DnsOutcome, HttpResponse, Outgoing, OutgoingId, OutgoingResult, RecordType,
+    ConntrackTable, DnsOutcome, Outgoing, OutgoingId, OutgoingResult, RecordType,
 };
-use podlab_machine::data::host::HostReply;
 use podlab_machine::fs::Errno;
 use podlab_machine::{MachineEvent, MachineEventKind};
 
@@ -163,8 +162,8 @@ impl Cluster {
                 let table = OutgoingResult::Conntrack(ConntrackTable::default());
                 return self.on_workstation_result(request, table);
             }
-            Outgoing::Host(call) => {
-                return self.on_workstation_result(request, no_node(&call.tool));
+            Outgoing::Host(_) => {
+                return self.on_workstation_result(request, OutgoingResult::Refused);
             }
         };
 
@@ -222,11 +221,4 @@ impl Cluster {
         self.workstation_machine_mut().complete_outgoing(now, request, result);
         self.wake_workstation();
     }
-}
-
-/// The answer to `kubeadm`, `systemctl` and the other tools that administer a node.
-fn no_node(tool: &str) -> OutgoingResult {
-    let text = format!("podlab: the workstation is not a node. Run {tool} on one, after ssh NODE.");
-    let body = serde_json::to_vec(&HostReply::failed(1, &text)).expect("plain data is valid JSON");
-    OutgoingResult::Http(HttpResponse::plain(200, Vec::new(), body.into()))
 }

@@ -26,7 +26,7 @@ pub(super) use self::files::read_mounted;
 use self::flags::Flags;
 pub(crate) use self::manager::Controllers;
 use super::balancer;
-use super::manifests::Installation;
+use super::installation::Installation;
 use super::static_pod::StaticPod;
 use crate::fault::ComponentName;
 use crate::index::ControlPlaneIndex;

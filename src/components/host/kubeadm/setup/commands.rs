@@ -1,0 +1,190 @@
+//! Chooses the command of a run by its words, and has the small commands.
+
+use podlab_model::version::Version;
+
+use super::arguments::{self, Arguments};
+use super::configuration::to_yaml;
+use super::fields::{self, INIT};
+use super::workflow::{Action, Attempt, Failure, Workflow};
+use super::{init, join, preflight, reset, shared_keys, token};
+use crate::installation::kubelet_configuration;
+
+struct Command {
+    words: &'static str,
+    /// What may follow the words, as help shows it.
+    operands: &'static str,
+    /// All that the real one has, besides the global ones.
+    flags: &'static str,
+    action: Action,
+}
+
+const IMAGE_FLAGS: &str = "config cri-socket feature-gates image-repository kubernetes-version";
+
+const COMMANDS: [Command; 12] = [
+    Command { words: "init", operands: "", flags: init::FLAGS, action: init::start },
+    Command { words: "join", operands: "[HOST:PORT]", flags: join::FLAGS, action: join::start },
+    Command { words: "reset", operands: "", flags: reset::FLAGS, action: reset::start },
+    Command {
+        words: "token create",
+        operands: "[TOKEN]",
+        flags: token::CREATE_FLAGS,
+        action: token::create,
+    },
+    Command {
+        words: "token delete",
+        operands: "TOKEN...",
+        flags: "dry-run kubeconfig",
+        action: token::delete,
+    },
+    Command { words: "token generate", operands: "", flags: "", action: token::generate },
+    Command {
+        words: "token list",
+        operands: "",
+        flags: "dry-run kubeconfig output",
+        action: token::list,
+    },
+    Command {
+        words: "certs certificate-key",
+        operands: "",
+        flags: "",
+        action: shared_keys::print_new_key,
+    },
+    Command { words: "config images list", operands: "", flags: IMAGE_FLAGS, action: list_images },
+    Command { words: "config images pull", operands: "", flags: IMAGE_FLAGS, action: pull_images },
+    Command {
+        words: "config print init-defaults",
+        operands: "",
+        flags: "component-configs",
+        action: print_init_defaults,
+    },
+    Command {
+        words: "config print join-defaults",
+        operands: "",
+        flags: "",
+        action: print_join_defaults,
+    },
+];
+
+/// Commands of the real kubeadm that begin like those above.
+const NOT_MODELLED: [&str; 6] = [
+    "config migrate",
+    "config print reset-defaults",
+    "config print upgrade-defaults",
+    "config validate",
+    "join phase",
+    "reset phase",
+];
+
+/// The first step of every run.
+pub(super) fn start(workflow: &mut Workflow<'_>) -> Attempt {
+    workflow.run.arguments = Arguments::parse(&workflow.run.launch.args)?;
+    let words = workflow.run.arguments.words.clone();
+    let begins_with = |start: &str| {
+        start.split(' ').eq(words.iter().map(String::as_str).take(start.split(' ').count()))
+    };
+
+    if let Some(name) = NOT_MODELLED.into_iter().find(|name| begins_with(name)) {
+        return Err(Failure::NotModelled(format!("kubeadm {name} is not modelled")));
+    }
+    if begins_with("init phase") {
+        return init::start_phase(workflow, &words[2..]);
+    }
+
+    let Some(command) = COMMANDS.iter().find(|command| begins_with(command.words)) else {
+        let names = COMMANDS.map(|command| command.words.to_owned());
+        return workflow.refuse_incomplete("kubeadm", &words, &names);
+    };
+    if workflow.run.arguments.flags.help {
+        workflow.print_help(&format!("{} {}", command.words, command.operands), command.flags);
+        return Ok(());
+    }
+
+    workflow.run.arguments.check(command.flags)?;
+    match &words[command.words.split(' ').count()..] {
+        [extra, ..] if command.operands.is_empty() => {
+            Err(format!("unknown command {extra:?} for \"kubeadm {}\"", command.words).into())
+        }
+        _ => (command.action)(workflow),
+    }
+}
+
+impl Workflow<'_> {
+    pub(super) fn print_help(&mut self, usage: &str, flags: &str) {
+        self.say(&format!(
+            "Usage:\n  kubeadm {} [flags]\n\nFlags that podlab has:",
+            usage.trim_end()
+        ));
+        for flag in arguments::modelled(flags) {
+            self.say(&format!("      {flag}"));
+        }
+    }
+
+    /// For `words` that are none of the commands below `parent`. Each of `names` has its words
+    /// separated by blanks.
+    pub(super) fn refuse_incomplete(
+        &mut self,
+        parent: &str,
+        words: &[String],
+        names: &[String],
+    ) -> Attempt {
+        let mut known = String::new();
+        for word in words {
+            let longer = format!("{known}{word} ");
+            if !names.iter().any(|name| format!("{name} ").starts_with(&longer)) {
+                let place = format!("{parent} {known}");
+                return Err(format!("unknown command {word:?} for {:?}", place.trim_end()).into());
+            }
+            known = longer;
+        }
+
+        self.say(&format!("Usage:\n  {parent} {known}[command]\n\nAvailable Commands:"));
+        for rest in names.iter().filter_map(|name| name.strip_prefix(&known)) {
+            self.say(&format!("  {rest}"));
+        }
+        if self.run.arguments.flags.help {
+            Ok(())
+        } else {
+            Err("subcommand is required".to_owned().into())
+        }
+    }
+}
+
+fn list_images(workflow: &mut Workflow<'_>) -> Attempt {
+    workflow.configure(INIT)?;
+    for image in preflight::images(workflow.run.configuration.version()) {
+        workflow.say(&image);
+    }
+    Ok(())
+}
+
+fn pull_images(workflow: &mut Workflow<'_>) -> Attempt {
+    workflow.configure(INIT)?;
+    workflow.check_runtime()?;
+    for image in preflight::images(workflow.run.configuration.version()) {
+        workflow.pull(&image).map_err(|why| format!("failed to pull image {image:?}: {why}"))?;
+        workflow.say(&format!("[config/images] Pulled {image}"));
+    }
+    Ok(())
+}
+
+fn print_init_defaults(workflow: &mut Workflow<'_>) -> Attempt {
+    let version = Version { patch: 0, ..workflow.package_version("kubeadm") };
+    let mut cluster = fields::cluster_defaults(version, &workflow.blueprint().dns_domain);
+    cluster["kubernetesVersion"] = version.number().into();
+    let mut documents = vec![to_yaml(&fields::init_sample()), to_yaml(&cluster)];
+
+    for kind in workflow.run.arguments.flags.component_configs.split() {
+        if kind != "KubeletConfiguration" {
+            return Err(Failure::NotModelled(format!("the defaults of {kind} are not modelled")));
+        }
+        documents.push(to_yaml(&kubelet_configuration(workflow.node().config, None)));
+    }
+    workflow.print(&documents.join("---\n"));
+    Ok(())
+}
+
+fn print_join_defaults(workflow: &mut Workflow<'_>) -> Attempt {
+    let text = to_yaml(&fields::join_sample(workflow.node().name));
+    workflow.print(&text);
+    Ok(())
+}

@@ -1,0 +1,389 @@
+//! The phases that write static Pods, wait for them, and make a machine a member of etcd.
+//!
+//! Source: `phases/{controlplane,etcd,markcontrolplane}`, `util/apiclient/wait.go`.
+
+use std::sync::Arc;
+
+use serde_json::{Value, json};
+
+use podlab_apiserver::{Body, PatchType, Verb, bootstrap_objects};
+use podlab_engine::SimDuration;
+use podlab_machine::data::etcd::Call;
+use podlab_model::{Kind, yaml};
+
+use super::client::{self, Answer, Question};
+use super::workflow::{Attempt, Failure, RETRY_INTERVAL, Retry, Step, Workflow};
+use crate::component::ComponentName::{
+    self, Etcd, KubeApiserver, KubeControllerManager, KubeScheduler,
+};
+use crate::link::Request;
+use crate::manifests::{Manifests, manifest_file};
+
+/// The static Pods besides etcd.
+pub(super) const SERVERS: [ComponentName; 3] =
+    [KubeApiserver, KubeControllerManager, KubeScheduler];
+const ROLE: &str = "node-role.kubernetes.io/control-plane";
+const NO_BALANCERS: &str = "node.kubernetes.io/exclude-from-external-load-balancers";
+
+const TROUBLESHOOTING: &str = "
+A control plane component may have crashed or exited when started by the container runtime.
+To troubleshoot, list all containers using your preferred container runtimes CLI.
+Here is one example how you may list all running Kubernetes containers by using crictl:
+\t- 'crictl --runtime-endpoint $SOCKET ps -a | grep kube | grep -v pause'
+\tOnce you have found the failing container, you can inspect its logs with:
+\t- 'crictl --runtime-endpoint $SOCKET logs CONTAINERID'
+
+";
+
+pub(super) fn announce_folder(workflow: &mut Workflow<'_>) -> Attempt {
+    workflow.say("[control-plane] Using manifest folder \"/etc/kubernetes/manifests\"");
+    Ok(())
+}
+
+pub(super) fn write_for_phase(workflow: &mut Workflow<'_>) -> Attempt {
+    let name = workflow.run.phase.replace("control-plane/", "kube-");
+    let component = SERVERS.into_iter().find(|component| component.as_str() == name);
+    workflow.write_server(component.expect("the table has only these"))
+}
+
+pub(super) fn write_first_etcd(workflow: &mut Workflow<'_>) -> Attempt {
+    workflow
+        .say("[etcd] Creating static Pod manifest for local etcd in \"/etc/kubernetes/manifests\"");
+
+    workflow.control_plane_host()?;
+    if !workflow.has_control_plane() {
+        let hosts = workflow.link.system().hosts;
+        hosts.is_home_made = true;
+        hosts.has_objects = true;
+        workflow.link.request(Request::FoundCluster);
+    }
+
+    let alone = format!("{}=https://{}:2380", workflow.node().name, workflow.node().config.address);
+    let flags =
+        [Flag::new("initial-cluster", Some(&alone)), Flag::new("initial-cluster-state", None)];
+    workflow.write_manifest(Etcd, &flags)
+}
+
+/// A flag of a static Pod; without a value it is taken away.
+struct Flag {
+    name: String,
+    value: Option<String>,
+}
+
+impl Flag {
+    fn new(name: &str, value: Option<&str>) -> Self {
+        Self { name: name.to_owned(), value: value.map(str::to_owned) }
+    }
+
+    fn apply(&self, command: &mut Vec<Value>) {
+        let start = format!("--{}=", self.name);
+        let place =
+            command.iter().position(|word| word.as_str().is_some_and(|it| it.starts_with(&start)));
+        match (place, &self.value) {
+            (Some(place), Some(value)) => command[place] = format!("{start}{value}").into(),
+            (Some(place), None) => drop(command.remove(place)),
+            (None, Some(value)) => command.push(format!("{start}{value}").into()),
+            (None, None) => {}
+        }
+    }
+}
+
+impl Workflow<'_> {
+    /// Whether any machine has been set up to run the control plane.
+    pub(super) fn has_control_plane(&self) -> bool {
+        self.link.control_plane().installed().next().is_some()
+    }
+
+    /// The position of this machine among the blueprint's servers.
+    pub(super) fn control_plane_host(&self) -> Result<usize, Failure> {
+        self.blueprint().server_named(self.node().name).ok_or_else(|| {
+            let names: Vec<&str> = self.blueprint().servers.iter().map(|it| &*it.name).collect();
+            Failure::NotModelled(format!(
+                "a control plane on {} is not modelled; the machines for it are {}",
+                self.node().name,
+                names.join(", ")
+            ))
+        })
+    }
+
+    pub(super) fn write_server(&mut self, component: ComponentName) -> Attempt {
+        self.say(&format!(
+            "[control-plane] Creating static Pod manifest for {:?}",
+            component.as_str()
+        ));
+        if component != KubeControllerManager {
+            return self.write_manifest(component, &[]);
+        }
+
+        let subnet = self.run.configuration.pod_subnet();
+        let flags = [
+            Flag::new("allocate-node-cidrs", subnet.map(|_| "true")),
+            Flag::new("cluster-cidr", subnet),
+        ];
+        self.write_manifest(component, &flags)
+    }
+
+    /// Writes the manifest of podlab's clusters, with `flags` and with what the configuration adds.
+    fn write_manifest(&mut self, component: ComponentName, flags: &[Flag]) -> Attempt {
+        let host = self.control_plane_host()?;
+        let version = self.run.configuration.version();
+        let manifest = Manifests { host, version, blueprint: self.blueprint() }.of(component);
+        manifest.install(self.node_mut().machine);
+        self.link.request(Request::InstallControlPlane);
+
+        let file = manifest_file(component);
+        let text = self.node().read_file(&file);
+        let text =
+            text.ok_or_else(|| format!("failed to write static pod manifest file for {file:?}"))?;
+        let mut pod = yaml::read(&file, &text).expect("podlab has written it").remove(0).value;
+        let written = pod.clone();
+
+        let cluster = &self.run.configuration.cluster;
+        let section = match component {
+            Etcd => &cluster["etcd"]["local"],
+            KubeApiserver => &cluster["apiServer"],
+            KubeControllerManager => &cluster["controllerManager"],
+            _ => &cluster["scheduler"],
+        };
+
+        let command =
+            pod["spec"]["containers"][0]["command"].as_array_mut().expect("it has a command");
+        for flag in flags {
+            flag.apply(command);
+        }
+        for argument in section["extraArgs"].as_array().into_iter().flatten() {
+            let name = argument["name"].as_str().unwrap_or_default();
+            Flag::new(name, argument["value"].as_str().or(Some(""))).apply(command);
+        }
+        for volume in section["extraVolumes"].as_array().into_iter().flatten() {
+            add_volume(&mut pod["spec"], volume);
+        }
+
+        if pod != written {
+            self.write_file(&file, &yaml::write(&pod));
+        }
+        Ok(())
+    }
+
+    fn health_url(&self, component: ComponentName) -> String {
+        match component {
+            KubeApiserver => format!("{}/livez", self.local_url()),
+            KubeControllerManager => "https://127.0.0.1:10257/healthz".to_owned(),
+            _ => "https://127.0.0.1:10259/livez".to_owned(),
+        }
+    }
+
+    /// Puts the API servers into the Service `kubernetes`, as they would themselves.
+    pub(super) fn publish_servers(&mut self, leaving: Option<usize>) {
+        let servers = self.link.control_plane().servers.into_iter().enumerate();
+        let staying = servers.filter(|(index, it)| it.is_installed && Some(*index) != leaving);
+        let addresses: Vec<_> = staying.map(|(_, server)| server.address).collect();
+
+        for object in bootstrap_objects(&addresses) {
+            if matches!(object.kind(), Kind::Endpoints | Kind::EndpointSlice) {
+                self.link.request(Request::Update(object));
+            }
+        }
+    }
+
+    pub(super) fn etcd_retry(&self, error: String) -> Failure {
+        Retry::new(error, self.run.configuration.timeout("etcdAPICall")).into()
+    }
+}
+
+fn add_volume(spec: &mut Value, volume: &Value) {
+    let mut mount = json!({"mountPath": volume["mountPath"], "name": volume["name"]});
+    if volume["readOnly"] == true {
+        mount["readOnly"] = true.into();
+    }
+    append(&mut spec["containers"][0]["volumeMounts"], mount);
+
+    let source = json!({"path": volume["hostPath"], "type": volume["pathType"].as_str().unwrap_or_default()});
+    append(&mut spec["volumes"], json!({"hostPath": source, "name": volume["name"]}));
+}
+
+fn append(list: &mut Value, item: Value) {
+    match list {
+        Value::Array(items) => items.push(item),
+        _ => *list = json!([item]),
+    }
+}
+
+pub(super) fn wait_until_healthy(workflow: &mut Workflow<'_>) -> Attempt {
+    let timeout = workflow.run.configuration.timeout("controlPlaneComponentHealthCheck");
+    workflow.say(&format!(
+        "[control-plane-check] Waiting for healthy control plane components. This can take up to {timeout}"
+    ));
+    for component in SERVERS {
+        let url = workflow.health_url(component);
+        workflow.say(&format!("[control-plane-check] Checking {} at {url}", component.as_str()));
+    }
+
+    workflow.run.fetched = json!({});
+    workflow.then_do(check_health);
+    Ok(())
+}
+
+/// `fetched` has the components that have answered.
+fn check_health(workflow: &mut Workflow<'_>) -> Attempt {
+    let host = workflow.control_plane_host()?;
+    let server = workflow.link.control_plane().servers.swap_remove(host);
+    let waited = workflow.waited();
+    let mut errors = Vec::new();
+    let mut advice = String::new();
+
+    for component in [KubeControllerManager, KubeScheduler, KubeApiserver] {
+        let name = component.as_str();
+        if workflow.run.fetched[name] == true {
+            continue;
+        }
+        // What follows goes through the load balancer, which needs some checks to notice a server.
+        let is_reachable = component != KubeApiserver || server.is_in_rotation;
+        if waited > SimDuration::ZERO && server.running.contains(&component) && is_reachable {
+            workflow.run.fetched[name] = true.into();
+            workflow.say(&format!("[control-plane-check] {name} is healthy after {waited}"));
+            continue;
+        }
+
+        let url = workflow.health_url(component);
+        let address = url.split('/').nth(2).expect("a URL has a host");
+        errors.push(format!(
+            "{name} check failed at {url}: Get {url:?}: dial tcp {address}: connect: connection refused"
+        ));
+        advice += &format!("[control-plane-check] {name} is not healthy after {waited}\n");
+    }
+
+    super::configuration::aggregate(&errors).map_err(|error| {
+        let configuration = &workflow.run.configuration;
+        advice +=
+            &TROUBLESHOOTING.replace("$SOCKET", configuration.text("/nodeRegistration/criSocket"));
+        let error = format!("failed while waiting for the control plane to start: {error}");
+        Retry {
+            advice,
+            ..Retry::new(error, configuration.timeout("controlPlaneComponentHealthCheck"))
+        }
+        .into()
+    })
+}
+
+pub(super) fn mark(workflow: &mut Workflow<'_>) -> Attempt {
+    workflow.connect_as_administrator()?;
+    let name = Arc::clone(workflow.node().name);
+    let start =
+        format!("[mark-control-plane] Marking the node {name} as control-plane by adding the");
+    workflow.say(&format!("{start} labels: [{ROLE} {NO_BALANCERS}]"));
+
+    let taints: Vec<String> = wanted_taints(workflow).iter().map(taint_text).collect();
+    if !taints.is_empty() {
+        workflow.say(&format!("{start} taints [{}]", taints.join(" ")));
+    }
+
+    let request = client::request(Verb::Get, Kind::Node, "", &name);
+    workflow.then_ask(request, "error applying control-plane label and taints", patch_node);
+    Ok(())
+}
+
+fn wanted_taints(workflow: &Workflow<'_>) -> Vec<Value> {
+    let given = workflow.run.configuration.node["nodeRegistration"]["taints"].as_array();
+    given.cloned().unwrap_or_else(|| vec![json!({"key": ROLE, "effect": "NoSchedule"})])
+}
+
+/// `key=value:Effect`.
+fn taint_text(taint: &Value) -> String {
+    let [key, value, effect] =
+        ["key", "value", "effect"].map(|name| taint[name].as_str().unwrap_or_default());
+    format!("{key}{}{value}:{effect}", if value.is_empty() { "" } else { "=" })
+}
+
+fn patch_node(workflow: &mut Workflow<'_>, question: &Question, answer: Answer) -> Attempt {
+    let node = answer.map_err(|error| workflow.retry(error))?;
+    let mut taints = wanted_taints(workflow);
+    for own in node["spec"]["taints"].as_array().into_iter().flatten() {
+        if !taints
+            .iter()
+            .any(|taint| taint["key"] == own["key"] && taint["effect"] == own["effect"])
+        {
+            taints.push(own.clone());
+        }
+    }
+
+    let patch =
+        json!({"metadata": {"labels": {ROLE: "", NO_BALANCERS: ""}}, "spec": {"taints": taints}});
+    let request = client::request(Verb::Patch, Kind::Node, "", question.name());
+    let context = "error applying control-plane label and taints";
+    workflow.then_ask(request.body(Body::Patch(PatchType::Merge, patch)), context, client::insist);
+    Ok(())
+}
+
+pub(super) fn check_etcd(workflow: &mut Workflow<'_>) -> Attempt {
+    workflow.say("[check-etcd] Checking that the etcd cluster is healthy");
+    workflow.then_do(|workflow| {
+        let mut members = workflow.link.control_plane().etcd.into_iter();
+        let silent = members.find(|member| member.is_voter && !member.is_reachable);
+        let Some(address) = silent.map(|member| member.address) else { return Ok(()) };
+        Err(workflow.etcd_retry(format!(
+            "etcd cluster is not healthy: failed to dial endpoint https://{address}:2379 with maintenance \
+             client: context deadline exceeded"
+        )))
+    });
+    Ok(())
+}
+
+/// The member joins as a learner, so that the quorum is safe if it never starts.
+pub(super) fn join_etcd(workflow: &mut Workflow<'_>) -> Attempt {
+    let state = workflow.link.control_plane();
+    if state.etcd_member_at(workflow.node().config.address).is_none() {
+        let name = workflow.node().name.to_string();
+        let address = workflow.node().config.address.to_string();
+        let call = Call::AddMember { name, address, is_learner: true };
+        return Err(workflow.change_etcd(&call));
+    }
+
+    workflow.say("[etcd] Announced new etcd member joining to the existing etcd cluster");
+    workflow.say("[etcd] Creating static Pod manifest for \"etcd\"");
+    let members = state.servers.iter().filter(|it| state.etcd_member_at(it.address).is_some());
+    let members: Vec<_> =
+        members.map(|it| format!("{}=https://{}:2380", it.name, it.address)).collect();
+    let flags = [
+        Flag::new("initial-cluster", Some(&members.join(","))),
+        Flag::new("initial-cluster-state", Some("existing")),
+    ];
+    workflow.write_manifest(Etcd, &flags)?;
+
+    workflow.then(Step::Pause(RETRY_INTERVAL));
+    workflow.then_do(promote);
+    workflow.then_say(
+        "[etcd] Waiting for the new etcd member to join the cluster. This can take up to 40s",
+    );
+    Ok(())
+}
+
+fn promote(workflow: &mut Workflow<'_>) -> Attempt {
+    match workflow.link.control_plane().etcd_member_at(workflow.node().config.address) {
+        Some(member) if member.is_voter => {
+            workflow.publish_servers(None);
+            Ok(())
+        }
+        Some(member) => Err(workflow.change_etcd(&Call::PromoteMember(member.id))),
+        None => {
+            Err("error creating local etcd static pod manifest file: etcdserver: member not found"
+                .to_owned()
+                .into())
+        }
+    }
+}
+
+impl Workflow<'_> {
+    /// Asks for a change of members. Whether it has happened shows at the next try.
+    fn change_etcd(&mut self, call: &Call) -> Failure {
+        let error = match (self.link.change_etcd_members(call), call) {
+            (Err(error), _) => error,
+            (Ok(()), Call::PromoteMember(_)) => {
+                "etcdserver: can only promote a learner member which is in sync with leader"
+                    .to_owned()
+            }
+            (Ok(()), _) => "context deadline exceeded".to_owned(),
+        };
+        self.etcd_retry(format!("error creating local etcd static pod manifest file: {error}"))
+    }
+}

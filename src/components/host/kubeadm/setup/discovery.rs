@@ -1,0 +1,233 @@
+//! How a new machine comes to trust the cluster: it reads `cluster-info` without trusting the
+//! server, and checks that with the token and the hash. Then it reads the cluster's configuration.
+//!
+//! Source: `discovery/token/token.go`, `util/pubkeypin`, `util/config/cluster.go`.
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use serde_json::Value;
+
+use podlab_apiserver::Verb;
+use podlab_engine::SimDuration;
+use podlab_model::bootstrap_token::{
+    BootstrapToken, CLUSTER_INFO, CLUSTER_INFO_NAMESPACE, KUBECONFIG_KEY, SIGNATURE_PREFIX,
+};
+use podlab_model::{Kind, yaml};
+
+use super::client::{self, Answer, Question};
+use super::configuration::{Configuration, aggregate};
+use super::fields::CLUSTER;
+use super::kubelet::BOOTSTRAP_CONF;
+use super::objects::{CLUSTER_MAP, KUBELET_KEY, KUBELET_MAP, SYSTEM};
+use super::token;
+use super::workflow::{Attempt, Retry, Workflow};
+
+/// Source: `DiscoveryRetryInterval`.
+const INTERVAL: SimDuration = SimDuration::from_secs(5);
+const DISTRUST: &str = "couldn't validate the identity of the API Server";
+const UNFETCHED: &str = "unable to fetch the kubeadm-config ConfigMap";
+
+const TOKEN: &str = "/discovery/bootstrapToken/token";
+const TLS_TOKEN: &str = "/discovery/tlsBootstrapToken";
+const ENDPOINT: &str = "/discovery/bootstrapToken/apiServerEndpoint";
+const HASHES: &str = "/discovery/bootstrapToken/caCertHashes";
+
+/// Source: `ValidateDiscovery`.
+pub(super) fn check(configuration: &mut Configuration) -> Result<(), String> {
+    if configuration.node["discovery"]["bootstrapToken"].is_null() {
+        return Err("discovery: Invalid value: \"\": bootstrapToken or file must be set".to_owned());
+    }
+    if configuration.text(TLS_TOKEN).is_empty() {
+        configuration.node["discovery"]["tlsBootstrapToken"] = configuration.text(TOKEN).into();
+    }
+
+    let mut errors = Vec::new();
+    let is_unsafe =
+        configuration.node["discovery"]["bootstrapToken"]["unsafeSkipCAVerification"] == true;
+    if configuration.list(HASHES).is_empty() && !is_unsafe {
+        errors.push(
+            "discovery.bootstrapToken.caCertHashes: Invalid value: \"\": using token-based discovery without \
+             caCertHashes can be unsafe. Set unsafeSkipCAVerification as true in your kubeadm config file or \
+             pass --discovery-token-unsafe-skip-ca-verification flag to continue"
+                .to_owned(),
+        );
+    }
+
+    for pointer in [TOKEN, ENDPOINT, TLS_TOKEN] {
+        let text = configuration.text(pointer);
+        let error = match pointer {
+            ENDPOINT if !text.contains(':') => format!("address {text}: missing port in address"),
+            ENDPOINT if text.matches(':').count() > 1 => {
+                format!("address {text}: too many colons in address")
+            }
+            ENDPOINT => continue,
+            _ if BootstrapToken::parse(text).is_some() => continue,
+            _ => "the bootstrap token is invalid".to_owned(),
+        };
+        errors
+            .push(format!("{}: Invalid value: {text:?}: {error}", pointer[1..].replace('/', ".")));
+    }
+    aggregate(&errors)
+}
+
+pub(super) fn discover(workflow: &mut Workflow<'_>) -> Attempt {
+    workflow.publish_objects();
+
+    let server = format!("https://{}", workflow.run.configuration.text(ENDPOINT));
+    let connected = workflow.connect(BOOTSTRAP_CONF, &client::kubeconfig(&server, None, None));
+    connected.map_err(|error| format!("{DISTRUST}: {error}"))?;
+
+    let request = client::request(Verb::Get, Kind::ConfigMap, CLUSTER_INFO_NAMESPACE, CLUSTER_INFO);
+    workflow.then_ask(request, "failed to request the cluster-info ConfigMap", on_cluster_info);
+    Ok(())
+}
+
+fn on_cluster_info(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) -> Attempt {
+    let token =
+        BootstrapToken::parse(workflow.run.configuration.text(TOKEN)).expect("it has been checked");
+    let key = format!("{SIGNATURE_PREFIX}{}", token.id);
+
+    // A new token may not have been used to sign yet, so an unknown one is waited for.
+    let signed = answer.map_err(|error| error.message).and_then(|map| match map["data"][&key] {
+        Value::String(_) => Ok(map),
+        _ => Err(format!(
+            "could not find a JWS signature in the cluster-info ConfigMap for token ID {:?}",
+            token.id
+        )),
+    });
+    let map = signed.map_err(|error| {
+        if workflow.run.arguments.is_verbose() {
+            workflow.log(
+                'I',
+                "token.go:250",
+                &format!("[discovery] Retrying due to error: {error}"),
+            );
+        }
+        let retry = Retry::new(
+            format!("{DISTRUST}: {error}"),
+            workflow.run.configuration.timeout("discovery"),
+        );
+        Retry { interval: INTERVAL, ..retry }
+    })?;
+
+    let hashes = workflow.run.configuration.list(HASHES);
+    let cluster =
+        verify(&map["data"], &token, &hashes).map_err(|error| format!("{DISTRUST}: {error}"))?;
+
+    let token = workflow.run.configuration.text(TLS_TOKEN);
+    let kubeconfig = client::kubeconfig(&cluster.server, Some(&cluster.authority), Some(token));
+    workflow.connect(BOOTSTRAP_CONF, &kubeconfig)?;
+    workflow.run.authority = cluster.authority;
+
+    workflow.announce_reading("preflight");
+    let request = client::request(Verb::Get, Kind::ConfigMap, SYSTEM, CLUSTER_MAP);
+    workflow.then_ask(
+        request,
+        &format!("{UNFETCHED}: failed to get config map"),
+        on_cluster_configuration,
+    );
+    Ok(())
+}
+
+/// What `cluster-info` says.
+struct ClusterInfo {
+    server: String,
+    /// In PEM.
+    authority: String,
+}
+
+fn verify(data: &Value, token: &BootstrapToken, hashes: &[String]) -> Result<ClusterInfo, String> {
+    for hash in hashes {
+        check_hash(hash)
+            .map_err(|error| format!("invalid discovery token CA certificate hash: {error}"))?;
+    }
+
+    let text = data[KUBECONFIG_KEY].as_str().unwrap_or_default();
+    if data[format!("{SIGNATURE_PREFIX}{}", token.id)] != token.sign(text) {
+        return Err("failed to verify JWS signature of received cluster info object, can't trust this API Server".into());
+    }
+
+    let document = first_document(text).unwrap_or_default();
+    let cluster = &document["clusters"][0]["cluster"];
+    let authority =
+        cluster["certificate-authority-data"].as_str().and_then(|data| STANDARD.decode(data).ok());
+    let (Some(server), Some(authority)) = (cluster["server"].as_str(), authority) else {
+        return Err("malformed kubeconfig in the cluster-info ConfigMap".to_owned());
+    };
+
+    let authority = String::from_utf8_lossy(&authority).into_owned();
+    let pins = token::pins(&authority);
+    if !hashes.is_empty() && !hashes.iter().any(|hash| pins.contains(&hash.to_lowercase())) {
+        return Err(format!(
+            "cluster CA found in cluster-info ConfigMap is invalid: none of the public keys {:?} are pinned",
+            pins.join(":")
+        ));
+    }
+    Ok(ClusterInfo { server: server.to_owned(), authority })
+}
+
+fn check_hash(hash: &str) -> Result<(), String> {
+    let [format, value] = hash.split(':').collect::<Vec<_>>()[..] else {
+        return Err(
+            "invalid hash, expected \"format:hex-value\". Known format(s) are: sha256".to_owned()
+        );
+    };
+    if !format.eq_ignore_ascii_case("sha256") {
+        return Err(format!("unknown hash format {format:?}. Known format(s) are: sha256"));
+    }
+
+    let why = match value.chars().find(|letter| !letter.is_ascii_hexdigit()) {
+        _ if value.len() / 2 != 32 => {
+            format!("expected a 32 byte SHA-256 hash, found {} bytes", value.len() / 2)
+        }
+        Some(letter) => format!(
+            "could not decode SHA-256 from hex: encoding/hex: invalid byte: U+{:04X} '{letter}'",
+            u32::from(letter)
+        ),
+        None => return Ok(()),
+    };
+    Err(format!("invalid hash {hash:?}, {why}"))
+}
+
+fn first_document(text: &str) -> Option<Value> {
+    let document = yaml::read("", text).ok()?.into_iter().next()?;
+    Some(document.value).filter(Value::is_object)
+}
+
+impl Workflow<'_> {
+    pub(super) fn announce_reading(&mut self, prefix: &str) {
+        self.say(&format!(
+            "[{prefix}] Reading configuration from the {CLUSTER_MAP:?} ConfigMap in namespace {SYSTEM:?}...\n\
+             [{prefix}] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it."
+        ));
+    }
+}
+
+fn on_cluster_configuration(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) -> Attempt {
+    let map = answer.map_err(|error| error.message)?;
+    let document = map["data"][CLUSTER].as_str().and_then(first_document).ok_or_else(|| {
+        format!("{UNFETCHED}: unexpected error when reading kubeadm-config ConfigMap: {CLUSTER} key value pair missing")
+    })?;
+    workflow.lay_over(CLUSTER, &document)?;
+    workflow.check_cluster()?;
+
+    let request = client::request(Verb::Get, Kind::ConfigMap, SYSTEM, KUBELET_MAP);
+    workflow.then_ask(
+        request,
+        &format!("{UNFETCHED}: failed to get component configs"),
+        on_kubelet_configuration,
+    );
+    Ok(())
+}
+
+fn on_kubelet_configuration(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) -> Attempt {
+    let map = answer.map_err(|error| error.message)?;
+    let document = map["data"][KUBELET_KEY].as_str().and_then(first_document);
+    workflow.run.configuration.kubelet = document.ok_or_else(|| {
+        format!(
+            "{UNFETCHED}: failed to get component configs: unexpected error when reading {KUBELET_MAP} ConfigMap: \
+             {KUBELET_KEY} key value pair missing"
+        )
+    })?;
+    Ok(())
+}

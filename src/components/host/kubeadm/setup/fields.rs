@@ -1,0 +1,211 @@
+//! The fields of kubeadm's configuration: their defaults, and which of them podlab honours.
+//!
+//! Source: `apis/kubeadm/v1beta4/{types,defaults}.go`.
+
+use serde_json::{Value, json};
+
+use podlab_model::json_error;
+use podlab_model::version::Version;
+
+use super::workflow::{Attempt, Failure};
+use crate::manifests::DATA_DIR;
+
+pub(super) const API_VERSION: &str = "kubeadm.k8s.io/v1beta4";
+pub(super) const INIT: &str = "InitConfiguration";
+pub(super) const JOIN: &str = "JoinConfiguration";
+pub(super) const CLUSTER: &str = "ClusterConfiguration";
+pub(super) const PROXY: &str = "KubeProxyConfiguration";
+
+pub(super) const PKI: &str = "/etc/kubernetes/pki";
+pub(super) const CRI_SOCKET: &str = "unix:///var/run/containerd/containerd.sock";
+pub(super) const TOKEN_GROUP: &str = "system:bootstrappers:kubeadm:default-node-token";
+const SAMPLE_TOKEN: &str = "abcdef.0123456789abcdef";
+
+// `path:type` has its effect. A path without a type may only have its default.
+const NODE_FIELDS: &str = "skipPhases:[]string dryRun patches nodeRegistration.name:string \
+    nodeRegistration.criSocket:string nodeRegistration.taints:[]v1.Taint \
+    nodeRegistration.ignorePreflightErrors:[]string nodeRegistration.imagePullPolicy:string \
+    nodeRegistration.imagePullSerial nodeRegistration.kubeletExtraArgs:[]v1beta4.Arg \
+    timeouts.controlPlaneComponentHealthCheck:string timeouts.discovery:string \
+    timeouts.etcdAPICall:string timeouts.kubeletHealthCheck:string \
+    timeouts.kubernetesAPICall:string timeouts.tlsBootstrap:string timeouts.upgradeManifests";
+const INIT_FIELDS: &str = "bootstrapTokens:[]v1.BootstrapToken certificateKey:string \
+    localAPIEndpoint.advertiseAddress:string localAPIEndpoint.bindPort";
+const JOIN_FIELDS: &str = "caCertPath discovery.file discovery.tlsBootstrapToken:string \
+    discovery.bootstrapToken.token:string discovery.bootstrapToken.apiServerEndpoint:string \
+    discovery.bootstrapToken.caCertHashes:[]string \
+    discovery.bootstrapToken.unsafeSkipCAVerification:bool controlPlane.certificateKey:string \
+    controlPlane.localAPIEndpoint.advertiseAddress:string controlPlane.localAPIEndpoint.bindPort";
+const CLUSTER_FIELDS: &str = "kubernetesVersion:string controlPlaneEndpoint:string \
+    networking.podSubnet:string networking.serviceSubnet networking.dnsDomain \
+    apiServer.certSANs:[]string apiServer.extraArgs:[]v1beta4.Arg apiServer.extraEnvs \
+    apiServer.extraVolumes:[]v1beta4.HostPathMount controllerManager.extraArgs:[]v1beta4.Arg \
+    controllerManager.extraVolumes:[]v1beta4.HostPathMount controllerManager.extraEnvs \
+    scheduler.extraArgs:[]v1beta4.Arg scheduler.extraVolumes:[]v1beta4.HostPathMount \
+    scheduler.extraEnvs etcd.external etcd.local.dataDir etcd.local.extraArgs:[]v1beta4.Arg \
+    etcd.local.extraEnvs etcd.local.imageRepository etcd.local.imageTag etcd.local.peerCertSANs \
+    etcd.local.serverCertSANs dns.disabled:bool dns.imageRepository dns.imageTag \
+    proxy.disabled:bool caCertificateValidityPeriod certificateValidityPeriod certificatesDir \
+    clusterName encryptionAlgorithm featureGates imageRepository";
+
+fn timeouts() -> Value {
+    json!({
+        "controlPlaneComponentHealthCheck": "4m0s",
+        "discovery": "5m0s",
+        "etcdAPICall": "2m0s",
+        "kubeletHealthCheck": "4m0s",
+        "kubernetesAPICall": "1m0s",
+        "tlsBootstrap": "5m0s",
+        "upgradeManifests": "5m0s",
+    })
+}
+
+/// An `InitConfiguration` or a `JoinConfiguration` in which nothing is chosen.
+pub(super) fn node_defaults(kind: &str, name: &str) -> Value {
+    let mut document = json!({
+        "apiVersion": API_VERSION,
+        "kind": kind,
+        "nodeRegistration": {
+            "criSocket": CRI_SOCKET,
+            "imagePullPolicy": "IfNotPresent",
+            "imagePullSerial": true,
+            "name": name,
+            "taints": null,
+        },
+        "timeouts": timeouts(),
+    });
+    if kind == JOIN {
+        document["caCertPath"] = format!("{PKI}/ca.crt").into();
+    } else {
+        document["localAPIEndpoint"] = json!({"bindPort": 6443});
+    }
+    document
+}
+
+pub(super) fn cluster_defaults(version: Version, domain: &str) -> Value {
+    json!({
+        "apiServer": {},
+        "apiVersion": API_VERSION,
+        "caCertificateValidityPeriod": "87600h0m0s",
+        "certificateValidityPeriod": "8760h0m0s",
+        "certificatesDir": PKI,
+        "clusterName": "kubernetes",
+        "controllerManager": {},
+        "dns": {},
+        "encryptionAlgorithm": "RSA-2048",
+        "etcd": {"local": {"dataDir": DATA_DIR}},
+        "imageRepository": "registry.k8s.io",
+        "kind": CLUSTER,
+        "kubernetesVersion": version.to_string(),
+        "networking": {"dnsDomain": domain, "serviceSubnet": "10.96.0.0/12"},
+        "proxy": {},
+        "scheduler": {},
+    })
+}
+
+/// What `kubeadm config print init-defaults` begins with; its placeholders are to be replaced.
+pub(super) fn init_sample() -> Value {
+    let mut document = node_defaults(INIT, "node");
+    document["localAPIEndpoint"]["advertiseAddress"] = "1.2.3.4".into();
+    document["bootstrapTokens"] = json!([{
+        "groups": [TOKEN_GROUP],
+        "token": SAMPLE_TOKEN,
+        "ttl": "24h0m0s",
+        "usages": ["signing", "authentication"],
+    }]);
+    document
+}
+
+pub(super) fn join_sample(name: &str) -> Value {
+    let mut document = node_defaults(JOIN, name);
+    document["discovery"] = json!({
+        "bootstrapToken": {
+            "apiServerEndpoint": "kube-apiserver:6443",
+            "token": SAMPLE_TOKEN,
+            "unsafeSkipCAVerification": true,
+        },
+        "tlsBootstrapToken": SAMPLE_TOKEN,
+    });
+    document
+}
+
+/// Lays documents of one kind over another, field by field.
+pub(super) struct Overlay<'a> {
+    kind: &'a str,
+    fields: Vec<&'static str>,
+    /// The paths that kubeadm does not know.
+    pub(super) unknown: Vec<String>,
+}
+
+impl<'a> Overlay<'a> {
+    pub(super) fn new(kind: &'a str) -> Self {
+        let lists = match kind {
+            INIT => [NODE_FIELDS, INIT_FIELDS],
+            JOIN => [NODE_FIELDS, JOIN_FIELDS],
+            _ => [CLUSTER_FIELDS, ""],
+        };
+        let fields = lists.into_iter().flat_map(str::split_whitespace).collect();
+        Self { kind, fields, unknown: Vec::new() }
+    }
+
+    /// `prefix` is empty, or the path of both values with a dot after it.
+    pub(super) fn apply(&mut self, base: &mut Value, given: &Value, prefix: &str) -> Attempt {
+        for (name, value) in given.as_object().into_iter().flatten() {
+            let path = format!("{prefix}{name}");
+            if value.is_null() || path == "apiVersion" || path == "kind" {
+                continue;
+            }
+
+            let mut rests = self.fields.iter().filter_map(|field| field.strip_prefix(&path));
+            match rests.find(|rest| rest.is_empty() || rest.starts_with([':', '.'])) {
+                None => self.unknown.push(path),
+                Some("") => check_default(&path, &base[name], value)?,
+                Some(rest) if rest.starts_with('.') => {
+                    self.check_type(&path, "struct", value)?;
+                    if base[name].is_null() {
+                        base[name] = json!({});
+                    }
+                    self.apply(&mut base[name], value, &format!("{path}."))?;
+                }
+                Some(rest) => {
+                    self.check_type(&path, &rest[1..], value)?;
+                    // As in Go, an empty text is one that was not given.
+                    if value != "" {
+                        base[name] = value.clone();
+                    }
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn check_type(&self, path: &str, wanted: &str, value: &Value) -> Result<(), String> {
+        if let (Some(wanted), Some(items)) = (wanted.strip_prefix("[]"), value.as_array()) {
+            return items.iter().try_for_each(|item| self.check_type(path, wanted, item));
+        }
+
+        let found = json_error::type_name(value);
+        let is_struct = !wanted.starts_with("[]") && !matches!(wanted, "string" | "bool");
+        if found == wanted || is_struct && value.is_object() {
+            return Ok(());
+        }
+        Err(format!(
+            "json: cannot unmarshal {found} into Go struct field {}.{path} of type {wanted}",
+            self.kind
+        ))
+    }
+}
+
+fn check_default(path: &str, default: &Value, given: &Value) -> Attempt {
+    // The endpoint of a joining machine has no defaults until it is named.
+    let default = if path.ends_with(".bindPort") { &json!(6443) } else { default };
+    let is_empty = [json!({}), json!([]), json!(""), json!(false)].contains(given);
+    if given == default || is_empty && default.is_null() {
+        return Ok(());
+    }
+
+    let choice = if default.is_null() { "leave it out".into() } else { format!("it is {default}") };
+    Err(Failure::NotModelled(format!(
+        "{path} {given} is not modelled; in podlab's clusters {choice}"
+    )))
+}

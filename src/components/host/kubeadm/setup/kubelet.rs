@@ -1,0 +1,271 @@
+//! The phases that configure and start the kubelet, and get it its first certificate.
+//!
+//! Source: `phases/kubelet`, `cmd/phases/join/kubelet.go`. **Simplified.** It is kubeadm that asks
+//! for the certificate, just before the kubelet starts.
+
+use std::sync::Arc;
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use serde_json::{Value, json};
+
+use podlab_apiserver::{Reason, Verb};
+use podlab_engine::SimDuration;
+use podlab_model::Kind;
+use podlab_model::core::Taint;
+use podlab_x509::kubeadm::Key;
+use podlab_x509::{Digest, Name};
+
+use super::client::{self, Answer, Question};
+use super::configuration::to_yaml;
+use super::workflow::{Attempt, Failure, RETRY_INTERVAL, Retry, Step, Workflow};
+use crate::component::ComponentName;
+use crate::installation::{KUBELET_CONFIGURATION, kubelet_configuration};
+use crate::pki::files::{CA, KUBELET_CONF, KUBELET_CURRENT};
+use crate::services;
+use crate::systemd::Unit;
+
+pub(super) const BOOTSTRAP_CONF: &str = "/etc/kubernetes/bootstrap-kubelet.conf";
+const FLAGS_FILE: &str = "/var/lib/kubelet/kubeadm-flags.env";
+const HEALTH_URL: &str = "http://127.0.0.1:10248/healthz";
+
+const WROTE_FLAGS: &str = "[kubelet-start] Writing kubelet environment file with flags to file \"/var/lib/kubelet/kubeadm-flags.env\"";
+const WROTE_CONFIGURATION: &str = "\
+[kubelet-start] Writing kubelet configuration to file \"/var/lib/kubelet/instance-config.yaml\"
+[patches] Applied patch of type \"application/strategic-merge-patch+json\" to target \"kubeletconfiguration\"
+[kubelet-start] Writing kubelet configuration to file \"/var/lib/kubelet/config.yaml\"";
+const STARTING: &str = "[kubelet-start] Starting the kubelet";
+const BOOTSTRAPPING: &str = "[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap";
+const TROUBLESHOOTING: &str = "
+Unfortunately, an error has occurred, likely caused by:
+\t- The kubelet is not running
+\t- The kubelet is unhealthy due to a misconfiguration of the node in some way (required cgroups disabled)
+
+If you are on a systemd-powered system, you can try to troubleshoot the error with the following commands:
+\t- 'systemctl status kubelet'
+\t- 'journalctl -xeu kubelet'
+
+";
+
+/// After this time without a certificate, the user is told what is being waited for.
+const PATIENCE: SimDuration = SimDuration::from_secs(2);
+
+impl Workflow<'_> {
+    /// The `KubeletConfiguration` of the whole cluster.
+    pub(super) fn kubelet_configuration(&self) -> Value {
+        let mut document = kubelet_configuration(self.node().config, None);
+        document.as_object_mut().expect("it is an object").remove("maxPods");
+        for (field, value) in self.run.configuration.kubelet.as_object().into_iter().flatten() {
+            document[field] = value.clone();
+        }
+        document
+    }
+
+    fn write_kubelet_files(&mut self) {
+        services::stop(self.link, Unit::Kubelet);
+
+        let settings = self.link.pool_settings();
+        let authority =
+            self.node().read_file(CA.file).unwrap_or_else(|| self.run.authority.clone());
+        self.link.system().write_kubelet_files(settings.as_ref(), authority.as_bytes());
+
+        // What the scenario says about this machine counts more than the cluster's configuration.
+        let mut document = self.kubelet_configuration();
+        let usual = kubelet_configuration(self.node().config, None);
+        let own = kubelet_configuration(self.node().config, settings.as_ref());
+        for (field, value) in own.as_object().into_iter().flatten() {
+            if usual[field] != *value || field == "maxPods" {
+                document[field] = value.clone();
+            }
+        }
+        document["containerRuntimeEndpoint"] =
+            self.run.configuration.text("/nodeRegistration/criSocket").into();
+
+        self.write_file(KUBELET_CONFIGURATION, &to_yaml(&document));
+        self.write_file(
+            FLAGS_FILE,
+            &format!("KUBELET_KUBEADM_ARGS=\"{}\"\n", self.kubelet_flags().join(" ")),
+        );
+
+        // Stands for the kubelet's flag `--register-with-taints`.
+        let taints = self.run.configuration.node["nodeRegistration"]["taints"].clone();
+        if !self.run.configuration.is_control_plane()
+            && let Ok(taints) = podlab_model::from_value::<Vec<Taint>>(taints)
+        {
+            Arc::make_mut(self.node_mut().config).taints.extend(taints);
+        }
+    }
+
+    fn kubelet_flags(&self) -> Vec<String> {
+        let registration = &self.run.configuration.node["nodeRegistration"];
+        let mut flags = Vec::new();
+        for argument in registration["kubeletExtraArgs"].as_array().into_iter().flatten() {
+            let [name, value] =
+                ["name", "value"].map(|field| argument[field].as_str().unwrap_or_default());
+            flags.push(format!("--{name}={value}"));
+        }
+        flags
+    }
+
+    fn start_kubelet(&mut self) {
+        self.link.system().host().is_bare = false;
+        // The journal says why a start has failed.
+        drop(services::start(self.link, Unit::Kubelet));
+    }
+
+    fn announce_health_check(&mut self) {
+        let timeout = self.run.configuration.timeout("kubeletHealthCheck");
+        self.say(&format!(
+            "[kubelet-check] Waiting for a healthy kubelet at {HEALTH_URL}. This can take up to {timeout}"
+        ));
+    }
+
+    /// Tries again to get the certificate.
+    fn await_certificate(&mut self) -> Failure {
+        let waited = self.waited();
+        if (PATIENCE..PATIENCE + RETRY_INTERVAL).contains(&waited) {
+            self.announce_health_check();
+            self.say(&format!(
+                "[kubelet-check] The kubelet is healthy after {RETRY_INTERVAL}\n{BOOTSTRAPPING}"
+            ));
+        }
+
+        let error = "failed while waiting for TLS bootstrap: context deadline exceeded".to_owned();
+        let retry = Retry::new(error, self.run.configuration.timeout("tlsBootstrap"));
+        Retry { advice: TROUBLESHOOTING.to_owned(), ..retry }.into()
+    }
+}
+
+/// The first machine has got its certificate from the phase `kubeconfig`.
+pub(super) fn start_first(workflow: &mut Workflow<'_>) -> Attempt {
+    workflow.write_kubelet_files();
+    workflow.say(&format!("{WROTE_FLAGS}\n{WROTE_CONFIGURATION}\n{STARTING}"));
+    workflow.start_kubelet();
+    Ok(())
+}
+
+pub(super) fn start_joining(workflow: &mut Workflow<'_>) -> Attempt {
+    let token = workflow.run.configuration.text("/discovery/tlsBootstrapToken");
+    let text = client::kubeconfig(&workflow.run.server, Some(&workflow.run.authority), Some(token));
+    workflow.write_file(BOOTSTRAP_CONF, &text);
+    if !workflow.has_file(CA.file) {
+        workflow.write_file(CA.file, &workflow.run.authority.clone());
+    }
+
+    let name = Arc::clone(workflow.node().name);
+    let request = client::request(Verb::Get, Kind::Node, "", &name);
+    workflow.then_ask(request, &format!("cannot get Node {name:?}"), request_certificate);
+    Ok(())
+}
+
+fn request_certificate(
+    workflow: &mut Workflow<'_>,
+    question: &Question,
+    answer: Answer,
+) -> Attempt {
+    let name = question.name();
+    let node = match answer {
+        Err(error) if error.reason == Reason::NotFound => Value::Null,
+        other => other.map_err(|error| error.message)?,
+    };
+    let mut conditions = node["status"]["conditions"].as_array().into_iter().flatten();
+    if conditions.any(|condition| condition["type"] == "Ready" && condition["status"] == "True") {
+        return Err(format!(
+            "a Node with name {name:?} and status \"Ready\" already exists in the cluster. You must delete \
+             the existing Node or change the name of this new joining Node"
+        )
+        .into());
+    }
+
+    workflow.write_kubelet_files();
+    workflow.say(&format!("{WROTE_CONFIGURATION}\n{WROTE_FLAGS}\n{STARTING}"));
+
+    let subject = Name::of_user(&format!("system:node:{name}"), &["system:nodes"]);
+    let request = podlab_x509::Request::new(
+        subject,
+        Vec::new(),
+        Vec::new(),
+        Key::Kubelet.private(),
+        Digest::Sha256,
+    );
+    let object = json!({
+        "apiVersion": "certificates.k8s.io/v1",
+        "kind": "CertificateSigningRequest",
+        "metadata": {"generateName": "csr-"},
+        "spec": {
+            "request": STANDARD.encode(request.expect("the key is long enough").to_pem()),
+            "signerName": "kubernetes.io/kube-apiserver-client-kubelet",
+            "usages": ["digital signature", "key encipherment", "client auth"],
+        },
+    });
+    workflow.then_ask(client::creation(object), "", on_requested);
+    Ok(())
+}
+
+fn on_requested(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) -> Attempt {
+    let object = answer.map_err(|_| workflow.await_certificate())?;
+    let name = object["metadata"]["name"].as_str().unwrap_or_default();
+    workflow.then_ask(
+        client::request(Verb::Get, Kind::CertificateSigningRequest, "", name),
+        "",
+        on_issued,
+    );
+    Ok(())
+}
+
+fn on_issued(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) -> Attempt {
+    let issued = answer
+        .ok()
+        .and_then(|object| STANDARD.decode(object["status"]["certificate"].as_str()?).ok());
+    let certificate = issued.ok_or_else(|| workflow.await_certificate())?;
+    workflow.run.fetched = (workflow.waited() >= PATIENCE + RETRY_INTERVAL).into();
+
+    workflow.link.system().install_kubelet_certificate();
+    workflow.write_file(
+        KUBELET_CURRENT,
+        &format!("{}{}", String::from_utf8_lossy(&certificate), Key::Kubelet.pem()),
+    );
+
+    let is_local = workflow.run.configuration.is_control_plane();
+    let server = if is_local { workflow.local_url() } else { workflow.run.server.clone() };
+    workflow.set_server(KUBELET_CONF, &server);
+    workflow.start_kubelet();
+    Ok(())
+}
+
+/// `fetched` says whether its lines were printed while the certificate was awaited.
+pub(super) fn wait_for_bootstrap(workflow: &mut Workflow<'_>) -> Attempt {
+    workflow.node_mut().remove(BOOTSTRAP_CONF);
+    if workflow.run.fetched != true || !workflow.link.runs(ComponentName::Kubelet) {
+        workflow.then_do(wait_until_healthy);
+        workflow.then_say(BOOTSTRAPPING);
+    }
+    workflow.then(Step::Pause(RETRY_INTERVAL));
+    Ok(())
+}
+
+pub(super) fn wait_until_healthy(workflow: &mut Workflow<'_>) -> Attempt {
+    workflow.announce_health_check();
+    workflow.then_do(check_health);
+    Ok(())
+}
+
+fn check_health(workflow: &mut Workflow<'_>) -> Attempt {
+    let waited = workflow.waited();
+    if waited > SimDuration::ZERO && workflow.link.runs(ComponentName::Kubelet) {
+        workflow.say(&format!("[kubelet-check] The kubelet is healthy after {waited}"));
+        return Ok(());
+    }
+
+    let error = format!(
+        "failed while waiting for the kubelet to start: The HTTP call equal to 'curl -sSL {HEALTH_URL}' returned \
+         error: Get {HEALTH_URL:?}: dial tcp 127.0.0.1:10248: connect: connection refused\n"
+    );
+    let advice =
+        format!("[kubelet-check] The kubelet is not healthy after {waited}\n{TROUBLESHOOTING}");
+    Err(Retry {
+        advice,
+        ..Retry::new(error, workflow.run.configuration.timeout("kubeletHealthCheck"))
+    }
+    .into())
+}

@@ -1,0 +1,41 @@
+//! Setting machines up with kubeadm: `init`, `join`, `reset`, `token` and `config`.
+//!
+//! A run is a queue of steps, most of which come from a table of phases. Unlike the other tools it
+//! is a client of the API. Source: `cmd/kubeadm/app`.
+//!
+//! Reading order:
+//! 1. `workflow` carries out steps; `client` connects it to the API.
+//! 2. From words to steps: `arguments`, `configuration` with `fields`, `commands`.
+//! 3. The commands: `init`, `join` with `discovery`, `reset`, `token`.
+//! 4. What they share: `preflight`, `certificates`, `shared_keys`, `control_plane`, `kubelet`,
+//!    `objects`.
+//! 5. Before and after a run: [`bare`].
+
+mod arguments;
+pub mod bare;
+mod certificates;
+mod client;
+mod commands;
+mod configuration;
+mod control_plane;
+mod discovery;
+mod fields;
+mod init;
+mod join;
+mod kubelet;
+pub mod objects;
+mod preflight;
+mod reset;
+mod shared_keys;
+mod token;
+pub(crate) mod workflow;
+
+/// Whether these arguments of kubeadm are for this module.
+pub(crate) fn has_command(args: &[String]) -> bool {
+    const COMMANDS: [&str; 6] = ["certificate-key", "config", "init", "join", "reset", "token"];
+
+    // Before the command there may be `-v 5`, or the word `certs`.
+    let mut words = args.iter().map(String::as_str);
+    let command = words.find(|word| word.starts_with(char::is_alphabetic) && *word != "certs");
+    command.is_some_and(|command| COMMANDS.contains(&command))
+}

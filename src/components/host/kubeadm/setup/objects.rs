@@ -1,0 +1,238 @@
+//! The objects that kubeadm leaves in a cluster.
+//!
+//! Source: `phases/{uploadconfig,kubelet,bootstraptoken,copycerts}`.
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use serde_json::{Value, json};
+
+use podlab_model::bootstrap_token::{
+    BootstrapToken, CLUSTER_INFO, CLUSTER_INFO_NAMESPACE, KUBECONFIG_KEY, SECRET_PREFIX,
+    SECRET_TYPE,
+};
+use podlab_model::{Kind, Object, yaml};
+use podlab_network::CLUSTER_DOMAIN;
+
+use super::configuration::to_yaml;
+use super::fields::{CLUSTER, TOKEN_GROUP};
+
+/// The group of the administrator in `admin.conf`.
+pub const CLUSTER_ADMINS: &str = "kubeadm:cluster-admins";
+/// The two add-ons that `kubeadm init` installs.
+pub const CORE_DNS: &str = include_str!("../../../../../assets/addons/coredns.yaml");
+pub const KUBE_PROXY: &str = include_str!("../../../../../assets/addons/kube-proxy.yaml");
+
+pub const SYSTEM: &str = "kube-system";
+pub const CLUSTER_MAP: &str = "kubeadm-config";
+pub(super) const KUBELET_MAP: &str = "kubelet-config";
+pub(super) const KUBELET_KEY: &str = "kubelet";
+pub(super) const KEYS_SECRET: &str = "kubeadm-certs";
+
+const RBAC: &str = "rbac.authorization.k8s.io/v1";
+const NODES: &str = "system:nodes";
+
+/// Objects for which `kubeadm init` prints one line.
+pub(super) struct Rule {
+    pub(super) purpose: &'static str,
+    pub(super) objects: Vec<Value>,
+}
+
+fn group(name: &str) -> Value {
+    json!({"kind": "Group", "name": name})
+}
+
+fn user(name: &str) -> Value {
+    json!({"kind": "User", "name": name})
+}
+
+fn cluster_binding(name: &str, role: &str, subject: Value) -> Value {
+    json!({
+        "apiVersion": RBAC,
+        "kind": "ClusterRoleBinding",
+        "metadata": {"name": name},
+        "roleRef": {"kind": "ClusterRole", "name": role},
+        "subjects": [subject],
+    })
+}
+
+/// A ConfigMap or a Secret, with a Role and a RoleBinding that let `readers` get it.
+fn readable(object: Value, role: &str, readers: &[Value]) -> Vec<Value> {
+    let metadata = json!({"name": role, "namespace": object["metadata"]["namespace"]});
+    let rule = json!({
+        "apiGroups": [""],
+        "resources": [if object["kind"] == "Secret" { "secrets" } else { "configmaps" }],
+        "resourceNames": [object["metadata"]["name"]],
+        "verbs": ["get"],
+    });
+    vec![
+        object,
+        json!({"apiVersion": RBAC, "kind": "Role", "metadata": metadata, "rules": [rule]}),
+        json!({
+            "apiVersion": RBAC,
+            "kind": "RoleBinding",
+            "metadata": metadata,
+            "roleRef": {"kind": "Role", "name": role},
+            "subjects": readers,
+        }),
+    ]
+}
+
+fn config_map(namespace: &str, name: &str, key: &str, text: &str) -> Value {
+    json!({
+        "apiVersion": "v1",
+        "kind": "ConfigMap",
+        "metadata": {"name": name, "namespace": namespace},
+        "data": {key: text},
+    })
+}
+
+pub fn administrators() -> Value {
+    cluster_binding(CLUSTER_ADMINS, "cluster-admin", group(CLUSTER_ADMINS))
+}
+
+pub(super) fn cluster_configuration(document: &Value) -> Vec<Value> {
+    let map = config_map(SYSTEM, CLUSTER_MAP, CLUSTER, &to_yaml(document));
+    readable(map, "kubeadm:nodes-kubeadm-config", &[group(TOKEN_GROUP), group(NODES)])
+}
+
+pub(super) fn kubelet_configuration(document: &Value) -> Vec<Value> {
+    // Each machine adds its own.
+    let mut document = document.clone();
+    document["containerRuntimeEndpoint"] = "".into();
+
+    let map = config_map(SYSTEM, KUBELET_MAP, KUBELET_KEY, &to_yaml(&document));
+    readable(map, "kubeadm:kubelet-config", &[group(NODES), group(TOKEN_GROUP)])
+}
+
+/// `authority` is in PEM.
+pub(super) fn cluster_info(server: &str, authority: &str) -> Vec<Value> {
+    let cluster =
+        json!({"certificate-authority-data": STANDARD.encode(authority), "server": server});
+    let kubeconfig = yaml::write(&json!({
+        "apiVersion": "v1",
+        "clusters": [{"cluster": cluster, "name": ""}],
+        "contexts": null,
+        "current-context": "",
+        "kind": "Config",
+        "users": null,
+    }));
+
+    let map = config_map(CLUSTER_INFO_NAMESPACE, CLUSTER_INFO, KUBECONFIG_KEY, &kubeconfig);
+    readable(map, "kubeadm:bootstrap-signer-clusterinfo", &[user("system:anonymous")])
+}
+
+/// What lets a machine with a token become a node.
+pub(super) fn joining_rules() -> Vec<Rule> {
+    const GET_NODES: &str = "kubeadm:get-nodes";
+    const REQUESTS: &str = "system:certificates.k8s.io:certificatesigningrequests";
+
+    let role = json!({
+        "apiVersion": RBAC,
+        "kind": "ClusterRole",
+        "metadata": {"name": GET_NODES},
+        "rules": [{"apiGroups": [""], "resources": ["nodes"], "verbs": ["get"]}],
+    });
+    vec![
+        Rule {
+            purpose: "Node Bootstrap tokens to get nodes",
+            objects: vec![role, cluster_binding(GET_NODES, GET_NODES, group(TOKEN_GROUP))],
+        },
+        Rule {
+            purpose: "Node Bootstrap tokens to post CSRs in order for nodes to get long term certificate credentials",
+            objects: vec![cluster_binding(
+                "kubeadm:kubelet-bootstrap",
+                "system:node-bootstrapper",
+                group(TOKEN_GROUP),
+            )],
+        },
+        Rule {
+            purpose: "the csrapprover controller automatically approve CSRs from a Node Bootstrap Token",
+            objects: vec![cluster_binding(
+                "kubeadm:node-autoapprove-bootstrap",
+                &format!("{REQUESTS}:nodeclient"),
+                group(TOKEN_GROUP),
+            )],
+        },
+        Rule {
+            purpose: "certificate rotation for all node client certificates in the cluster",
+            objects: vec![cluster_binding(
+                "kubeadm:node-autoapprove-certificate-rotation",
+                &format!("{REQUESTS}:selfnodeclient"),
+                group(NODES),
+            )],
+        },
+        Rule {
+            purpose: "the API server kubelet client certificate to access the kubelet API",
+            objects: vec![cluster_binding(
+                "kubeadm:apiserver-kubelet-client",
+                "system:kubelet-api-admin",
+                user("kube-apiserver-kubelet-client"),
+            )],
+        },
+    ]
+}
+
+pub(super) fn token_secret(token: &BootstrapToken) -> Value {
+    let mut data = json!({"token-id": token.id, "token-secret": token.secret});
+    if !token.description.is_empty() {
+        data["description"] = token.description.as_str().into();
+    }
+    if let Some(end) = token.expires {
+        data["expiration"] = format!("{end:.0}").into();
+    }
+    for usage in &token.usages {
+        data[format!("usage-bootstrap-{usage}")] = "true".into();
+    }
+    if !token.groups.is_empty() {
+        data["auth-extra-groups"] = token.groups.join(",").into();
+    }
+
+    json!({
+        "apiVersion": "v1",
+        "kind": "Secret",
+        "metadata": {"name": format!("{SECRET_PREFIX}{}", token.id), "namespace": SYSTEM},
+        "type": SECRET_TYPE,
+        "stringData": data,
+    })
+}
+
+/// It is deleted with `owner`, the Secret of a token. The values of `data` are in base64.
+pub(super) fn shared_keys(data: &Value, owner: &Value) -> Vec<Value> {
+    let owner = json!({
+        "apiVersion": "v1",
+        "kind": "Secret",
+        "name": owner["metadata"]["name"],
+        "uid": owner["metadata"]["uid"],
+        "controller": true,
+        "blockOwnerDeletion": true,
+    });
+    let secret = json!({
+        "apiVersion": "v1",
+        "kind": "Secret",
+        "metadata": {"name": KEYS_SECRET, "namespace": SYSTEM, "ownerReferences": [owner]},
+        "data": data,
+    });
+    readable(secret, "kubeadm:kubeadm-certs", &[group(TOKEN_GROUP)])
+}
+
+pub(super) fn kube_proxy(mode: &str) -> Vec<Value> {
+    let mode: String = mode.chars().filter(char::is_ascii_alphanumeric).collect();
+    let manifest = KUBE_PROXY.replace("mode: \"\"", &format!("mode: {mode:?}"));
+    parse_manifest(&manifest).iter().map(Object::to_value).collect()
+}
+
+pub(super) fn core_dns(domain: &str) -> Vec<Value> {
+    parse_manifest(&CORE_DNS.replace(CLUSTER_DOMAIN, domain)).iter().map(Object::to_value).collect()
+}
+
+/// Parses a bundled manifest, skipping invalid documents.
+pub fn parse_manifest(manifest: &str) -> Vec<Object> {
+    let documents = yaml::read("addon.yaml", manifest).unwrap_or_default();
+    documents
+        .into_iter()
+        .filter_map(|yaml::Document { value, .. }| {
+            let kind = Kind::from_gvk(value["apiVersion"].as_str()?, value["kind"].as_str()?)?;
+            Object::from_value(kind, value, &mut Vec::new()).ok()
+        })
+        .collect()
+}

@@ -1,0 +1,214 @@
+//! Gives the fields of a kubelet's configuration their effect, and names those that have none.
+
+use std::net::IpAddr;
+use std::sync::Arc;
+
+use serde_json::{Map, Value, json};
+
+use podlab_engine::SimDuration;
+use podlab_kubelet::log::Line;
+use podlab_kubelet::{KubeletConfig, KubeletConfiguration, Limits};
+use podlab_model::quantity::Quantity;
+
+use super::Launch;
+use super::config_file::Configuration;
+use super::fields::{self, Type};
+use super::flags::Flags;
+use crate::installation::{self, DEFAULT_MAX_PODS};
+use crate::problem::{ServiceCause, ServiceFailure};
+
+/// The fields that have an effect, besides those of [`KubeletConfiguration`].
+const MODELLED_FIELDS: [&str; 17] = [
+    "authentication.x509.clientCAFile",
+    "clusterDNS",
+    "clusterDomain",
+    "containerRuntimeEndpoint",
+    RESTART_PERIOD,
+    "failSwapOn",
+    "imageServiceEndpoint",
+    "kubeReserved",
+    "maxPods",
+    "mergeDefaultEvictionSettings",
+    "nodeLeaseDurationSeconds",
+    "nodeStatusReportFrequency",
+    "podsPerCore",
+    "registerWithTaints",
+    "serverTLSBootstrap",
+    "staticPodPath",
+    "systemReserved",
+];
+const RESTART_PERIOD: &str = "crashLoopBackOff.maxContainerRestartPeriod";
+/// `nodeStatusUpdateFrequency`: a kubelet looks at its status no more often.
+const STATUS_PERIOD_MIN: SimDuration = SimDuration::from_secs(10);
+
+impl Launch<'_> {
+    fn invalid(&self, field: &str, configuration: &Configuration, text: &str) -> ServiceFailure {
+        ServiceFailure::new(ServiceCause::Configuration, &self.origin(field, configuration), text)
+    }
+
+    /// The settings that replace those of the last start.
+    pub(super) fn machine_config(
+        &mut self,
+        configuration: &Configuration,
+    ) -> Result<KubeletConfig, ServiceFailure> {
+        let settings =
+            typed(configuration).and_then(|typed| typed.settings()).map_err(|error| {
+                // What follows a semicolon is podlab's advice to the authors of scenarios.
+                let error = error.split(';').next().expect("there is a first part");
+                self.invalid("evictionHard", configuration, error)
+            })?;
+
+        let mut config = KubeletConfig::clone(self.node.config);
+        config.version = self.version;
+        if *config.settings != settings {
+            config.settings = Arc::new(settings);
+        }
+        config.static_pod_path = configuration.path("staticPodPath").unwrap_or_default().into();
+        config.cluster_domain = configuration.text("clusterDomain").unwrap_or_default().into();
+        config.cluster_dns = self.cluster_dns(configuration);
+
+        let defaults = Limits::default();
+        let lease = positive(configuration, "nodeLeaseDurationSeconds");
+        let report = configuration.span("nodeStatusReportFrequency");
+        config.limits = Limits {
+            lease: lease.map_or(defaults.lease, |it| SimDuration::from_secs(it.unsigned_abs())),
+            status_report: report.map_or(defaults.status_report, |it| it.max(STATUS_PERIOD_MIN)),
+        };
+
+        let mut pods = positive(configuration, "maxPods").unwrap_or(DEFAULT_MAX_PODS);
+        if let Some(per_core) = positive(configuration, "podsPerCore") {
+            let cores = self.node.machine.config().cpu_milli.div_ceil(1_000);
+            pods = pods.min(per_core.saturating_mul(cores.cast_signed()));
+        }
+        if installation::max_pods(&config) != Some(pods) {
+            config.capacity.insert("pods".to_owned(), pods.to_string());
+            config.allocatable.insert("pods".to_owned(), pods.to_string());
+        }
+        Ok(config)
+    }
+
+    fn cluster_dns(&mut self, configuration: &Configuration) -> Option<IpAddr> {
+        let mut first = None;
+        for entry in configuration.value("clusterDNS").as_array().into_iter().flatten() {
+            match entry.as_str().and_then(|text| text.parse().ok()) {
+                None => {
+                    let text = format!("\"Invalid clusterDNS IP\" IP={entry}");
+                    self.log.push(Line::info("kubelet.go:594", text));
+                }
+                Some(_) if first.is_some() => {
+                    self.not_modelled(&format!("a further address in clusterDNS, {entry}"));
+                }
+                address => first = address,
+            }
+        }
+        first
+    }
+
+    /// Adds what must not pile up from start to start.
+    pub(super) fn own_config(
+        &self,
+        config: &KubeletConfig,
+        flags: &Flags,
+        configuration: &Configuration,
+    ) -> Result<KubeletConfig, ServiceFailure> {
+        let mut config = config.clone();
+        config.labels.extend(flags.labels.iter().cloned());
+
+        if let Some(taints) = configuration.values.get("registerWithTaints") {
+            config.taints = serde_json::from_value(taints.clone()).map_err(|error| {
+                self.invalid("registerWithTaints", configuration, &error.to_string())
+            })?;
+        }
+
+        for (field, flag) in [("kubeReserved", "kube"), ("systemReserved", "system")] {
+            for (resource, amount) in configuration.value(field).as_object().into_iter().flatten() {
+                let amount = amount.as_str().expect("the type has been checked");
+                reserve(&mut config, resource, amount).map_err(|error| {
+                    let text = format!("--{flag}-reserved value failed to parse: {error}");
+                    self.invalid(field, configuration, &text)
+                })?;
+            }
+        }
+        Ok(config)
+    }
+
+    /// Logs every flag, and every field that differs from kubeadm's, that has no effect.
+    pub(super) fn name_the_rest(&mut self, flags: &Flags, configuration: &Configuration) {
+        for (name, value) in &flags.others {
+            let is_as_it_is = match name.as_str() {
+                "hostname-override" => *value == **self.node.name,
+                "node-ip" => value.parse() == Ok(self.node.config.address),
+                _ => false,
+            };
+            if !is_as_it_is {
+                self.not_modelled(&format!("the kubelet's flag --{name}={value}"));
+            }
+        }
+
+        let typed = json!(KubeletConfiguration::default());
+        let mut usual = Map::new();
+        let kubeadm = installation::kubeadm_defaults();
+        fields::flatten("", kubeadm.as_object().expect("it is one"), &mut usual);
+
+        for (name, value) in &configuration.values {
+            let is_modelled = MODELLED_FIELDS.contains(&name.as_str()) || typed.get(name).is_some();
+            if !is_modelled && usual.get(name) != Some(value) {
+                self.not_modelled(&format!("the kubelet's setting {name}: {value}"));
+            }
+        }
+    }
+}
+
+/// Zero stands for the default.
+fn positive(configuration: &Configuration, field: &str) -> Option<i64> {
+    configuration.value(field).as_i64().filter(|number| *number > 0)
+}
+
+/// The fields that a scenario can set as well.
+fn typed(configuration: &Configuration) -> Result<KubeletConfiguration, String> {
+    let defaults = json!(KubeletConfiguration::default());
+    let mut merged = defaults.clone();
+    for (name, value) in &configuration.values {
+        let is_span = fields::find(name).is_some_and(|field| field.type_ == Type::Duration);
+        if is_span && configuration.span(name).is_none() {
+            continue;
+        }
+
+        if name == RESTART_PERIOD {
+            merged["crashLoopBackOff"]["maxContainerRestartPeriod"] = value.clone();
+        } else if defaults.get(name).is_some() || name == "serverTLSBootstrap" {
+            merged[name] = value.clone();
+        }
+    }
+
+    if configuration.value("mergeDefaultEvictionSettings") == true
+        && let Value::Object(thresholds) = &mut merged["evictionHard"]
+    {
+        for (signal, amount) in defaults["evictionHard"].as_object().into_iter().flatten() {
+            thresholds.entry(signal).or_insert_with(|| amount.clone());
+        }
+    }
+    serde_json::from_value(merged).map_err(|error| error.to_string())
+}
+
+/// Takes an amount from what Pods may use. Source: `parseResourceList`.
+fn reserve(config: &mut KubeletConfig, resource: &str, amount: &str) -> Result<(), String> {
+    if !["cpu", "memory", "ephemeral-storage", "pid"].contains(&resource) {
+        return Err(format!("cannot reserve {resource:?} resource"));
+    }
+    let reserved = Quantity::parse(amount).map_err(|error| {
+        format!("failed to parse quantity {amount:?} for {resource:?} resource: {error}")
+    })?;
+    if reserved.milli_value() < 0 {
+        return Err(format!("resource quantity for {resource:?} cannot be negative: {amount}"));
+    }
+
+    let Some(text) = config.allocatable.get_mut(resource) else { return Ok(()) };
+    let whole = Quantity::parse(text).expect("the spec has been validated");
+    let left = match resource {
+        "cpu" => format!("{}m", (whole.milli_value() - reserved.milli_value()).max(0)),
+        _ => format!("{}Ki", (whole.value() - reserved.value()).max(0) >> 10),
+    };
+    *text = Quantity::canonical(&left).expect("it is a number with a unit");
+    Ok(())
+}

@@ -1,0 +1,109 @@
+//! Client certificates inside kubeconfig files: writing them, moving their dates, and checking them.
+
+use std::sync::Arc;
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use serde_json::{Value, json};
+
+use podlab_apiserver::User;
+use podlab_kubectl::kubeconfig::{CLUSTER, KeyPair};
+use podlab_machine::cri::Certificate;
+use podlab_model::yaml;
+use podlab_x509::kubeadm::Authority;
+use podlab_x509::{KeyPairError, check_key_pair, oid};
+
+use super::files::{CA, KUBELET_CURRENT};
+use super::x509;
+use crate::balancer;
+
+/// The key of a certificate inside a kubeconfig.
+pub(super) const EMBEDDED: &str = "client-certificate-data:";
+
+/// client-go's error for a kubeconfig that names no server.
+pub const NO_CONFIGURATION: &str = "invalid configuration: no configuration has been provided, try \
+                                setting KUBERNETES_MASTER environment variable";
+
+/// `notBefore` and `notAfter`, in Unix seconds.
+pub type Validity = (i64, i64);
+
+/// A certificate in PEM, with its private key.
+pub(super) fn key_pair(certificate: &Certificate) -> KeyPair {
+    let key = x509::key_of(certificate).pem();
+    KeyPair { certificate: Arc::new(x509::to_pem(certificate).into()), key: Arc::new(key.into()) }
+}
+
+/// The certificate of a client, if the cluster's authority has signed it for that use. Its dates
+/// are not looked at.
+///
+/// # Errors
+/// What Go's `tls.X509KeyPair` says of a pair that the client cannot load.
+pub fn verify(pair: &KeyPair) -> Result<Option<Certificate>, KeyPairError> {
+    let leaf = check_key_pair(&pair.certificate, &pair.key)?;
+    let is_accepted = Authority::CLUSTER.has_issued(&leaf) && leaf.fields.allows(oid::CLIENT_AUTH);
+    Ok(Certificate::parse_chain(&pair.certificate).into_iter().next().filter(|_| is_accepted))
+}
+
+/// Whether the cluster's authority is among these, which are in PEM.
+pub fn includes_authority(authorities: &[u8]) -> bool {
+    Certificate::parse_chain(authorities).iter().any(|one| one.subject == CA.subject)
+}
+
+/// A client certificate for a user.
+pub fn issue(user: &User, valid: Validity) -> KeyPair {
+    // The server adds this group itself.
+    let groups = user.groups.iter().filter(|group| &***group != User::AUTHENTICATED);
+    let organizations: String = groups.map(|group| format!("O={group}, ")).collect();
+    let subject = format!("{organizations}CN={}", user.name);
+    key_pair(&Certificate { valid, ..CA.issue(&subject, valid.0) })
+}
+
+/// A kubeconfig with this client certificate. `authority` is in PEM.
+pub(super) fn with_certificate(certificate: &Certificate, authority: &[u8]) -> String {
+    let user = certificate.subject.rsplit("CN=").next().unwrap_or_default();
+    let pair = key_pair(certificate);
+    let credentials = json!({
+        "client-certificate-data": STANDARD.encode(&*pair.certificate),
+        "client-key-data": STANDARD.encode(&*pair.key),
+    });
+    text(user, &credentials, authority)
+}
+
+/// Unlike the other kubeconfigs, a kubelet's points to a file, which rotation replaces.
+pub(crate) fn of_kubelets(authority: &[u8]) -> String {
+    let credentials = json!({"client-certificate": KUBELET_CURRENT, "client-key": KUBELET_CURRENT});
+    text("default-auth", &credentials, authority)
+}
+
+fn text(user: &str, credentials: &Value, authority: &[u8]) -> String {
+    let cluster =
+        json!({"server": balancer::URL, "certificate-authority-data": STANDARD.encode(authority)});
+    yaml::write(&json!({
+        "apiVersion": "v1",
+        "kind": "Config",
+        "clusters": [{"name": CLUSTER, "cluster": cluster}],
+        "contexts": [{"name": CLUSTER, "context": {"cluster": CLUSTER, "user": user}}],
+        "current-context": CLUSTER,
+        "users": [{"name": user, "user": credentials}],
+    }))
+}
+
+/// Gives the embedded certificates of the cluster's authority other dates, and leaves the rest of
+/// the text as it is.
+pub fn redate(text: &str, change: &dyn Fn(Validity) -> Validity) -> String {
+    let mut result = String::new();
+    for line in text.split_inclusive('\n') {
+        let data = line.trim().strip_prefix(EMBEDDED).map(str::trim);
+        match data.and_then(|data| Some((data, redate_data(data, change)?))) {
+            Some((old, new)) => result += &line.replace(old, &new),
+            None => result += line,
+        }
+    }
+    result
+}
+
+fn redate_data(data: &str, change: &dyn Fn(Validity) -> Validity) -> Option<String> {
+    let old = podlab_x509::Certificate::from_pem(&STANDARD.decode(data).ok()?)?;
+    let valid = change((old.fields.not_before, old.fields.not_after));
+    Some(STANDARD.encode(Authority::CLUSTER.redate(old, valid.into())?.to_pem()))
+}
