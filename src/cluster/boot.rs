@@ -110,7 +110,7 @@ impl Cluster {
             spec: Arc::new(spec),
         };
 
-        cluster.install_kubeconfigs();
+        cluster.kubeconfig_file().install();
 
         // The order of the actors decides their numbers, and so their random streams and start
         // times.
@@ -143,7 +143,7 @@ impl Cluster {
         cluster.add_nodes(&catalogue);
         cluster.leave_machines_bare();
         cluster.set_up_profile();
-        cluster.write_host_files()?;
+        write_host_files(&cluster.spec, &mut cluster.nodes)?;
         cluster.build_hall();
         standard_objects::install(&mut cluster);
         let groups = ["system:masters"];
@@ -390,22 +390,6 @@ impl Cluster {
         self.install_host_files(index, pool);
     }
 
-    fn write_host_files(&mut self) -> Result<(), SpecError> {
-        for (path, text) in &self.spec.host_files {
-            let parts = fs::path::parts("/", path);
-            let file = fs::Node::File(fs::File::new(text.as_bytes(), 0o600));
-            for index in self.nodes.indices() {
-                let replaced = self.nodes[index].machine.host_files_mut().put(&parts, file.clone());
-                if !path.starts_with('/')
-                    || matches!(replaced, Err(_) | Ok(Some(fs::Node::Directory(_))))
-                {
-                    return Err(SpecError::HostFile(path.clone()));
-                }
-            }
-        }
-        Ok(())
-    }
-
     fn start_everything(&mut self) {
         let joined = self.spec.joined_control_planes();
         for control_plane in self.control_plane.nodes.indices().take(joined) {
@@ -479,6 +463,22 @@ impl Cluster {
 
         self.call_actor(id, CauseId::NONE, None);
     }
+}
+
+fn write_host_files(spec: &ClusterSpec, nodes: &mut Nodes) -> Result<(), SpecError> {
+    for (path, text) in &spec.host_files {
+        let parts = fs::path::parts("/", path);
+        let file = fs::Node::File(fs::File::new(text.as_bytes(), 0o600));
+        for index in nodes.indices() {
+            let replaced = nodes[index].machine.host_files_mut().put(&parts, file.clone());
+            if !path.starts_with('/')
+                || matches!(replaced, Err(_) | Ok(Some(fs::Node::Directory(_))))
+            {
+                return Err(SpecError::HostFile(path.clone()));
+            }
+        }
+    }
+    Ok(())
 }
 
 fn new_scheduler(config: Option<&podlab_scheduler::Configuration>) -> Scheduler {

@@ -10,6 +10,7 @@ use podlab_machine::cri::{ChannelId, Message, SandboxId};
 use podlab_machine::data::ssh::ToSshServer;
 
 use crate::index::NodeIndex;
+use crate::nodes::Nodes;
 use crate::state::Cluster;
 
 /// A machine on which processes run.
@@ -17,6 +18,16 @@ use crate::state::Cluster;
 pub(crate) enum MachineId {
     Workstation,
     Node(NodeIndex),
+}
+
+impl MachineId {
+    /// The name by which the network knows a machine; empty outside the cluster.
+    pub(crate) fn host_name(self, nodes: &Nodes) -> &str {
+        match self {
+            Self::Workstation => "",
+            Self::Node(node) => &nodes[node].name,
+        }
+    }
 }
 
 /// A process's end of a channel.
@@ -49,10 +60,10 @@ impl Cluster {
         self.close_api_connection(peer);
         // What an interrupted tool has done stays as it is.
         self.tools.remove(&peer);
-        self.close_word_call(peer);
+        self.workstation.close_word_call(peer);
         self.close_docker_client(peer);
-        self.hang_up_ssh_session(peer);
-        self.forget_login(peer);
+        self.sshd().hang_up(peer);
+        self.workstation.forget_login(peer);
         self.close_tunnels(peer);
     }
 
@@ -91,14 +102,6 @@ impl Cluster {
         match id {
             MachineId::Workstation => self.wake_workstation(),
             MachineId::Node(node) => self.machines().wake(node),
-        }
-    }
-
-    /// The name by which the network knows a machine; empty outside the cluster.
-    pub(crate) fn host_name(&self, id: MachineId) -> &str {
-        match id {
-            MachineId::Workstation => "",
-            MachineId::Node(node) => &self.nodes[node].name,
         }
     }
 }

@@ -14,10 +14,15 @@ use podlab_engine::{CauseId, SimDuration, SortedMap};
 use podlab_kubelet::NodePreset;
 use podlab_model::Kind;
 
-use crate::actor::{ActorId, Role};
+use crate::actor::{Actor, ActorId, Role};
 use crate::boot::manager_options;
+use crate::control_plane::node::ControlPlaneNode;
+use crate::control_plane::transport::OpenCall;
+use crate::nodes::Nodes;
 use crate::signal::Signal;
+use crate::spec::ClusterSpec;
 use crate::state::Cluster;
+use crate::timeline::Timeline;
 
 /// A kubelet gets the Pods of this span at once and starts them in a row, while its node is in the
 /// processor's cache.
@@ -38,74 +43,77 @@ impl Cluster {
         let text = "the cluster with fastStart, which records no causes";
         self.fast_start.cause = self.record(CauseId::NONE, "podlab", "set up", "", text);
         let recording = self.trace.set_recording(Recording::Off);
-        self.set_fast_start(true);
+        self.fast_start.switch(true, &mut self.actors, &mut self.control_plane.nodes);
 
         // Only a kubelet that has not registered yet can take a preset.
         if self.steps == 0 {
-            self.preset_nodes();
+            preset_nodes(&mut self.nodes, &self.spec);
         }
 
         let result = setup(self);
-        self.set_fast_start(false);
+        self.fast_start.switch(false, &mut self.actors, &mut self.control_plane.nodes);
         self.trace.set_recording(recording);
         result
     }
+}
 
-    /// Gives each kubelet what the IPAM and TTL controllers would write, which saves three writes
-    /// of its Node.
-    fn preset_nodes(&mut self) {
-        let options = manager_options(&self.spec);
-        let mut ranges = CidrSet::new(options.cluster_cidr, options.node_mask);
-        let annotation = TtlController::annotation_for(self.nodes.indices().count());
-        for index in self.nodes.indices() {
-            let Some(range) = ranges.allocate_next() else { return };
-            let preset =
-                NodePreset { pod_cidr: ranges.cidr(range), annotation: annotation.clone() };
-            self.nodes[index].kubelet.set_node_preset(preset);
-        }
-    }
-
-    fn set_fast_start(&mut self, is_on: bool) {
-        self.fast_start.is_on = is_on;
-        for actor in self.actors.iter_mut() {
+impl FastStart {
+    fn switch(&mut self, is_on: bool, actors: &mut [Actor], servers: &mut [ControlPlaneNode]) {
+        self.is_on = is_on;
+        for actor in actors {
             actor.effects.set_fast_start(is_on);
         }
-        for node in self.control_plane.nodes.iter_mut() {
+        for node in servers {
             node.server.set_fast_start(is_on);
         }
     }
 
-    /// Delivers watch events after `delay`, or with the batch that they belong to.
+    /// Delivers watch events after the delay of their call, or with the batch that they belong to.
     pub(crate) fn deliver_watch(
         &mut self,
-        actor: ActorId,
-        call_id: CallId,
+        actor: &Actor,
+        call: OpenCall,
         events: Vec<WatchEvent>,
-        delay: SimDuration,
+        timeline: &mut Timeline<'_>,
     ) {
         // Events join an open batch even after the fast start, or they would overtake it.
-        if let Some(batch) = self.fast_start.batches.get_mut(&(actor, call_id)) {
+        if let Some(batch) = self.batches.get_mut(&(actor.id, call.id)) {
             batch.extend(events);
-        } else if self.fast_start.is_on
-            && matches!(self.actors[actor].role, Role::Kubelet(_))
+        } else if self.is_on
+            && matches!(actor.role, Role::Kubelet(_))
             && events.iter().any(is_new_pod)
         {
-            self.fast_start.batches.insert((actor, call_id), events);
-            self.schedule_after(BATCH_TIME, Signal::WatchBatch { actor, call_id });
+            self.batches.insert((actor.id, call.id), events);
+            timeline.schedule_after(
+                BATCH_TIME,
+                Signal::WatchBatch { actor: actor.id, call_id: call.id },
+            );
         } else {
-            self.deliver(actor, CauseId::NONE, Incoming::Watch { ticket: call_id, events }, delay);
+            timeline.deliver(
+                actor,
+                CauseId::NONE,
+                Incoming::Watch { ticket: call.id, events },
+                call.delay,
+            );
         }
     }
 
-    pub(crate) fn on_watch_batch(&mut self, actor: ActorId, call_id: CallId) {
-        let events =
-            self.fast_start.batches.remove(&(actor, call_id)).expect("a batch has one signal");
-        self.deliver(
-            actor,
-            CauseId::NONE,
-            Incoming::Watch { ticket: call_id, events },
-            SimDuration::ZERO,
-        );
+    pub(crate) fn take_batch(&mut self, actor: ActorId, call_id: CallId) -> Incoming {
+        let events = self.batches.remove(&(actor, call_id)).expect("a batch has one signal");
+        Incoming::Watch { ticket: call_id, events }
+    }
+}
+
+/// Gives each kubelet what the IPAM and TTL controllers would write, which saves three writes
+/// of its Node.
+fn preset_nodes(nodes: &mut Nodes, spec: &ClusterSpec) {
+    let options = manager_options(spec);
+    let mut ranges = CidrSet::new(options.cluster_cidr, options.node_mask);
+    let annotation = TtlController::annotation_for(nodes.indices().count());
+    for index in nodes.indices() {
+        let Some(range) = ranges.allocate_next() else { return };
+        let preset = NodePreset { pod_cidr: ranges.cidr(range), annotation: annotation.clone() };
+        nodes[index].kubelet.set_node_preset(preset);
     }
 }
 

@@ -178,7 +178,7 @@ impl Cluster {
 
         self.move_workstation_to(NodeIndex(0));
         if !self.spec.is_bare() {
-            self.install_kubeconfigs();
+            self.kubeconfig_file().install();
         }
     }
 }

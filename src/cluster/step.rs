@@ -40,7 +40,10 @@ impl Cluster {
                 cause,
                 Incoming::Timer(Timer::new(purpose, number)),
             ),
-            Signal::WatchBatch { actor, call_id } => self.on_watch_batch(actor, call_id),
+            Signal::WatchBatch { actor, call_id } => {
+                let batch = self.fast_start.take_batch(actor, call_id);
+                self.deliver(actor, CauseId::NONE, batch, SimDuration::ZERO);
+            }
             Signal::Start { actor, incarnation } => self.on_start(actor, incarnation),
             Signal::ServiceRestart { node, unit } => {
                 services::on_restart_due(&mut self.host_link(node, CauseId::NONE), unit)
@@ -53,9 +56,9 @@ impl Cluster {
                 self.review_limits();
             }
             Signal::HallTick => self.on_hall_tick(),
-            Signal::Load(load) => self.on_load(load),
-            Signal::Heapster(index) => self.on_heapster(index),
-            Signal::Prometheus(index) => self.on_prometheus(index),
+            Signal::Load(load) => self.with_network(|network| network.on_load(load)),
+            Signal::Heapster(index) => self.scrapers().on_heapster(index),
+            Signal::Prometheus(index) => self.scrapers().on_prometheus(index),
         }
         true
     }
@@ -119,7 +122,14 @@ impl Cluster {
             Role::External if self.control_plane.https_clients.includes(id) => {
                 return self.finish_https(id, incoming);
             }
-            Role::External => return self.deliver_external(id, incoming),
+            Role::External => {
+                return self.external.deliver(
+                    id,
+                    incoming,
+                    &self.control_plane.open_requests,
+                    self.now,
+                );
+            }
         }
 
         self.transport().apply_effects(id);
@@ -130,7 +140,7 @@ impl Cluster {
             Role::ControllerManager(host) if !self.actors[id].is_up => {
                 self.on_lease_lost(ComponentName::KubeControllerManager, host)
             }
-            Role::MetricsServer(index) => self.scrape_if_due(index),
+            Role::MetricsServer(index) => self.scrapers().scrape_if_due(index),
             Role::NetworkAddon(index) => {
                 self.networking.addons.sync(index, &mut self.nodes, self.now)
             }

@@ -10,9 +10,11 @@ use podlab_etcd::{Revision, Store};
 use podlab_model::core::Event;
 use podlab_model::{Kind, Object, ObjectKey, Pod, Resource};
 
+use crate::actor::Actors;
 use crate::control_plane::node::ControlPlaneNode;
 use crate::fault::ComponentName;
 use crate::index::ControlPlaneIndex;
+use crate::networking::Networking;
 use crate::nodes::node::ClusterNode;
 use crate::state::Cluster;
 
@@ -255,63 +257,54 @@ impl Cluster {
     /// Every component of the control plane, every kubelet and every kube-proxy.
     #[must_use]
     pub fn components(&self) -> Vec<ComponentState> {
-        let mut states = Vec::new();
-        for control_plane in self.control_plane.nodes.iter() {
-            let etcd_runs = control_plane.is_etcd_running();
-            let scheduler = &self.actors[control_plane.scheduler.0];
-            let manager = &self.actors[control_plane.manager.0];
-            for (component, is_up, leads, since) in [
-                (ComponentName::Etcd, etcd_runs, control_plane.etcd.is_leader(), SimTime::ZERO),
-                (
-                    ComponentName::KubeApiserver,
-                    control_plane.is_server_running(),
-                    false,
-                    SimTime::ZERO,
-                ),
-                (
-                    ComponentName::KubeScheduler,
-                    scheduler.is_up,
-                    control_plane.scheduler.1.leads(),
-                    scheduler.started_at,
-                ),
-                (
-                    ComponentName::KubeControllerManager,
-                    manager.is_up,
-                    control_plane.manager.1.leads(),
-                    manager.started_at,
-                ),
-            ] {
-                // A process that has stopped still remembers having led.
-                let is_leader = is_up && leads;
-                states.push(ComponentState {
-                    component,
-                    node: Arc::clone(&control_plane.name),
-                    is_up,
-                    is_leader,
-                    since,
-                });
-            }
-        }
+        let servers = self.control_plane.nodes.iter().flat_map(|it| it.states(&self.actors));
+        let nodes = self.nodes.iter().flat_map(|it| it.states(&self.actors, &self.networking));
+        servers.chain(nodes).collect()
+    }
+}
 
-        for node in self.nodes.iter() {
-            let actor = &self.actors[node.actor];
-            states.push(ComponentState {
-                component: ComponentName::Kubelet,
-                node: Arc::clone(&node.name),
-                is_up: actor.is_up,
-                is_leader: false,
-                since: actor.started_at,
-            });
-            states.push(ComponentState {
-                component: ComponentName::KubeProxy,
-                node: Arc::clone(&node.name),
-                is_up: node.is_on && self.networking.is_proxy_running(&node.name),
-                is_leader: false,
-                since: actor.started_at,
-            });
-        }
+impl ControlPlaneNode {
+    fn states(&self, actors: &Actors) -> [ComponentState; 4] {
+        // A process that has stopped still remembers having led.
+        let state = |component, is_up, leads, since| ComponentState {
+            component,
+            node: Arc::clone(&self.name),
+            is_up,
+            is_leader: is_up && leads,
+            since,
+        };
+        let client = |component, leads| {
+            let actor = &actors[self.actor_of(component)];
+            state(component, actor.is_up, leads, actor.started_at)
+        };
 
-        states
+        [
+            state(
+                ComponentName::Etcd,
+                self.is_etcd_running(),
+                self.etcd.is_leader(),
+                SimTime::ZERO,
+            ),
+            state(ComponentName::KubeApiserver, self.is_server_running(), false, SimTime::ZERO),
+            client(ComponentName::KubeScheduler, self.scheduler.1.leads()),
+            client(ComponentName::KubeControllerManager, self.manager.1.leads()),
+        ]
+    }
+}
+
+impl ClusterNode {
+    fn states(&self, actors: &Actors, networking: &Networking) -> [ComponentState; 2] {
+        let kubelet = &actors[self.actor];
+        let has_proxy = self.is_on && networking.is_proxy_running(&self.name);
+        [(ComponentName::Kubelet, kubelet.is_up), (ComponentName::KubeProxy, has_proxy)].map(
+            |(component, is_up)| ComponentState {
+                component,
+                node: Arc::clone(&self.name),
+                is_up,
+                is_leader: false,
+                since: kubelet.started_at,
+            },
+        )
     }
 }
 

@@ -46,7 +46,7 @@ impl Cluster {
         }
 
         if host.server.is_auditing() {
-            let source = self.source_of(&inbound, server);
+            let source = self.router().source_of(&inbound, server, &self.actors);
             self.with_server(server, |server, ctx| server.handle_from(inbound, source, ctx));
         } else {
             self.with_server(server, |server, ctx| server.handle(inbound, ctx));
@@ -62,7 +62,8 @@ impl Cluster {
         let watch_delay = SimDuration::from_micros(self.spec.delays.watch);
         match self.transport().answer(server, effect, watch_delay) {
             Some(Relay::Watch(call, events)) => {
-                self.deliver_watch(call.actor, call.id, events, call.delay)
+                let mut timeline = Timeline::new(self.now, &mut self.agenda, &mut self.trace);
+                self.fast_start.deliver_watch(&self.actors[call.actor], call, events, &mut timeline)
             }
             Some(Relay::Kubelet(call, node)) => self.proxy_to_kubelet(call, &node),
             Some(Relay::Service(call, service)) => self.proxy_to_service(call, &service),
@@ -90,7 +91,7 @@ impl Cluster {
 
         // The API server's own timeout covers a lost request.
         let sender = self.router().sender_on(&self.control_plane[server].name);
-        self.open_connection(webhooks::dial(call, server, sender));
+        self.with_network(|network| network.connect(webhooks::dial(call, server, sender)));
     }
 
     pub(crate) fn on_webhook_result(

@@ -101,7 +101,7 @@ impl Cluster {
 
         self.control_plane.effect_buffers = EffectBuffers { from_etcd, from_server };
         self.exchange(host).schedule_wakes();
-        self.write_audit_log(host);
+        self.server_files(host).write_audit_log();
     }
 
     /// A request of `etcdctl` reaches a member.

@@ -67,8 +67,8 @@ impl Cluster {
     #[must_use]
     pub fn api_server_slis(&self) -> Option<String> {
         let node = self.control_plane_nodes().iter().find(|node| node.is_server_running())?;
-        let live = node.server.livez(self.has_etcd_leader());
-        let ready = node.server.readyz(self.has_etcd_leader());
+        let live = node.server.livez(self.control_plane.has_etcd_leader());
+        let ready = node.server.readyz(self.control_plane.has_etcd_leader());
 
         let mut samples = Vec::new();
         for (endpoint, health) in [("healthz", &live), ("livez", &live), ("readyz", &ready)] {
@@ -83,11 +83,6 @@ impl Cluster {
         Some(format!("{help}\n# TYPE kubernetes_healthcheck gauge\n{}", samples.concat()))
     }
 
-    fn has_etcd_leader(&self) -> bool {
-        let mut nodes = self.control_plane_nodes().iter();
-        nodes.any(|node| node.is_etcd_running() && node.etcd.is_leader())
-    }
-
     /// The status code and the body of `/healthz`, `/livez` or `/readyz`, from the first running
     /// API server.
     #[must_use]
@@ -96,7 +91,7 @@ impl Cluster {
         let endpoint = parts.next().unwrap_or_default().to_owned();
         let single = parts.next();
 
-        let has_leader = self.has_etcd_leader();
+        let has_leader = self.control_plane.has_etcd_leader();
         let Some(node) = self.control_plane_nodes().iter().find(|node| node.is_server_running())
         else {
             return (503, "no API server runs\n".to_owned());

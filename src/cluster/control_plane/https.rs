@@ -160,7 +160,7 @@ pub(super) fn audit(
         verb: &request.method.to_ascii_lowercase(),
         uri: &request.path,
         agent: header(request, "user-agent"),
-        source: cluster.address_of_origin(connection.origin),
+        source: cluster.router().address_of_origin(connection.origin),
         code: response.status,
     };
     cluster.with_server(connection.server, |server, ctx| server.audit_path(&logged, ctx));

@@ -142,6 +142,10 @@ impl ControlPlane {
         self.balancer.is_healthy(server)
     }
 
+    fn has_etcd_leader(&self) -> bool {
+        self.nodes.iter().any(|node| node.is_etcd_running() && node.etcd.is_leader())
+    }
+
     /// Runs the authorizers of the first API server that runs, if any does.
     pub(crate) fn authorize(
         &self,

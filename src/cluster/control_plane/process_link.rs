@@ -234,7 +234,7 @@ impl Cluster {
         }
 
         if component == ComponentName::KubeApiserver && self.control_plane[host].server_is_up {
-            self.log_server_start(host);
+            self.server_files(host).log_start();
         }
 
         let entry = &self.control_plane[host];
@@ -300,7 +300,7 @@ impl Cluster {
 
     pub(crate) fn boot_server(&mut self, control_plane: ControlPlaneIndex) {
         self.control_plane[control_plane].server_is_up = true;
-        self.open_audit_log(control_plane);
+        self.server_files(control_plane).open_audit_log();
         self.with_server(control_plane, ApiServer::start);
     }
 

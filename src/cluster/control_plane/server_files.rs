@@ -7,16 +7,19 @@ use std::sync::Arc;
 use podlab_apiserver::audit::PathRequest;
 use podlab_apiserver::authorization::node::node_identity;
 use podlab_apiserver::{Caller, Credentials, Inbound};
+use podlab_engine::SimTime;
 use podlab_kubectl::Failure;
 
 use super::audit_log::AuditFile;
 use super::launch::failure::klog;
 use super::launch::read_mounted;
-use crate::actor::ActorId;
+use super::node::ControlPlaneNode;
+use crate::actor::{Actor, ActorId, Actors};
 use crate::fault::ComponentName;
 use crate::index::ControlPlaneIndex;
-use crate::networking::connection_path::EXTERNAL_IP;
+use crate::networking::connection_path::{EXTERNAL_IP, Router};
 use crate::networking::hop::Origin;
+use crate::nodes::Nodes;
 use crate::state::Cluster;
 
 const SERVER: ComponentName = ComponentName::KubeApiserver;
@@ -31,59 +34,103 @@ pub(crate) enum AuditSink {
     File(Arc<AuditFile>),
 }
 
-impl Cluster {
+/// An API server with the machine that has its files and its container.
+pub(super) struct ServerFiles<'a> {
+    host: &'a mut ControlPlaneNode,
+    nodes: &'a mut Nodes,
+    now: SimTime,
+}
+
+impl ServerFiles<'_> {
     /// At the start of a server. The file is created even if there is no policy.
-    pub(super) fn open_audit_log(&mut self, host: ControlPlaneIndex) {
-        self.control_plane[host].audit_sink = self.find_audit_sink(host).unwrap_or_default();
-        self.append_to_audit_log(host, "");
+    pub(super) fn open_audit_log(&mut self) {
+        self.host.audit_sink = self.find_audit_sink().unwrap_or_default();
+        self.append_to_audit_log("");
     }
 
-    fn find_audit_sink(&self, host: ControlPlaneIndex) -> Option<AuditSink> {
-        let entry = &self.control_plane[host];
-        let options = entry.server.options().audit_log()?;
+    fn find_audit_sink(&self) -> Option<AuditSink> {
+        let options = self.host.server.options().audit_log()?;
         if options.path == "-" {
             return Some(AuditSink::Stdout);
         }
 
-        let path = entry.static_pods.pod(SERVER)?.ok()?.host_path(&options.path)?;
+        let path = self.host.static_pods.pod(SERVER)?.ok()?.host_path(&options.path)?;
         Some(AuditSink::File(Arc::new(AuditFile::new(&path, options)?)))
     }
 
     /// After every call of a server.
-    pub(super) fn write_audit_log(&mut self, host: ControlPlaneIndex) {
-        let lines = self.control_plane[host].server.take_audit_lines(self.now);
-        if !lines.is_empty() && self.control_plane[host].is_on {
-            self.append_to_audit_log(host, &lines);
+    pub(super) fn write_audit_log(&mut self) {
+        let lines = self.host.server.take_audit_lines(self.now);
+        if !lines.is_empty() && self.host.is_on {
+            self.append_to_audit_log(&lines);
         }
     }
 
-    fn append_to_audit_log(&mut self, host: ControlPlaneIndex, lines: &str) {
-        match self.control_plane[host].audit_sink.clone() {
+    fn append_to_audit_log(&mut self, lines: &str) {
+        match self.host.audit_sink.clone() {
             AuditSink::Nowhere => {}
-            AuditSink::Stdout => lines.lines().for_each(|line| self.log_server(host, line)),
+            AuditSink::Stdout => lines.lines().for_each(|line| self.log(line)),
             AuditSink::File(file) => {
-                let Some(node) = self.machine_of(host) else { return };
+                let Some(node) = self.nodes.find(&self.host.name) else { return };
                 let disk = self.nodes[node].machine.host_files_mut();
                 if let Some(note) = file.append(lines, disk, self.now) {
-                    self.log_server(host, &note);
+                    self.log(&note);
                 }
             }
         }
     }
 
+    /// When the container of a server that works has started.
+    pub(super) fn log_start(&mut self) {
+        if let Some(warning) = self.host.server.options().audit_warning() {
+            self.log(&klog('W', "reader.go:81", &warning, self.now));
+        }
+    }
+
+    /// Reads the encryption configuration, if that is due. The inner `None` is a file that cannot be read.
+    fn read_encryption(&self) -> Option<Option<String>> {
+        let path = self.host.server.encryption_file_due(self.now)?;
+        // Without a machine, nobody can have changed the file.
+        let node = self.nodes.find(&self.host.name)?;
+        let pod = self.host.static_pods.pod(SERVER)?.ok()?;
+        Some(read_mounted(&pod, &self.nodes[node], path))
+    }
+
+    fn log_unreadable(&mut self) {
+        let Some(first) = self.host.server.unreadable().next() else { return };
+        let text = format!(
+            "cacher ({}): unexpected ListAndWatch error: {}; reinitializing...",
+            first.object.kind.group_resource(),
+            first.cache_error()
+        );
+        self.log(&klog('E', "cacher.go:500", &text, self.now));
+    }
+
+    fn log(&mut self, line: &str) {
+        self.nodes.log_component(&self.host.name, SERVER, line, self.now);
+    }
+}
+
+/// The sources that the audit log names.
+impl Router<'_> {
     /// The address of the machine from which a request comes.
-    pub(super) fn source_of(&self, inbound: &Inbound, server: ControlPlaneIndex) -> IpAddr {
+    pub(super) fn source_of(
+        &self,
+        inbound: &Inbound,
+        server: ControlPlaneIndex,
+        actors: &Actors,
+    ) -> IpAddr {
         let own = self.control_plane[server].address;
         // A one-way request has no connection, but the name of a kubelet tells its machine.
         if inbound.caller == Caller::NOBODY {
             let node = node_identity(&inbound.request.user);
-            return node.and_then(|name| self.router().address_of(name)).unwrap_or(own);
+            return node.and_then(|name| self.address_of(name)).unwrap_or(own);
         }
 
         let actor = ActorId(inbound.caller.0);
         match self.control_plane.https_clients.origin_of(actor, inbound.ticket) {
             Some(origin) => self.address_of_origin(origin),
-            None => self.address_of_actor(actor),
+            None => self.address_of_actor(&actors[actor]),
         }
     }
 
@@ -94,8 +141,14 @@ impl Cluster {
         }
     }
 
-    fn address_of_actor(&self, actor: ActorId) -> IpAddr {
-        self.router().address_of(&self.actors[actor].identity.host).unwrap_or(EXTERNAL_IP)
+    fn address_of_actor(&self, actor: &Actor) -> IpAddr {
+        self.address_of(&actor.identity.host).unwrap_or(EXTERNAL_IP)
+    }
+}
+
+impl Cluster {
+    pub(super) fn server_files(&mut self, host: ControlPlaneIndex) -> ServerFiles<'_> {
+        ServerFiles { host: &mut self.control_plane[host], nodes: &mut self.nodes, now: self.now }
     }
 
     /// Logs a request of kubectl for a path that is no resource. The first running server has
@@ -118,16 +171,9 @@ impl Cluster {
             Err(Failure::Server(status)) => status.code,
             Err(_) => 500,
         };
-        let source = self.address_of_actor(actor);
+        let source = self.router().address_of_actor(&self.actors[actor]);
         let request = PathRequest { credentials, verb: "get", uri, agent: "kubectl", source, code };
         self.with_server(host, |server, ctx| server.audit_path(&request, ctx));
-    }
-
-    /// When the container of a server that works has started.
-    pub(super) fn log_server_start(&mut self, host: ControlPlaneIndex) {
-        if let Some(warning) = self.control_plane[host].server.options().audit_warning() {
-            self.log_server(host, &klog('W', "reader.go:81", &warning, self.now));
-        }
     }
 
     /// Runs periodically.
@@ -135,34 +181,17 @@ impl Cluster {
         if !self.control_plane[host].is_server_running() {
             return;
         }
-        self.reload_encryption(host);
-
-        let Some(first) = self.control_plane[host].server.unreadable().next() else { return };
-        let text = format!(
-            "cacher ({}): unexpected ListAndWatch error: {}; reinitializing...",
-            first.object.kind.group_resource(),
-            first.cache_error()
-        );
-        self.log_server(host, &klog('E', "cacher.go:500", &text, self.now));
-    }
-
-    fn reload_encryption(&mut self, host: ControlPlaneIndex) {
-        let entry = &self.control_plane[host];
-        let Some(path) = entry.server.encryption_file_due(self.now) else { return };
-        // Without a machine, nobody can have changed the file.
-        let Some(node) = self.machine_of(host) else { return };
-        let Some(Ok(pod)) = entry.static_pods.pod(SERVER) else { return };
-        let text = read_mounted(&pod, &self.nodes[node], path);
 
         let mut result = Ok(());
-        self.with_server(host, |server, ctx| result = server.reload_encryption(text, ctx));
+        if let Some(text) = self.server_files(host).read_encryption() {
+            self.with_server(host, |server, ctx| result = server.reload_encryption(text, ctx));
+        }
+
+        let mut files = self.server_files(host);
         if let Err(error) = result {
             let text = format!("\"Unhandled Error\" err={error:?} logger=\"UnhandledError\"");
-            self.log_server(host, &klog('E', "controller.go:182", &text, self.now));
+            files.log(&klog('E', "controller.go:182", &text, files.now));
         }
-    }
-
-    fn log_server(&mut self, host: ControlPlaneIndex, line: &str) {
-        self.nodes.log_component(&self.control_plane[host].name, SERVER, line, self.now);
+        files.log_unreadable();
     }
 }

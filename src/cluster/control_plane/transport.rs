@@ -220,6 +220,24 @@ impl Transport<'_> {
         self.timeline.respond(&self.actors[id], call_id, cause, outcome, delay);
     }
 
+    /// Kubelet errors reach the client as a generic BadRequest.
+    pub(crate) fn reject_stream(
+        &mut self,
+        actor: ActorId,
+        call_id: CallId,
+        text: &str,
+        delay: SimDuration,
+    ) {
+        self.open_requests.remove(actor, call_id);
+        self.respond(
+            actor,
+            call_id,
+            CauseId::NONE,
+            Err(Box::new(Status::bad_request(text))),
+            delay,
+        );
+    }
+
     /// Delivers an API server's response or the end of a watch. Watches take `watch_delay` longer
     /// than responses.
     pub(super) fn answer(

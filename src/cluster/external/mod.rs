@@ -16,8 +16,10 @@ use podlab_kubelet::StreamInput;
 use podlab_model::Kind;
 
 use crate::actor::{ActorId, Role};
+use crate::control_plane::open_requests::OpenRequests;
 use crate::external::streams::{ForwardOutcome, StreamTarget};
 use crate::state::Cluster;
+use crate::timeline::Timeline;
 
 /// Limit on distinct user agents; further ones share the name `client`.
 const AGENTS_MAX: usize = 64;
@@ -63,6 +65,49 @@ pub(crate) struct ExternalClients {
 }
 
 impl ExternalClients {
+    /// Queues a message for an external client.
+    pub(crate) fn deliver(
+        &mut self,
+        actor: ActorId,
+        incoming: Option<Incoming>,
+        open: &OpenRequests,
+        now: SimTime,
+    ) {
+        let (call_id, response) = match incoming {
+            Some(Incoming::Response { ticket: call_id, outcome }) => {
+                (call_id, ExternalResponse::Outcome(outcome))
+            }
+            Some(Incoming::Watch { ticket: call_id, events }) => {
+                (call_id, ExternalResponse::Watch(events))
+            }
+            Some(Incoming::WatchClosed { ticket: call_id, status }) => {
+                (call_id, ExternalResponse::WatchClosed(status))
+            }
+            Some(Incoming::Stream { ticket: call_id, chunk }) => {
+                (call_id, ExternalResponse::Stream(chunk))
+            }
+            Some(Incoming::Timer(_)) | None => return,
+        };
+
+        let Some(&call) = self.calls.get(&(actor, call_id)) else { return };
+        let is_last = match &response {
+            // A watch or stream stays open after its first response.
+            ExternalResponse::Outcome(_) => open.get(actor, call_id).is_none(),
+            ExternalResponse::Watch(_) => false,
+            ExternalResponse::WatchClosed(_) => true,
+            ExternalResponse::Stream(chunk) => chunk.exit_code.is_some(),
+            ExternalResponse::Forwarded { .. } => false,
+        };
+
+        if is_last {
+            self.calls.remove(&(actor, call_id));
+            self.call_ids.remove(&call);
+            self.streams.remove(&call);
+        }
+
+        self.outbox.push(ExternalMessage { call, at: now, response });
+    }
+
     pub(crate) fn stream_target(&self, call: u64) -> Option<StreamTarget> {
         self.streams.get(&call).copied()
     }
@@ -83,7 +128,7 @@ impl ExternalClients {
 impl Cluster {
     pub(crate) fn on_external_request(&mut self, call: u64, request: Request) {
         let actor = self.external_actor(&request.agent);
-        let cause = self.cause_of_call(&request);
+        let cause = cause_of_call(&request, &mut self.timeline());
         let call_id = self.transport().send_as(actor, cause, request);
         self.external.calls.insert((actor, call_id), call);
         self.external.call_ids.insert(call, (actor, call_id));
@@ -99,45 +144,6 @@ impl Cluster {
         }
         self.external.calls.remove(&(actor, call_id));
         self.transport().cancel(actor, call_id);
-    }
-
-    /// Queues a message for an external client.
-    pub(crate) fn deliver_external(&mut self, actor: ActorId, incoming: Option<Incoming>) {
-        let (call_id, response) = match incoming {
-            Some(Incoming::Response { ticket: call_id, outcome }) => {
-                (call_id, ExternalResponse::Outcome(outcome))
-            }
-            Some(Incoming::Watch { ticket: call_id, events }) => {
-                (call_id, ExternalResponse::Watch(events))
-            }
-            Some(Incoming::WatchClosed { ticket: call_id, status }) => {
-                (call_id, ExternalResponse::WatchClosed(status))
-            }
-            Some(Incoming::Stream { ticket: call_id, chunk }) => {
-                (call_id, ExternalResponse::Stream(chunk))
-            }
-            Some(Incoming::Timer(_)) | None => return,
-        };
-
-        let Some(&call) = self.external.calls.get(&(actor, call_id)) else { return };
-        let is_last = match &response {
-            // A watch or stream stays open after its first response.
-            ExternalResponse::Outcome(_) => {
-                self.control_plane.open_requests.get(actor, call_id).is_none()
-            }
-            ExternalResponse::Watch(_) => false,
-            ExternalResponse::WatchClosed(_) => true,
-            ExternalResponse::Stream(chunk) => chunk.exit_code.is_some(),
-            ExternalResponse::Forwarded { .. } => false,
-        };
-
-        if is_last {
-            self.external.calls.remove(&(actor, call_id));
-            self.external.call_ids.remove(&call);
-            self.external.streams.remove(&call);
-        }
-
-        self.external.outbox.push(ExternalMessage { call, at: self.now, response });
     }
 
     /// Runs the authorizers; `None` if no API server is running.
@@ -184,23 +190,23 @@ impl Cluster {
         self.external.agents.insert(agent.to_owned(), id);
         id
     }
+}
 
-    /// Records a mutating request as a cause. Reads would flood the trace.
-    fn cause_of_call(&mut self, request: &Request) -> CauseId {
-        if matches!(request.verb, Verb::Get | Verb::List | Verb::Watch) {
-            return CauseId::NONE;
-        }
-
-        let actor_name = format!("{} (outside)", request.agent);
-        let object = request.key().path();
-        let user = request.impersonate.as_ref().unwrap_or(&request.user);
-        let text = if user.name.is_empty() { String::new() } else { format!("as {}", user.name) };
-
-        // The detail lets the trace screen hide heartbeats.
-        if request.verb == Verb::Update && request.kind == Kind::Lease {
-            let detail = CauseDetail::LeaseRenewed;
-            return self.timeline().record_input(&actor_name, &object, &text, detail);
-        }
-        self.record(CauseId::NONE, &actor_name, request.verb.as_str(), &object, &text)
+/// Records a mutating request as a cause. Reads would flood the trace.
+fn cause_of_call(request: &Request, timeline: &mut Timeline<'_>) -> CauseId {
+    if matches!(request.verb, Verb::Get | Verb::List | Verb::Watch) {
+        return CauseId::NONE;
     }
+
+    let actor_name = format!("{} (outside)", request.agent);
+    let object = request.key().path();
+    let user = request.impersonate.as_ref().unwrap_or(&request.user);
+    let text = if user.name.is_empty() { String::new() } else { format!("as {}", user.name) };
+
+    // The detail lets the trace screen hide heartbeats.
+    if request.verb == Verb::Update && request.kind == Kind::Lease {
+        let detail = CauseDetail::LeaseRenewed;
+        return timeline.record_input(&actor_name, &object, &text, detail);
+    }
+    timeline.record(CauseId::NONE, &actor_name, request.verb.as_str(), &object, &text)
 }

@@ -6,7 +6,7 @@ use podlab_etcd::{Op, Txn};
 use podlab_machine::fs::path;
 
 use crate::control_plane::etcd_data::DATA_DIR;
-use crate::fault::{ComponentName, FaultError};
+use crate::fault::ComponentName;
 use crate::index::{ControlPlaneIndex, NodeIndex};
 use crate::state::Cluster;
 
@@ -16,21 +16,8 @@ const FILLER_BYTES_MAX: u64 = 1_500_000;
 /// With a small quota, the one revision that survives a compaction must still be a small part of
 /// it.
 const FILLER_REVISIONS_MIN: u64 = 64;
-/// The largest quota that etcd recommends.
-const QUOTA_MAX: u64 = 8 << 30;
 
 impl Cluster {
-    pub(super) fn check_repairable(&self) -> Result<(), FaultError> {
-        if self.spec.control_plane_nodes { Ok(()) } else { Err(FaultError::NoControlPlaneMachines) }
-    }
-
-    pub(super) fn etcd_to_fill(&self) -> Result<ControlPlaneIndex, FaultError> {
-        let leader = self.control_plane.nodes.position(|node| {
-            node.etcd.is_leader() && node.etcd.store().backend().quota() <= QUOTA_MAX
-        });
-        leader.ok_or(FaultError::CannotFillEtcd)
-    }
-
     pub(super) fn fill_etcd(&mut self, leader: ControlPlaneIndex, cause: CauseId) {
         let backend = *self.control_plane[leader].etcd.store().backend();
         let size = (backend.quota() / FILLER_REVISIONS_MIN).clamp(1, FILLER_BYTES_MAX);

@@ -3,6 +3,7 @@
 mod api_fault;
 mod etcd;
 mod injection;
+mod preview;
 pub mod target;
 
 use schemars::JsonSchema;

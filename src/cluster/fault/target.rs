@@ -46,6 +46,12 @@ pub fn split_namespace(reference: &str) -> (&str, &str) {
         .unwrap_or(("default", reference))
 }
 
+/// A cluster, read for the targets of faults.
+#[derive(Clone, Copy)]
+pub(crate) struct Targets<'a> {
+    pub(super) cluster: &'a Cluster,
+}
+
 impl Cluster {
     /// The Pod `[NAMESPACE/]NAME`, or the oldest of `[NAMESPACE/]SELECTOR` that is not being
     /// deleted.
@@ -53,10 +59,31 @@ impl Cluster {
     /// # Errors
     /// When there is none.
     pub fn find_pod(&self, reference: &str) -> Result<Arc<Pod>, FaultError> {
+        Targets::of(self).find_pod(reference)
+    }
+
+    /// Describes what a fault would affect, for the palette's preview.
+    ///
+    /// # Errors
+    /// If the target does not exist.
+    pub fn preview(&self, fault: &Fault) -> Result<String, FaultError> {
+        Targets::of(self).preview(&Targets::of(self).resolve(fault)?)
+    }
+}
+
+impl<'a> Targets<'a> {
+    pub(crate) fn of(cluster: &'a Cluster) -> Self {
+        Self { cluster }
+    }
+
+    fn find_pod(self, reference: &str) -> Result<Arc<Pod>, FaultError> {
         let (namespace, wanted) = split_namespace(reference);
         let selector = Selector::parse(wanted).ok().filter(|_| wanted.contains('='));
-        let pods =
-            self.all::<Pod>().into_iter().filter(|pod| pod.metadata.namespace() == namespace);
+        let pods = self
+            .cluster
+            .all::<Pod>()
+            .into_iter()
+            .filter(|pod| pod.metadata.namespace() == namespace);
         let matching = pods.filter(|pod| match &selector {
             Some(selector) => {
                 !pod.metadata.is_terminating() && selector.matches(pod.metadata.label_map())
@@ -72,7 +99,7 @@ impl Cluster {
     }
 
     /// The same fault with plain names.
-    pub(super) fn resolve_targets(&self, fault: &Fault) -> Result<Fault, FaultError> {
+    pub(super) fn resolve(self, fault: &Fault) -> Result<Fault, FaultError> {
         let mut fields = json!(fault);
         for machine in machine_fields(&mut fields) {
             if let Some(reference) =

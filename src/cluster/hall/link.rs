@@ -7,7 +7,7 @@ use super::dcim::Command;
 use super::heat::THROTTLE_PERCENT;
 use super::machines::StateChange;
 use super::{Hall, ServerState, TICK, Unit};
-use crate::fault::FaultError;
+use crate::fault::target::Targets;
 use crate::nodes::Nodes;
 use crate::signal::Signal;
 use crate::state::Cluster;
@@ -16,12 +16,6 @@ impl Cluster {
     #[must_use]
     pub fn hall(&self) -> Option<&Hall> {
         self.hall.as_deref()
-    }
-
-    pub(crate) fn require_hall(&self) -> Result<&Hall, FaultError> {
-        self.hall().ok_or_else(|| {
-            FaultError::Hall("this cluster has no hall; `podlab play hall` opens one".into())
-        })
     }
 
     pub(crate) fn build_hall(&mut self) {
@@ -38,7 +32,7 @@ impl Cluster {
     }
 
     pub(crate) fn dcim(&mut self, args: &[String], cause: CauseId) -> Result<String, String> {
-        let hall = self.require_hall().map_err(|error| error.to_string())?;
+        let hall = Targets::of(self).require_hall().map_err(|error| error.to_string())?;
         let now = self.now;
         let args: Vec<&str> = args.iter().map(String::as_str).collect();
         match Command::parse(&args)? {

@@ -144,7 +144,7 @@ impl Cluster {
         }
 
         if spec.is_bare() {
-            self.remove_learners_kubeconfig();
+            self.kubeconfig_file().remove();
         } else if self.hosts.has_objects {
             let first = self.nodes[NodeIndex(0)].view();
             let objects = bare::kubeadm_objects(&self.hosts, first, self.control_plane.version);

@@ -1,7 +1,7 @@
 //! Serves the `ssh`, `scp` and `dcim` of the workstation and the nodes. They work while the API is
 //! down.
 
-use podlab_engine::{CauseId, SortedMap};
+use podlab_engine::{CauseId, SimTime, SortedMap};
 use podlab_machine::cri::Message;
 use podlab_machine::data::ssh::{FromSshServer, ToSshServer};
 use podlab_machine::fs::{File, Node};
@@ -14,8 +14,10 @@ use podlab_machine::{
 use super::scp;
 use crate::channels::Peer;
 use crate::index::NodeIndex;
+use crate::nodes::machines::Machines;
 use crate::state::Cluster;
-use crate::workstation::{self, install_profile};
+use crate::timeline::Timeline;
+use crate::workstation::{self, Workplace, install_profile};
 
 /// The variables of every login. Source: pam_env(8).
 const ENVIRONMENT: [&str; 2] = ["etc", "environment"];
@@ -46,7 +48,85 @@ impl SshServers {
     }
 }
 
+/// The servers with their machines, borrowed while one signal is handled.
+pub(crate) struct Sshd<'a> {
+    state: &'a mut SshServers,
+    machines: Machines<'a>,
+    workplace: &'a Workplace,
+    now: SimTime,
+}
+
+impl Sshd<'_> {
+    pub(crate) fn user_space_of(&mut self, node: NodeIndex) -> ContainerId {
+        let known = self.state.user_spaces.get(&node).copied();
+        let existing = known.and_then(|id| self.machines.nodes[node].machine.container(id));
+        if let Some(container) = existing.filter(|found| found.state == ContainerState::Running) {
+            return container.id;
+        }
+        self.remove_user_space(node);
+
+        let files = self.machines.nodes[node].machine.host_files_mut();
+        if files.get(&["etc", "bash.bashrc"]).is_none() {
+            install_profile(files);
+        }
+
+        let mut env = variables(&self.machines.nodes[node].machine);
+        if self.workplace.is_node(node) {
+            env.extend(workstation::variables());
+        } else {
+            env.push(("TERM".to_owned(), "xterm-256color".to_owned()));
+        }
+
+        let config = &self.machines.nodes[node].config;
+        let environment =
+            HostEnvironment { address: config.address, dns: config.host_dns.clone(), env };
+        let container = self.machines.nodes[node].machine.start_user_space(self.now, environment);
+        self.state.user_spaces.insert(node, container);
+        container
+    }
+
+    fn remove_user_space(&mut self, node: NodeIndex) {
+        let Some(container) = self.state.user_spaces.remove(&node) else { return };
+        let machine = &mut self.machines.nodes[node].machine;
+        if let Some(sandbox) = machine.container(container).map(|container| container.sandbox) {
+            machine.remove_sandbox(self.now, sandbox, CauseId::NONE);
+        }
+    }
+
+    fn pass_on(&mut self, client: Peer, message: &ToSshServer, cause: CauseId) {
+        let Some(&Session { node, exec }) = self.state.sessions.get(&client) else { return };
+
+        let machine = &mut self.machines.nodes[node].machine;
+        match *message {
+            ToSshServer::Input(ref bytes) => machine.write_stdin(self.now, exec, bytes, cause),
+            ToSshServer::Resize { columns, rows } => {
+                machine.resize(self.now, exec, (columns, rows), cause)
+            }
+            _ => machine.close_stdin(self.now, exec),
+        }
+        self.machines.wake(node);
+    }
+
+    /// The client has gone. A command without a terminal runs on, as with the real ssh.
+    pub(crate) fn hang_up(&mut self, client: Peer) {
+        if let Some(Session { node, exec }) = self.state.sessions.remove(&client) {
+            self.machines.nodes[node].machine.hang_up(self.now, exec, CauseId::NONE);
+            self.machines.wake(node);
+        }
+    }
+}
+
+fn closed_by(name: &str) -> FromSshServer {
+    FromSshServer::Failed(format!("Connection to {name} closed by remote host."))
+}
+
 impl Cluster {
+    pub(crate) fn sshd(&mut self) -> Sshd<'_> {
+        let timeline = Timeline::new(self.now, &mut self.agenda, &mut self.trace);
+        let machines = Machines::new(&mut self.nodes, &mut self.limits, timeline);
+        Sshd { state: &mut self.sshd, machines, workplace: &self.workplace, now: self.now }
+    }
+
     pub(crate) fn on_ssh_message(&mut self, client: Peer, message: ToSshServer, cause: CauseId) {
         let served = match message {
             ToSshServer::LogIn { host, command, has_terminal } => {
@@ -64,7 +144,7 @@ impl Cluster {
                 .map(|node| self.write_for_scp(client, node, &path, &name, content)),
             ToSshServer::Dcim(args) => Ok(self.run_dcim(client, &args, cause)),
             ToSshServer::Input(_) | ToSshServer::EndOfInput | ToSshServer::Resize { .. } => {
-                return self.pass_to_ssh_session(client, &message, cause);
+                return self.sshd().pass_on(client, &message, cause);
             }
         };
         self.send_to(client, Message::new(served.unwrap_or_else(FromSshServer::Failed)));
@@ -80,7 +160,7 @@ impl Cluster {
 
     /// The machine with this name or address, if the client can reach it.
     fn reach(&self, client: Peer, host: &str) -> Result<NodeIndex, String> {
-        let from = self.host_name(client.machine);
+        let from = client.machine.host_name(&self.nodes);
         let by_address = || self.nodes.position(|node| host.parse() == Ok(node.config.address));
         match self.nodes.find(host).or_else(by_address) {
             Some(node)
@@ -90,7 +170,7 @@ impl Cluster {
                 Ok(node)
             }
             Some(_) => Err(format!("ssh: connect to host {host} port 22: No route to host")),
-            None if self.find_control_plane_node(host).is_ok() => Err(format!(
+            None if self.control_plane.find(host).is_some() => Err(format!(
                 "podlab: {host} has no shell in this scenario (controlPlaneNodes: false)"
             )),
             None => {
@@ -132,62 +212,12 @@ impl Cluster {
         let line = command.argv.get(2).map_or(host.to_owned(), |text| format!("{host} {text}"));
         let cause = self.record_command(client, parent, "ssh", &line);
 
-        let container = self.user_space_of(node);
+        let container = self.sshd().user_space_of(node);
         let exec = self.nodes[node].machine.exec(self.now, container, command, cause);
         self.machines().wake(node);
 
         self.sshd.sessions.insert(client, Session { node, exec });
         Ok(FromSshServer::LoggedIn)
-    }
-
-    pub(crate) fn user_space_of(&mut self, node: NodeIndex) -> ContainerId {
-        let known = self.sshd.user_spaces.get(&node).copied();
-        let existing = known.and_then(|id| self.nodes[node].machine.container(id));
-        if let Some(container) = existing.filter(|found| found.state == ContainerState::Running) {
-            return container.id;
-        }
-        self.remove_user_space(node);
-
-        let files = self.nodes[node].machine.host_files_mut();
-        if files.get(&["etc", "bash.bashrc"]).is_none() {
-            install_profile(files);
-        }
-
-        let mut env = variables(&self.nodes[node].machine);
-        if self.has_workstation_on(node) {
-            env.extend(workstation::variables());
-        } else {
-            env.push(("TERM".to_owned(), "xterm-256color".to_owned()));
-        }
-
-        let config = &self.nodes[node].config;
-        let environment =
-            HostEnvironment { address: config.address, dns: config.host_dns.clone(), env };
-        let container = self.nodes[node].machine.start_user_space(self.now, environment);
-        self.sshd.user_spaces.insert(node, container);
-        container
-    }
-
-    fn remove_user_space(&mut self, node: NodeIndex) {
-        let Some(container) = self.sshd.user_spaces.remove(&node) else { return };
-        let machine = &mut self.nodes[node].machine;
-        if let Some(sandbox) = machine.container(container).map(|container| container.sandbox) {
-            machine.remove_sandbox(self.now, sandbox, CauseId::NONE);
-        }
-    }
-
-    fn pass_to_ssh_session(&mut self, client: Peer, message: &ToSshServer, cause: CauseId) {
-        let Some(&Session { node, exec }) = self.sshd.sessions.get(&client) else { return };
-
-        let machine = &mut self.nodes[node].machine;
-        match *message {
-            ToSshServer::Input(ref bytes) => machine.write_stdin(self.now, exec, bytes, cause),
-            ToSshServer::Resize { columns, rows } => {
-                machine.resize(self.now, exec, (columns, rows), cause)
-            }
-            _ => machine.close_stdin(self.now, exec),
-        }
-        self.machines().wake(node);
     }
 
     /// Passes the output or the end of a command to its client, if it is one of ssh.
@@ -207,23 +237,10 @@ impl Cluster {
                 return self.send_to(client, Message::with_size(output, bytes.len()));
             }
             MachineEventKind::ExecFinished { exit_code, .. } => FromSshServer::Exited(*exit_code),
-            _ => self.closed_by(node),
+            _ => closed_by(&self.nodes[node].name),
         };
         self.sshd.sessions.remove(&client);
         self.send_to(client, Message::new(message));
-    }
-
-    fn closed_by(&self, node: NodeIndex) -> FromSshServer {
-        let name = &self.nodes[node].name;
-        FromSshServer::Failed(format!("Connection to {name} closed by remote host."))
-    }
-
-    /// The client has gone. A command without a terminal runs on, as with the real ssh.
-    pub(crate) fn hang_up_ssh_session(&mut self, client: Peer) {
-        if let Some(Session { node, exec }) = self.sshd.sessions.remove(&client) {
-            self.nodes[node].machine.hang_up(self.now, exec, CauseId::NONE);
-            self.machines().wake(node);
-        }
     }
 
     /// Ends the sessions on a machine that loses power.
@@ -231,10 +248,10 @@ impl Cluster {
         let own = self.sshd.sessions.iter().filter(|(_, session)| session.node == node);
         for client in own.map(|(client, _)| *client).collect::<Vec<_>>() {
             self.sshd.sessions.remove(&client);
-            self.send_to(client, Message::new(self.closed_by(node)));
+            self.send_to(client, Message::new(closed_by(&self.nodes[node].name)));
         }
         self.stop_workstation_on(node);
-        self.remove_user_space(node);
+        self.sshd().remove_user_space(node);
     }
 }
 

@@ -37,7 +37,7 @@ impl Cluster {
         if launch.is_setup() {
             let line = launch.args.join(" ");
             self.on_api_message(peer, ToServer::Connect { program: "kubeadm", line }, cause);
-            cause = self.cause_of_connection(peer);
+            cause = self.kubectl.cause_of(peer);
         }
 
         let (run, sent) = Run::start(launch, &mut self.host_link(node, cause));

@@ -7,12 +7,15 @@ use podlab_engine::SimDuration;
 use podlab_machine::cri::{
     Certificate, HttpRequest, HttpResponse, Outgoing, OutgoingId, OutgoingResult, RecordType,
 };
+use podlab_network::Network;
 
 use super::{ADDRESS, Place};
 use crate::channels::MachineId;
 use crate::networking::connection_path::Sender;
+use crate::networking::dns;
 use crate::networking::hop::Origin;
 use crate::networking::outgoing::Requester;
+use crate::spec::ClusterSpec;
 use crate::state::Cluster;
 
 /// podlab's own figure.
@@ -49,7 +52,7 @@ impl Cluster {
         let Some(to) = destination(outgoing) else {
             if let Outgoing::Dns { name, record: RecordType::A, .. } = outgoing
                 && sandbox.is_login()
-                && self.is_unknown_public_name(name)
+                && self.spec.is_unknown_public_name(name, &self.networking.services)
             {
                 self.tell_of_missing(machine, requester.id, name);
             }
@@ -65,15 +68,9 @@ impl Cluster {
         true
     }
 
-    fn is_unknown_public_name(&self, name: &str) -> bool {
-        let is_public =
-            name.rsplit_once('.').is_some_and(|(_, last)| !PRIVATE_DOMAINS.contains(&last));
-        is_public && !self.spec.dns.names.contains_key(name) && !self.is_service_name(name)
-    }
-
     fn answer(&mut self, machine: MachineId, origin: Origin, id: OutgoingId, outgoing: &Outgoing) {
         let result = match outgoing {
-            Outgoing::Http { request, .. } => match self.respond(request) {
+            Outgoing::Http { request, .. } => match self.spec.respond(request) {
                 Ok(response) => OutgoingResult::Http(response),
                 Err(place) => {
                     self.tell_of_missing(machine, id, &format!("{}{}", place.host, place.target));
@@ -86,12 +83,24 @@ impl Cluster {
         self.timeline().send_result(origin, result, ROUND_TRIP);
     }
 
+    fn tell_of_missing(&mut self, machine: MachineId, id: OutgoingId, address: &str) {
+        let now = self.now;
+        let text = format!(
+            "podlab: the simulation has no internet, and no copy of {address}. Start podlab with \
+             --fetch to download the files that a Killercoda scenario names."
+        );
+        self.machine_mut(machine).tell_requester(now, id, &text);
+        self.wake_machine(machine);
+    }
+}
+
+impl ClusterSpec {
     /// The error is the place at which there is nothing.
     fn respond(&self, request: &HttpRequest) -> Result<HttpResponse, Place> {
         let host = podlab_network::balancer::routing::header(request, "host").unwrap_or_default();
         let name = host.split(':').next().unwrap_or(host);
         let place = Place::new(name, request.port, &request.path);
-        let Some(body) = self.spec.content_at(&place) else { return Err(place) };
+        let Some(body) = self.content_at(&place) else { return Err(place) };
 
         let certificate = request.tls.as_ref().map(|_| {
             Arc::new(Certificate {
@@ -104,14 +113,12 @@ impl Cluster {
         Ok(HttpResponse { certificate, ..HttpResponse::plain(200, Vec::new(), body) })
     }
 
-    fn tell_of_missing(&mut self, machine: MachineId, id: OutgoingId, address: &str) {
-        let now = self.now;
-        let text = format!(
-            "podlab: the simulation has no internet, and no copy of {address}. Start podlab with \
-             --fetch to download the files that a Killercoda scenario names."
-        );
-        self.machine_mut(machine).tell_requester(now, id, &text);
-        self.wake_machine(machine);
+    fn is_unknown_public_name(&self, name: &str, services: &Network) -> bool {
+        let is_public =
+            name.rsplit_once('.').is_some_and(|(_, last)| !PRIVATE_DOMAINS.contains(&last));
+        is_public
+            && !self.dns.names.contains_key(name)
+            && !dns::is_service_name(name, services, &self.dns.domain)
     }
 }
 

@@ -5,14 +5,17 @@
 
 use std::sync::Arc;
 
-use podlab_engine::SortedMap;
+use podlab_engine::{SimTime, SortedMap};
 use podlab_kubectl::kubeconfig::{FileError, Host, Issuer, Kubeconfig};
 use podlab_kubectl::workspace;
+use podlab_machine::Machine;
 use podlab_machine::fs::{Directory, File, Node, path};
 
+use super::Kubectl;
 use crate::pki::kubeconfig::{self, Validity};
-use crate::pki::{self, YEAR};
+use crate::pki::{self, Pki, YEAR};
 use crate::profile;
+use crate::spec::ClusterSpec;
 use crate::state::Cluster;
 use crate::workstation::HOME;
 
@@ -35,8 +38,30 @@ pub(super) struct ConfigFile {
     readings: Vec<Reading>,
 }
 
+/// The learner's kubeconfig: the machine with the file, and what is made of it.
+pub(crate) struct KubeconfigFile<'a> {
+    machine: &'a mut Machine,
+    kubectl: &'a mut Kubectl,
+    pki: &'a mut Pki,
+    spec: &'a ClusterSpec,
+    now: SimTime,
+}
+
 impl Cluster {
-    pub(crate) fn install_kubeconfigs(&mut self) {
+    /// Whether the workstation has `~/.kube/config`.
+    #[must_use]
+    pub fn has_kubeconfig_file(&self) -> bool {
+        read(self.workstation().machine().host_files(), LEARNERS).is_some()
+    }
+
+    pub(crate) fn kubeconfig_file(&mut self) -> KubeconfigFile<'_> {
+        let Self { workplace, nodes, kubectl, pki, spec, now, .. } = self;
+        KubeconfigFile { machine: workplace.machine_mut(nodes), kubectl, pki, spec, now: *now }
+    }
+}
+
+impl KubeconfigFile<'_> {
+    pub(crate) fn install(&mut self) {
         let now = pki::unix_seconds(self.now);
         let text = self.kubeconfig_text(&Kubeconfig::admin("default"), (now, now + 100 * YEAR));
         self.put_kubeconfig(ADMIN_KUBECONFIG, text);
@@ -47,15 +72,9 @@ impl Cluster {
     }
 
     /// Where there is no cluster yet, the learner has to fetch a kubeconfig.
-    pub(crate) fn remove_learners_kubeconfig(&mut self) {
-        self.workstation_machine_mut().host_files_mut().remove(&["root", ".kube"]);
-        self.follow_kubeconfig_file();
-    }
-
-    /// Whether the workstation has `~/.kube/config`.
-    #[must_use]
-    pub fn has_kubeconfig_file(&self) -> bool {
-        self.read_kubeconfig_file().is_some()
+    pub(crate) fn remove(&mut self) {
+        self.machine.host_files_mut().remove(&["root", ".kube"]);
+        self.follow();
     }
 
     fn kubeconfig_text(&self, config: &Kubeconfig, valid: Validity) -> String {
@@ -75,7 +94,7 @@ impl Cluster {
         let mut file = File::new(text, 0o600);
         file.meta.modified = self.now;
 
-        let root = self.workstation_machine_mut().host_files_mut();
+        let root = self.machine.host_files_mut();
         let parts = behind_links(root, name);
         if !matches!(root.get(&parts), Some(Node::Directory(_))) {
             drop(root.put(&parts, Node::File(file)));
@@ -89,12 +108,12 @@ impl Cluster {
     }
 
     fn read_kubeconfig_file(&self) -> Option<Arc<Vec<u8>>> {
-        read(self.workstation().machine().host_files(), LEARNERS)
+        read(self.machine.host_files(), LEARNERS)
     }
 
     /// Makes the value follow the file. To be called when the workstation's files may have changed.
-    pub(crate) fn follow_kubeconfig_file(&mut self) {
-        let root = self.workstation().machine().host_files();
+    pub(crate) fn follow(&mut self) {
+        let root = self.machine.host_files();
         let is_same = |(name, seen): &Reading| {
             read(root, name).as_ref().map(Arc::as_ptr) == seen.as_ref().map(Arc::as_ptr)
         };
@@ -120,8 +139,8 @@ impl Cluster {
         }
     }
 
-    /// Gives the certificates in the file the dates that [`Pki`](pki::Pki) has been told of.
-    pub(crate) fn redate_kubeconfig_file(&mut self, change: &dyn Fn(Validity) -> Validity) {
+    /// Gives the certificates in the file the dates that [`Pki`] has been told of.
+    pub(crate) fn redate(&mut self, change: &dyn Fn(Validity) -> Validity) {
         if let Some(text) = self.read_kubeconfig_file() {
             self.replace_kubeconfig_file(kubeconfig::redate(
                 &String::from_utf8_lossy(&text),

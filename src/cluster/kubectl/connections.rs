@@ -10,13 +10,13 @@ use podlab_kubectl::{Defaults, Reply};
 use podlab_kubelet::{StreamId, StreamInput};
 use podlab_machine::cri::Message;
 
+use super::Kubectl;
 use super::dial::Dialer;
 use super::refused::CommandLog;
 use super::request_ids::RequestIds;
 use super::requests::Waiting;
 use crate::actor::{ActorId, Role};
 use crate::channels::Peer;
-use crate::index::NodeIndex;
 use crate::state::Cluster;
 use crate::workstation::Session;
 
@@ -48,6 +48,17 @@ pub(super) struct Connection {
     pub(super) log: Option<CommandLog>,
 }
 
+impl Kubectl {
+    pub(super) fn connection(&mut self, peer: Peer) -> &mut Connection {
+        self.connections.open.get_mut(&peer).expect("only open connections are served")
+    }
+
+    /// The start of the command that has this connection.
+    pub(crate) fn cause_of(&self, peer: Peer) -> CauseId {
+        self.connections.open[&peer].cause
+    }
+}
+
 impl Cluster {
     pub(crate) fn on_api_message(&mut self, peer: Peer, message: ToServer, cause: CauseId) {
         if let ToServer::Connect { program, line } = message {
@@ -60,14 +71,14 @@ impl Cluster {
             ToServer::Connect { .. } => unreachable!("it was handled above"),
             ToServer::Destination(destination) => {
                 let dialer = destination.map(|destination| Arc::new(Dialer::new(destination)));
-                self.api_connection(peer).dialer = dialer;
+                self.kubectl.connection(peer).dialer = dialer;
             }
             ToServer::Request { id, request } => self.send_api_request(peer, id, *request),
             ToServer::Document { id, uri, credentials } => {
                 self.get_api_document(peer, id, &uri, credentials)
             }
             ToServer::Tunnel { id, tunnel } => self.open_tunnel(peer, id, *tunnel, cause),
-            ToServer::Exit { code, error } => self.note_exit(peer, code, &error),
+            ToServer::Exit { code, error } => self.kubectl.note_exit(peer, code, &error, self.now),
             ToServer::Cancel { id } => {
                 if let Some(call_id) = connection.requests.call_of(id) {
                     self.close_stream(StreamId::of(actor.0, call_id.0), cause);
@@ -88,7 +99,7 @@ impl Cluster {
             self.add_actor(Role::ApiClient, "kubectl", "kubectl", "", "kubernetes-admin", &groups)
         });
         self.actors[actor].identity.actor = program.into();
-        self.actors[actor].identity.host = self.host_name(peer.machine).into();
+        self.actors[actor].identity.host = peer.machine.host_name(&self.nodes).into();
         self.actors[actor].is_up = true;
 
         let is_shown = !podlab_kubectl::commands::is_completion(line);
@@ -163,11 +174,6 @@ impl Cluster {
         }
     }
 
-    /// The start of the command that has this connection.
-    pub(crate) fn cause_of_connection(&mut self, peer: Peer) -> CauseId {
-        self.api_connection(peer).cause
-    }
-
     fn send_remote_input(
         &mut self,
         actor: ActorId,
@@ -182,20 +188,16 @@ impl Cluster {
         };
 
         let stream = StreamId::of(actor.0, call_id.0);
-        if let Some(node) = self.node_with_stream(stream) {
+        if let Some(node) = self.nodes.with_stream(stream) {
             self.write_to_stream(node, stream, &input, cause);
         }
     }
 
     /// Tells the kubelet behind a stream that its client has gone.
     pub(super) fn close_stream(&mut self, stream: StreamId, cause: CauseId) {
-        if let Some(node) = self.node_with_stream(stream) {
+        if let Some(node) = self.nodes.with_stream(stream) {
             self.write_to_stream(node, stream, &StreamInput::Closed, cause);
             self.nodes[node].streams.remove(&stream);
         }
-    }
-
-    pub(super) fn node_with_stream(&self, stream: StreamId) -> Option<NodeIndex> {
-        self.nodes.position(|node| node.streams.contains_key(&stream))
     }
 }

@@ -21,8 +21,9 @@ use super::refused::Obstacle;
 use crate::actor::ActorId;
 use crate::channels::{MachineId, Peer};
 use crate::control_plane::balancer;
+use crate::control_plane::node::ControlPlaneNode;
 use crate::index::ControlPlaneIndex;
-use crate::networking::connection_path::{API_PORT, PathEnd, Sender};
+use crate::networking::connection_path::{API_PORT, PathEnd, Router, Sender};
 use crate::networking::dns::{Resolver, stub};
 use crate::pki::files::serving_names;
 use crate::pki::{self, kubeconfig};
@@ -99,6 +100,36 @@ impl Dialer {
         &self.destination.server
     }
 
+    /// The client's side of the handshake, in the order of Go's `Certificate.Verify`. `expiry` is the
+    /// error of a certificate that is out of date.
+    fn check_server(
+        &self,
+        host: &ControlPlaneNode,
+        expiry: Option<String>,
+    ) -> Result<(), DialError> {
+        let server = self.server();
+        if !server.url.is_tls {
+            let message = "the server rejected our request for an unknown reason";
+            return Err(DialError::Status(Status::bad_request(message)));
+        }
+
+        if server.trust != Trust::Anyone {
+            if let Some(error) = expiry {
+                return Err(DialError::ServerCertificate(error));
+            }
+            check_name(&server.name, &serving_names(&host.name, host.address))?;
+        }
+        if !self.trusts_cluster {
+            return Err(DialError::UnknownAuthority);
+        }
+
+        if server.url.prefix.is_empty() {
+            return Ok(());
+        }
+        let message = "the server could not find the requested resource";
+        Err(DialError::Status(Status::new(404, Reason::NotFound, message)))
+    }
+
     /// The server tries the certificate first, and the token if it does not accept that.
     fn authenticate(&self, credentials: &mut Credentials, now: i64) -> Result<(), DialError> {
         match &self.identity {
@@ -130,47 +161,94 @@ impl Cluster {
         dialer: &Dialer,
         credentials: &mut Credentials,
     ) -> Result<(), Box<Refusal>> {
-        let result = self
-            .reach_server(peer, actor, &dialer.destination)
-            .and_then(|server| self.check_server(server, dialer))
-            .and_then(|()| dialer.authenticate(credentials, pki::unix_seconds(self.now)));
+        let server =
+            Caller::new(self, peer).route(&dialer.destination).and_then(|route| match route {
+                Route::Balancer(to) => {
+                    let picked = self.transport().server_for(actor);
+                    let running = picked.filter(|one| self.control_plane[*one].is_server_running());
+                    running.ok_or(DialError::Refused(to))
+                }
+                // The transport keeps to the server that an actor is connected to.
+                Route::Server(server) => Ok(*self.actors[actor].server.insert(server)),
+            });
 
+        let result = server.and_then(|server| {
+            dialer.check_server(
+                &self.control_plane[server],
+                self.pki.serving_error(server, self.now),
+            )?;
+            dialer.authenticate(credentials, pki::unix_seconds(self.now))
+        });
         result.map_err(|error| {
             // The next request asks the load balancer again.
             self.actors[actor].server = None;
-            Box::new(self.refusal(peer, actor, dialer, error))
+            let is_helm = &*self.actors[actor].identity.actor == "helm";
+            Box::new(Caller::new(self, peer).refusal(is_helm, dialer, error))
         })
     }
+}
 
-    fn sandbox_of_peer(&self, peer: Peer) -> Option<&Sandbox> {
-        match peer.machine {
-            MachineId::Workstation => self.workstation().machine().sandbox(peer.sandbox),
-            MachineId::Node(node) => self.nodes[node].machine.sandbox(peer.sandbox),
+/// Where a connection arrives.
+enum Route {
+    Balancer(SocketAddr),
+    Server(ControlPlaneIndex),
+}
+
+/// The network as the process that dials sees it.
+struct Caller<'a> {
+    router: Router<'a>,
+    machine: MachineId,
+    sandbox: Option<&'a Sandbox>,
+}
+
+impl<'a> Caller<'a> {
+    fn new(cluster: &'a Cluster, peer: Peer) -> Self {
+        let machine = match peer.machine {
+            MachineId::Workstation => cluster.workstation().machine(),
+            MachineId::Node(node) => &cluster.nodes[node].machine,
+        };
+        Self {
+            router: cluster.router(),
+            machine: peer.machine,
+            sandbox: machine.sandbox(peer.sandbox),
         }
     }
 
-    fn sender_of_peer(&self, peer: Peer) -> Sender {
-        match (peer.machine, self.sandbox_of_peer(peer)) {
+    fn route(&self, destination: &Destination) -> Result<Route, DialError> {
+        let url = &destination.server.url;
+        let address = destination.address.map_or_else(|| self.resolve(&url.host), Ok)?;
+        let to = SocketAddr::new(address, url.port);
+
+        match self.end_of_path(to)? {
+            PathEnd::Denied(_) => Err(DialError::TimedOut(to)),
+            _ if to == SocketAddr::new(balancer::ADDRESS, API_PORT) => Ok(Route::Balancer(to)),
+            PathEnd::ApiServer(server) => Ok(Route::Server(server)),
+            end => Err(self.dial_error(&end, to)),
+        }
+    }
+
+    fn sender(&self) -> Sender {
+        match (self.machine, self.sandbox) {
             (MachineId::Node(node), Some(sandbox)) if !sandbox.config.host_network => {
-                Sender::in_pod(&self.nodes[node], sandbox)
+                Sender::in_pod(&self.router.nodes[node], sandbox)
             }
-            (MachineId::Node(node), _) => self.router().sender_on(&self.nodes[node].name),
+            (MachineId::Node(node), _) => self.router.sender_on(&self.router.nodes[node].name),
             (MachineId::Workstation, _) => Sender::external(),
         }
     }
 
     /// The names of the machines and of the balancer are known everywhere. The workstation knows no
     /// others.
-    fn resolve_for_peer(&self, peer: Peer, host: &str) -> Result<IpAddr, DialError> {
-        let router = self.router();
+    fn resolve(&self, host: &str) -> Result<IpAddr, DialError> {
+        let router = self.router;
         if let Some(address) = router.address_of(host) {
             return Ok(address);
         }
-        let (MachineId::Node(_), Some(sandbox)) = (peer.machine, self.sandbox_of_peer(peer)) else {
+        let (MachineId::Node(_), Some(sandbox)) = (self.machine, self.sandbox) else {
             return Err(DialError::NoSuchHost(SimDuration::ZERO));
         };
 
-        let sender = self.sender_of_peer(peer);
+        let sender = self.sender();
         let (address, elapsed) = stub::resolve(&sandbox.config.dns, host, |server, name| {
             let report = Resolver::new(router).lookup(&sender, server, name, RecordType::A);
             (report.result, report.elapsed)
@@ -178,47 +256,19 @@ impl Cluster {
         address.ok_or(DialError::NoSuchHost(elapsed))
     }
 
-    fn reach_server(
-        &mut self,
-        peer: Peer,
-        actor: ActorId,
-        destination: &Destination,
-    ) -> Result<ControlPlaneIndex, DialError> {
-        let url = &destination.server.url;
-        let address = match destination.address {
-            Some(address) => address,
-            None => self.resolve_for_peer(peer, &url.host)?,
-        };
-        let to = SocketAddr::new(address, url.port);
-
-        let end = self.end_of_path(peer, to)?;
-        let is_balancer = to == SocketAddr::new(balancer::ADDRESS, API_PORT);
-        if is_balancer && !matches!(end, PathEnd::Denied(_)) {
-            let picked = self.transport().server_for(actor);
-            let running = picked.filter(|one| self.control_plane[*one].is_server_running());
-            return running.ok_or(DialError::Refused(to));
-        }
-
-        let PathEnd::ApiServer(server) = end else { return Err(self.dial_error(&end, to)) };
-        // The transport keeps to the server that an actor is connected to.
-        self.actors[actor].server = Some(server);
-        Ok(server)
-    }
-
-    fn end_of_path(&self, peer: Peer, to: SocketAddr) -> Result<PathEnd, DialError> {
-        let router = self.router();
-        let sender = self.sender_of_peer(peer);
+    fn end_of_path(&self, to: SocketAddr) -> Result<PathEnd, DialError> {
+        let router = self.router;
+        let sender = self.sender();
         if !to.ip().is_loopback() && !to.ip().is_unspecified() {
             return Ok(router.preview_path("TCP", &sender, to).end);
         }
 
-        let sandbox = self.sandbox_of_peer(peer);
-        if sandbox.is_some_and(|sandbox| sandbox.listeners.contains_key(&to.port())) {
+        if self.sandbox.is_some_and(|sandbox| sandbox.listeners.contains_key(&to.port())) {
             return Err(DialError::NoApiServer);
         }
-        match peer.machine {
-            MachineId::Node(node) if sandbox.is_some_and(|one| one.config.host_network) => {
-                let own = SocketAddr::new(self.nodes[node].config.address, to.port());
+        match self.machine {
+            MachineId::Node(node) if self.sandbox.is_some_and(|one| one.config.host_network) => {
+                let own = SocketAddr::new(self.router.nodes[node].config.address, to.port());
                 Ok(router.preview_path("TCP", &sender, own).end)
             }
             _ => Ok(PathEnd::Refused),
@@ -230,7 +280,7 @@ impl Cluster {
             PathEnd::ApiServer(_) => unreachable!("that is no error"),
             PathEnd::Etcd(_) => DialError::UnknownAuthority,
             PathEnd::Arrives(node, at) => {
-                let node = &self.nodes[*node];
+                let node = &self.router.nodes[*node];
                 let is_listening = node.machine.sandboxes().any(|sandbox| {
                     sandbox.config.ip == Some(at.ip()) && sandbox.listeners.contains_key(&at.port())
                 });
@@ -253,37 +303,11 @@ impl Cluster {
         }
     }
 
-    /// The client's side of the handshake, in the order of Go's `Certificate.Verify`.
-    fn check_server(&self, index: ControlPlaneIndex, dialer: &Dialer) -> Result<(), DialError> {
-        let server = dialer.server();
-        if !server.url.is_tls {
-            let message = "the server rejected our request for an unknown reason";
-            return Err(DialError::Status(Status::bad_request(message)));
-        }
-
-        if server.trust != Trust::Anyone {
-            if let Some(error) = self.pki.serving_error(index, self.now) {
-                return Err(DialError::ServerCertificate(error));
-            }
-            let address = self.control_plane[index].address;
-            check_name(&server.name, &serving_names(&self.control_plane[index].name, address))?;
-        }
-        if !dialer.trusts_cluster {
-            return Err(DialError::UnknownAuthority);
-        }
-
-        if server.url.prefix.is_empty() {
-            return Ok(());
-        }
-        let message = "the server could not find the requested resource";
-        Err(DialError::Status(Status::new(404, Reason::NotFound, message)))
-    }
-
     fn obstacle(&self, dialer: &Dialer, error: &DialError) -> Obstacle {
         match (error, &dialer.identity) {
             (DialError::Refused(to) | DialError::TimedOut(to) | DialError::NoRoute(to), _) => {
                 let is_host = to.ip() == balancer::ADDRESS
-                    || self.control_plane.find_by_ip(to.ip()).is_some();
+                    || self.router.control_plane.find_by_ip(to.ip()).is_some();
                 if is_host && to.port() == API_PORT { Obstacle::Silence } else { Obstacle::Address }
             }
             (DialError::ServerCertificate(_), _) => Obstacle::ServerCertificate,
@@ -300,18 +324,17 @@ impl Cluster {
         }
     }
 
-    fn refusal(&self, peer: Peer, actor: ActorId, dialer: &Dialer, error: DialError) -> Refusal {
+    fn refusal(&self, is_helm: bool, dialer: &Dialer, error: DialError) -> Refusal {
         let obstacle = self.obstacle(dialer, &error);
         let server = dialer.server();
-        let is_helm = &*self.actors[actor].identity.actor == "helm";
         let url = &server.url;
-        let mut after = self.networking.fabric.base_latency() * 2;
+        let mut after = self.router.networking.fabric.base_latency() * 2;
 
         let mut message = match error {
             DialError::Status(status) => return Refusal { status, after, obstacle },
             DialError::NoSuchHost(elapsed) => {
                 after += elapsed;
-                self.lookup_error(peer, &url.host, elapsed)
+                self.lookup_error(&url.host, elapsed)
             }
             // kubectl rewords this error, with the name that it was given.
             DialError::Refused(_) if !is_helm => {
@@ -346,8 +369,8 @@ impl Cluster {
         Refusal { status: Status::no_connection(message), after, obstacle }
     }
 
-    fn lookup_error(&self, peer: Peer, host: &str, elapsed: SimDuration) -> String {
-        let dns = self.sandbox_of_peer(peer).map(|sandbox| &sandbox.config.dns);
+    fn lookup_error(&self, host: &str, elapsed: SimDuration) -> String {
+        let dns = self.sandbox.map(|sandbox| &sandbox.config.dns);
         match dns.filter(|dns| elapsed < dns.timeout()).and_then(|dns| dns.nameservers.first()) {
             Some(server) => format!("dial tcp: lookup {host} on {server}:53: no such host"),
             None => format!("dial tcp: lookup {host}: i/o timeout"),

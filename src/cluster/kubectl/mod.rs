@@ -33,7 +33,7 @@ pub(crate) struct Kubectl {
     config: Arc<Kubeconfig>,
     file: ConfigFile,
     connections: Connections,
-    tunnels: Tunnels,
+    pub(crate) tunnels: Tunnels,
     last_refused: Option<Arc<RefusedCommand>>,
 }
 

@@ -7,6 +7,8 @@ use std::sync::Arc;
 use podlab_apiserver::{Outcome, Reason, Request, Status, Verb};
 use podlab_engine::{SimTime, SortedMap};
 
+use super::Kubectl;
+use super::dial::Refusal;
 use crate::channels::Peer;
 use crate::state::Cluster;
 
@@ -93,9 +95,11 @@ impl Cluster {
     pub fn last_refused_command(&self) -> Option<&RefusedCommand> {
         self.kubectl.last_refused.as_deref()
     }
+}
 
-    pub(super) fn note_outcome(&mut self, peer: Peer, id: u64, outcome: &Outcome) {
-        let Some(log) = &mut self.api_connection(peer).log else { return };
+impl Kubectl {
+    pub(super) fn note_outcome(&mut self, peer: Peer, id: u64, outcome: &Outcome, at: SimTime) {
+        let Some(log) = &mut self.connection(peer).log else { return };
         let Some(request) = log.unanswered.remove(&id) else { return };
         match outcome {
             Ok(_) => log.note_success(&request),
@@ -104,14 +108,14 @@ impl Cluster {
                 self.note_failure(
                     peer,
                     CommandFailure::Refused { request, status: status.clone() },
+                    at,
                 );
             }
         }
     }
 
-    pub(super) fn note_failure(&mut self, peer: Peer, failure: CommandFailure) {
-        let at = self.now;
-        let Some(log) = &mut self.api_connection(peer).log else { return };
+    pub(super) fn note_failure(&mut self, peer: Peer, failure: CommandFailure, at: SimTime) {
+        let Some(log) = &mut self.connection(peer).log else { return };
         let is_doubtful =
             matches!(&failure, CommandFailure::Refused { status, .. } if may_be_expected(status));
         let command = Arc::new(RefusedCommand { at, line: Arc::clone(&log.line), failure });
@@ -126,22 +130,31 @@ impl Cluster {
 
         // `drain` tries again until it is interrupted, so a refusal counts before the exit.
         if !is_doubtful {
-            self.kubectl.last_refused = Some(command);
+            self.last_refused = Some(command);
         }
     }
 
     /// `error` is what the command has last written to its standard error.
-    pub(super) fn note_exit(&mut self, peer: Peer, code: i32, error: &str) {
+    pub(super) fn note_exit(&mut self, peer: Peer, code: i32, error: &str, at: SimTime) {
         if let Some(failure) = unknown_kind(error).filter(|_| code != 0) {
-            self.note_failure(peer, failure);
+            self.note_failure(peer, failure, at);
         }
 
-        let Some(log) = self.api_connection(peer).log.take() else { return };
+        let Some(log) = self.connection(peer).log.take() else { return };
         if code == 0 {
-            self.kubectl.last_refused.take_if(|command| command.line == log.line);
+            self.last_refused.take_if(|command| command.line == log.line);
         } else if log.last_failure.is_some() {
-            self.kubectl.last_refused = log.last_failure;
+            self.last_refused = log.last_failure;
         }
+    }
+
+    pub(super) fn note_unreached(&mut self, peer: Peer, url: &str, refusal: &Refusal, at: SimTime) {
+        let failure = CommandFailure::Unreached {
+            url: url.to_owned(),
+            obstacle: refusal.obstacle,
+            message: refusal.status.message.clone(),
+        };
+        self.note_failure(peer, failure, at);
     }
 }
 

@@ -14,7 +14,7 @@ use podlab_machine::cri::Message;
 use super::connections::Connection;
 use super::dial::{DEADLINE, Refusal};
 use super::raw;
-use super::refused::{CommandFailure, Obstacle};
+use super::refused::Obstacle;
 use crate::channels::Peer;
 use crate::state::Cluster;
 
@@ -30,41 +30,38 @@ pub(super) struct Waiting {
     unanswered: SortedSet<u64>,
 }
 
-impl Cluster {
-    pub(super) fn api_connection(&mut self, peer: Peer) -> &mut Connection {
-        self.kubectl.connections.open.get_mut(&peer).expect("only open connections are served")
+impl Waiting {
+    /// Keeps the reply to a request that has failed. Returns the timer that will deliver it.
+    fn refuse(&mut self, id: u64, reply: Reply) -> Incoming {
+        self.refusals.insert(id, reply);
+        Incoming::Timer(Timer::new(REFUSAL_DUE, id))
     }
+}
 
+impl Cluster {
     /// Returns how long the request may take.
     pub(super) fn dial_for(
         &mut self,
         peer: Peer,
         credentials: &mut Credentials,
     ) -> Result<Option<SimDuration>, Box<Refusal>> {
-        let connection = self.api_connection(peer);
+        let connection = self.kubectl.connection(peer);
         let actor = connection.actor;
         let dialer = connection.dialer.clone().map_err(|message| {
             let status = Status::no_connection(message);
             let refusal = Refusal { status, after: SimDuration::ZERO, obstacle: Obstacle::Address };
-            self.note_unreached(peer, "", &refusal);
+            self.kubectl.note_unreached(peer, "", &refusal, self.now);
             Box::new(refusal)
         })?;
 
-        self.dial(peer, actor, &dialer, credentials)
-            .inspect_err(|refusal| self.note_unreached(peer, &dialer.server().url.text, refusal))?;
+        self.dial(peer, actor, &dialer, credentials).inspect_err(|refusal| {
+            self.kubectl.note_unreached(peer, &dialer.server().url.text, refusal, self.now)
+        })?;
         Ok(dialer.server().timeout)
     }
 
-    fn note_unreached(&mut self, peer: Peer, url: &str, refusal: &Refusal) {
-        let failure = CommandFailure::Unreached {
-            url: url.to_owned(),
-            obstacle: refusal.obstacle,
-            message: refusal.status.message.clone(),
-        };
-        self.note_failure(peer, failure);
-    }
-
     pub(super) fn send_api_request(&mut self, peer: Peer, id: u64, mut request: Request) {
+        let Connection { actor, cause, .. } = *self.kubectl.connection(peer);
         let user = Arc::clone(&request.user);
         let mut credentials =
             Credentials { user, bearer: request.bearer.take(), impersonate: None };
@@ -72,24 +69,24 @@ impl Cluster {
             Ok(timeout) => timeout,
             Err(refusal) => {
                 let reply = Reply::Response { id, outcome: Err(Box::new(refusal.status)) };
-                return self.refuse(peer, id, reply, refusal.after);
+                let timer = self.kubectl.connection(peer).waiting.refuse(id, reply);
+                return self.deliver(actor, cause, timer, refusal.after);
             }
         };
         request.user = credentials.user;
         request.bearer = credentials.bearer;
-        if let Some(log) = &mut self.api_connection(peer).log {
+        if let Some(log) = &mut self.kubectl.connection(peer).log {
             log.note_request(id, &request);
         }
 
         // An upgraded connection, as of `exec`, has no deadline.
         if let Some(timeout) = timeout.filter(|_| !request.subresource.is_upgraded()) {
-            self.api_connection(peer).waiting.unanswered.insert(id);
-            self.start_request_timer(peer, Timer::new(DEADLINE_DUE, id), timeout);
+            self.kubectl.connection(peer).waiting.unanswered.insert(id);
+            self.deliver(actor, cause, Incoming::Timer(Timer::new(DEADLINE_DUE, id)), timeout);
         }
 
-        let Connection { actor, cause, .. } = *self.api_connection(peer);
         let call_id = self.transport().send_as(actor, cause, request);
-        self.api_connection(peer).requests.insert(id, call_id);
+        self.kubectl.connection(peer).requests.insert(id, call_id);
     }
 
     pub(super) fn get_api_document(
@@ -99,30 +96,21 @@ impl Cluster {
         uri: &str,
         mut credentials: Credentials,
     ) {
+        let Connection { actor, cause, .. } = *self.kubectl.connection(peer);
         if let Err(refusal) = self.dial_for(peer, &mut credentials) {
             let reply = Reply::Document { id, body: Err(Failure::from_status(&refusal.status)) };
-            return self.refuse(peer, id, reply, refusal.after);
+            let timer = self.kubectl.connection(peer).waiting.refuse(id, reply);
+            return self.deliver(actor, cause, timer, refusal.after);
         }
 
         let body = raw::get(self, uri, &credentials);
-        let actor = self.api_connection(peer).actor;
         self.audit_document(actor, uri, &credentials, &body);
         self.send_to(peer, Message::new(FromServer::Reply(Reply::Document { id, body })));
     }
 
-    fn refuse(&mut self, peer: Peer, id: u64, reply: Reply, after: SimDuration) {
-        self.api_connection(peer).waiting.refusals.insert(id, reply);
-        self.start_request_timer(peer, Timer::new(REFUSAL_DUE, id), after);
-    }
-
-    fn start_request_timer(&mut self, peer: Peer, timer: Timer, after: SimDuration) {
-        let Connection { actor, cause, .. } = *self.api_connection(peer);
-        self.deliver(actor, cause, Incoming::Timer(timer), after);
-    }
-
     /// What the process is told of a message for its actor.
     pub(super) fn reply_for(&mut self, peer: Peer, incoming: Incoming) -> Option<Reply> {
-        let connection = self.api_connection(peer);
+        let connection = self.kubectl.connection(peer);
         let reply = match incoming {
             Incoming::Timer(Timer { purpose: REFUSAL_DUE, number }) => {
                 return connection.waiting.refusals.remove(&number);
@@ -134,15 +122,15 @@ impl Cluster {
         };
 
         if let Reply::Response { id, outcome } = &reply {
-            self.api_connection(peer).waiting.unanswered.remove(id);
-            self.note_outcome(peer, *id, outcome);
+            self.kubectl.connection(peer).waiting.unanswered.remove(id);
+            self.kubectl.note_outcome(peer, *id, outcome, self.now);
         }
         Some(reply)
     }
 
     /// Fails a request without a response, and ends a watch or a log that is still open.
     fn on_request_deadline(&mut self, peer: Peer, id: u64) -> Option<Reply> {
-        let connection = self.api_connection(peer);
+        let connection = self.kubectl.connection(peer);
         let Connection { actor, cause, .. } = *connection;
         let is_unanswered = connection.waiting.unanswered.remove(&id);
         let call_id = connection.requests.call_of(id)?;
@@ -150,7 +138,7 @@ impl Cluster {
         let stream = StreamId::of(actor.0, call_id.0);
         let reply = if is_unanswered {
             Reply::Response { id, outcome: Err(Box::new(Status::no_connection(DEADLINE))) }
-        } else if self.node_with_stream(stream).is_some() {
+        } else if self.nodes.with_stream(stream).is_some() {
             Reply::Stream {
                 id,
                 chunk: StreamChunk { exit_code: Some(0), ..StreamChunk::default() },

@@ -48,36 +48,14 @@ struct Entrance {
     if_refused: TunnelError,
 }
 
-impl Cluster {
-    pub(crate) fn open_tunnel(&mut self, peer: Peer, id: u64, mut tunnel: Tunnel, cause: CauseId) {
-        // A forwarded port has its connection already. Dialling tells whom a certificate names.
-        if let Destination::Proxy { credentials, .. } = &mut tunnel.destination
-            && let Err(refusal) = self.dial_for(peer, credentials)
-        {
-            let error = TunnelError::Rejected(Box::new(refusal.status));
-            return self.answer_tunnel(peer, id, Answer::TunnelFailed(error));
-        }
-
-        let Entrance { node, sandbox, port, from, if_refused } = match self.entrance(&tunnel) {
-            Ok(entrance) => entrance,
-            Err(error) => return self.answer_tunnel(peer, id, Answer::TunnelFailed(error)),
-        };
-
-        let tunnels = &mut self.kubectl.tunnels;
-        tunnels.last_number = tunnels.last_number.wrapping_add(1);
-        let connection = tunnels.last_number;
-
-        let request = HttpRequest { port, from: Some(from), ..tunnel.request };
-        let entry = &mut self.nodes[node];
-        let socket = entry.machine.http_request(self.now, sandbox, request, cause);
-        entry.sockets.insert(socket, Origin::Forward { call: CALL, connection, port });
-
-        tunnels.open.insert(connection, OpenTunnel { peer, id, node, socket, if_refused });
-        self.machines().wake(node);
-    }
-
-    pub(crate) fn on_tunnel_done(&mut self, connection: u32, outcome: SocketOutcome) {
-        let Some(tunnel) = self.kubectl.tunnels.open.remove(&connection) else { return };
+impl Tunnels {
+    /// Returns the answer for the process that waits.
+    pub(crate) fn finish(
+        &mut self,
+        connection: u32,
+        outcome: SocketOutcome,
+    ) -> Option<(Peer, Message)> {
+        let tunnel = self.open.remove(&connection)?;
         let answer = match outcome {
             SocketOutcome::Answered(response) => Answer::Response(response),
             SocketOutcome::Refused | SocketOutcome::Unreachable => {
@@ -87,9 +65,11 @@ impl Cluster {
                 Answer::TunnelFailed(TunnelError::Closed)
             }
         };
-        self.answer_tunnel(tunnel.peer, tunnel.id, answer);
+        Some((tunnel.peer, reply(tunnel.id, answer)))
     }
+}
 
+impl Cluster {
     /// Drops the requests of a process that has gone.
     pub(crate) fn close_tunnels(&mut self, peer: Peer) {
         let open = &mut self.kubectl.tunnels.open;
@@ -104,15 +84,41 @@ impl Cluster {
         }
     }
 
-    fn answer_tunnel(&mut self, peer: Peer, id: u64, answer: Answer) {
-        self.send_to(peer, Message::new(FromServer::Reply(Reply::System { id, answer })));
-    }
+    pub(crate) fn open_tunnel(&mut self, peer: Peer, id: u64, mut tunnel: Tunnel, cause: CauseId) {
+        // A forwarded port has its connection already. Dialling tells whom a certificate names.
+        if let Destination::Proxy { credentials, .. } = &mut tunnel.destination
+            && let Err(refusal) = self.dial_for(peer, credentials)
+        {
+            let error = TunnelError::Rejected(Box::new(refusal.status));
+            return self.send_to(peer, reply(id, Answer::TunnelFailed(error)));
+        }
 
-    fn entrance(&self, tunnel: &Tunnel) -> Result<Entrance, TunnelError> {
+        let Entrance { node, sandbox, port, from, if_refused } = match Entrance::find(self, &tunnel)
+        {
+            Ok(entrance) => entrance,
+            Err(error) => return self.send_to(peer, reply(id, Answer::TunnelFailed(error))),
+        };
+
+        let tunnels = &mut self.kubectl.tunnels;
+        tunnels.last_number = tunnels.last_number.wrapping_add(1);
+        let connection = tunnels.last_number;
+
+        let request = HttpRequest { port, from: Some(from), ..tunnel.request };
+        let entry = &mut self.nodes[node];
+        let socket = entry.machine.http_request(self.now, sandbox, request, cause);
+        entry.sockets.insert(socket, Origin::Forward { call: CALL, connection, port });
+
+        tunnels.open.insert(connection, OpenTunnel { peer, id, node, socket, if_refused });
+        self.machines().wake(node);
+    }
+}
+
+impl Entrance {
+    fn find(cluster: &Cluster, tunnel: &Tunnel) -> Result<Self, TunnelError> {
         match &tunnel.destination {
             Destination::Pod { key, uid } => {
                 let port = tunnel.request.port;
-                let (node, sandbox) = self.sandbox_of(key, Some(uid))?.ok_or_else(|| {
+                let (node, sandbox) = Self::sandbox_of(cluster, key, Some(uid))?.ok_or_else(|| {
                     // Source: containerd's `internal/cri/server/sandbox_portforward.go`. It names
                     // the sandbox, which podlab has forgotten by then.
                     TunnelError::Runtime(format!(
@@ -122,40 +128,47 @@ impl Cluster {
                 })?;
 
                 let if_refused = TunnelError::Runtime(refused_text(port, &sandbox.to_string()));
-                Ok(Entrance { node, sandbox, port, from: Ipv4Addr::LOCALHOST.into(), if_refused })
+                Ok(Self { node, sandbox, port, from: Ipv4Addr::LOCALHOST.into(), if_refused })
             }
             Destination::Proxy { credentials, path } => {
                 let method = &tunnel.request.method;
-                let backend = proxy_backend::authorize(self, credentials, method, path)
-                    .and_then(|()| proxy_backend::resolve(self, path));
-                self.proxy_entrance(&backend.map_err(TunnelError::Rejected)?)
+                let backend = proxy_backend::authorize(cluster, credentials, method, path)
+                    .and_then(|()| proxy_backend::resolve(cluster, path));
+                Self::of_proxy(cluster, &backend.map_err(TunnelError::Rejected)?)
             }
         }
     }
 
-    fn proxy_entrance(&self, backend: &Backend) -> Result<Entrance, TunnelError> {
+    fn of_proxy(cluster: &Cluster, backend: &Backend) -> Result<Self, TunnelError> {
         let if_refused = TunnelError::Rejected(backend.refused());
         let key = ObjectKey::new(Kind::Pod, backend.namespace.as_str(), backend.pod.as_str());
-        let Ok(Some((node, sandbox))) = self.sandbox_of(&key, None) else { return Err(if_refused) };
+        let Ok(Some((node, sandbox))) = Self::sandbox_of(cluster, &key, None) else {
+            return Err(if_refused);
+        };
 
-        let from = self.control_plane[ControlPlaneIndex(0)].address;
-        Ok(Entrance { node, sandbox, port: backend.port, from, if_refused })
+        let from = cluster.control_plane[ControlPlaneIndex(0)].address;
+        Ok(Self { node, sandbox, port: backend.port, from, if_refused })
     }
 
     /// `None` if the Pod has no sandbox, or is gone.
     fn sandbox_of(
-        &self,
+        cluster: &Cluster,
         key: &ObjectKey,
         uid: Option<&str>,
     ) -> Result<Option<(NodeIndex, SandboxId)>, TunnelError> {
-        let object = self.object(key).filter(|object| uid.is_none_or(|uid| object.uid() == uid));
+        let object = cluster.object(key).filter(|object| uid.is_none_or(|uid| object.uid() == uid));
         let Some(pod) = object.as_ref().and_then(|object| object.get::<Pod>()) else {
             return Ok(None);
         };
 
-        let node = self.nodes.find(pod.node_name()).filter(|node| self.is_kubelet_reachable(*node));
+        let node =
+            cluster.nodes.find(pod.node_name()).filter(|node| cluster.is_kubelet_reachable(*node));
         let node = node.ok_or(TunnelError::Lost)?;
-        let sandbox = self.nodes[node].kubelet.forward(&key.namespace, &key.name);
+        let sandbox = cluster.nodes[node].kubelet.forward(&key.namespace, &key.name);
         Ok(sandbox.ok().map(|sandbox| (node, sandbox)))
     }
+}
+
+fn reply(id: u64, answer: Answer) -> Message {
+    Message::new(FromServer::Reply(Reply::System { id, answer }))
 }

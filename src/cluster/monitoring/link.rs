@@ -6,10 +6,9 @@ use podlab_guest_program::prometheus::{AlertInstance, Monitor};
 use podlab_monitoring::MetricsServer;
 use podlab_network::service_table::ServiceName;
 
-use super::{Monitoring, Targets, metrics_server};
+use super::{Scrapers, Targets, metrics_server};
 use crate::actor::Role;
 use crate::control_plane::transport::OpenCall;
-use crate::index::{HeapsterIndex, MetricsServerIndex, PrometheusIndex};
 use crate::nodes::Placement;
 use crate::nodes::machines::Machines;
 use crate::state::Cluster;
@@ -30,7 +29,7 @@ impl Cluster {
         self.monitoring.prometheus.monitors(&self.nodes)
     }
 
-    fn monitoring(&mut self) -> (&mut Monitoring, Targets<'_>) {
+    pub(crate) fn scrapers(&mut self) -> Scrapers<'_> {
         let timeline = Timeline::new(self.now, &mut self.agenda, &mut self.trace);
         let targets = Targets {
             machines: Machines::new(&mut self.nodes, &mut self.limits, timeline),
@@ -39,27 +38,7 @@ impl Cluster {
             control_plane: &self.control_plane,
             loads: self.loads.all(),
         };
-        (&mut self.monitoring, targets)
-    }
-
-    pub(crate) fn start_heapster(&mut self, placement: Placement) {
-        let (monitoring, mut targets) = self.monitoring();
-        monitoring.heapsters.start(placement, &mut targets.machines);
-    }
-
-    pub(crate) fn on_heapster(&mut self, index: HeapsterIndex) {
-        let (monitoring, mut targets) = self.monitoring();
-        monitoring.heapsters.scrape(index, &mut targets);
-    }
-
-    pub(crate) fn start_prometheus(&mut self, placement: Placement) {
-        let (monitoring, mut targets) = self.monitoring();
-        monitoring.prometheus.start(placement, &mut targets.machines);
-    }
-
-    pub(crate) fn on_prometheus(&mut self, index: PrometheusIndex) {
-        let (monitoring, mut targets) = self.monitoring();
-        monitoring.prometheus.scrape(index, &mut targets);
+        Scrapers { state: &mut self.monitoring, targets }
     }
 
     pub(crate) fn start_metrics_server(&mut self, placement: Placement, cause: CauseId) {
@@ -77,11 +56,6 @@ impl Cluster {
         };
         self.monitoring.metrics_servers.add(placement, actor, server);
         self.call_actor(actor, cause, None);
-    }
-
-    pub(crate) fn scrape_if_due(&mut self, index: MetricsServerIndex) {
-        let (monitoring, mut targets) = self.monitoring();
-        monitoring.metrics_servers.scrape_if_due(index, &mut targets);
     }
 
     /// Proxies a request for an aggregated API to the add-on's Service.

@@ -15,11 +15,12 @@ use podlab_network::Load;
 
 use crate::actor::Actors;
 use crate::control_plane::ControlPlane;
-use crate::index::NodeIndex;
+use crate::index::{HeapsterIndex, MetricsServerIndex, NodeIndex, PrometheusIndex};
 use crate::monitoring::heapster::Heapsters;
 use crate::monitoring::metrics_server::MetricsServers;
 use crate::monitoring::prometheus::PrometheusServers;
 use crate::networking::fabric::Fabric;
+use crate::nodes::Placement;
 use crate::nodes::machines::Machines;
 use crate::nodes::node::ClusterNode;
 
@@ -28,6 +29,34 @@ pub(crate) struct Monitoring {
     pub(crate) metrics_servers: MetricsServers,
     heapsters: Heapsters,
     prometheus: PrometheusServers,
+}
+
+/// The add-ons with what they scrape, borrowed while one signal is handled.
+pub(crate) struct Scrapers<'a> {
+    state: &'a mut Monitoring,
+    targets: Targets<'a>,
+}
+
+impl Scrapers<'_> {
+    pub(crate) fn start_heapster(&mut self, placement: Placement) {
+        self.state.heapsters.start(placement, &mut self.targets.machines);
+    }
+
+    pub(crate) fn on_heapster(&mut self, index: HeapsterIndex) {
+        self.state.heapsters.scrape(index, &mut self.targets);
+    }
+
+    pub(crate) fn start_prometheus(&mut self, placement: Placement) {
+        self.state.prometheus.start(placement, &mut self.targets.machines);
+    }
+
+    pub(crate) fn on_prometheus(&mut self, index: PrometheusIndex) {
+        self.state.prometheus.scrape(index, &mut self.targets);
+    }
+
+    pub(crate) fn scrape_if_due(&mut self, index: MetricsServerIndex) {
+        self.state.metrics_servers.scrape_if_due(index, &mut self.targets);
+    }
 }
 
 /// What a scrape reads, and the machines on which the scrapers themselves run.

@@ -61,26 +61,25 @@ impl Router<'_> {
     }
 }
 
-impl Cluster {
-    pub(super) fn on_daemon_call(&mut self, call: &DaemonCall) {
-        let outcome = match &call.request {
-            _ if !self.is_listening_for(call) => SocketOutcome::Refused,
+impl DaemonCall {
+    pub(super) fn outcome(&self, cluster: &Cluster) -> SocketOutcome {
+        match &self.request {
+            _ if !self.is_heard(cluster) => SocketOutcome::Refused,
             None => SocketOutcome::Connected,
-            Some(request) => self.daemon_outcome(call, request),
-        };
-        self.on_socket_done(call.node, call.origin, outcome);
+            Some(request) => self.answer(request, cluster),
+        }
     }
 
-    fn is_listening_for(&self, call: &DaemonCall) -> bool {
-        let node = &self.nodes[call.node];
-        let is_from_node = match &call.request {
+    fn is_heard(&self, cluster: &Cluster) -> bool {
+        let node = &cluster.nodes[self.node];
+        let is_from_node = match &self.request {
             Some(request) => request.from == Some(node.config.address),
-            None => matches!(call.origin, Origin::Process(from, _) if from == call.node),
+            None => matches!(self.origin, Origin::Process(from, _) if from == self.node),
         };
 
-        let kubelet_runs = self.actors[node.actor].is_up;
-        let proxy_runs = self.networking.is_proxy_running(&node.name);
-        match call.port {
+        let kubelet_runs = cluster.actors[node.actor].is_up;
+        let proxy_runs = cluster.networking.is_proxy_running(&node.name);
+        match self.port {
             DaemonPort::Kubelet => kubelet_runs,
             DaemonPort::KubeletHealth => kubelet_runs && is_from_node,
             DaemonPort::Proxy(ProxyPort::Status) => proxy_runs && is_from_node,
@@ -88,19 +87,19 @@ impl Cluster {
         }
     }
 
-    fn daemon_outcome(&self, call: &DaemonCall, request: &HttpRequest) -> SocketOutcome {
+    fn answer(&self, request: &HttpRequest, cluster: &Cluster) -> SocketOutcome {
         let path = split_target(&request.path).0;
-        SocketOutcome::Answered(match &call.port {
+        SocketOutcome::Answered(match &self.port {
             _ if !is_http(request) => bad_request(),
             DaemonPort::Kubelet => {
-                kubelet_port::respond(self, &self.nodes[call.node].name, request)
+                kubelet_port::respond(cluster, &cluster.nodes[self.node].name, request)
             }
             // On a port without a certificate, a TLS client only gets a TCP connection.
             _ if request.tls.is_some() => return SocketOutcome::Connected,
             DaemonPort::KubeletHealth if path == "/healthz" => HttpResponse::text(200, "ok"),
             DaemonPort::KubeletHealth => HttpResponse::text(404, "404 page not found\n"),
             DaemonPort::Proxy(port) => {
-                self.networking.services.proxy_response(port, path, self.now)
+                cluster.networking.services.proxy_response(port, path, cluster.now)
             }
         })
     }

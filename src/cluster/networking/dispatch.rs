@@ -1,31 +1,57 @@
 //! Takes each hop of a request to the party that it concerns: a connection to the program that
 //! listens, a result to its sender.
 
-use std::net::SocketAddr;
+use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
 use podlab_engine::{CauseId, SimDuration};
 use podlab_machine::cri::{HttpRequest, OutgoingResult, SocketOutcome};
 
+use super::connection_path::Sender;
 use super::daemon_ports::DaemonCall;
 use super::handoff::Handoff;
 use super::hop::{Hop, Origin};
 use super::load_clients::{self, LoadClients};
+use super::ping;
 use super::reverse_proxy::{Answer, ReverseProxy};
-use super::traffic::Traffic;
+use super::traffic::{Dial, Traffic};
 use crate::index::NodeIndex;
 
 /// Time until neighbour resolution fails. Source: Linux, three probes a second apart.
 pub(super) const ARP_TIMEOUT: SimDuration = SimDuration::from_secs(3);
 
 /// The traffic, and the senders that live in the network itself.
-pub(super) struct Dispatcher<'a> {
+pub(crate) struct Dispatcher<'a> {
     pub(super) traffic: Traffic<'a>,
     pub(super) loads: &'a mut LoadClients,
     pub(super) reverse_proxy: &'a mut ReverseProxy,
 }
 
 impl Dispatcher<'_> {
+    pub(crate) fn on_load(&mut self, index: usize) {
+        self.loads.send_next(index, &mut self.traffic);
+    }
+
+    pub(crate) fn connect(&mut self, dial: Dial) {
+        self.traffic.connect(dial);
+    }
+
+    pub(crate) fn connect_from_outside(
+        &mut self,
+        origin: Origin,
+        to: SocketAddr,
+        request: Option<HttpRequest>,
+        cause: CauseId,
+    ) {
+        let sender = Sender::external();
+        let request = request.map(|request| HttpRequest { from: sender.ip, ..request });
+        self.connect(Dial { origin, sender, to, request, cause });
+    }
+
+    pub(crate) fn ping_from_outside(&mut self, origin: Origin, to: IpAddr) {
+        ping::send(origin, &Sender::external(), to, &mut self.traffic);
+    }
+
     pub(super) fn on_hop(&mut self, hop: Hop) {
         let traffic = &mut self.traffic;
         match hop {
@@ -119,7 +145,7 @@ impl Dispatcher<'_> {
     }
 
     /// Returns the outcome of an inbound connection to its sender.
-    pub(super) fn on_socket_done(
+    pub(crate) fn on_socket_done(
         &mut self,
         node: NodeIndex,
         origin: Origin,

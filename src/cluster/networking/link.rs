@@ -1,7 +1,6 @@
 //! Connects the network to the cluster: lends it the machines, passes on its [`Handoff`]s, and
 //! starts the add-ons and plugins that run in Pods.
 
-use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
 use serde_json::json;
@@ -11,22 +10,21 @@ use podlab_controllers::node_ipam::CidrSet;
 use podlab_engine::CauseId;
 use podlab_host::subnet::NODE_LENGTH;
 use podlab_kubelet::NodeNetwork;
-use podlab_machine::cri::{DnsOutcome, HttpRequest, Outgoing, SocketOutcome};
+use podlab_machine::cri::{DnsOutcome, Outgoing};
 use podlab_model::core::Node;
 use podlab_model::{Kind, Meta, ObjectKey};
 use podlab_network::{CLUSTER_DNS, Load, LoadSpec, Plugin};
 
-use super::connection_path::Sender;
 use super::dispatch::Dispatcher;
 use super::dns::{self, NameServerState, Resolver};
 use super::fabric::MachineNetwork;
 use super::flannel::{self, FlannelProblem, Range};
 use super::handoff::Handoff;
-use super::hop::{Hop, Origin};
+use super::hop::Hop;
 use super::outgoing::Requester;
 use super::request_log::EndedRequest;
-use super::traffic::{Dial, Traffic};
-use super::{load_clients, ping, plugins};
+use super::traffic::Traffic;
+use super::{load_clients, plugins};
 use crate::actor::Role;
 use crate::boot::manager_options;
 use crate::fault::Fault;
@@ -36,6 +34,7 @@ use crate::nodes::Placement;
 use crate::nodes::machines::Machines;
 use crate::state::Cluster;
 use crate::timeline::Timeline;
+use crate::trace::last_request::Attempt;
 use crate::trace::rehearsal;
 
 impl Cluster {
@@ -99,12 +98,9 @@ impl Cluster {
         self.with_network(|network| network.on_hop(hop));
     }
 
-    pub(crate) fn on_load(&mut self, index: usize) {
-        self.with_network(|network| network.loads.send_next(index, &mut network.traffic));
-    }
-
     pub(crate) fn on_outgoing(&mut self, requester: Requester, outgoing: Outgoing) {
-        self.note_request_in_pod(requester, &outgoing);
+        let node = &self.nodes[requester.node];
+        self.last_request.on_outgoing(Attempt::in_pod(node, requester, &outgoing, self.now));
         if let Some(stage) = &mut self.rehearsal {
             stage.on_outgoing(requester, &outgoing);
         }
@@ -113,41 +109,9 @@ impl Cluster {
         }
     }
 
-    pub(crate) fn on_socket_done(
-        &mut self,
-        node: NodeIndex,
-        origin: Origin,
-        outcome: SocketOutcome,
-    ) {
-        self.with_network(|network| network.on_socket_done(node, origin, outcome));
-    }
-
-    pub(crate) fn open_connection(&mut self, dial: Dial) {
-        self.with_network(|network| {
-            network.traffic.connect(dial);
-        });
-    }
-
-    pub(crate) fn connect_from_outside(
-        &mut self,
-        origin: Origin,
-        to: SocketAddr,
-        request: Option<HttpRequest>,
-        cause: CauseId,
-    ) {
-        let sender = Sender::external();
-        let request = request.map(|request| HttpRequest { from: sender.ip, ..request });
-        self.open_connection(Dial { origin, sender, to, request, cause });
-    }
-
-    pub(crate) fn ping_from_outside(&mut self, origin: Origin, to: IpAddr) {
-        let sender = Sender::external();
-        self.with_network(|network| ping::send(origin, &sender, to, &mut network.traffic));
-    }
-
     /// Lends the network its parts for one call. What it leaves to other parts is passed on
     /// afterwards, when those borrows have ended.
-    fn with_network(&mut self, call: impl FnOnce(&mut Dispatcher<'_>)) {
+    pub(crate) fn with_network(&mut self, call: impl FnOnce(&mut Dispatcher<'_>)) {
         let timeline = Timeline::new(self.now, &mut self.agenda, &mut self.trace);
         let machines = Machines::new(&mut self.nodes, &mut self.limits, timeline);
         let mut network = Dispatcher {
@@ -167,7 +131,12 @@ impl Cluster {
             Handoff::Https { connection, request, cause } => {
                 self.serve_https(connection, &request, cause)
             }
-            Handoff::Daemon(call) => self.on_daemon_call(&call),
+            Handoff::Daemon(call) => {
+                let outcome = call.outcome(self);
+                self.with_network(|network| {
+                    network.on_socket_done(call.node, call.origin, outcome)
+                });
+            }
             Handoff::Etcd { origin, host, body } => self.on_etcd_call(origin, host, &body),
             Handoff::WorkstationResult { request, result } => {
                 self.on_workstation_result(request, result)
@@ -176,7 +145,9 @@ impl Cluster {
                 self.on_webhook_result(server, request, number, &result)
             }
             Handoff::PortForwardResult { call: tunnels::CALL, connection, outcome, .. } => {
-                self.on_tunnel_done(connection, outcome)
+                if let Some((peer, answer)) = self.kubectl.tunnels.finish(connection, outcome) {
+                    self.send_to(peer, answer);
+                }
             }
             Handoff::PortForwardResult { call: rehearsal::CALL, outcome, .. } => {
                 if let Some(stage) = &mut self.rehearsal {

@@ -112,8 +112,8 @@ impl Cluster {
         if self.sshd.was_used_on(index) {
             self.notice_changed_files(index);
         }
-        if self.has_workstation_on(index) {
-            self.follow_kubeconfig_file();
+        if self.workplace.is_node(index) {
+            self.kubeconfig_file().follow();
         }
 
         self.machines().wake(index);
@@ -125,7 +125,7 @@ impl Cluster {
         index: NodeIndex,
         event: MachineEvent,
     ) -> Option<MachineEvent> {
-        let event = if self.has_workstation_on(index) {
+        let event = if self.workplace.is_node(index) {
             self.intercept_for_workstation(event)?
         } else {
             event
@@ -158,7 +158,7 @@ impl Cluster {
                 let Some(origin) = self.nodes[index].sockets.remove(&socket) else {
                     return Some(event);
                 };
-                self.on_socket_done(index, origin, outcome.clone());
+                self.with_network(|network| network.on_socket_done(index, origin, outcome.clone()));
                 None
             }
             MachineEventKind::ContainerStarted { container } => {
@@ -192,8 +192,8 @@ impl Cluster {
         let placement = Placement { node, container };
         match self.nodes[node].machine.component_of(container) {
             Some(metrics_server::COMPONENT) => self.start_metrics_server(placement, cause),
-            Some(heapster::COMPONENT) => self.start_heapster(placement),
-            Some(prometheus::COMPONENT) => self.start_prometheus(placement),
+            Some(heapster::COMPONENT) => self.scrapers().start_heapster(placement),
+            Some(prometheus::COMPONENT) => self.scrapers().start_prometheus(placement),
             Some(kube_proxy::COMPONENT) => {
                 let network = &mut self.networking.services;
                 kube_proxy::start(

@@ -15,6 +15,7 @@ use std::ops::{Deref, Index, IndexMut};
 use std::sync::Arc;
 
 use podlab_engine::{FastMap, SimTime};
+use podlab_kubelet::StreamId;
 use podlab_machine::cri::SandboxId;
 use podlab_machine::kernel::{Container, Sandbox};
 use podlab_machine::{ContainerId, ContainerState};
@@ -46,6 +47,11 @@ impl Nodes {
 
     pub(crate) fn find(&self, name: &str) -> Option<NodeIndex> {
         self.by_name.get(name).copied()
+    }
+
+    /// The node whose kubelet serves a stream.
+    pub(crate) fn with_stream(&self, stream: StreamId) -> Option<NodeIndex> {
+        self.position(|node| node.streams.contains_key(&stream))
     }
 
     pub(crate) fn container(&self, placement: Placement) -> Option<&Container> {

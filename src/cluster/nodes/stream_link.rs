@@ -1,8 +1,8 @@
 //! Carries the log, exec, attach and port-forward streams between a kubelet and its clients.
 
-use podlab_apiserver::{Body, CallId, Payload, Reason, Request, Status};
+use podlab_apiserver::{Body, CallId, Payload, Request};
 use podlab_client::{Incoming, StreamChunk};
-use podlab_engine::{CauseId, SimDuration};
+use podlab_engine::CauseId;
 use podlab_kubelet::{StreamId, StreamInput};
 
 use crate::actor::ActorId;
@@ -27,7 +27,12 @@ impl Cluster {
         let open = self.control_plane.open_requests.get(actor, call_id);
         let request = open.and_then(|open| open.request.clone());
         let (Some(request), Some(index)) = (request, self.nodes.find(node)) else {
-            return self.reject_stream(actor, call_id, &format!("no such host {node}"), delay);
+            return self.transport().reject_stream(
+                actor,
+                call_id,
+                &format!("no such host {node}"),
+                delay,
+            );
         };
 
         if !self.is_kubelet_reachable(index) {
@@ -36,7 +41,7 @@ impl Cluster {
             let text = format!(
                 "Get \"https://{node}:10250/\": dial tcp {node}:10250: connect: connection refused"
             );
-            return self.reject_stream(actor, call_id, &text, delay);
+            return self.transport().reject_stream(actor, call_id, &text, delay);
         }
 
         // The kubelet may write to the stream at once, so its client is registered first.
@@ -50,7 +55,7 @@ impl Cluster {
             Ok(Some(chunk)) => self.on_stream(index, stream, Ok(chunk)),
             Err(text) => {
                 self.nodes[index].streams.remove(&stream);
-                self.reject_stream(actor, call_id, &text, delay);
+                self.transport().reject_stream(actor, call_id, &text, delay);
             }
         }
     }
@@ -110,13 +115,6 @@ impl Cluster {
         Ok(Some(first))
     }
 
-    fn reject_stream(&mut self, actor: ActorId, call_id: CallId, text: &str, delay: SimDuration) {
-        self.control_plane.open_requests.remove(actor, call_id);
-        // Kubelet errors reach the client as a generic BadRequest.
-        let outcome = Err(Box::new(Status::new(400, Reason::BadRequest, text)));
-        self.transport().respond(actor, call_id, CauseId::NONE, outcome, delay);
-    }
-
     /// Forwards a chunk of kubelet output to its client.
     pub(super) fn on_stream(
         &mut self,
@@ -134,7 +132,7 @@ impl Cluster {
             Ok(chunk) => chunk,
             Err(text) => {
                 self.nodes[index].streams.remove(&stream);
-                return self.reject_stream(client.actor, client.call_id, &text, delay);
+                return self.transport().reject_stream(client.actor, client.call_id, &text, delay);
             }
         };
 

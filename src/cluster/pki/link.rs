@@ -18,7 +18,7 @@ impl Cluster {
 
         let seconds = i64::from(days) * DAY;
         self.pki.age(seconds, &mut self.nodes, self.now);
-        self.redate_kubeconfig_file(&|valid| (valid.0 - seconds, valid.1 - seconds));
+        self.kubeconfig_file().redate(&|valid| (valid.0 - seconds, valid.1 - seconds));
 
         let mut tls = Tls::new(&mut self.pki, &mut self.hosts, &mut self.nodes, self.now);
         for node in rotating {

@@ -5,13 +5,14 @@ use std::net::IpAddr;
 use std::sync::Arc;
 
 use podlab_engine::SimTime;
-use podlab_machine::cri::{Outgoing, OutgoingId, OutgoingResult, SandboxId};
+use podlab_machine::cri::{Outgoing, OutgoingId, OutgoingResult};
 use podlab_machine::kernel::Sandbox;
 use podlab_machine::kernel::process::{HostPid, Process};
 
 use super::report::{Source, Target};
 use crate::networking::hop::Origin;
 use crate::networking::outgoing::Requester;
+use crate::nodes::node::ClusterNode;
 use crate::state::Cluster;
 
 /// No learner's shell is nested more deeply.
@@ -37,7 +38,7 @@ pub(crate) struct LastRequest {
 }
 
 #[derive(Clone, Debug)]
-struct Attempt {
+pub(crate) struct Attempt {
     request: FailedRequest,
     process: HostPid,
     /// `None` while the name is being looked up.
@@ -45,7 +46,8 @@ struct Attempt {
 }
 
 impl LastRequest {
-    fn on_outgoing(&mut self, mut attempt: Attempt) {
+    pub(crate) fn on_outgoing(&mut self, attempt: Option<Attempt>) {
+        let Some(mut attempt) = attempt else { return };
         let Some(before) = self.open.take() else {
             self.open = Some(attempt);
             return;
@@ -81,40 +83,38 @@ impl Cluster {
         let LastRequest { open, earlier } = &self.last_request;
         open.as_ref().map(|attempt| &attempt.request).or(earlier.as_ref())
     }
+}
 
-    pub(crate) fn note_request_in_pod(&mut self, requester: Requester, outgoing: &Outgoing) {
-        let machine = &self.nodes[requester.node].machine;
-        let Some(sandbox) = machine.sandbox(requester.sandbox) else { return };
-        let Some(process) = http_client(sandbox, requester.id) else { return };
+impl Attempt {
+    pub(crate) fn in_pod(
+        node: &ClusterNode,
+        requester: Requester,
+        outgoing: &Outgoing,
+        now: SimTime,
+    ) -> Option<Self> {
+        let sandbox = node.machine.sandbox(requester.sandbox)?;
+        let process = http_client(sandbox, requester.id)?;
         if !is_started_by_learner(sandbox, process) {
-            return;
+            return None;
         }
 
         let config = &sandbox.config;
         // A login on the machine has a sandbox too, but no Pod.
         let from = if sandbox.is_login() {
-            Source::Node(Arc::clone(&self.nodes[requester.node].name))
+            Source::Node(Arc::clone(&node.name))
         } else {
             Source::Pod(Arc::clone(&config.namespace), Arc::clone(&config.name))
         };
-        if let Some(attempt) = attempt(process, outgoing, requester.origin(), from, self.now) {
-            self.last_request.on_outgoing(attempt);
-        }
+        attempt(process, outgoing, requester.origin(), from, now)
     }
 
-    pub(crate) fn note_request_on_workstation(
-        &mut self,
-        sandbox: SandboxId,
+    pub(crate) fn on_workstation(
+        sandbox: &Sandbox,
         id: OutgoingId,
         outgoing: &Outgoing,
-    ) {
-        let sandbox = self.workstation().machine().sandbox(sandbox);
-        let Some(process) = sandbox.and_then(|sandbox| http_client(sandbox, id)) else { return };
-
-        let origin = Origin::Workstation(id);
-        if let Some(attempt) = attempt(process, outgoing, origin, Source::Outside, self.now) {
-            self.last_request.on_outgoing(attempt);
-        }
+        now: SimTime,
+    ) -> Option<Self> {
+        attempt(http_client(sandbox, id)?, outgoing, Origin::Workstation(id), Source::Outside, now)
     }
 }
 

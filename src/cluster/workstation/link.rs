@@ -13,10 +13,12 @@ use podlab_machine::{MachineEvent, MachineEventKind};
 
 use super::{ScriptInput, Session, Workplace, network};
 use crate::channels::{MachineId, Peer};
+use crate::networking::dns;
 use crate::networking::hop::Origin;
 use crate::signal::Signal;
 use crate::state::Cluster;
 use crate::timeline::{Timeline, take_due_wake};
+use crate::trace::last_request::Attempt;
 
 impl Cluster {
     /// Puts a file on the workstation. A relative path begins in the home folder.
@@ -29,7 +31,7 @@ impl Cluster {
         if let Workplace::Node(node) = self.workplace {
             self.notice_changed_files(node);
         }
-        self.follow_kubeconfig_file();
+        self.kubeconfig_file().follow();
         Ok(())
     }
 
@@ -107,7 +109,7 @@ impl Cluster {
         for event in self.workstation_machine_mut().advance(now) {
             self.on_workstation_event(event);
         }
-        self.follow_kubeconfig_file();
+        self.kubeconfig_file().follow();
         self.wake_workstation();
     }
 
@@ -135,7 +137,10 @@ impl Cluster {
                 self.on_channel_closed(Peer { machine, sandbox, channel })
             }
             MachineEventKind::Outgoing { request, sandbox, what } => {
-                self.note_request_on_workstation(sandbox, request, &what);
+                let sandbox = self.workstation().machine().sandbox(sandbox);
+                let attempt =
+                    sandbox.and_then(|it| Attempt::on_workstation(it, request, &what, now));
+                self.last_request.on_outgoing(attempt);
                 self.send_from_workstation(request, what, event.cause)
             }
             _ => {}
@@ -153,7 +158,7 @@ impl Cluster {
             Outgoing::Tcp { to } => (to, None),
             Outgoing::Echo { to } => {
                 self.explain_unreachable(request, SocketAddr::new(to, 0));
-                return self.ping_from_outside(origin, to);
+                return self.with_network(|network| network.ping_from_outside(origin, to));
             }
             Outgoing::Dns { server, name, record, .. } => {
                 return self.resolve_on_workstation(request, server, &name, record);
@@ -172,7 +177,7 @@ impl Cluster {
             return self.on_workstation_result(request, OutgoingResult::Refused);
         }
         self.explain_unreachable(request, to);
-        self.connect_from_outside(origin, to, http, cause);
+        self.with_network(|network| network.connect_from_outside(origin, to, http, cause));
     }
 
     fn resolve_on_workstation(
@@ -189,20 +194,13 @@ impl Cluster {
 
         let outcome = network::resolve(name, record, self.router(), &self.spec);
         if matches!(outcome, DnsOutcome::NoSuchName(_)) && record == RecordType::A {
-            let text = network::explain_unknown_name(name, self.is_service_name(name));
+            let is_service = dns::is_service_name(name, self.network(), &self.spec.dns.domain);
+            let text = network::explain_unknown_name(name, is_service);
             self.tell_requester(request, &text);
         }
 
         let result = OutgoingResult::Dns(outcome);
         self.timeline().send_result(Origin::Workstation(request), result, SimDuration::ZERO);
-    }
-
-    /// Whether a Pod could resolve the name, in some namespace.
-    pub(crate) fn is_service_name(&self, name: &str) -> bool {
-        let prefix = format!("{name}.");
-        let is_in_cluster_domain = name.ends_with(".svc") || name.ends_with(&self.spec.dns.domain);
-        is_in_cluster_domain
-            || self.service_names().iter().any(|(full, _)| full.starts_with(&prefix))
     }
 
     fn explain_unreachable(&mut self, request: OutgoingId, to: SocketAddr) {

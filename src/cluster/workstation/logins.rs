@@ -9,7 +9,7 @@ use podlab_engine::{Agenda, Seed};
 use podlab_machine::cri::Message;
 use podlab_machine::data::ssh::{FromSshServer, ToSshServer};
 
-use super::{Session, Workplace, Workstation};
+use super::{Session, Workplace, Workstation, WorkstationState};
 use crate::channels::{MachineId, Peer};
 use crate::state::Cluster;
 
@@ -92,19 +92,15 @@ impl Cluster {
         self.workstation.logins.hosts = hosts;
         if let Workplace::Own(machine) = &self.workplace {
             self.workplace = Workplace::own(name, machine.catalogue());
-            self.install_kubeconfigs();
+            self.kubeconfig_file().install();
         }
     }
 
     /// Ends the `ssh` of a login; an error is what it prints.
     pub fn end_login(&mut self, login: &Login, outcome: Result<(), String>) {
-        self.forget_login(login.peer);
+        self.workstation.forget_login(login.peer);
         let last = outcome.map_or_else(FromSshServer::Failed, |()| FromSshServer::Exited(0));
         self.send_to(login.peer, Message::new(last));
-    }
-
-    pub(crate) fn forget_login(&mut self, peer: Peer) {
-        self.workstation.logins.open.retain(|login| login.peer != peer);
     }
 
     /// Returns whether the message was for the host of a task.
@@ -133,5 +129,11 @@ impl Cluster {
             self.send_to(peer, Message::new(FromSshServer::Failed(text)));
         }
         true
+    }
+}
+
+impl WorkstationState {
+    pub(crate) fn forget_login(&mut self, peer: Peer) {
+        self.logins.open.retain(|login| login.peer != peer);
     }
 }

@@ -46,6 +46,7 @@ use crate::channels::Peer;
 use crate::index::NodeIndex;
 use crate::kubectl::SCRIPTED_INVOCATIONS;
 use crate::networking::connection_path::EXTERNAL_IP;
+use crate::nodes::Nodes;
 use crate::state::Cluster;
 
 pub(crate) const NAME: &str = "workstation";
@@ -123,6 +124,17 @@ impl Workplace {
     pub(crate) fn own(name: &str, catalogue: &Arc<Catalogue>) -> Self {
         Self::Own(Arc::new(new_machine(name, catalogue)))
     }
+
+    pub(crate) fn is_node(&self, node: NodeIndex) -> bool {
+        matches!(self, Self::Node(own) if *own == node)
+    }
+
+    pub(crate) fn machine_mut<'a>(&'a mut self, nodes: &'a mut Nodes) -> &'a mut Machine {
+        match self {
+            Self::Own(machine) => Arc::make_mut(machine),
+            Self::Node(node) => &mut nodes[*node].machine,
+        }
+    }
 }
 
 fn new_machine(name: &str, catalogue: &Arc<Catalogue>) -> Machine {
@@ -162,10 +174,7 @@ impl Cluster {
     }
 
     fn workstation_mut(&mut self) -> WorkstationMut<'_> {
-        let machine = match &mut self.workplace {
-            Workplace::Own(machine) => Arc::make_mut(machine),
-            Workplace::Node(node) => &mut self.nodes[*node].machine,
-        };
+        let machine = self.workplace.machine_mut(&mut self.nodes);
         WorkstationMut { state: &mut self.workstation, machine }
     }
 
@@ -178,7 +187,7 @@ impl Cluster {
         let now = self.now;
         let container = match self.workplace {
             Workplace::Own(_) => self.workstation_mut().running_container(now),
-            Workplace::Node(node) if self.nodes[node].is_on => self.user_space_of(node),
+            Workplace::Node(node) if self.nodes[node].is_on => self.sshd().user_space_of(node),
             Workplace::Node(_) => return None,
         };
 

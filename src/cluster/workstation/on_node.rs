@@ -14,17 +14,13 @@ impl Cluster {
         install(self.nodes[node].machine.host_files_mut());
     }
 
-    pub(crate) fn has_workstation_on(&self, node: NodeIndex) -> bool {
-        matches!(self.workplace, Workplace::Node(own) if own == node)
-    }
-
     /// Whether a process is one of the learner's machine. The Pods on a node are not.
     pub(crate) fn is_on_workstation(&self, peer: Peer) -> bool {
         match peer.machine {
             MachineId::Workstation => true,
             MachineId::Node(node) => {
                 let sandbox = self.nodes[node].machine.sandbox(peer.sandbox);
-                self.has_workstation_on(node) && sandbox.is_some_and(|it| it.is_login())
+                self.workplace.is_node(node) && sandbox.is_some_and(|it| it.is_login())
             }
         }
     }
@@ -58,7 +54,7 @@ impl Cluster {
 
     /// Ends the terminals and scripts, if the machine that loses power is theirs.
     pub(crate) fn stop_workstation_on(&mut self, node: NodeIndex) {
-        if !self.has_workstation_on(node) {
+        if !self.workplace.is_node(node) {
             return;
         }
 

@@ -12,7 +12,7 @@ use podlab_machine::image::executable::Flavour;
 use podlab_machine::image::{Executable, Tool};
 use podlab_model::Meta;
 
-use super::{Session, Workstation};
+use super::{Session, Workstation, WorkstationState};
 use crate::channels::Peer;
 use crate::input::Input;
 use crate::state::Cluster;
@@ -89,7 +89,10 @@ impl Cluster {
             return self.send_to(peer, Message::new(Reply { code: 1, text }));
         }
         if word == Word::Pod {
-            let reply = self.pod_name(&arguments[0]);
+            let reply = match self.find_pod(&arguments[0]) {
+                Ok(pod) => Reply { code: 0, text: format!("{}\n", pod.metadata.name()) },
+                Err(error) => Reply { code: 1, text: format!("pod: {error}\n") },
+            };
             return self.send_to(peer, Message::new(reply));
         }
 
@@ -103,13 +106,6 @@ impl Cluster {
         calls.open.insert(call.number, call);
     }
 
-    fn pod_name(&self, reference: &str) -> Reply {
-        match self.find_pod(reference) {
-            Ok(pod) => Reply { code: 0, text: format!("{}\n", pod.metadata.name()) },
-            Err(error) => Reply { code: 1, text: format!("pod: {error}\n") },
-        }
-    }
-
     /// A reply to a process that has been killed is dropped.
     pub(crate) fn on_word_reply(&mut self, reply: WordReply) {
         let WordReply { call, code, text } = reply;
@@ -117,8 +113,10 @@ impl Cluster {
             self.send_to(call.peer, Message::new(Reply { code: code & 0xff, text }));
         }
     }
+}
 
+impl WorkstationState {
     pub(crate) fn close_word_call(&mut self, peer: Peer) {
-        self.workstation.calls.open.retain(|_, call| call.peer != peer);
+        self.calls.open.retain(|_, call| call.peer != peer);
     }
 }

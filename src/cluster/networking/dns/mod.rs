@@ -15,3 +15,15 @@ pub(super) use client::DnsClient;
 pub use name_server::NameServerState;
 pub(crate) use name_server::{COMPONENTS, NameServer};
 pub(crate) use resolver::Resolver;
+
+/// Whether a Pod could resolve the name, in some namespace.
+pub(crate) fn is_service_name(
+    name: &str,
+    services: &podlab_network::Network,
+    domain: &str,
+) -> bool {
+    let prefix = format!("{name}.");
+    name.ends_with(".svc")
+        || name.ends_with(domain)
+        || service_names(services, domain).iter().any(|(full, _)| full.starts_with(&prefix))
+}
