@@ -1813,10 +1813,10 @@ pub mod machine {
             };
         }
         pub mod host {
-            pub use podlab_machine::data::host::{HostCall, HostReply, TOOLS};
+            pub use podlab_machine::compat::host::{HostCall, HostReply, TOOLS};
         }
         pub mod kubeadm {
-            pub use podlab_machine::data::kubeadm::{FromKubeadm, Launch, ToKubeadm};
+            pub use podlab_machine::compat::kubeadm::{FromKubeadm, Launch, ToKubeadm};
         }
         pub mod ssh {
             pub use podlab_machine::data::ssh::{FromSshServer, ToSshServer};

@@ -2,6 +2,8 @@
 #![expect(deprecated, reason = "old items refer to each other")]
 
 pub(crate) mod flags;
+pub mod host;
+pub mod kubeadm;
 
 use podlab_engine::SimTime;
 

@@ -171,9 +171,8 @@ pub enum Outgoing {
     Tcp { to: SocketAddr },
     /// An echo request of ICMP.
     Echo { to: IpAddr },
-    /// A tool that administers the machine; the answer has a
-    /// [`HostReply`](crate::data::host::HostReply) as its body.
-    Host(crate::data::host::HostCall),
+    /// No program sends this any more, and the cluster refuses it.
+    Host(crate::compat::host::HostCall),
     /// Reads the conntrack table; sends no packet.
     Conntrack,
 }

@@ -1,8 +1,6 @@
 //! Messages between tools on a machine and the parts of a cluster that are simulated outside it.
 
 pub mod etcd;
-pub mod host;
-pub mod kubeadm;
 pub mod ssh;
 
 #[expect(deprecated, reason = "an old name")]

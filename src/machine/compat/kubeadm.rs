@@ -1,5 +1,4 @@
-//! What the process of `kubeadm init`, `join`, `reset`, `token` and `config` and the cluster
-//! simulation say to each other. The simulation does the work; the process is its terminal and clock.
+//! The messages of `kubeadm init` and `join`, before they shared a protocol with the other tools.
 
 use podlab_engine::SimDuration;
 

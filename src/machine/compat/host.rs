@@ -1,7 +1,4 @@
-//! Messages of the tools that administer a machine, such as `kubeadm` and `systemctl`.
-//!
-//! They act on the kubelet and the control plane, which are not programs on a machine, so the
-//! cluster simulation runs them.
+//! The calls and replies of tools such as `systemctl`, before all of them had a channel.
 
 use serde::{Deserialize, Serialize};
 
