@@ -59,11 +59,7 @@ pub(super) fn run(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
 
 /// The release that the operand and `--revision` name.
 pub(super) fn chosen_release(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<Release> {
-    storage::revision(
-        session,
-        &helm.flags.operands[0],
-        helm.flags.revision.and_then(|revision| revision.try_into().ok()).unwrap_or(0),
-    )
+    storage::revision(session, &helm.flags.operands[0], helm.flags.revision.unwrap_or(0))
 }
 
 /// An object and its Pods, each with the title of its group; nothing if it cannot be read.
