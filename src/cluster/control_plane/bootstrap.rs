@@ -27,11 +27,6 @@ impl Bootstrap {
         Self { servers, addons, ..Self::default() }
     }
 
-    /// Before the start.
-    pub(crate) fn add(&mut self, objects: Vec<Object>) {
-        self.addons.extend(objects);
-    }
-
     /// Before the start. Adds the objects that are not listed yet, each with a UID made of its key.
     pub(super) fn install(&mut self, objects: impl IntoIterator<Item = Object>, seed: Seed) {
         for mut object in objects {

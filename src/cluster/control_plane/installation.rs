@@ -138,14 +138,6 @@ impl Cluster {
         }
     }
 
-    /// The request is tried until it succeeds.
-    pub(crate) fn create_as_api_server(&mut self, object: Object) {
-        let id = hooks_actor(&self.actors);
-        let mut ctx = self.actors[id].context(self.now, CauseId::NONE, &mut self.trace);
-        self.control_plane.bootstrap.create(object, &mut ctx);
-        self.transport().apply_effects(id);
-    }
-
     /// Proposes a change to etcd's leader, and does not wait for it.
     pub(crate) fn change_etcd_members(
         &mut self,

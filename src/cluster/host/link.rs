@@ -191,7 +191,6 @@ impl Link for HostLink<&mut Cluster> {
             }
             Request::RemovePods => cluster.machines().remove_pods(node, cause),
             Request::SetVersion(version) => cluster.control_plane.version = version,
-            Request::Create(object) => cluster.create_as_api_server(object),
             Request::Update(object) => cluster.transport().update_as_api_server(object),
         }
     }

@@ -134,7 +134,7 @@ impl Cluster {
 
         for (node, setup) in self.nodes.indices().zip(setups).filter(|(_, it)| !it.is_joined()) {
             bare::uninstall(&mut self.host_link(node, CauseId::NONE));
-            self.hosts.has_objects = true;
+            self.hosts.has_bare_machines = true;
             if spec.is_bare() {
                 self.networking.services.stop_proxy(&self.nodes[node].name, self.now);
             }
@@ -145,10 +145,6 @@ impl Cluster {
 
         if spec.is_bare() {
             self.kubeconfig_file().remove();
-        } else if self.hosts.has_objects {
-            let first = self.nodes[NodeIndex(0)].view();
-            let objects = bare::kubeadm_objects(&self.hosts, first, self.control_plane.version);
-            self.control_plane.bootstrap.add(objects);
         }
     }
 

@@ -238,7 +238,10 @@ impl Cluster {
         // The other plugins manage addresses themselves. podlab routes by the ranges of Nodes, so
         // it writes one there.
         let mut hosts = self.control_plane.nodes.iter();
-        if self.hosts.has_objects && range.is_none() && hosts.all(|it| it.pod_subnet().is_none()) {
+        if self.hosts.has_bare_machines
+            && range.is_none()
+            && hosts.all(|it| it.pod_subnet().is_none())
+        {
             let ranges = CidrSet::new(manager_options(&self.spec).cluster_cidr, NODE_LENGTH);
             let range = ranges.cidr(agent.node.0 as u32);
             let patch = json!({"spec": {"podCIDR": range, "podCIDRs": [range]}});

@@ -81,8 +81,6 @@ pub enum Request {
     RemovePods,
     /// Sets [`ControlPlaneState::version`].
     SetVersion(Version),
-    /// The API server itself creates this object, and tries until it has.
-    Create(Object),
     /// The API server itself replaces this object.
     Update(Object),
 }

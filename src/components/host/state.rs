@@ -29,8 +29,8 @@ pub struct Hosts {
     pub authority: Arc<[u8]>,
     /// The same on every machine, which all share its bytes.
     pub(crate) kubelet_conf: File,
-    /// Whether kubeadm's ConfigMaps and roles have been created.
-    pub has_objects: bool,
+    /// Whether some machine is, or was, left for the learner to set up.
+    pub has_bare_machines: bool,
     /// Whether somebody has made the cluster with `kubeadm init`.
     pub is_home_made: bool,
     seed: Seed,
@@ -117,7 +117,7 @@ impl Hosts {
             shared_files: SharedFiles::default(),
             kubelet_conf: File::new(kubeconfig::of_kubelets(authority.as_bytes()), 0o600),
             authority: authority.as_bytes().into(),
-            has_objects: false,
+            has_bare_machines: false,
             is_home_made: false,
             seed,
             secrets: 0,

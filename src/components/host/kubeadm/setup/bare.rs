@@ -12,7 +12,6 @@ use podlab_model::{Kind, Object};
 
 use super::init::SUPER_ADMIN_CONF;
 use super::kubelet::BOOTSTRAP_CONF;
-use super::workflow::Workflow;
 use super::{fields, objects};
 use crate::installation::kubelet_configuration;
 use crate::link::{Link, Request, View};
@@ -92,19 +91,6 @@ pub(super) fn make_bare(link: &mut dyn Link) {
 
 fn is_server(view: &dyn View) -> bool {
     view.hosts().blueprint.server_named(view.node().name).is_some()
-}
-
-impl Workflow<'_> {
-    /// A cluster that podlab has built gets kubeadm's objects only when kubeadm is first used, so
-    /// that the others have no more objects than they need.
-    pub(super) fn publish_objects(&mut self) {
-        if !std::mem::replace(&mut self.link.system().hosts.has_objects, true) {
-            let version = self.link.control_plane().version;
-            for object in kubeadm_objects(self.link.hosts(), self.link.nodes()[0], version) {
-                self.link.request(Request::Create(object));
-            }
-        }
-    }
 }
 
 /// What `kubeadm init` on the machine `first` would have left in the cluster that podlab has built.

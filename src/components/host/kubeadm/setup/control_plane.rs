@@ -54,7 +54,7 @@ pub(super) fn write_first_etcd(workflow: &mut Workflow<'_>) -> Attempt {
     if !workflow.has_control_plane() {
         let hosts = workflow.link.system().hosts;
         hosts.is_home_made = true;
-        hosts.has_objects = true;
+        hosts.has_bare_machines = true;
         workflow.link.request(Request::FoundCluster);
     }
 

@@ -71,8 +71,6 @@ pub(super) fn check(configuration: &mut Configuration) -> Result<(), String> {
 }
 
 pub(super) fn discover(workflow: &mut Workflow<'_>) -> Attempt {
-    workflow.publish_objects();
-
     let server = format!("https://{}", workflow.run.configuration.text(ENDPOINT));
     let connected = workflow.connect(BOOTSTRAP_CONF, &client::kubeconfig(&server, None, None));
     connected.map_err(|error| format!("{DISTRUST}: {error}"))?;

@@ -188,7 +188,6 @@ impl Workflow<'_> {
 
     /// With the file of `--kubeconfig`, or else with `admin.conf`.
     pub(super) fn connect_as_administrator(&mut self) -> Attempt {
-        self.publish_objects();
         match self.run.arguments.flags.kubeconfig.get().map(str::to_owned) {
             Some(file) => Ok(self.connect_by_file(&file).map(drop)?),
             None if self.run.configuration.is_join() => {

@@ -40,7 +40,6 @@ pub(super) fn start(workflow: &mut Workflow<'_>) -> Attempt {
 
     let file = workflow.run.arguments.flags.kubeconfig.get().unwrap_or(ADMIN_CONF).to_owned();
     if workflow.connect_by_file(&file).is_ok() {
-        workflow.publish_objects();
         workflow.announce_reading("reset");
         workflow.then(Step::Pause(RETRY_INTERVAL));
         let request = client::request(Verb::Get, Kind::ConfigMap, SYSTEM, CLUSTER_MAP);

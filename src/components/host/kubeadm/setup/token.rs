@@ -133,7 +133,6 @@ impl Workflow<'_> {
         let file = self.run.arguments.flags.kubeconfig.get().or(present).unwrap_or(candidates[0]);
         let file = file.to_owned();
 
-        self.publish_objects();
         self.connect_by_file(&file)
     }
 }
