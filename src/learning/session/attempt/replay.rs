@@ -18,6 +18,8 @@ use crate::teacher::{Author, TeachersShare};
 /// The simulated time of one [`Replay::advance`].
 const SLICE: SimDuration = SimDuration::from_secs(10);
 
+const CATCH_UP_TIME_MAX: SimDuration = SimDuration::from_secs(60);
+
 /// An attempt on its way to a session. It advances in slices, so that the caller can show progress.
 pub struct Replay {
     pub(super) session: Session,
@@ -27,6 +29,8 @@ pub struct Replay {
     fingerprint: Fingerprint,
     agrees_until: SimDuration,
     has_diverged: bool,
+    /// The step at which the attempt last said that it stood.
+    recorded_step: usize,
     recorded_goals: GoalRecord,
     teachers_share: TeachersShare,
 }
@@ -45,6 +49,7 @@ impl Attempt {
             fingerprint: Fingerprint::default(),
             agrees_until: SimDuration::ZERO,
             has_diverged: false,
+            recorded_step: 0,
             recorded_goals: GoalRecord::default(),
             teachers_share: TeachersShare::default(),
         })
@@ -100,6 +105,18 @@ impl Replay {
         &self.session
     }
 
+    /// After the last line of an attempt that has diverged, gives its commands a little more time to
+    /// lead to the step that it recorded. Such an attempt often ends as soon as its goal is reached.
+    pub(crate) fn catch_up(&mut self) {
+        let end = self.session.present() + CATCH_UP_TIME_MAX;
+        while self.has_diverged
+            && self.session.lesson.current() < self.recorded_step
+            && self.session.present() < end
+        {
+            self.session.advance(self.session.present() + SimDuration::from_secs(1));
+        }
+    }
+
     /// Up to where the replay is.
     pub(crate) fn teachers_share(&self) -> TeachersShare {
         let mut share = self.teachers_share.clone();
@@ -142,6 +159,7 @@ impl Replay {
             None => {}
         }
 
+        self.recorded_step = entry.step.unwrap_or(self.recorded_step);
         self.recorded_goals.add(&entry.goals);
         if let Some(files) = entry.files {
             self.files = files;

@@ -117,6 +117,7 @@ impl Grade {
         let class = header.class.unwrap_or_default();
         let mut replay = attempt.replay()?.without_checkpoints();
         while replay.advance() {}
+        replay.catch_up();
 
         let session = replay.session();
         let diverged = replay.diverged_after();
