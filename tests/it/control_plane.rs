@@ -57,7 +57,7 @@ fn a_login_shell_takes_keys_until_the_machine_loses_power() {
         "{output}"
     );
     assert!(
-        code == 255 && output.ends_with("Connection to node-1 closed by remote host.\n"),
+        code == 255 && output.ends_with("Connection to node-1 closed by remote host.\r\n"),
         "{output}"
     );
 }

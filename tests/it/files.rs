@@ -156,10 +156,8 @@ fn from_file_keeps_every_byte() {
         folder.created("secret generic a --from-file=k=all/logo.png")["data"],
         json!({"k": "iVBORw=="})
     );
-    assert_has(
-        &folder.kubectl("cp all/logo.png web:/"),
-        &["all/logo.png, which is not UTF-8 text, is not modelled"],
-    );
+    // `cp` takes the file too, and only misses its Pod.
+    assert_has(&folder.kubectl("cp all/logo.png web:/"), &["pods \"web\" not found"]);
 }
 
 #[test]

@@ -20,9 +20,14 @@ use crate::state::Cluster;
 /// The exit code after SIGINT.
 const INTERRUPTED: i32 = 130;
 
-/// The editor of `kubectl edit`. It prints [`EDITING`] and the path of its file, and stops until
-/// the caller has edited that.
-const EDITOR: &str = r#"edit() { printf '\0edit\0%s' "$1"; kill -STOP $$; }; edit"#;
+/// The editor of `kubectl edit`. It prints [`EDITING`] and the path of its file, and waits for
+/// SIGCONT, which says that the caller has edited that. No other process minds this signal.
+const EDITOR: &str = r#"edit() {
+    trap 'kill $!; exit 0' CONT
+    sleep infinity &
+    printf '\0edit\0%s' "$1"
+    wait
+}; edit"#;
 const EDITING: &[u8] = b"\0edit\0";
 
 /// What a command reads.
@@ -242,8 +247,9 @@ impl Cluster {
                 workstation.signal_session(exec, Signal::Cont, now);
             }
             Control::Interrupt => {
-                workstation.signal_session(exec, Signal::Cont, now);
-                workstation.signal_session(exec, Signal::Int, now);
+                // A job in the background, as the editor's `sleep`, ignores SIGINT.
+                let signal = if running.editing.is_some() { Signal::Term } else { Signal::Int };
+                workstation.signal_session(exec, signal, now);
             }
         }
         self.wake_workstation();

@@ -14,7 +14,6 @@ use podlab_scheduler::{Counterfactual, PreemptionInfo};
 use super::inspect::sandboxes_of;
 use super::refusal::{Refusal, refusals};
 use super::status_summary::{AbsentComponent, absent_component, status_summary};
-use crate::CauseVerb;
 
 /// Why an object is in its present state. Messages of Kubernetes are strings; everything else is
 /// data, which the screens translate.

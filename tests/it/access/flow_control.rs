@@ -68,7 +68,11 @@ const SHORT_QUEUES: &str = "{type: Queue, queuing: {queues: 64, handSize: 2, que
 fn without_fairness_only_the_masters_get_through() {
     let mut cluster = flooded(false, SHORT_QUEUES, "ByUser");
     assert_eq!(get_pod(&mut cluster, "modest"), (REJECTED.into(), 0));
-    assert_eq!(get_pod(&mut cluster, "podlab"), (SERVED.into(), 0));
+    assert_eq!(get_pod(&mut cluster, "podlab"), (REJECTED.into(), 0));
+    assert_eq!(
+        get_pod(&mut cluster, "podlab --kubeconfig=/etc/podlab/admin.conf"),
+        (SERVED.into(), 0)
+    );
 }
 
 #[test]

@@ -78,7 +78,7 @@ fn a_service_account_token_works_until_the_account_is_deleted() {
     let mut cluster = cluster("", "{apiVersion: v1, kind: ServiceAccount, metadata: {name: bot}}");
     let token = kubectl(&mut cluster, "create token bot");
     kubectl_ok(&mut cluster, &format!("config set-credentials bot --token={token}"));
-    kubectl_ok(&mut cluster, "config set-context bot --user=bot");
+    kubectl_ok(&mut cluster, "config set-context bot --cluster=podlab --user=bot");
     assert!(
         kubectl(&mut cluster, "--context=bot auth whoami")
             .contains("system:serviceaccount:default:bot")

@@ -51,6 +51,7 @@ fn no_component_needs_its_rights_to_leave_podlab_running() {
         "\
 $ kubectl create deployment web --image=nginx # quiet
 $ wait 5s
+$ export KUBECONFIG=/etc/podlab/admin.conf # quiet
 $ kubectl delete clusterrolebindings --all # quiet
 $ kubectl scale deployment web --replicas=2 # quiet
 $ fault NodeDown node-1

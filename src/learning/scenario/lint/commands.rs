@@ -231,7 +231,7 @@ fn refusal(
     kubeconfig: &mut Arc<Kubeconfig>,
 ) -> Option<String> {
     // These are programs of the workstation, with options of their own.
-    if podlab_kubectl::words::is_ssh(line) && line.contains(" -") {
+    if podlab_kubectl::words::is_ssh(line) {
         return None;
     }
 
