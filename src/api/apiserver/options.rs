@@ -128,9 +128,9 @@ impl ServerOptions {
             );
         }
         let audit_log = audit::LogOptions::parse(&flags.audit, &mut errors);
-        let enabled = flags.enable_admission_plugins.split();
+        let enabled = items(&flags.enable_admission_plugins);
         let plugins =
-            Plugins::parse(&enabled, &flags.disable_admission_plugins.split(), &mut errors);
+            Plugins::parse(&enabled, &items(&flags.disable_admission_plugins), &mut errors);
         if !errors.is_empty() {
             return Err(aggregate(&errors));
         }
@@ -303,6 +303,11 @@ impl Flags {
 pub(crate) fn read_file(path: &str, text: Option<String>) -> Result<String, String> {
     let text = text.ok_or_else(|| format!("open {path}: no such file or directory"))?;
     Ok(text.trim_start_matches('\u{feff}').to_owned())
+}
+
+/// Unlike [`List::split`], this keeps the empty item after a stray comma, which the server refuses.
+fn items(flag: &List) -> Vec<&str> {
+    flag.all().iter().filter(|list| !list.is_empty()).flat_map(|list| list.split(',')).collect()
 }
 
 /// `None` if the flag was not given.
