@@ -65,6 +65,7 @@ fn the_app_tells_the_recorded_result_and_keeps_the_file_that_has_it() {
     let screen = press(&mut app, "enter wait:200ms");
     app.close_attempt();
 
-    assert!(screen.contains("1 of 2 points"), "{screen}");
+    let words = screen.split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(words.contains("1 of 2 points"), "{screen}");
     assert_eq!(fs::read_to_string(path).unwrap(), attempt);
 }

@@ -73,7 +73,11 @@ impl Loading {
             _ if newer.is_some() => ("attempt-continued-older", session.elapsed(), Meaning::Accent),
             _ => ("attempt-continued", session.elapsed(), Meaning::Accent),
         };
-        let mut sentences = vec![locale.with(id, &[("time", minutes_and_seconds(time).into())])];
+        let sentence = |id, time| locale.with(id, &[("time", minutes_and_seconds(time).into())]);
+        let mut sentences = vec![sentence(id, time)];
+        if warning.is_none() && diverged.is_some() && opening == Opening::Continued {
+            sentences.insert(0, sentence("attempt-continued-older", session.elapsed()));
+        }
 
         if let Some(recorded) = &unverified {
             let points_max = session.present_lesson().score().points_max;
