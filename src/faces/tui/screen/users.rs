@@ -68,6 +68,10 @@ fn identities(cluster: &Cluster) -> Vec<Identity> {
     all
 }
 
+fn is_component(user: &str) -> bool {
+    user.starts_with("system:") || user == "kube-apiserver-kubelet-client"
+}
+
 /// User names, each with a namespace to ask about.
 fn subjects(cluster: &Cluster) -> SortedMap<String, String> {
     let global = cluster.all::<ClusterRoleBinding>();
@@ -82,7 +86,7 @@ fn subjects(cluster: &Cluster) -> SortedMap<String, String> {
         let users = subjects
             .iter()
             .flatten()
-            .filter(|subject| subject.kind == "User" && !subject.name.starts_with("system:"));
+            .filter(|subject| subject.kind == "User" && !is_component(&subject.name));
         found.extend(users.map(|user| (user.name.clone(), namespace.to_owned())));
     }
 
