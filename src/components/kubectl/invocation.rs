@@ -11,7 +11,7 @@ use super::failure::Failure;
 use super::journal::{Arrival, Handle, Journal};
 use super::kubeconfig::Kubeconfig;
 use super::session::Session;
-use super::stand_in::{self, StandIn};
+use super::stand_in::StandIn;
 use super::system::{Answer, SystemCall};
 
 pub use super::workspace::Workspace;
@@ -186,8 +186,8 @@ impl Invocation {
 
     pub fn start(&mut self, now: SimTime) -> Vec<Step> {
         let line = Arc::clone(&self.line);
-        if let Some(files) = stand_in::kubeconfig_as_files(&self.defaults, &line) {
-            self.defaults.kubeconfig = Arc::new(files);
+        if let Some(stand_in) = &mut self.stand_in {
+            stand_in.prepare(&mut self.defaults, &line);
         }
         self.start_program(now, &|session| commands::run(&line, session))
     }

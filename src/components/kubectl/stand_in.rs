@@ -25,9 +25,19 @@ pub(crate) struct StandIn {
     temporary: Option<(String, Arc<[u8]>)>,
     /// The call that has started the editor, while that is open.
     editor: Option<u64>,
+    /// Whether the host has the kubeconfig as a value, and the command as a file.
+    has_made_kubeconfig_file: bool,
 }
 
 impl StandIn {
+    /// To be called before the command on this line starts.
+    pub(crate) fn prepare(&mut self, defaults: &mut Defaults, line: &str) {
+        if let Some(files) = kubeconfig_as_files(defaults, line) {
+            defaults.kubeconfig = Arc::new(files);
+            self.has_made_kubeconfig_file = true;
+        }
+    }
+
     /// Returns the answers to the calls among `steps`, and leaves the other steps to the host.
     pub(crate) fn serve(
         &mut self,
@@ -42,7 +52,9 @@ impl StandIn {
                     let answer = self.call(id, call, workspace, for_host);
                     answers.extend(answer.map(|answer| (id, answer)));
                 }
-                Step::Kubeconfig(changed) => for_host.extend(kubeconfig_as_value(changed)),
+                Step::Kubeconfig(changed) if self.has_made_kubeconfig_file => {
+                    for_host.extend(kubeconfig_as_value(&changed))
+                }
                 other => for_host.push(other),
             }
         }
@@ -142,7 +154,7 @@ fn give_input(joined: u64, input: &JoinedInput, workspace: &Workspace, steps: &m
 }
 
 /// What `kubectl config` works on, if the line is that command and the kubeconfig is a value.
-pub(crate) fn kubeconfig_as_files(defaults: &Defaults, line: &str) -> Option<Kubeconfig> {
+fn kubeconfig_as_files(defaults: &Defaults, line: &str) -> Option<Kubeconfig> {
     if defaults.kubeconfig.source != Source::Memory {
         return None;
     }
@@ -157,9 +169,9 @@ pub(crate) fn kubeconfig_as_files(defaults: &Defaults, line: &str) -> Option<Kub
     Some(Kubeconfig::load_for(&mut OneFile(&defaults.kubeconfig.to_text(&issuer)), line))
 }
 
-/// `None` if no value can say what the file says now: that there is no current context.
-fn kubeconfig_as_value(changed: Arc<Kubeconfig>) -> Option<Step> {
-    let [(_, text)] = changed.changed_files() else { return Some(Step::Kubeconfig(changed)) };
+/// `None` if the file is unchanged, or has no current context, which a value cannot lack.
+fn kubeconfig_as_value(changed: &Kubeconfig) -> Option<Step> {
+    let (_, text) = changed.changed_files().first()?;
     let mut identify = |_: &str, pair: &KeyPair| serde_json::from_slice(&pair.certificate).ok();
     let value = Kubeconfig::of_file(&mut OneFile(text), KUBECONFIG, &mut identify)?;
     Some(Step::Kubeconfig(Arc::new(value)))
