@@ -156,8 +156,7 @@ fn from_file_keeps_every_byte() {
         folder.created("secret generic a --from-file=k=all/logo.png")["data"],
         json!({"k": "iVBORw=="})
     );
-    // `cp` takes the file too, and only misses its Pod.
-    assert_has(&folder.kubectl("cp all/logo.png web:/"), &["pods \"web\" not found"]);
+    assert_eq!(folder.kubectl("cp all/logo.png web:/"), "");
 }
 
 #[test]

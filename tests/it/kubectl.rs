@@ -161,7 +161,8 @@ fn a_watch_prints_every_step_of_a_pod() {
     assert_eq!(states.last(), Some(&"Running"), "{shown}");
     prompt.cluster.submit(Input::Interrupt { invocation });
     prompt.wait(1);
-    assert_eq!(prompt.cluster.outcome_of(invocation).unwrap().0, 130);
+    // kubectl catches SIGINT during a watch, and exits with 1.
+    assert_eq!(prompt.cluster.outcome_of(invocation).unwrap().0, 1);
 }
 
 const ECHO: &str = "\
@@ -191,7 +192,7 @@ fn files_go_into_containers_and_out_of_them() {
         ("cp ./one.txt web:/usr/share/nginx/html/index.html", ""),
         ("exec web -- curl -s localhost", "1\n"),
         ("cp web:/tmp/site back", removing),
-        ("cp default/web:/etc/nginx/nginx.conf .", removing),
+        ("cp default/web:/etc/nginx/nginx.conf nginx.conf", removing),
         ("cp none web:/tmp/", "error: none doesn't exist in local filesystem\n[exit 1]\n"),
         (
             "cp one.txt two.txt",
@@ -210,10 +211,8 @@ fn files_go_into_containers_and_out_of_them() {
     );
     assert!(prompt.files["nginx.conf"].contains("worker_processes"));
     let missing = prompt.run("cp web:/none here");
-    assert!(
-        missing.contains("Cannot stat") && missing.ends_with("exit code 2\n[exit 2]\n"),
-        "{missing}"
-    );
+    // Like the real kubectl, it takes the empty archive and ignores the exit code of `tar`.
+    assert!(missing.contains("Cannot stat") && !missing.contains("[exit"), "{missing}");
 }
 
 #[test]
@@ -221,8 +220,8 @@ fn containers_are_attached_to_and_looked_into() {
     let mut prompt = Prompt::new(1);
     prompt.run_ok("run web --image=nginx");
     prompt.run_ok("wait --for=condition=Ready pod/web --timeout=60s");
-    let looked =
-        prompt.run("debug web --image=busybox --target=web -i -c looker -- sh -c 'sleep 2; ps'");
+    let looked = prompt
+        .run("debug web --image=busybox --target=web --attach -c looker -- sh -c 'sleep 2; ps'");
     assert!(looked.starts_with("Targeting container \"web\"."), "{looked}");
     assert!(looked.contains("nginx -g daemon off;"), "{looked}");
     prompt.wait(2);
@@ -242,7 +241,7 @@ fn containers_are_attached_to_and_looked_into() {
     prompt.wait(4);
     assert_eq!(prompt.run("attach echo"), done);
     let forward = prompt.run("port-forward pod/web 8080:80");
-    assert!(forward.contains("kubectl exec web -- curl -s localhost:80"), "{forward}");
+    assert!(forward.starts_with("Forwarding from 127.0.0.1:8080 -> 80\n"), "{forward}");
 }
 
 impl Prompt {
@@ -309,8 +308,8 @@ fn a_pod_is_run_to_look_around_in_and_taken_away() {
     hi
     / # exit 4
     Session ended, resume using 'kubectl attach look -c look -n default -i -t' command
-    pod default/look terminated (Error)
     pod "look" deleted from default namespace
+    pod default/look terminated (Error)
     [exit 4]
     "#);
     prompt.wait(5);

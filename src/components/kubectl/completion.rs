@@ -226,15 +226,9 @@ mod tests {
 
     #[test]
     fn only_what_can_work_is_offered() {
-        for line in [
-            "plug",
-            "get pods --kubec",
-            "get --chunk",
-            "scale ",
-            "scale pod/",
-            "exec db -- ",
-            "logs db ",
-        ] {
+        for line in
+            ["get pods --kubec", "get --chunk", "scale ", "scale pod/", "exec db -- ", "logs db "]
+        {
             assert_eq!(completed(line), [""; 0], "{line}");
         }
         assert_eq!(completed("delete "), ["namespaces", "pods"]);

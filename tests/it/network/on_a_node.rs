@@ -31,7 +31,7 @@ fn ssh_and_a_debug_pod_show_the_same() {
     ]
     .join("; ");
     let [ssh, debug] =
-        ["ssh node-1", "kubectl debug node/node-1 -i --image=busybox -- chroot /host sh -c"]
+        ["ssh node-1", "kubectl debug node/node-1 --attach --image=busybox -- chroot /host sh -c"]
             .map(|login| play(&mut cluster, &format!("{login} 'sleep 3; {steps}'")));
     assert!(debug.ends_with(ssh.split_once('\n').unwrap().1), "{ssh}{debug}");
     insta::assert_snapshot!(ssh);

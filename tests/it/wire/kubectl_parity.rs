@@ -60,7 +60,8 @@ fn both_kubectls_print_the_same() {
     let mut differences = Vec::new();
     for line in COMMANDS {
         let real = served.run(line);
-        let own = served.run_builtin(line);
+        // This kubeconfig has the same user as the one that is served.
+        let own = served.run_builtin(&format!("{line} --kubeconfig=/etc/podlab/admin.conf"));
         if without_ages(&real.out) != without_ages(&own.out) || real.code != own.code {
             let real = without_ages(&real.out);
             let own = without_ages(&own.out);

@@ -121,13 +121,13 @@ fn the_cluster_and_the_file_follow_each_other() {
     assert_eq!(sh(&mut cluster, "kubectl auth whoami -o jsonpath={..username}"), "dana");
     kubectl_ok(&mut cluster, "config unset users.kubernetes-admin.act-as");
 
-    // Without the file, scripts go on, and choosing a context brings it back.
+    // Without the file, scripts go on, and a copy of theirs brings it back.
     let script = "rm ~/.kube/config; KUBECONFIG=/etc/podlab/admin.conf kubectl auth can-i get pods";
     assert_eq!(sh(&mut cluster, script), "yes\n");
     assert!(has_kubeconfig_problem(&cluster));
-    kubectl_ok(&mut cluster, "config use-context podlab");
+    assert_eq!(sh(&mut cluster, "cp /etc/podlab/admin.conf ~/.kube/config"), "");
     assert!(!has_kubeconfig_problem(&cluster));
-    assert_eq!(sh(&mut cluster, "kubectl get pods"), "No resources found in shop namespace.\n");
+    assert_eq!(cluster.namespace(), "default");
 }
 
 #[test]

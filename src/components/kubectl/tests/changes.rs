@@ -148,12 +148,14 @@ fn edit_sends_what_a_person_changed() {
     assert_eq!(console.run("edit cm conf"), "Edit cancelled, no changes made.\n");
     console.editor.push_back(|text| text.replace("data:", "data: ["));
     console.editor.push_back(|text| {
-        assert!(text.contains("# The edited file had a syntax error"), "{text}");
+        assert!(text.contains("yaml: line 3: did not find expected"), "{text}");
         text.to_owned()
     });
     assert_eq!(
         console.run("edit cm conf"),
-        "error: Edit cancelled, no valid changes were saved.\n[exit 1]\n"
+        "error: configmaps \"conf\" is invalid\n\
+         A copy of your changes has been stored to \"/tmp/kubectl-edit-1.yaml\"\n\
+         error: Edit cancelled, no valid changes were saved.\n[exit 1]\n"
     );
 }
 

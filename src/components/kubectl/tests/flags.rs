@@ -91,7 +91,9 @@ fn an_attached_pod_is_created_like_any_other() {
     let misspelt = r#"run other --image=busybox -i --overrides='{"spec":{"nodeNme":"a"}}'"#;
     let strict = console.run(misspelt);
     assert!(strict.contains("unknown field") && strict.ends_with("[exit 1]\n"), "{strict}");
-    assert_eq!(console.run(&format!("{misspelt} --validate=ignore")), "[runs]\n");
+    // The Pod is created, but no kubelet is there to start it.
+    let waited = console.run(&format!("{misspelt} --validate=ignore"));
+    assert_eq!(waited, "error: timed out waiting for the condition\n[exit 1]\n");
 }
 
 #[test]

@@ -28,7 +28,8 @@ fn a_mark_fades_but_not_while_time_is_paused() {
 #[test]
 fn a_deleted_pod_is_marked_and_so_is_its_replacement() {
     let shown = seen("space ; 'delete pod -l app=web --wait=false' enter esc 2 wait:300ms", LARGE);
-    assert!(shown.contains("stopping") && shown.contains("+3 "), "{shown}");
+    // A replacement on another node counts as moved.
+    assert!(shown.contains("+1 new  +2 moved  -3 stopping"), "{shown}");
 }
 
 #[test]

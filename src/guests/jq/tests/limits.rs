@@ -46,7 +46,9 @@ fn what_is_not_modelled_is_named() {
     assert!(jq(r#""ab" | test("(?<=a+)b")"#).starts_with("the regex `(?<=a+)b` (lookbehind"));
     assert_eq!(refusal(&["yq", "shuffle"], ""), "the operator `shuffle` is not modelled");
     assert_eq!(refusal(&["yq", "-o", "xml"], ""), "the format xml is not modelled");
-    assert_eq!(refusal(&["yq", "-s", ".a"], ""), "the flag --split-exp is not modelled");
+    for flag in ["-s", "--split-exp"] {
+        assert_eq!(refusal(&["yq", flag, ".a"], ""), format!("the flag {flag} is not modelled"));
+    }
 }
 
 #[test]

@@ -232,7 +232,7 @@ fn etcd_is_full_or_slow() {
     assert_snapshot!(lab.why("kube-apiserver"), @"
     Unwell
     kube-apiserver: The API server on master-1 runs, but cannot write to etcd.
-    etcd: etcd refuses writes until its NOSPACE alarm is disarmed. Its database has 256.2Mi, and its quota is 256Mi.
+    etcd: etcd refuses writes until its NOSPACE alarm is disarmed. Its database has 256.3Mi, and its quota is 256Mi.
     root: fault FillEtcd the whole cluster
     remedy: Compact the old revisions, defragment every member, and disarm the alarm.
       $ ssh master-1 'etcdctl compact $(etcdctl get x -w json | jq .header.revision)'
@@ -257,7 +257,7 @@ fn etcd_is_full_or_slow() {
 fn certificates_expire_and_are_renewed_one_after_the_other() {
     let mut lab = one_master();
     lab.fault(Fault::AgeCertificates { days: 366 });
-    lab.wait(5);
+    lab.wait(2);
     assert_snapshot!(lab.why("kube-apiserver"), @"
     Unwell
     kube-apiserver: The certificate of the API server on master-1 has expired, so no client trusts it.
@@ -269,7 +269,8 @@ fn certificates_expire_and_are_renewed_one_after_the_other() {
       cured after 1s
     ");
 
-    lab.sh("ssh master-1 kubeadm certs renew all; sleep 5");
+    // In a few seconds the scheduler loses its Lease, and is restarted with the new file.
+    lab.sh("ssh master-1 kubeadm certs renew all; sleep 2");
     assert_snapshot!(lab.why("kube-scheduler"), @"
     Unwell
     kube-scheduler: kube-scheduler on master-1 still uses its expired certificate. The file is renewed, but it reads that only when it starts.

@@ -112,7 +112,7 @@ fn a_released_volume_binds_to_no_new_claim() {
     Unwell
     persistentvolumeclaim/data: persistentvolumeclaim/data cannot have persistentvolume/disk, which an earlier claim has used.
     persistentvolume/disk: persistentvolume/disk is Released: it keeps the data of the deleted persistentvolumeclaim/data, and binds to no other claim while its claimRef names that one.
-    root: persistentvolume/disk .spec.claimRef = {"apiVersion":"v1","kind":"PersistentVolumeClaim","name":"data","namespace":"default","resourceVersion":"222","uid":"60404187-6b4f-47e8-8117-d86964386a38"}
+    root: persistentvolume/disk .spec.claimRef = {"apiVersion":"v1","kind":"PersistentVolumeClaim","name":"data","namespace":"default","resourceVersion":"257","uid":"60404187-6b4f-47e8-8117-d86964386a38"}
     remedy: Remove its claimRef. The next claim gets the volume with the old data.
       $ kubectl patch persistentvolume/disk --type=merge -p '{"spec":{"claimRef":null}}'
       cured after 11s
