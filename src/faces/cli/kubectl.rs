@@ -64,6 +64,13 @@ pub(super) fn run(
     session.submit(Input::Kubectl { invocation, line, files: Arc::clone(&files), stdin });
     let ended = session.run_until_done(invocation, COMMAND_TIME_MAX);
 
+    let Some(running) = session.cluster().invocation(invocation) else {
+        return Err(Failure::NotMet("the command did not start".into()));
+    };
+    if running.editing().is_some() {
+        return Err(Failure::input("`edit` needs the app: podlab play"));
+    }
+
     for exceeded in session.cluster().exceeded_limits() {
         writeln!(err, "warning: {exceeded}")?;
     }
@@ -82,9 +89,6 @@ pub(super) fn run(
         )?;
     }
 
-    let Some(running) = session.cluster().invocation(invocation) else {
-        return Err(Failure::NotMet("the command did not start".into()));
-    };
     for (stream, text) in running.output_by_stream() {
         match stream {
             StreamName::Stdout => out.write_all(text.as_bytes())?,
@@ -96,9 +100,6 @@ pub(super) fn run(
         }
     }
 
-    if running.editing().is_some() {
-        return Err(Failure::input("`edit` needs the app: podlab play"));
-    }
     if !ended {
         return Err(Failure::NotMet(format!(
             "still running after {COMMAND_TIME_MAX} of simulated time"
