@@ -38,7 +38,8 @@ test("a lesson is played by keyboard from home to solved, with a reload in the m
     await page.keyboard.type("create configmap before-reload\n");
     await sees("configmap/before-reload created");
 
-    await page.evaluate(() => navigator.serviceWorker.ready);
+    // Unlike `serviceWorker.ready`, this gives up if the installation has failed.
+    await page.waitForFunction(() => navigator.serviceWorker.controller);
     const devtools = await context.newCDPSession(page);
     assert.deepEqual((await devtools.send("Page.getInstallabilityErrors")).installabilityErrors, []);
     await devtools.send("Network.clearBrowserCache");
@@ -127,12 +128,14 @@ test("attempts of earlier releases go on, and one that replays differently is se
   visit({}, async ({ page, url, sees }) => {
     const released = (name) => fs.readFileSync(new URL(`../../tests/it/released/${name}.jsonl`, import.meta.url), "utf8");
     const stored = (key) => page.evaluate((key) => localStorage.getItem(`podlab:${key}`), key);
-    const different = released("dd9b91ed/attempts/helm-1").replace(/"history":\d+/g, '"history":1');
+    // Without its checksums, an attempt cannot be found to differ.
+    const same = released("d709d36/attempts/hello-pod-1").replace(/,"history":\d+/g, "");
+    const different = released("dd9b91ed/attempts/helm-1");
     await page.goto(url);
     await sees("Scenarios");
     await page.evaluate(
       (attempts) => attempts.forEach(([lesson, text]) => localStorage.setItem(`podlab:attempt:${lesson}`, text)),
-      [["hello-pod", released("d709d36/attempts/hello-pod-1")], ["helm", different]],
+      [["hello-pod", same], ["helm", different]],
     );
     await page.reload();
     await sees("Scenarios");
