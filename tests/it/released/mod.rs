@@ -8,7 +8,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use podlab::session::Progress;
 use podlab::session::attempt::{Attempt, scenario_hash};
@@ -78,19 +78,22 @@ impl Release {
     }
 }
 
-/// The points of each attempt and which of its goals are met. The rest tells of its history, which
-/// may differ since the simulation was corrected.
+/// Whole grades, without what a corrected simulation changes: the notes, the times, and whether a
+/// goal that is missed counts as unknown.
 fn grades(lines: &str) -> Vec<Value> {
-    const KEPT: [&str; 7] =
-        ["file", "lesson", "error", "points", "pointsMax", "finished", "solved"];
+    let lines = lines.replace(r#""result":"unknown""#, r#""result":"not-reached""#);
+    let mut grades: Vec<Value> =
+        lines.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
 
-    let grade = |line| {
-        let grade: Value = serde_json::from_str(line).unwrap();
-        let goals = grade["goals"].as_array().unwrap().iter();
-        let goals: Vec<_> = goals.map(|goal| goal["result"] == "reached").collect();
-        json!([KEPT.map(|name| json!({name: grade[name]})), goals])
-    };
-    lines.lines().map(grade).collect()
+    for grade in &mut grades {
+        for name in ["notes", "divergedAfterSeconds", "seconds"] {
+            grade[name].take();
+        }
+        for goal in grade["goals"].as_array_mut().unwrap() {
+            goal["reachedSeconds"].take();
+        }
+    }
+    grades
 }
 
 /// The rows of a CSV without the last two columns: notes and file. A goal that is not met counts as
@@ -168,7 +171,7 @@ fn a_half_done_exam_goes_on_although_its_number_now_draws_other_tasks() {
     fs::write(&path, String::from_iter(lines.take_while(|line| !line.contains("lesson: hand in"))))
         .unwrap();
 
-    Terminal::start(data.path(), "play exam-ckad-3").sees("You are back at").sees("a newer text");
+    Terminal::start(data.path(), "play exam-ckad-3").sees("You are back at").sees("newer text");
 }
 
 #[test]
