@@ -1,0 +1,202 @@
+//! A claim, its disk, and the way to it from each Pod that mounts it.
+
+use std::sync::Arc;
+
+use serde::Serialize;
+
+use podlab_explain::volume_chain::{ChainStart, Stage, VolumeChain};
+use podlab_explain::volume_problem::VolumeProblem;
+use podlab_model::core::{PersistentVolume, PersistentVolumeClaim};
+use podlab_model::{Kind, Meta, Pod};
+
+use crate::mark::{Id, Mark};
+use crate::source::Source;
+
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Claim {
+    pub id: Id,
+    pub mark: Mark,
+    /// The STATUS column of kubectl; `None` if the claim does not exist.
+    pub status: Option<String>,
+    pub access_modes: Vec<String>,
+    pub class: Option<String>,
+    pub size: Option<String>,
+    /// The PersistentVolume that it is bound to.
+    pub volume: Option<Id>,
+    /// The lanes in which its disk is attached.
+    pub lanes: Vec<usize>,
+    /// The only zone in which its disk can be attached.
+    pub zone: Option<String>,
+    /// How much of the disk is used, in percent.
+    pub fill: Option<u64>,
+    /// What is wrong with it, whoever mounts it.
+    pub fault: Option<DiskFault>,
+    pub mounts: Vec<Mount>,
+}
+
+#[derive(Clone, Debug, Serialize)]
+pub struct Mount {
+    pub pod: Id,
+    pub lane: Option<usize>,
+    pub path: Option<String>,
+    pub fault: Option<DiskFault>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub enum DiskFault {
+    NoClaim,
+    NoVolume,
+    NoClass,
+    NoDriver,
+    NoDisk,
+    Full,
+    /// The disk cannot be used from the node of the Pod, or from any that would take it.
+    OutOfReach,
+    /// The disk is still attached to this node.
+    HeldBy(String),
+}
+
+impl DiskFault {
+    /// `None` for the ordinary steps on the way to a mounted volume.
+    fn of(problem: VolumeProblem) -> Option<Self> {
+        Some(match problem {
+            VolumeProblem::ClaimMissing => Self::NoClaim,
+            VolumeProblem::NoVolume | VolumeProblem::Released => Self::NoVolume,
+            VolumeProblem::ClassMissing(_) => Self::NoClass,
+            VolumeProblem::Removed(_) | VolumeProblem::DriverMissing(_) => Self::NoDriver,
+            VolumeProblem::DiskMissing => Self::NoDisk,
+            VolumeProblem::Full => Self::Full,
+            VolumeProblem::OtherZone(_) => Self::OutOfReach,
+            VolumeProblem::HeldBy(node) | VolumeProblem::HeldByUnhealthy(node) => {
+                Self::HeldBy(node)
+            }
+            _ => return None,
+        })
+    }
+
+    fn concerns_one_pod(&self) -> bool {
+        matches!(self, Self::OutOfReach | Self::HeldBy(_))
+    }
+}
+
+/// The claims that these Pods name.
+pub(crate) fn of_pods(source: &Source<'_>, pods: &[&Arc<Pod>]) -> Vec<Claim> {
+    let mut claims: Vec<Claim> = Vec::new();
+    for pod in pods.iter().filter(|pod| !pod.is_terminal()) {
+        for (index, volume) in pod.spec.volumes.iter().flatten().enumerate() {
+            let Some(name) = podlab_model::claim::name_for(pod, volume) else { continue };
+            let start = ChainStart::Pod(Arc::clone(pod), index);
+            let chain = VolumeChain::new(&start, source.cluster, (source.list)(Kind::Node));
+
+            let known = claims.iter().position(|claim| *claim.id.name == *name);
+            let known = known.unwrap_or_else(|| {
+                claims.push(Claim::new(source, pod.metadata.namespace(), &name, &chain));
+                claims.len() - 1
+            });
+            claims[known].add_mount(source, pod, &volume.name, chain.problem());
+        }
+    }
+    claims
+}
+
+/// A claim that no Pod uses.
+pub(crate) fn spare(source: &Source<'_>, object: &Arc<PersistentVolumeClaim>) -> Claim {
+    let start = ChainStart::Claim(Arc::clone(object));
+    let chain = VolumeChain::new(&start, source.cluster, (source.list)(Kind::Node));
+
+    let mut claim = Claim::new(source, object.metadata.namespace(), object.metadata.name(), &chain);
+    claim.lanes.extend(chain.link(Stage::Node).and_then(|node| source.seating.lane_of(&node.name)));
+    claim.fault = chain.problem().and_then(DiskFault::of);
+    claim
+}
+
+impl Claim {
+    fn new(source: &Source<'_>, namespace: &str, name: &str, chain: &VolumeChain<'_>) -> Self {
+        let id = Id::new(Kind::PersistentVolumeClaim, namespace, name);
+        let object = source.cluster.object(&id);
+        let object = object.as_ref().and_then(|object| object.get::<PersistentVolumeClaim>());
+        let spec = object.and_then(|claim| claim.spec.as_ref());
+
+        let phase = object.map(|claim| claim.status.as_ref().and_then(|it| it.phase.as_deref()));
+        let (mark, status) = match phase {
+            None => (Mark::Missing, None),
+            Some(_) if object.is_some_and(|claim| claim.metadata.is_terminating()) => {
+                (Mark::Terminating, Some("Terminating"))
+            }
+            Some(Some("Bound")) => (Mark::Ready, Some("Bound")),
+            Some(Some("Lost")) => (Mark::Broken, Some("Lost")),
+            Some(_) => (Mark::Waiting, Some("Pending")),
+        };
+
+        let volume = spec.and_then(|spec| spec.volume_name.as_deref());
+        let volume = volume.and_then(|name| source.get::<PersistentVolume>("", name));
+        let size = spec.and_then(|spec| spec.resources.as_ref()?.requests.as_ref()?.get("storage"));
+        let class = spec.and_then(|spec| spec.storage_class_name.clone());
+        Self {
+            id,
+            mark,
+            status: status.map(str::to_owned),
+            access_modes: spec.and_then(|spec| spec.access_modes.clone()).unwrap_or_default(),
+            class: class.filter(|class| !class.is_empty()),
+            size: size.map(|size| size.0.clone()),
+            volume: volume.map(|it| Id::new(Kind::PersistentVolume, "", it.metadata.name())),
+            lanes: Vec::new(),
+            zone: volume.and_then(|volume| zone_of(volume)),
+            fill: chain.usage().and_then(|(used, size)| used.saturating_mul(100).checked_div(size)),
+            fault: None,
+            mounts: Vec::new(),
+        }
+    }
+
+    fn add_mount(
+        &mut self,
+        source: &Source<'_>,
+        pod: &Pod,
+        volume: &str,
+        problem: Option<VolumeProblem>,
+    ) {
+        let lane = source.seating.lane_of(pod.node_name());
+        let attached = match &problem {
+            Some(VolumeProblem::HeldBy(node) | VolumeProblem::HeldByUnhealthy(node)) => {
+                source.seating.lane_of(node)
+            }
+            None
+            | Some(
+                VolumeProblem::Mounting
+                | VolumeProblem::Full
+                | VolumeProblem::Resizing
+                | VolumeProblem::ClaimTerminating,
+            ) => lane,
+            Some(_) => None,
+        };
+        self.lanes.extend(attached.filter(|lane| !self.lanes.contains(lane)));
+
+        let fault = problem.and_then(DiskFault::of);
+        if let Some(fault) = fault.as_ref().filter(|fault| !fault.concerns_one_pod()) {
+            self.fault = Some(fault.clone());
+        }
+
+        let mut mounts =
+            pod.spec.containers.iter().flat_map(|it| it.volume_mounts.iter().flatten());
+        self.mounts.push(Mount {
+            pod: Id::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name()),
+            lane,
+            path: mounts.find(|mount| mount.name == volume).map(|mount| mount.mount_path.clone()),
+            fault,
+        });
+    }
+}
+
+/// Each CSI driver has a label of its own for the zone.
+fn zone_of(volume: &PersistentVolume) -> Option<String> {
+    let terms =
+        &volume.spec.as_ref()?.node_affinity.as_ref()?.required.as_ref()?.node_selector_terms;
+    let mut expressions = terms.iter().flat_map(|term| term.match_expressions.iter().flatten());
+    let zones = expressions.find(|it| it.key.ends_with("/zone") && it.operator == "In")?;
+    match (terms.len(), zones.values.as_deref()?) {
+        (1, [zone]) => Some(zone.clone()),
+        _ => None,
+    }
+}

@@ -1,0 +1,158 @@
+//! The picture of a cluster as plain data: what was asked for, and where it runs.
+//!
+//! In go a [`Cluster`] at some instant and the [`Options`]. Out comes a [`Picture`], a matrix whose
+//! rows are objects and whose lanes are nodes. A Pod sits where they cross.
+//!
+//! **Invariants.** It only reads, and keeps nothing between two calls. It knows no screen, no
+//! language and no lesson: every reason is an enum, and the only words are those of Kubernetes.
+//! The order of lanes and rows depends on names, not on health, so nothing jumps when something
+//! breaks. Its size is bounded: what is too much is only counted, in a [`Tally`].
+//!
+//! | module | its part of the picture |
+//! |---|---|
+//! | [`options`] [`mark`] | what to draw; how things are named, and how they are doing |
+//! | [`lane`] [`control_plane`] | the machines |
+//! | [`band`] | a namespace, and the order of its rows |
+//! | [`workload`] [`pod`] [`placement`] [`attachment`] | what was asked for, its Pods, and what they use |
+//! | [`client`] [`entrance`] [`service`] [`flows`] | the way of requests |
+//! | [`claim`] [`quota`] | disks, and limits |
+//! | [`ruler`] [`news`] | the end of a Pod; the sentence below the picture |
+//! | `source` `secrecy` | reading the cluster; leaving out what would give an answer away |
+
+pub mod attachment;
+pub mod band;
+pub mod claim;
+pub mod client;
+pub mod control_plane;
+pub mod entrance;
+pub mod flows;
+pub mod lane;
+pub mod mark;
+pub mod news;
+pub mod options;
+pub mod placement;
+pub mod pod;
+pub mod quota;
+pub mod ruler;
+mod secrecy;
+pub mod service;
+mod source;
+pub mod workload;
+
+use std::cell::OnceCell;
+
+use serde::Serialize;
+
+use podlab_cluster::Cluster;
+use podlab_engine::{SimTime, SortedMap};
+use podlab_model::{Kind, Object};
+
+pub use mark::{Id, Mark, Tally};
+pub use options::{Options, Show};
+
+use band::Band;
+use client::Client;
+use control_plane::ControlPlane;
+use lane::{Lane, LaneUnit};
+use news::News;
+use pod::PodCard;
+use ruler::Ruler;
+use service::Service;
+use source::Source;
+use workload::Workload;
+
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Picture {
+    pub now: SimTime,
+    /// What the options ask for, and what explains a failure.
+    pub show: Show,
+    /// `None` until one is installed.
+    pub control_plane: Option<ControlPlane>,
+    pub lane_unit: LaneUnit,
+    /// Everything else names a lane by its index here.
+    pub lanes: Vec<Lane>,
+    /// The clients whose requests lead to no Service, Ingress or route.
+    pub stray_clients: Vec<Client>,
+    pub bands: Vec<Band>,
+    pub ruler: Option<Ruler>,
+    pub news: Option<News>,
+}
+
+impl Picture {
+    /// The picture of what the user of the current context may list.
+    #[must_use]
+    pub fn of(cluster: &Cluster, options: &Options) -> Self {
+        let lists: SortedMap<Kind, OnceCell<Vec<Object>>> =
+            Kind::all().map(|kind| (kind, OnceCell::new())).collect();
+        let list = |kind| lists[&kind].get_or_init(|| cluster.visible_objects(kind)).as_slice();
+        Self::of_lists(cluster, &list, options)
+    }
+
+    /// The same for a caller that keeps lists. `list` gives the objects of a built-in kind, by
+    /// namespace and name.
+    #[must_use]
+    pub fn of_lists<'a>(
+        cluster: &'a Cluster,
+        list: &'a dyn Fn(Kind) -> &'a [Object],
+        options: &'a Options,
+    ) -> Self {
+        let source = Source::new(cluster, list, options);
+        let mut calls = client::Calls::new(&source);
+        let bands = band::all(&source, &mut calls);
+
+        let mut picture = Self {
+            now: cluster.now(),
+            show: options.show,
+            control_plane: ControlPlane::of(&source),
+            lane_unit: source.seating.unit,
+            lanes: lane::all(&source),
+            stray_clients: calls.into_strays(),
+            bands,
+            ruler: None,
+            news: None,
+        };
+        picture.ruler = Ruler::of(&source, &picture);
+
+        // What follows reads only the picture, so it cannot tell what has been left out.
+        secrecy::apply(&mut picture, options);
+        picture.show_what_explains();
+        picture.news = News::of(&picture);
+        picture
+    }
+
+    pub fn workloads(&self) -> impl Iterator<Item = &Workload> {
+        self.bands.iter().flat_map(Band::workloads)
+    }
+
+    pub fn services(&self) -> impl Iterator<Item = &Service> {
+        self.bands.iter().flat_map(|band| &band.groups).flat_map(|group| &group.services)
+    }
+
+    /// The Pods that are not only counted.
+    pub fn pods(&self) -> impl Iterator<Item = &PodCard> {
+        self.workloads().flat_map(|workload| &workload.pods)
+    }
+
+    pub fn clients(&self) -> impl Iterator<Item = &Client> {
+        let entrances = self.bands.iter().flat_map(|band| &band.entrances);
+        let outer = entrances.flat_map(|entrance| &entrance.clients);
+        self.services().flat_map(|service| &service.clients).chain(outer).chain(&self.stray_clients)
+    }
+
+    /// Turns on the details without which a failure cannot be understood.
+    fn show_what_explains(&mut self) {
+        let lacks_room = self.pods().flat_map(|pod| &pod.refusals).any(|it| it.why.is_no_room());
+        let quotas = self.bands.iter().flat_map(|band| &band.quotas);
+        let is_over_quota = quotas.flat_map(|it| &it.meters).any(|meter| meter.next.is_some());
+        let has_wrong_port = self.services().any(Service::has_wrong_port);
+        let picks_nothing = self.services().any(|it| it.gap == Some(service::Gap::PicksNoPod));
+        let has_zonal_disk =
+            self.workloads().flat_map(|it| &it.claims).any(|claim| claim.zone.is_some());
+
+        self.show.meters |= lacks_room || is_over_quota;
+        self.show.ports |= has_wrong_port;
+        self.show.labels |= picks_nothing;
+        self.show.zones |= has_zonal_disk;
+    }
+}

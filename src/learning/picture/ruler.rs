@@ -1,0 +1,78 @@
+//! The grace period of a Pod that terminates: its deletion, its preStop hook and its signals.
+
+use serde::Serialize;
+
+use podlab_engine::{SimDuration, SimTime};
+use podlab_machine::{Signal, SignalOutcome, SignalSender};
+use podlab_model::{Kind, Pod};
+
+use crate::Picture;
+use crate::mark::{Id, Mark};
+use crate::pod::{self, Grace};
+use crate::source::Source;
+
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Ruler {
+    pub pod: Id,
+    /// SIGKILL comes at its end.
+    pub grace: Grace,
+    pub has_pre_stop: bool,
+    pub stop: Stop,
+}
+
+/// The signal that asks the containers to end.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Stop {
+    /// It follows the preStop hook, whose end is known only if it sleeps.
+    Due(Option<SimTime>),
+    Sent {
+        /// `SIGTERM`, unless the image names another.
+        signal: String,
+        at: SimTime,
+        is_ignored: bool,
+    },
+}
+
+impl Ruler {
+    /// That of the subject if it terminates; or else, if a ruler is asked for, of the Pod that was
+    /// deleted first.
+    pub(crate) fn of(source: &Source<'_>, picture: &Picture) -> Option<Self> {
+        if !picture.show.ruler {
+            return None;
+        }
+
+        let ending = picture.pods().filter(|card| card.mark == Mark::Terminating);
+        let with_grace = ending.filter_map(|card| Some((card, card.grace?)));
+        let (card, grace) =
+            with_grace.filter(|(_, it)| it.from < it.until).min_by_key(|(card, it)| {
+                (!source.options.is_subject(Kind::Pod, &card.id.namespace, &card.id.name), it.from)
+            })?;
+        let pod = source.get::<Pod>(&card.id.namespace, &card.id.name)?;
+
+        let mut hooks =
+            pod.spec.containers.iter().filter_map(|it| it.lifecycle.as_ref()?.pre_stop.as_ref());
+        let hook = hooks.next();
+        let sleep = hook.and_then(|hook| hook.sleep.as_ref()).map(|it| it.seconds.unsigned_abs());
+        let due =
+            sleep.map(|it| grace.from + SimDuration::from_secs(it.min(grace.until.as_secs())));
+
+        let containers =
+            pod::sandbox_of(source, pod).into_iter().flat_map(|it| it.containers.values());
+        let sent = containers.flat_map(|container| &container.signal_records).find(|record| {
+            record.sender == SignalSender::Runtime
+                && record.signal != Signal::Kill
+                && record.at >= grace.from
+        });
+        let stop = sent.map_or(Stop::Due(due), |record| Stop::Sent {
+            signal: record.signal.to_string(),
+            at: record.at,
+            is_ignored: matches!(
+                record.outcome,
+                SignalOutcome::Ignored | SignalOutcome::IgnoredByPidOne
+            ),
+        });
+        Some(Self { pod: card.id.clone(), grace, has_pre_stop: hook.is_some(), stop })
+    }
+}

@@ -1,0 +1,75 @@
+//! What all parts of a picture read: the cluster, its lists, its requests, and the lane of each node.
+
+use std::sync::Arc;
+
+use podlab_cluster::Cluster;
+use podlab_model::{Kind, Object, Resource};
+
+use crate::flows::Flows;
+use crate::lane::Seating;
+use crate::options::Options;
+
+/// The namespaces of podlab's add-ons that are not named like those of the system.
+const ADDON_NAMESPACES: [&str; 7] = [
+    "haproxy-controller",
+    "ingress-nginx",
+    "local-path-storage",
+    "monitoring",
+    "nginx-gateway",
+    "openshift-sdn",
+    "traefik",
+];
+
+pub(crate) type Lister<'a> = &'a dyn Fn(Kind) -> &'a [Object];
+
+pub(crate) struct Source<'a> {
+    pub(crate) cluster: &'a Cluster,
+    pub(crate) list: Lister<'a>,
+    pub(crate) options: &'a Options,
+    pub(crate) flows: Flows,
+    pub(crate) seating: Seating<'a>,
+}
+
+impl<'a> Source<'a> {
+    pub(crate) fn new(cluster: &'a Cluster, list: Lister<'a>, options: &'a Options) -> Self {
+        let seating = Seating::new(cluster, list, options);
+        Self { cluster, list, options, flows: Flows::of(cluster), seating }
+    }
+
+    pub(crate) fn objects(&self, kind: Kind, namespace: &str) -> &'a [Object] {
+        // Lists are in the order of etcd's keys, in which `a-b/` comes before `a/`.
+        let order = |object: &Object| {
+            object.namespace().bytes().chain([b'/']).cmp(namespace.bytes().chain([b'/']))
+        };
+        let all = (self.list)(kind);
+        let rest = &all[all.partition_point(|object| order(object).is_lt())..];
+        &rest[..rest.partition_point(|object| object.namespace() == namespace)]
+    }
+
+    pub(crate) fn all<R: Resource>(
+        &self,
+        namespace: &str,
+    ) -> impl Iterator<Item = &'a Arc<R>> + use<'a, R> {
+        self.objects(R::KIND, namespace).iter().filter_map(R::of)
+    }
+
+    pub(crate) fn find(&self, kind: Kind, namespace: &str, name: &str) -> Option<&'a Object> {
+        named(self.objects(kind, namespace), name)
+    }
+
+    pub(crate) fn get<R: Resource>(&self, namespace: &str, name: &str) -> Option<&'a Arc<R>> {
+        R::of(self.find(R::KIND, namespace, name)?)
+    }
+}
+
+/// `objects` are of one namespace, by name.
+pub(crate) fn named<'a>(objects: &'a [Object], name: &str) -> Option<&'a Object> {
+    objects.binary_search_by(|object| object.name().cmp(name)).ok().map(|index| &objects[index])
+}
+
+/// Whether what runs in a namespace came with the cluster.
+pub(crate) fn is_system(namespace: &str) -> bool {
+    namespace.starts_with("kube-")
+        || namespace.ends_with("-system")
+        || ADDON_NAMESPACES.contains(&namespace)
+}
