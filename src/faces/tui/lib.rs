@@ -41,6 +41,7 @@ pub mod hit;
 pub mod host_services;
 pub mod keymap;
 pub mod locale;
+mod matrix;
 pub mod overview;
 pub mod plain;
 pub mod screen;

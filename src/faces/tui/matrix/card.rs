@@ -1,0 +1,218 @@
+//! Draws the card of a Pod: its mark and name, and as many facts as there is room for.
+
+use ratatui::layout::Rect;
+
+use podlab_picture::Mark;
+use podlab_picture::pod::{ContainerLine, ContainerRole, PodCard};
+use podlab_picture::service::Service;
+
+use super::palette::{self, Ink, Tint};
+use super::pen::Pen;
+use super::phrase::Phrase;
+use super::plan::Density;
+use super::{Look, lanes, words};
+use crate::widget::text;
+
+const CONTAINERS_MAX: usize = 4;
+
+/// What the first line of a card says at its right end, and the others need not repeat.
+#[derive(Clone, Copy, PartialEq)]
+enum Corner {
+    Rate,
+    Status,
+    Other,
+}
+
+/// `services` are those above it. Returns its area.
+pub(super) fn draw(pen: &mut Pen<'_>, pod: &PodCard, first: Rect, services: &[Service]) -> Rect {
+    let look = pen.look;
+    let density = pen.plan.density;
+    let inner = first.width.saturating_sub(2);
+    let (head, corner) = head(pen, pod, inner);
+
+    let is_blamed = services.iter().any(Service::has_wrong_port);
+    let mut facts = troubles(pen, pod, inner);
+    let needed = facts.len() + usize::from(is_blamed || pod.node.is_none());
+    let count = match density {
+        Density::Airy => 2,
+        Density::Full | Density::Plain => needed.clamp(1, 2),
+        Density::Brief => needed.min(2),
+        _ => needed.min(1),
+    };
+
+    if pod.mark != Mark::Veiled {
+        // Half an address is of no use.
+        let room = inner + u16::from(palette::has_tints(look.theme));
+        let details = details(pen, pod, !services.is_empty(), corner).into_iter();
+        facts.extend(details.filter(|fact| fact.clone().whole(room).is_some()));
+    }
+    facts.truncate(count);
+    // A card keeps its height while its Pod starts.
+    if density.has_details() {
+        facts.resize(count, Phrase::default());
+    }
+    if pod.containers.len() > 1 && density.has_details() {
+        facts.retain(|fact| fact.width() > 0);
+        facts.extend(pod.containers.iter().take(CONTAINERS_MAX).map(|it| container(look, it)));
+    }
+
+    facts.insert(0, head);
+    let area = pen.card(first, Tint::of(pod.mark), facts);
+    pen.place(area, &pod.id);
+    area
+}
+
+/// The card of a Pod whose role matters, and not its details.
+pub(super) fn draw_as(pen: &mut Pen<'_>, pod: &PodCard, first: Rect, role: Phrase) -> Rect {
+    let mut lines = vec![head(pen, pod, first.width.saturating_sub(2)).0];
+    if pen.plan.density <= Density::Brief {
+        lines.push(role);
+    }
+    let area = pen.card(first, Tint::of(pod.mark), lines);
+    pen.place(area, &pod.id);
+    area
+}
+
+/// The first line, and what stands at its right end.
+fn head(pen: &Pen<'_>, pod: &PodCard, width: u16) -> (Phrase, Corner) {
+    let look = pen.look;
+    let mark = look.mark(pod.mark);
+    let named = |name: &str| mark.clone().and(Ink::Strong.say(name));
+    let room = usize::from(width).saturating_sub(2);
+    let least = text::squeeze(
+        pod.suffix.as_ref().map_or(&*pod.id.name, |it| it),
+        room,
+        look.theme.ellipsis(),
+    );
+
+    // The whole name is what has to be typed, but a card of one line needs its room for the rate.
+    let mut head = named(&look.short_name(pod)).or(named(&least));
+    if pen.plan.density.has_details() {
+        head = named(&pod.id.name).or(head);
+    }
+    let head = head.fit(width, look.theme);
+
+    let change = look.changes.iter().find(|change| change.pod == *pod.id);
+    let (note, corner) = match change {
+        Some(change) => {
+            (Ink::Yours.say(&change.word).or(Ink::Yours.say(change.sign)), Corner::Other)
+        }
+        None if pod.traffic.answered > 0 => {
+            (Ink::Muted.say(words::per_second(pod.traffic.answered)), Corner::Rate)
+        }
+        None if pod.mark == Mark::Ready && width >= 20 => {
+            (Ink::Good.say(&pod.status), Corner::Status)
+        }
+        None => return (head, Corner::Other),
+    };
+
+    let Some(note) = note.whole(width.saturating_sub(head.width() + 1)) else {
+        return (head, Corner::Other);
+    };
+    let space = " ".repeat(usize::from(width - head.width() - note.width()));
+    (head.join(Ink::Plain.say(space)).join(note), corner)
+}
+
+/// What is said even where room is short.
+fn troubles(pen: &Pen<'_>, pod: &PodCard, width: u16) -> Vec<Phrase> {
+    let look = pen.look;
+    let ink = if pod.mark == Mark::Unknown { Ink::Muted } else { Ink::of(pod.mark) };
+    let mut facts = Vec::new();
+
+    match pod.mark {
+        Mark::Ready | Mark::Done => {}
+        // With room for one fact, the doubt matters more than the stale status.
+        Mark::Unknown if pen.plan.density >= Density::Tight => {}
+        Mark::Veiled => facts.push(Ink::Muted.say(look.word("picture-veiled"))),
+        // kubectl says `Running` and `0/1`.
+        Mark::Starting if pod.status == "Running" => {
+            facts.push(ink.say(look.word("picture-not-ready")))
+        }
+        _ => facts.push(words::status(&pod.status, ink)),
+    }
+    facts.extend(pod.hindrance.map(|hindrance| look.hindrance(hindrance)));
+
+    if let Some(grace) =
+        pod.grace.filter(|it| pod.mark == Mark::Terminating && it.until > pen.picture.now)
+    {
+        let left = grace.until.since(pen.picture.now).as_millis();
+        let seconds = Ink::Busy.say(format!("{}s", left.div_ceil(1_000)));
+        let whole = grace.until.since(grace.from).as_millis();
+        let columns = width.saturating_sub(seconds.width().max(3) + 1);
+        facts.push(look.meter(left as i64, whole as i64, columns, Ink::Busy).and(seconds));
+    }
+    if pod.traffic.lost > 0 && pod.traffic.answered > 0 {
+        let lost = look.counted("picture-lost", pod.traffic.lost);
+        facts.push(look.broken(lost));
+    }
+    facts
+}
+
+/// The most telling first.
+fn details(pen: &Pen<'_>, pod: &PodCard, is_behind_service: bool, corner: Corner) -> Vec<Phrase> {
+    let look = pen.look;
+    let show = pen.picture.show;
+    let labelled =
+        |label, value: String| Ink::Muted.say(look.word(label)).and(Ink::Strong.say(value));
+    let mut facts = Vec::new();
+
+    if pod.mark == Mark::Done {
+        facts.push(Ink::Muted.say(&pod.status));
+    }
+    if show.ports && is_behind_service && pod.mark == Mark::Ready {
+        let ports = words::ports(&pod.listens);
+        facts.push(match pod.listens[..] {
+            [] => Ink::Muted.say(look.word("picture-no-ports")),
+            _ => labelled("picture-listens", ports.clone()).or(labelled("picture-on", ports)),
+        });
+    }
+    if show.meters && (pod.cpu_request > 0 || pod.memory_request > 0) {
+        let is_memory = lanes::is_about_memory(pen);
+        let amount =
+            if is_memory { words::memory(pod.memory_request) } else { words::cpu(pod.cpu_request) };
+        let bare = Ink::Strong.say(amount.clone());
+        facts.push(
+            labelled("picture-request", amount.clone())
+                .or(labelled("picture-req", amount))
+                .or(bare),
+        );
+    }
+    if pod.restarts > 0 {
+        let long = look.counted("picture-restarts", pod.restarts.unsigned_abs().into());
+        let short = format!("{}{}", look.theme.pick("↻ ", "x"), pod.restarts);
+        facts.push(Ink::Busy.say(long).or(Ink::Busy.say(short)));
+    }
+    if pod.traffic.answered > 0 && corner != Corner::Rate {
+        facts.push(Ink::Muted.say(words::per_second(pod.traffic.answered)));
+    }
+
+    if let [only] = &pod.containers[..]
+        && !only.image.is_empty()
+        && !(show.ports && is_behind_service)
+    {
+        let short = only.image.rsplit('/').next().unwrap_or(&only.image);
+        facts.push(Ink::Muted.say(&only.image).or(Ink::Muted.say(short)));
+    }
+    facts.extend(pod.ip.iter().map(|ip| Ink::Muted.say(ip)));
+    if pod.mark == Mark::Ready && corner != Corner::Status {
+        facts.push(Ink::Muted.say(&pod.status));
+    }
+    facts
+}
+
+/// `● nginx`, with its role or its probes if there is room.
+fn container(look: &Look<'_>, container: &ContainerLine) -> Phrase {
+    let bare = look.mark(container.mark).and(Ink::Plain.say(&container.name));
+    let note = match container.role {
+        ContainerRole::Init => "init".to_owned(),
+        ContainerRole::Sidecar => "sidecar".to_owned(),
+        ContainerRole::App => container
+            .probes
+            .iter()
+            .map(|probe| words::probe_name(*probe))
+            .collect::<Vec<_>>()
+            .join(","),
+    };
+    let indented = Ink::Plain.say(" ").join(bare.clone());
+    indented.clone().and(Ink::Muted.say(note)).or(indented).or(bare)
+}

@@ -1,0 +1,211 @@
+//! Draws claims below their workload, and each disk in the lane where it is attached.
+
+use ratatui::layout::Rect;
+
+use podlab_picture::Mark;
+use podlab_picture::claim::{Claim, DiskFault, Mount};
+
+use super::palette::{Ink, Tint};
+use super::pen::Pen;
+use super::phrase::Phrase;
+use super::plan::Density;
+use super::sheet::Wire;
+use super::workload::Socket;
+use super::{Look, marks, words};
+
+/// Disks that are so full say so.
+const FILL_SHOWN_FROM: u64 = 50;
+
+pub(super) fn disk_symbol(look: &Look<'_>) -> &'static str {
+    look.theme.pick("≣", "#")
+}
+
+pub(super) fn draw_spare(pen: &mut Pen<'_>, claims: &[Claim]) {
+    if pen.plan.has_cards {
+        draw_row(pen, claims, &[]);
+    } else {
+        marks::draw_claims(pen, claims);
+    }
+}
+
+/// `sockets` are the Pods above.
+pub(super) fn draw(pen: &mut Pen<'_>, claims: &[Claim], sockets: &[Socket<'_>]) {
+    if !claims.is_empty() {
+        // The wires need a row, and the path that they are mounted at another.
+        pen.y += pen.plan.density.gap() + u16::from(pen.plan.density == Density::Airy);
+        draw_row(pen, claims, sockets);
+    }
+}
+
+fn draw_row(pen: &mut Pen<'_>, claims: &[Claim], sockets: &[Socket<'_>]) {
+    let top = pen.y;
+    let lines = match pen.plan.density {
+        Density::Airy if claims.len() == 1 => 3,
+        Density::Airy | Density::Full | Density::Plain | Density::Brief => 2,
+        _ => 1,
+    };
+    // The first free row of each lane.
+    let mut next = vec![top; pen.picture.lanes.len()];
+
+    for claim in claims {
+        let is_brief = claims.len() > 2 && claim.mark.is_well() && claim.fault.is_none();
+        let area = draw_claim(pen, claim, if is_brief { 1 } else { lines });
+        pen.y = area.bottom();
+
+        for lane in &claim.lanes {
+            let disk = draw_disk(pen, claim, pen.lane_card(*lane, next[*lane]), lines);
+            let mount = claim.mounts.iter().find(|it| it.lane == Some(*lane) && !is_cut(it));
+            if let Some(mount) = mount.filter(|_| next[*lane] == top) {
+                draw_wire(pen, mount, sockets, top - 1, Wire::Idle);
+            }
+            next[*lane] = disk.bottom();
+        }
+    }
+
+    for claim in claims {
+        draw_breaks(pen, claim, sockets, top, &mut next);
+    }
+    if let [claim] = claims {
+        draw_reach(pen, claim, top, &mut next);
+    }
+    pen.y = next.into_iter().fold(pen.y, u16::max);
+}
+
+/// A full disk is still mounted.
+fn is_cut(mount: &Mount) -> bool {
+    mount.fault.as_ref().is_some_and(|fault| *fault != DiskFault::Full)
+}
+
+fn draw_claim(pen: &mut Pen<'_>, claim: &Claim, count: usize) -> Rect {
+    let look = pen.look;
+    let status = claim.status.clone().unwrap_or_else(|| look.word("picture-missing"));
+    let status = look.mark(claim.mark).and(Ink::of(claim.mark).say(status));
+
+    let mut lines = match count {
+        1 => vec![words::title_after(&look.mark(claim.mark), &claim.id, Ink::Link)],
+        _ => vec![words::title(&claim.id, Ink::Link), status],
+    };
+    match &claim.fault {
+        Some(DiskFault::Full | DiskFault::NoClaim) | None if count > 2 => {
+            lines.extend(claim.access_modes.first().map(|mode| Ink::Muted.say(mode)));
+        }
+        Some(DiskFault::Full | DiskFault::NoClaim) | None => {}
+        Some(fault) => lines.push(look.broken(look.disk_fault(fault))),
+    }
+
+    let tint = if claim.mark.is_well() { Tint::Link } else { Tint::of(claim.mark) };
+    let area = pen.card(pen.left_card(pen.y), tint, lines);
+    if claim.mark != Mark::Missing {
+        pen.place(area, &claim.id);
+    }
+    area
+}
+
+fn draw_disk(pen: &mut Pen<'_>, claim: &Claim, first: Rect, count: usize) -> Rect {
+    let look = pen.look;
+    let is_full = claim.fault == Some(DiskFault::Full);
+    let symbol = Ink::Link.say(disk_symbol(look));
+    let name = Ink::Strong.say(&*claim.id.name);
+    let long = symbol.clone().and(Ink::Link.say(look.word("picture-disk"))).and(name.clone());
+
+    let mut lines = vec![long.or(symbol.and(name))];
+    if is_full {
+        lines.push(look.broken(look.disk_fault(&DiskFault::Full)));
+    } else if let Some(fill) = claim.fill.filter(|fill| *fill >= FILL_SHOWN_FROM) {
+        let meter = look.meter(fill as i64, 100, first.width.saturating_sub(7), Ink::Busy);
+        lines.push(meter.and(Ink::Busy.say(format!("{fill}%"))));
+    } else if count > 2 {
+        let attached = Ink::Plain.say(look.word("picture-attached-here"));
+        lines.push(attached.or(Ink::Plain.say(look.word("picture-attached"))));
+    }
+    let size = Ink::Muted.say(claim.size.clone().unwrap_or_default());
+    let class = claim.class.as_ref().map(|class| Ink::Muted.say(format!("{class},")));
+    lines.push(class.unwrap_or_default().and(size.clone()).or(size));
+    lines.truncate(count.max(1 + usize::from(is_full)));
+
+    let area = pen.card(first, if is_full { Tint::Bad } else { Tint::Link }, lines);
+    pen.place(area, claim.volume.as_ref().unwrap_or(&claim.id));
+    area
+}
+
+/// Draws a wire from below the Pods of the mount's lane down to the row `end`, and returns its
+/// column.
+fn draw_wire(
+    pen: &mut Pen<'_>,
+    mount: &Mount,
+    sockets: &[Socket<'_>],
+    end: u16,
+    wire: Wire,
+) -> Option<u16> {
+    let lane = mount.lane?;
+    let start = sockets.iter().filter(|socket| socket.lane == lane).map(|it| it.bottom).max()?;
+    let card = pen.lane_card(lane, start);
+    let x = card.x + 1;
+
+    if start == end && wire == Wire::Idle {
+        pen.write_at(x, start, Ink::Link.say(pen.look.theme.pick("┃", "|")));
+    }
+    pen.sheet.down(x, start, end, wire);
+
+    let last_free = if wire == Wire::Idle { end } else { end.saturating_sub(1) };
+    if let Some(path) = mount.path.as_ref().filter(|_| start <= last_free) {
+        let beside = Rect::new(x + 2, start, card.right().saturating_sub(x + 2), 1);
+        pen.write(beside, Ink::Muted.say(path));
+    }
+    Some(x)
+}
+
+/// The wire of a Pod that does not reach its disk stops short, on its way to where that is.
+fn draw_breaks(
+    pen: &mut Pen<'_>,
+    claim: &Claim,
+    sockets: &[Socket<'_>],
+    top: u16,
+    next: &mut [u16],
+) {
+    let look = pen.look;
+    let dashed = Wire::Dashed(Ink::Bad);
+
+    for mount in claim.mounts.iter().filter(|mount| is_cut(mount)) {
+        let (Some(lane), Some(fault)) = (mount.lane, &mount.fault) else { continue };
+        if next[lane] > top {
+            continue;
+        }
+        let Some(x) = draw_wire(pen, mount, sockets, top, dashed) else { continue };
+
+        let area = pen.plan.lane(lane, top);
+        let is_to_the_right = claim.lanes.first().is_some_and(|other| *other > lane);
+        let end = if is_to_the_right { area.right() - 1 } else { area.x };
+        pen.sheet.across(top, x.min(end), x.max(end), dashed);
+        pen.write_at(end, top, look.mark(Mark::Broken));
+
+        let mut lines = vec![Ink::Alarm.say(look.disk_fault(fault))];
+        if matches!(fault, DiskFault::HeldBy(_)) && pen.plan.density.has_details() {
+            lines.push(Ink::Bad.say("Multi-Attach"));
+        }
+        next[lane] = write_lines(pen, lane, top + 1, lines);
+    }
+}
+
+/// The lanes of other zones say that the disk cannot come there.
+fn draw_reach(pen: &mut Pen<'_>, claim: &Claim, top: u16, next: &mut [u16]) {
+    let look = pen.look;
+    let Some(zone) = claim.zone.as_ref().filter(|_| pen.plan.density.has_details()) else { return };
+
+    for (index, lane) in pen.picture.lanes.iter().enumerate() {
+        if next[index] == top && lane.zone.as_ref().is_some_and(|other| other != zone) {
+            let lines = ["picture-disk-reach", "picture-other-zone"]
+                .map(|it| Ink::Faint.say(look.word(it)));
+            next[index] = write_lines(pen, index, top, lines.into());
+        }
+    }
+}
+
+/// Returns the row below them.
+fn write_lines(pen: &mut Pen<'_>, lane: usize, mut y: u16, lines: Vec<Phrase>) -> u16 {
+    for line in lines {
+        pen.write(pen.plan.cell(lane, y), line);
+        y += 1;
+    }
+    y
+}

@@ -1,0 +1,270 @@
+//! Draws the control plane: a line while it is well, and lanes of its own when it is not.
+
+use std::sync::Arc;
+
+use ratatui::layout::Rect;
+
+use podlab_picture::Mark;
+use podlab_picture::control_plane::{ControlPlane, Duty, Machine, PARTS};
+use podlab_picture::lane::Power;
+use podlab_session::ComponentName;
+
+use super::palette::{Ink, Tint};
+use super::pen::Pen;
+use super::phrase::Phrase;
+use super::plan::{Density, Plan};
+use super::sheet::{Spot, Wire};
+use super::{Look, lanes};
+use crate::topology_item::TopologyItem;
+
+pub(super) fn draw(pen: &mut Pen<'_>) {
+    let plane = pen.picture.control_plane.as_ref().filter(|plane| !plane.machines.is_empty());
+    let Some(plane) = plane else { return };
+    let density = pen.plan.density;
+    let is_chosen = match pen.look.chosen {
+        Some(TopologyItem::Component { .. }) => true,
+        Some(TopologyItem::Node(name)) => plane.machines.iter().any(|it| it.name == *name),
+        _ => false,
+    };
+
+    let is_open = is_chosen
+        || !plane.is_well() && density <= Density::Marks
+        || pen.picture.show.control_plane && density <= Density::Brief;
+    match &plane.machines[..] {
+        [only] if !is_open && density == Density::Airy && pen.plan.has_cards => {
+            draw_single(pen, only)
+        }
+        _ if is_open => draw_open(pen, plane),
+        _ if pen.plan.has_system || pen.picture.show.control_plane || !plane.is_well() => {
+            draw_line(pen, plane)
+        }
+        _ => return,
+    }
+    pen.gap();
+}
+
+fn caption(look: &Look<'_>) -> Phrase {
+    Ink::Muted.say(look.word("picture-control-plane"))
+}
+
+fn part_name(look: &Look<'_>, part: ComponentName) -> String {
+    match part {
+        ComponentName::KubeApiserver => "API server".to_owned(),
+        ComponentName::KubeControllerManager => look.word("picture-controllers"),
+        ComponentName::KubeScheduler => look.word("picture-scheduler"),
+        other => other.as_str().to_owned(),
+    }
+}
+
+fn part_spot(machine: &Machine, component: ComponentName) -> Spot {
+    Spot::Item(TopologyItem::Component { node: Arc::clone(&machine.name), component })
+}
+
+fn machine_spot(machine: &Machine) -> Spot {
+    Spot::Item(TopologyItem::Node(Arc::clone(&machine.name)))
+}
+
+/// `● master-1  ● master-2`, or only the marks.
+fn draw_line(pen: &mut Pen<'_>, plane: &ControlPlane) {
+    let look = pen.look;
+    let mut rest = pen.plan.across(pen.y);
+    pen.line(caption(look), None);
+
+    let needed: usize = plane.machines.iter().map(|machine| machine.name.len() + 4).sum();
+    let has_names = needed <= usize::from(rest.width) + 2;
+    for machine in &plane.machines {
+        let name = Ink::Muted.say(if has_names { &*machine.name } else { "" });
+        let used = pen.write(rest, look.mark(machine.mark()).and(name));
+        pen.place_spot(used, machine_spot(machine));
+        rest = behind(rest, used.width + if has_names { 2 } else { 0 });
+    }
+}
+
+fn behind(area: Rect, columns: u16) -> Rect {
+    Rect { x: area.x + columns, width: area.width.saturating_sub(columns), ..area }
+}
+
+/// One machine that is well, with the names of its parts.
+fn draw_single(pen: &mut Pen<'_>, machine: &Machine) {
+    let look = pen.look;
+    let header = pen.plan.with_lanes(1).lane(0, pen.y);
+    pen.sheet.grounds.push((Rect { height: 2, ..header }, Tint::Lane));
+    pen.sheet.fills.push((header, Tint::Header));
+    pen.write(pen.plan.across(pen.y), Ink::Strong.say(&*machine.name));
+    pen.place_spot(header, machine_spot(machine));
+    pen.line(caption(look), None);
+
+    let mut rest = pen.plan.across(pen.y);
+    let mut names = PARTS.map(|part| Ink::Muted.say(part_name(look, part)));
+    if names.iter().map(|name| name.width() + 2).sum::<u16>() > rest.width + 2 {
+        names[0] = Ink::Muted.say("API");
+    }
+    let has_marks = names.iter().map(|name| name.width() + 4).sum::<u16>() <= rest.width + 2;
+    for (part, name) in PARTS.into_iter().zip(names) {
+        let used = pen.write(rest, if has_marks { look.mark(Mark::Ready).and(name) } else { name });
+        pen.place_spot(used, part_spot(machine, part));
+        rest = behind(rest, used.width + 2);
+    }
+    pen.y += 1;
+}
+
+fn draw_open(pen: &mut Pen<'_>, plane: &ControlPlane) {
+    let look = pen.look;
+    let plan = pen.plan.with_lanes(plane.machines.len());
+    let top = pen.y;
+
+    for (index, machine) in plane.machines.iter().enumerate() {
+        let area = plan.lane(index, top);
+        let name = Ink::Strong.say(&*machine.name);
+        let (tint, line) = match lanes::power(look, machine.power) {
+            None => (Tint::Header, name),
+            Some(power) => {
+                let head = look.mark(Mark::Broken).and(name);
+                let room = plan.cell(index, top).width.saturating_sub(head.width() + 1);
+                (Tint::DeadHeader, head.and(power.whole(room).unwrap_or_default()))
+            }
+        };
+        pen.sheet.fills.push((area, tint));
+        pen.write(plan.cell(index, top), line);
+        pen.place_spot(area, machine_spot(machine));
+    }
+    pen.line(caption(look), None);
+
+    if plane.machines.len() > 1 && plan.density <= Density::Tight {
+        draw_balancer(pen, plan, plane);
+    }
+    for part in PARTS {
+        draw_part(pen, plan, plane, part);
+    }
+
+    for (index, machine) in plane.machines.iter().enumerate() {
+        let area = Rect { height: pen.y - top, ..plan.lane(index, top) };
+        let tint = if machine.power == Power::On { Tint::Lane } else { Tint::DeadLane };
+        pen.sheet.grounds.push((area, tint));
+    }
+}
+
+fn draw_balancer(pen: &mut Pen<'_>, plan: Plan, plane: &ControlPlane) {
+    let look = pen.look;
+    if plan.density <= Density::Brief {
+        let arrow = look.theme.pick(" ▼", " v");
+        let yours = Ink::Yours.say(format!("{arrow} {}", look.word("picture-your-kubectl")));
+        pen.line(yours.or(Ink::Yours.say(format!("{arrow} kubectl"))), None);
+    }
+
+    let name = Ink::Link.say(look.word("picture-balancer")).or(Ink::Link.say("LB"));
+    let card = pen.card(pen.left_card(pen.y), Tint::Link, vec![name]);
+    for (index, duty) in plane.duties(ComponentName::KubeApiserver).enumerate() {
+        if duty == Duty::Serves {
+            // The wire ends behind the mark of the API server.
+            let x = duty_cell(plan, index, pen.y).x;
+            pen.sheet.across(pen.y, card.right(), x, Wire::Idle);
+            pen.sheet.down(x, pen.y, pen.y + 1, Wire::Idle);
+        }
+    }
+    pen.y += 1;
+}
+
+/// Where the words of a duty stand, with or without a card around them.
+fn duty_cell(plan: Plan, index: usize, y: u16) -> Rect {
+    let cell = plan.cell(index, y);
+    if plan.is_wide() { behind(cell, 1) } else { cell }
+}
+
+fn draw_part(pen: &mut Pen<'_>, plan: Plan, plane: &ControlPlane, part: ComponentName) {
+    let look = pen.look;
+    let y = pen.y;
+    let (count, note) = summary(look, plane, part);
+    let name = Ink::Strong.say(part_name(look, part));
+    let counted = count.into_iter().map(|count| name.clone().and(count));
+    pen.line(counted.chain([name.clone()]).reduce(Phrase::or).unwrap_or_default(), None);
+
+    let has_second_row = note.is_some() && plan.density <= Density::Brief;
+    if let Some(note) = note.filter(|_| has_second_row) {
+        pen.line(note, None);
+    }
+
+    for (index, (machine, duty)) in plane.machines.iter().zip(plane.duties(part)).enumerate() {
+        let cell = duty_cell(plan, index, y);
+        let line = duty_words(look, duty);
+        let card = Rect { x: cell.x.saturating_sub(1), width: (cell.width + 1).min(22), ..cell };
+        let area = match duty {
+            Duty::Leader | Duty::HoldsLease if cell.width >= 10 => {
+                pen.card(card, Tint::Good, vec![line])
+            }
+            Duty::StaleLease { from, until } if cell.width >= 10 => {
+                let left = until.since(pen.picture.now);
+                let seconds = Ink::Busy.say(format!("{}s", left.as_millis().div_ceil(1_000)));
+                let (left, whole) = (left.as_millis() as i64, until.since(from).as_millis() as i64);
+                let meter = look.meter(left, whole, card.width - 6, Ink::Busy).and(seconds.clone());
+                let short = Ink::Busy.say(look.theme.pick("★", "L")).and(seconds);
+                let lines = if has_second_row { vec![line, meter] } else { vec![short] };
+                pen.card(card, Tint::Busy, lines)
+            }
+            _ => pen.write(cell, line),
+        };
+        pen.place_spot(area, part_spot(machine, part));
+    }
+}
+
+/// How many of a part work, in its wordings, and what that means.
+fn summary(
+    look: &Look<'_>,
+    plane: &ControlPlane,
+    part: ComponentName,
+) -> (Vec<Phrase>, Option<Phrase>) {
+    let of = |ink: Ink, some: usize, all: usize| match all {
+        1 => Vec::new(),
+        _ => {
+            let long =
+                look.locale.with("picture-of", &[("some", some.into()), ("all", all.into())]);
+            vec![ink.say(long), ink.say(format!("{some}/{all}"))]
+        }
+    };
+    let both = |ink: Ink, long, short| Some(ink.say(look.word(long)).or(ink.say(look.word(short))));
+
+    let quorum = plane.quorum;
+    match part {
+        ComponentName::KubeApiserver => {
+            let serving = plane.duties(part).filter(|duty| *duty == Duty::Serves).count();
+            (of(Ink::Muted, serving, plane.machines.len()), None)
+        }
+        ComponentName::Etcd => {
+            let (ink, note) = if !quorum.holds() {
+                (Ink::Bad, Some(Ink::Alarm.say(look.word("picture-no-quorum"))))
+            } else if quorum.voters == 1 {
+                (Ink::Muted, None)
+            } else if quorum.connected == quorum.needed {
+                (Ink::Busy, both(Ink::Busy, "picture-quorum-bare", "picture-none-spare"))
+            } else {
+                (Ink::Muted, Some(Ink::Muted.say(look.word("picture-quorum"))))
+            };
+            (of(ink, quorum.connected, quorum.voters), note)
+        }
+        _ if plane.works(part) => (Vec::new(), None),
+        _ => (Vec::new(), both(Ink::Busy, "picture-nobody-works", "picture-idle")),
+    }
+}
+
+fn duty_words(look: &Look<'_>, duty: Duty) -> Phrase {
+    let star = look.theme.pick("★", "L");
+    let (mark, ink, text) = match duty {
+        Duty::Serves => (look.mark(Mark::Ready), Ink::Plain, "picture-duty-serves"),
+        Duty::TakenOut => (look.mark(Mark::Broken), Ink::Bad, "picture-duty-out"),
+        Duty::Leader => (Ink::Good.say(star), Ink::Strong, "picture-duty-leader"),
+        Duty::Follower => (look.mark(Mark::Ready), Ink::Plain, "picture-duty-follower"),
+        Duty::Leaderless => (look.mark(Mark::Waiting), Ink::Busy, "picture-duty-leaderless"),
+        Duty::HoldsLease => (Ink::Good.say(star), Ink::Strong, "picture-duty-lease"),
+        Duty::StaleLease { .. } => (Ink::Busy.say(star), Ink::Strong, "picture-duty-lease"),
+        Duty::StandsBy => {
+            (Ink::Muted.say(look.theme.pick("○", "o")), Ink::Muted, "picture-duty-standby")
+        }
+        Duty::Down => (look.mark(Mark::Broken), Ink::Bad, "picture-duty-down"),
+    };
+
+    let mut words = mark.clone().and(ink.say(look.word(text)));
+    if matches!(duty, Duty::HoldsLease | Duty::StaleLease { .. }) {
+        words = words.or(mark.clone().and(ink.say(look.word("picture-lease"))));
+    }
+    words.or(mark)
+}

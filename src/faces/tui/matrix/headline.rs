@@ -1,0 +1,135 @@
+//! Words the sentence below the picture.
+
+use podlab_picture::claim::DiskFault;
+use podlab_picture::client::Loss;
+use podlab_picture::lane::Power;
+use podlab_picture::news::Headline;
+use podlab_picture::{Id, Picture};
+use podlab_session::ComponentName;
+
+use super::Look;
+use super::palette::Ink;
+use super::phrase::Phrase;
+use crate::locale::minutes_and_seconds;
+
+pub(super) fn of(picture: &Picture, look: &Look<'_>) -> Phrase {
+    let Some(news) = &picture.news else { return Phrase::default() };
+
+    // What was so before the learner came has no time.
+    let at =
+        news.at.filter(|at| *at > look.zero).map(|at| minutes_and_seconds(at.since(look.zero)));
+    let time = Ink::Faint.say(at.map_or_else(String::new, |at| format!("{at}  ")));
+
+    let [(long, long_more), (short, short_more)] = [Names::Whole, Names::Short].map(|names| {
+        let (fact, ink, more) = sentence(&news.what, picture, look, names);
+        (ink.say(fact), Ink::Muted.say(more))
+    });
+    let whole = short.clone().and(short_more);
+    let timed = |phrase: &Phrase| time.clone().join(phrase.clone());
+    timed(&long.and(long_more)).or(timed(&whole)).or(whole).or(timed(&short)).or(short)
+}
+
+/// How Pods are named.
+#[derive(Clone, Copy, PartialEq)]
+enum Names {
+    Whole,
+    /// `web…m2pqg`.
+    Short,
+}
+
+/// The fact, its colour, and what is said after it if there is room.
+fn sentence(
+    what: &Headline,
+    picture: &Picture,
+    look: &Look<'_>,
+    names: Names,
+) -> (String, Ink, String) {
+    let name = |id: &Id| {
+        let mut owned = picture.workloads().flat_map(|it| it.pods.iter().map(move |pod| (it, pod)));
+        match owned.find(|(_, pod)| names == Names::Short && pod.id == *id && pod.suffix.is_some())
+        {
+            Some((workload, pod)) => format!("{}{}", workload.id.name, look.short_name(pod)),
+            None => id.name.to_string(),
+        }
+    };
+    let about = |text, id: &Id| look.with(text, &[("name", &name(id))]);
+    let about_on =
+        |text, id: &Id, other: &str| look.with(text, &[("name", &name(id)), ("other", other)]);
+    let calm = |fact| (fact, Ink::Muted, String::new());
+
+    match what {
+        Headline::NoQuorum(quorum) => {
+            let values = [("up", quorum.connected.into()), ("needed", quorum.needed.into())];
+            (look.word("news-no-quorum"), Ink::Alarm, look.locale.with("news-members", &values))
+        }
+        Headline::Idle(part) => {
+            let (fact, more) = match part {
+                ComponentName::KubeApiserver => ("news-no-api", "news-no-api-more"),
+                ComponentName::Etcd => ("news-no-leader", "news-no-leader-more"),
+                ComponentName::KubeScheduler => ("news-no-scheduler", "news-no-scheduler-more"),
+                _ => ("news-no-controller", "news-no-controller-more"),
+            };
+            (look.word(fact), Ink::Busy, look.word(more))
+        }
+        Headline::Losing { client, lost, of, loss } => {
+            let values =
+                [("name", (&**client).into()), ("lost", (*lost).into()), ("of", (*of).into())];
+            let text = if lost == of { "news-losing-all" } else { "news-losing" };
+            (look.locale.with(text, &values), Ink::Alarm, look.word(loss_text(*loss)))
+        }
+        Headline::NoDisk { pod, fault: DiskFault::HeldBy(node) } => {
+            (about("news-cannot-start", pod), Ink::Alarm, look.with("news-held", &[("node", node)]))
+        }
+        Headline::NoDisk { pod, fault: DiskFault::Full } => {
+            (about("news-disk-full", pod), Ink::Alarm, String::new())
+        }
+        Headline::NoDisk { pod, fault } => {
+            let reason = look.with("news-reason", &[("reason", &look.disk_fault(fault))]);
+            (about("news-cannot-start", pod), Ink::Alarm, reason)
+        }
+        Headline::Unnoticed { node, power } => {
+            let text = if *power == Power::Off { "news-off" } else { "news-cut-off" };
+            (about(text, node), Ink::Alarm, look.word("news-unnoticed"))
+        }
+        Headline::NodeNotReady { node, pods } => (
+            about("news-not-ready", node),
+            Ink::Alarm,
+            look.counted("news-in-doubt", (*pods).into()),
+        ),
+        Headline::Denied { workload, denial } => {
+            let reason = look.with("news-reason", &[("reason", &look.denial(*denial))]);
+            (about("news-denied", workload), Ink::Alarm, reason)
+        }
+        Headline::Failing { pod, status } => {
+            (about_on("news-failing", pod, status), Ink::Alarm, String::new())
+        }
+        Headline::Unscheduled { pod, has_reasons } => {
+            let more = if *has_reasons { look.word("news-lanes-tell") } else { String::new() };
+            (about("news-unscheduled", pod), Ink::Busy, more)
+        }
+        Headline::LeadsNowhere { service } => {
+            (about("news-leads-nowhere", service), Ink::Alarm, String::new())
+        }
+        Headline::Lacking { workload, missing } => {
+            let values = [("name", (&*workload.name).into()), ("count", (*missing).into())];
+            (look.locale.with("news-lacking", &values), Ink::Busy, String::new())
+        }
+        Headline::Replaced { old, new } => calm(about_on("news-replaced", new, &name(old))),
+        Headline::Stopping { pod } => calm(about("news-stopping", pod)),
+        Headline::Starting { pod, node } => calm(about_on("news-starting", pod, node)),
+        Headline::Ready { pod, node } => calm(about_on("news-ready", pod, node)),
+        Headline::Completed { pod } => calm(about("news-completed", pod)),
+    }
+}
+
+fn loss_text(loss: Loss) -> &'static str {
+    match loss {
+        Loss::ErrorStatus => "news-loss-status",
+        Loss::NoName => "news-loss-name",
+        Loss::Refused => "news-loss-refused",
+        Loss::Reset => "news-loss-reset",
+        Loss::TimedOut => "news-loss-timeout",
+        Loss::Denied => "news-loss-denied",
+        Loss::Untrusted => "news-loss-untrusted",
+    }
+}

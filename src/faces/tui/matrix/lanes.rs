@@ -1,0 +1,280 @@
+//! Draws the lanes: their names, what is wrong with their nodes, their zones and their meters.
+
+use ratatui::layout::Rect;
+
+use podlab_picture::Mark;
+use podlab_picture::lane::{Lane, LaneUnit, Meter, NodeState, Power};
+use podlab_picture::placement::Misfit;
+
+use super::Look;
+use super::palette::{Ink, Tint};
+use super::pen::Pen;
+use super::phrase::Phrase;
+use super::plan::Density;
+use super::sheet::Wire;
+use super::words;
+
+const NOTES_MAX: usize = 2;
+/// A narrower lane has no room for words.
+const WORDS_WIDTH_MIN: u16 = 8;
+
+/// A row of meters.
+struct Gauge {
+    caption: &'static str,
+    short_caption: &'static str,
+    meter: fn(&Lane) -> Meter,
+    amount: fn(Meter) -> Option<i64>,
+    figure: fn(i64) -> String,
+}
+
+/// Returns the row with the names.
+pub(super) fn draw_headers(pen: &mut Pen<'_>) -> u16 {
+    if pen.picture.show.zones && pen.plan.density.has_details() {
+        draw_zones(pen);
+    }
+
+    let y = pen.y;
+    let lanes = &pen.picture.lanes;
+    let prefix = shared_prefix(pen);
+    let caption = match pen.picture.lane_unit {
+        LaneUnit::Racks => pen.look.word("picture-racks"),
+        LaneUnit::Zone => pen.look.word("picture-zones"),
+        LaneUnit::Nodes => pen.look.with("picture-nodes-from", &[("prefix", prefix)]),
+        LaneUnit::Node if prefix.is_empty() => pen.look.word("picture-nodes"),
+        LaneUnit::Node => prefix.to_owned(),
+    };
+    if prefix.is_empty() {
+        pen.write(pen.label(y), Ink::Muted.say(caption));
+    } else {
+        pen.write_right(pen.label(y), Ink::Muted.say(caption));
+    }
+
+    let mut note_rows = 0;
+    for (index, lane) in lanes.iter().enumerate() {
+        let notes = draw_header(pen, index, lane, &lane.name[prefix.len()..]);
+        for (row, note) in (1..).zip(notes.into_iter().take(NOTES_MAX)) {
+            pen.write(pen.plan.cell(index, y + row), note);
+            note_rows = note_rows.max(row);
+        }
+    }
+    pen.y += 1 + note_rows;
+
+    // A note takes the blank line, so that the rows stay where they are when a node fails.
+    let gauges = gauges(pen);
+    gauges.iter().for_each(|gauge| draw_gauge(pen, gauge));
+    if pen.plan.density.has_details() && (note_rows == 0 || !gauges.is_empty()) {
+        pen.y += 1;
+    }
+    y
+}
+
+/// `node-`, if the names have no room and all begin with it.
+fn shared_prefix<'a>(pen: &Pen<'a>) -> &'a str {
+    let lanes = &pen.picture.lanes;
+    let room = usize::from(pen.plan.cell(0, 0).width);
+    let Some(first) = lanes.first().filter(|_| lanes.iter().any(|it| it.name.len() > room)) else {
+        return "";
+    };
+
+    let mut prefixes = first.name.rmatch_indices('-').map(|(at, _)| &first.name[..=at]);
+    prefixes.find(|prefix| lanes.iter().all(|lane| lane.name.starts_with(prefix))).unwrap_or("")
+}
+
+fn is_dead(lane: &Lane) -> bool {
+    lane.nodes.well == 0 || lane.nodes.count == 1 && lane.power != Power::On
+}
+
+/// Returns what has to be said below the name.
+fn draw_header(pen: &mut Pen<'_>, index: usize, lane: &Lane, name: &str) -> Vec<Phrase> {
+    let look = pen.look;
+    let area = pen.plan.lane(index, pen.y);
+    let cell = pen.plan.cell(index, pen.y);
+    pen.sheet.fills.push((area, if is_dead(lane) { Tint::DeadHeader } else { Tint::Header }));
+    pen.place(area, &lane.node);
+
+    let is_ill = is_dead(lane) || !lane.nodes.is_well();
+    let cross = if is_ill { look.mark(Mark::Broken) } else { Phrase::default() };
+    let head = cross.clone().and(Ink::Strong.say(name));
+    if cell.width < WORDS_WIDTH_MIN {
+        // The end of a name is what tells it from the others.
+        let end = &name[name.ceil_char_boundary(name.len().saturating_sub(cell.width.into()))..];
+        let ink = if is_ill { Ink::Alarm } else { Ink::Strong };
+        pen.write_centred(cell, cross.join(ink.say(name)).or(ink.say(end)));
+        return Vec::new();
+    }
+
+    let mut notes = Vec::new();
+    let size = Ink::Muted.say(if is_about_memory(pen) {
+        words::memory(lane.memory.allocatable)
+    } else {
+        format!("{} cpu", words::cores(lane.cpu.allocatable))
+    });
+    let line = match state(look, lane) {
+        Some(state) if head.width() + 1 + state.width() <= cell.width => head.and(state),
+        Some(state) => {
+            notes.push(state);
+            head
+        }
+        None if pen.picture.show.meters => head.clone().and(size).or(head),
+        None => head,
+    };
+    pen.write(cell, line);
+
+    if lane.nodes.count == 1 {
+        notes.extend(power(look, lane.power));
+    }
+    if pen.picture.show.taints && pen.plan.density.has_details() {
+        notes.extend(lane.taints.iter().map(|taint| taint_note(look, taint)));
+    }
+    notes
+}
+
+fn state(look: &Look<'_>, lane: &Lane) -> Option<Phrase> {
+    if lane.nodes.count > 1 {
+        let ink = if lane.nodes.is_well() { Ink::Muted } else { Ink::Bad };
+        return Some(ink.say(format!("{}/{}", lane.nodes.well, lane.nodes.count)));
+    }
+    Some(match &lane.state {
+        NodeState::Ready => return None,
+        NodeState::Cordoned => Ink::Busy.say(look.word("picture-cordoned")),
+        NodeState::Pressure(condition) => Ink::Busy.say(condition),
+        NodeState::NotReady => Ink::Bad.say("NotReady"),
+        NodeState::Unregistered => Ink::Busy.say(look.word("topology-no-node")),
+        NodeState::Forbidden => Ink::Muted.say(look.word("users-forbidden")),
+    })
+}
+
+pub(super) fn power(look: &Look<'_>, power: Power) -> Option<Phrase> {
+    match power {
+        Power::On => None,
+        Power::Off => {
+            Some(Ink::Bad.say(look.word("topology-off")).or(Ink::Bad.say(look.word("picture-off"))))
+        }
+        Power::CutOff => Some(Ink::Bad.say(look.word("topology-cut-off"))),
+    }
+}
+
+/// `taint gpu=true:NoSchedule`, down to `taint gpu`.
+fn taint_note(look: &Look<'_>, taint: &str) -> Phrase {
+    let with = |text: &str| Ink::Muted.say(look.word("picture-taint")).and(Ink::Busy.say(text));
+    let short = taint.rsplit('/').next().unwrap_or(taint);
+    let before = |end: &[char]| short.split(end).next().unwrap_or(short);
+    with(taint).or(with(before(&[':']))).or(with(before(&[':', '='])))
+}
+
+/// A bracket over the neighbours that are in the same zone.
+fn draw_zones(pen: &mut Pen<'_>) {
+    let lanes = &pen.picture.lanes;
+    if lanes.iter().all(|lane| lane.zone == lanes[0].zone) || pen.plan.pitch < WORDS_WIDTH_MIN {
+        return;
+    }
+
+    let mut first = 0;
+    for run in lanes.chunk_by(|one, next| one.zone == next.zone) {
+        let from = pen.plan.lane(first, pen.y).x;
+        first += run.len();
+        let to = pen.plan.lane(first - 1, pen.y).right() - 1;
+        let Some(zone) = &run[0].zone else { continue };
+
+        let theme = pen.look.theme;
+        pen.sheet.across(pen.y, from, to, Wire::Thin);
+        pen.write_at(from, pen.y, Ink::Faint.say(theme.pick("╭", "+")));
+        pen.write_at(to, pen.y, Ink::Faint.say(theme.pick("╮", "+")));
+        pen.write(
+            Rect::new(from + 2, pen.y, to - from - 2, 1),
+            Ink::Muted.say(format!(" {zone} ")),
+        );
+    }
+    pen.y += 1;
+}
+
+/// Whether memory, and not CPU, is what the picture's meters and requests are about.
+pub(super) fn is_about_memory(pen: &Pen<'_>) -> bool {
+    let picture = pen.picture;
+    let lacks = |misfit| picture.pods().flat_map(|pod| &pod.refusals).any(|it| it.why == misfit);
+    let asks_for_cpu = picture.pods().any(|pod| pod.cpu_request > 0);
+    let asks_for_memory = picture.pods().any(|pod| pod.memory_request > 0);
+    // A Pod that has run out of memory says so only until it is started again.
+    let has_restarts = picture.pods().any(|pod| pod.restarts > 0);
+    let is_likelier = asks_for_memory && (has_restarts || !asks_for_cpu);
+    !lacks(Misfit::NoCpu) && (lacks(Misfit::NoMemory) || is_likelier)
+}
+
+fn gauges(pen: &Pen<'_>) -> Vec<Gauge> {
+    let density = pen.plan.density;
+    let is_crowded = pen.plan.pitch <= WORDS_WIDTH_MIN && pen.plan.has_system;
+    let has_requests = pen.picture.pods().any(|pod| pod.cpu_request > 0 || pod.memory_request > 0);
+    let is_wanted = pen.picture.show.meters && has_requests && density <= Density::Tight;
+    if !is_wanted && !is_crowded {
+        return Vec::new();
+    }
+
+    let requested = if is_about_memory(pen) {
+        Gauge {
+            caption: "picture-memory-requested",
+            short_caption: "picture-requested",
+            meter: |lane| lane.memory,
+            amount: |meter| Some(meter.requested),
+            figure: words::memory,
+        }
+    } else {
+        Gauge {
+            caption: "picture-cpu-requested",
+            short_caption: "picture-requested",
+            meter: |lane| lane.cpu,
+            amount: |meter| Some(meter.requested),
+            figure: words::cpu,
+        }
+    };
+    let caption = "picture-really-used";
+    let used = Gauge { caption, short_caption: caption, amount: |meter| meter.used, ..requested };
+
+    let is_measured = pen.picture.lane_unit == LaneUnit::Node;
+    if is_wanted && is_measured && density <= Density::Brief {
+        vec![requested, used]
+    } else {
+        vec![requested]
+    }
+}
+
+fn draw_gauge(pen: &mut Pen<'_>, gauge: &Gauge) {
+    let look = pen.look;
+    let caption = Ink::Muted.say(look.word(gauge.caption));
+    pen.write_right(
+        pen.left_card(pen.y),
+        caption.or(Ink::Muted.say(look.word(gauge.short_caption))),
+    );
+
+    for (index, lane) in pen.picture.lanes.iter().enumerate() {
+        let meter = (gauge.meter)(lane);
+        let Some(amount) = (gauge.amount)(meter).filter(|_| meter.allocatable > 0) else {
+            continue;
+        };
+        let cell = pen.plan.cell(index, pen.y);
+
+        if cell.width >= 10 {
+            let bar = Rect { width: cell.width - 7, ..cell };
+            pen.write(bar, look.meter(amount, meter.allocatable, bar.width, Ink::Link));
+            pen.write_right(
+                Rect { x: bar.right(), width: 7, ..cell },
+                Ink::Plain.say((gauge.figure)(amount)),
+            );
+        } else {
+            let eighths =
+                (i128::from(amount) * 8 / i128::from(meter.allocatable)).clamp(0, 7) as usize;
+            let blocks = ["▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"];
+            let block = look.theme.pick(blocks[eighths], ["_", "-", "=", "#"][eighths / 2]);
+            let ink = if amount > 0 { Ink::Link } else { Ink::Faint };
+            pen.write(cell, ink.say(block.repeat(cell.width.into())));
+        }
+    }
+    pen.y += 1;
+}
+
+/// Tints the lanes from the row `header` down to the pen.
+pub(super) fn draw_grounds(pen: &mut Pen<'_>, header: u16) {
+    for (index, lane) in pen.picture.lanes.iter().enumerate() {
+        let area = Rect { height: pen.y - header, ..pen.plan.lane(index, header) };
+        pen.sheet.grounds.push((area, if is_dead(lane) { Tint::DeadLane } else { Tint::Lane }));
+    }
+}

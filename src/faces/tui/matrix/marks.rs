@@ -1,0 +1,240 @@
+//! Draws rows of one line each, in which a Pod is a mark and many Pods are a number.
+
+use ratatui::layout::Rect;
+
+use podlab_picture::band::Group;
+use podlab_picture::claim::Claim;
+use podlab_picture::client::Traffic;
+use podlab_picture::entrance::Entrance;
+use podlab_picture::mark::Spread;
+use podlab_picture::pod::PodCard;
+use podlab_picture::service::{Gap, LinkState, Service};
+use podlab_picture::workload::{Progress, Workload};
+use podlab_picture::{Id, Mark, Tally};
+
+use super::palette::{self, Ink};
+use super::pen::Pen;
+use super::phrase::Phrase;
+use super::{Look, claims, requests, words};
+
+/// From this width on, a cell is read from the left and may hold words.
+const WORDS_WIDTH_MIN: u16 = 7;
+
+/// Writes a label, and a figure at the right end of the left column.
+pub(super) fn draw_label(pen: &mut Pen<'_>, label: Phrase, figure: Phrase, id: Option<&Id>) {
+    let area = pen.label(pen.y);
+    let figure = figure.whole(area.width / 2).unwrap_or_default();
+    let taken = if figure.width() > 0 { pen.write_right(area, figure).width + 1 } else { 0 };
+
+    let used = pen.write(Rect { width: area.width.saturating_sub(taken), ..area }, label);
+    if let Some(id) = id {
+        pen.place(used, id);
+    }
+}
+
+fn write_cell(pen: &mut Pen<'_>, cell: Rect, phrase: Phrase) -> Rect {
+    if cell.width >= WORDS_WIDTH_MIN {
+        pen.write(cell, phrase)
+    } else {
+        pen.write_centred(cell, phrase)
+    }
+}
+
+/// `● 14`, `14`, or a mark if not even that fits. Trouble keeps its mark, since colour is not enough.
+fn count(look: &Look<'_>, tally: Tally, well_ink: Ink) -> Phrase {
+    let Some(worst) = tally.worst else { return Phrase::default() };
+    let ink = if worst.is_well() { well_ink } else { Ink::of(worst) };
+    let mark = ink.say(palette::symbol(look.theme, worst));
+    let number = ink.say(tally.count.to_string());
+    let thousands = ink.say(format!("{}k", tally.count / 1_000));
+
+    if worst.is_well() {
+        let short = if tally.count >= 1_000 { thousands } else { mark.clone() };
+        number.or(short).or(mark)
+    } else {
+        mark.clone().join(number).or(mark)
+    }
+}
+
+/// A row for the Pods of several workloads.
+pub(super) fn draw_count(pen: &mut Pen<'_>, label: Phrase, spread: &Spread, id: &Id) {
+    let look = pen.look;
+    let all = spread.all;
+    let ink = all.worst.filter(|mark| !mark.is_well()).map_or(Ink::Muted, Ink::of);
+    let figure =
+        if pen.plan.has_cards { String::new() } else { format!("{}/{}", all.well, all.count) };
+    draw_label(pen, label, ink.say(figure), Some(id));
+
+    for (lane, tally) in spread.lanes.iter().enumerate().filter(|(_, tally)| tally.count > 0) {
+        if pen.plan.has_cards {
+            let ink = tally.worst.filter(|mark| !mark.is_well()).map_or(Ink::Faint, Ink::of);
+            let mark = ink.say(palette::symbol(look.theme, tally.worst.unwrap_or(Mark::Ready)));
+            let card = pen.lane_card(lane, pen.y);
+            let words = mark.and(ink.say(look.counted("picture-pods", tally.count.into())));
+            pen.write(
+                Rect { x: card.x + 1, width: card.width - 1, ..card },
+                words.or(count(look, *tally, ink)),
+            );
+        } else {
+            write_cell(pen, pen.plan.cell(lane, pen.y), count(look, *tally, Ink::Muted));
+        }
+    }
+    pen.y += 1;
+}
+
+/// The Pods of a workload in one lane.
+pub(super) fn draw_cell(pen: &mut Pen<'_>, workload: &Workload, lane: usize, cell: Rect) {
+    let look = pen.look;
+    let tally = workload.spread.lanes[lane];
+    let pods: Vec<&PodCard> = workload.pods.iter().filter(|pod| pod.lane == Some(lane)).collect();
+    let worst = pods.iter().max_by_key(|pod| pod.mark).filter(|pod| !pod.mark.is_well());
+
+    if pods.len() < tally.count as usize || pods.len() > usize::from(cell.width) {
+        let used = write_cell(pen, cell, count(look, tally, Ink::Good));
+        pen.place(used, worst.map_or(&workload.id, |pod| &pod.id));
+        return;
+    }
+
+    let marks = pods.iter().fold(Phrase::default(), |all, pod| all.join(look.mark(pod.mark)));
+    let room = cell.width.saturating_sub(marks.width() + 1);
+    let status = worst.and_then(|pod| words::status(&pod.status, Ink::of(pod.mark)).whole(room));
+    let used = write_cell(pen, cell, marks.and(status.unwrap_or_default()));
+
+    for (index, pod) in pods.iter().enumerate() {
+        // The status belongs to the last mark.
+        let x = used.x + index as u16;
+        let width = if index + 1 == pods.len() { used.right().saturating_sub(x) } else { 1 };
+        pen.place(Rect { x, width, ..used }, &pod.id);
+    }
+}
+
+fn rate(look: &Look<'_>, traffic: Traffic) -> Phrase {
+    match traffic {
+        Traffic { lost: lost @ 1.., .. } => {
+            look.broken(words::per_second(lost)).or(look.mark(Mark::Broken))
+        }
+        Traffic { answered: 0, .. } => Phrase::default(),
+        Traffic { answered, .. } => Ink::Good.say(words::per_second(answered)),
+    }
+}
+
+/// `svc web`: in a list of many, the short kinds are easier to skim.
+fn short_title(id: &Id, ink: Ink) -> Phrase {
+    let name = Ink::Plain.say(&*id.name);
+    ink.say(words::short_kind(id.kind)).and(name.clone()).or(name)
+}
+
+pub(super) fn draw_entrance(pen: &mut Pen<'_>, entrance: &Entrance) {
+    let mut traffic = Traffic::default();
+    entrance.clients.iter().for_each(|client| traffic.add(client.traffic));
+    draw_label(
+        pen,
+        short_title(&entrance.id, Ink::Link),
+        rate(pen.look, traffic),
+        Some(&entrance.id),
+    );
+    pen.y += 1;
+}
+
+pub(super) fn draw_group(pen: &mut Pen<'_>, group: &Group) {
+    for service in &group.services {
+        draw_service(pen, service);
+    }
+    for workload in &group.workloads {
+        draw_workload(pen, workload);
+        if !workload.claims.is_empty() {
+            draw_claims(pen, &workload.claims);
+        }
+    }
+}
+
+fn draw_service(pen: &mut Pen<'_>, service: &Service) {
+    let look = pen.look;
+    let y = pen.y;
+    let id = Some(&service.id).filter(|_| service.gap != Some(Gap::Missing));
+    draw_label(pen, short_title(&service.id, Ink::Link), rate(look, service.traffic), id);
+    pen.y += 1;
+
+    if let Some(gap) = service.gap {
+        pen.write(pen.plan.across(y), look.broken(look.gap(gap)));
+        return;
+    }
+
+    for lane in 0..pen.picture.lanes.len() {
+        if !service.links.iter().any(|link| link.lane == Some(lane)) {
+            continue;
+        }
+        let cell = pen.plan.cell(lane, y);
+        let end = match requests::stub(service, lane) {
+            None => Ink::Link.say(look.theme.pick("▾", "v")),
+            Some(LinkState::Veiled) => Ink::Yours.say("?"),
+            Some(state) => {
+                look.broken(look.break_in(state).unwrap_or_default()).or(look.mark(Mark::Broken))
+            }
+        };
+        let used = write_cell(pen, cell, end);
+        pen.sheet.across(y, pen.plan.left - 1, used.x, requests::wire_for(service.traffic));
+    }
+}
+
+fn draw_workload(pen: &mut Pen<'_>, workload: &Workload) {
+    let look = pen.look;
+    let y = pen.y;
+
+    for (lane, tally) in workload.spread.lanes.iter().enumerate() {
+        let cell = pen.plan.cell(lane, y);
+        let mut refusals = workload.pods.iter().flat_map(|pod| &pod.refusals);
+        if tally.count > 0 {
+            draw_cell(pen, workload, lane, cell);
+        } else if let Some(refusal) = refusals.find(|refusal| refusal.lane == lane) {
+            let words = Ink::Bad.say(look.misfit(&refusal.why)).whole(cell.width);
+            pen.write(cell, words.unwrap_or_default());
+        }
+    }
+
+    let ink = if workload.mark.is_well() { Ink::Muted } else { Ink::of(workload.mark) };
+    let figure = match workload.progress {
+        Progress::Ready { ready: some, wanted } | Progress::Done { done: some, wanted, .. } => {
+            ink.say(format!("{some}/{wanted}"))
+        }
+        _ => Phrase::default(),
+    };
+    // What is in no lane has its mark on the left.
+    let waiting = workload.pods.iter().find(|pod| pod.node.is_none());
+    let absent = waiting.map(|pod| pod.mark).or((workload.missing > 0).then_some(Mark::Missing));
+    let marked = absent.map(|mark| look.mark(mark)).unwrap_or_default().and(figure.clone());
+    let width = marked.width();
+
+    let label = pen.label(y);
+    draw_label(pen, short_title(&workload.id, Ink::Muted), marked.or(figure), Some(&workload.id));
+    if let Some(pod) = waiting.filter(|_| width <= label.width / 2) {
+        pen.place(Rect { x: label.right() - width, width, ..label }, &pod.id);
+    }
+    pen.y += 1;
+}
+
+pub(super) fn draw_claims(pen: &mut Pen<'_>, claims: &[Claim]) {
+    let look = pen.look;
+    let Some(worst) = claims.iter().max_by_key(|claim| claim.mark) else { return };
+    let label = match claims {
+        [only] => short_title(&only.id, Ink::Link),
+        _ => Ink::Muted.say(look.counted("picture-claims", claims.len() as u64)),
+    };
+    let ink = if worst.mark.is_well() { Ink::Muted } else { Ink::of(worst.mark) };
+    let status = ink.say(worst.status.clone().unwrap_or_else(|| look.word("picture-missing")));
+    let id = Some(&worst.id).filter(|_| worst.mark != Mark::Missing);
+    draw_label(pen, label, status.or(look.mark(worst.mark)), id);
+
+    for lane in 0..pen.picture.lanes.len() {
+        let cell = pen.plan.cell(lane, pen.y);
+        let mounts = claims.iter().flat_map(|claim| &claim.mounts);
+        let fault =
+            mounts.filter(|mount| mount.lane == Some(lane)).find_map(|it| it.fault.as_ref());
+        let disks = claims.iter().filter(|claim| claim.lanes.contains(&lane)).count();
+
+        let symbols = Ink::Link.say(claims::disk_symbol(look).repeat(disks.min(cell.width.into())));
+        let broken = fault.map(|it| look.broken(look.disk_fault(it)).or(look.mark(Mark::Broken)));
+        write_cell(pen, cell, broken.unwrap_or(symbols));
+    }
+    pen.y += 1;
+}

@@ -1,0 +1,175 @@
+//! Draws the [`Picture`] of a cluster in cells. Left is what was asked for; right is where it runs.
+//!
+//! A [`Drawing`] is the picture at the first [`Density`] that fits its pane. It is a list of texts,
+//! tints and wires with their positions, so it can be measured, scrolled and clicked before any
+//! cell is painted.
+//!
+//! | module | its job |
+//! |---|---|
+//! | [`palette`] [`phrase`] [`words`] [`headline`] | colours, marks and words |
+//! | [`plan`] [`sheet`] [`pen`] | where the lanes are; what has been drawn; where the next row goes |
+//! | [`bands`] | the order of the rows, and which of them fold |
+//! | [`lanes`] [`control_plane`] [`quota`] [`ruler`] | what lies across the lanes |
+//! | [`requests`] [`workload`] [`card`] [`claims`] | the rows, where a Pod has room for a card |
+//! | [`marks`] | the rows, where it has not |
+
+mod bands;
+mod card;
+mod claims;
+mod control_plane;
+mod headline;
+mod lanes;
+mod marks;
+mod palette;
+mod pen;
+mod phrase;
+mod plan;
+mod quota;
+mod requests;
+mod ruler;
+mod sheet;
+#[cfg(test)]
+mod tests;
+mod words;
+mod workload;
+
+use ratatui::buffer::Buffer;
+use ratatui::layout::{Rect, Size};
+
+use podlab_engine::SimTime;
+use podlab_model::ObjectKey;
+use podlab_picture::Picture;
+
+use crate::locale::Locale;
+use crate::state::preferences::Motion;
+use crate::theme::Theme;
+use crate::topology_item::TopologyItem;
+use pen::Pen;
+use phrase::Phrase;
+pub(crate) use plan::Density;
+use plan::Plan;
+use sheet::{Brush, Sheet};
+pub(crate) use sheet::{Place, Spot};
+
+/// A request moves on by one cell in this time.
+const STEP_MICROS: u64 = 150_000;
+
+/// What a drawing depends on besides the picture and the room.
+pub(crate) struct Look<'a> {
+    pub(crate) theme: Theme,
+    pub(crate) locale: &'a Locale,
+    pub(crate) motion: Motion,
+    /// Times are counted from this instant.
+    pub(crate) zero: SimTime,
+    /// What the learner has selected. Its namespace does not fold.
+    pub(crate) chosen: Option<&'a TopologyItem>,
+    pub(crate) changes: Vec<RecentChange>,
+}
+
+/// A Pod that has just changed.
+pub(crate) struct RecentChange {
+    pub(crate) pod: ObjectKey,
+    pub(crate) word: String,
+    pub(crate) sign: &'static str,
+}
+
+pub(crate) struct Drawing {
+    pub(crate) density: Density,
+    sheet: Sheet,
+    /// The rows that the sheet is seen through. The headline is below them.
+    window: u16,
+    /// The row with the names of the lanes, which stays in view.
+    header: u16,
+    headline: Phrase,
+    /// How far requests have moved.
+    step: u64,
+}
+
+impl Drawing {
+    /// Tries each density from `least` on. If none fits, the densest scrolls.
+    pub(crate) fn fit(picture: &Picture, look: &Look<'_>, size: Size, least: Density) -> Self {
+        let window = size.height.saturating_sub(1);
+        let draw = |density| {
+            let mut pen = Pen::new(picture, look, Plan::new(size, picture.lanes.len(), density));
+            let header = draw_all(&mut pen, window);
+            (density, header, pen.sheet)
+        };
+
+        let roomy = Density::ALL.into_iter().filter(|it| (least..Density::Squeezed).contains(it));
+        let fitting = roomy.map(draw).find(|(_, _, sheet)| sheet.height <= window);
+        let (density, header, sheet) = fitting.unwrap_or_else(|| draw(Density::Squeezed));
+
+        let step =
+            if look.motion == Motion::Full { picture.now.as_micros() / STEP_MICROS } else { 0 };
+        let headline = headline::of(picture, look).fit(size.width, look.theme);
+        Self { density, sheet, window, header, headline, step }
+    }
+
+    /// The rows of the whole drawing, and those of them that are seen at once.
+    pub(crate) fn rows(&self) -> (u16, u16) {
+        (self.sheet.height, self.window)
+    }
+
+    /// All that can be clicked. A later one covers those before it.
+    pub(crate) fn places(&self) -> &[Place] {
+        &self.sheet.places
+    }
+
+    /// Where an item is drawn. An object may also be named in other places.
+    pub(crate) fn area_of(&self, item: &TopologyItem) -> Option<Rect> {
+        self.places().iter().find(|place| place.item() == Some(item)).map(|place| place.area)
+    }
+
+    /// The first row to show, so that `item` is in view.
+    pub(crate) fn top_for(&self, item: Option<&TopologyItem>) -> u16 {
+        let row = item.and_then(|item| self.area_of(item)).map_or(0, |area| area.y);
+        if row + 1 < self.window {
+            return 0;
+        }
+        row.saturating_sub(self.window / 2).min(self.sheet.height.saturating_sub(self.window))
+    }
+
+    /// Paints the rows from `top` on, and returns the places in view with their areas on the screen.
+    pub(crate) fn paint(
+        &self,
+        theme: Theme,
+        selected: Option<&TopologyItem>,
+        top: u16,
+        area: Rect,
+        buffer: &mut Buffer,
+    ) -> Vec<Place> {
+        let area = area.intersection(buffer.area);
+        let window = Rect { height: self.window.min(area.height), ..area };
+        let mut brush = Brush { theme, buffer, window, top, pinned: self.header };
+
+        brush.paint(&self.sheet, self.step);
+        if let Some(area) = selected.and_then(|item| self.area_of(item)) {
+            brush.select(area);
+        }
+        let places = self.places().iter().filter_map(|place| {
+            Some(Place { area: brush.on_screen(place.area)?, spot: place.spot.clone() })
+        });
+        let places = places.collect();
+
+        if area.height > self.window {
+            self.headline.paint(theme, area.x, window.bottom(), area.right(), buffer);
+        }
+        places
+    }
+}
+
+/// Returns the row with the names of the lanes. The lanes reach down as far as `window` allows.
+fn draw_all(pen: &mut Pen<'_>, window: u16) -> u16 {
+    control_plane::draw(pen);
+    let header = lanes::draw_headers(pen);
+    bands::draw(pen, window);
+
+    let below = ruler::height(pen) + pen.plan.density.gap();
+    pen.y = pen.y.max(window.saturating_sub(below));
+    lanes::draw_grounds(pen, header);
+
+    let end = pen.y + below;
+    ruler::draw(pen);
+    pen.sheet.height = end;
+    header
+}

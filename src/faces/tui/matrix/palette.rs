@@ -1,0 +1,143 @@
+//! The colours and marks of the picture. A colour never stands alone.
+
+use ratatui::style::{Color, Modifier, Style};
+
+use podlab_picture::Mark;
+
+use crate::theme::{Colours, Theme};
+
+/// The colour of a text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Ink {
+    Plain,
+    /// A name, or the figure that matters.
+    Strong,
+    Muted,
+    Faint,
+    Good,
+    Busy,
+    Bad,
+    /// What is broken, in bold.
+    Alarm,
+    Link,
+    /// What the learner does.
+    Yours,
+}
+
+/// The colour behind an area.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Tint {
+    Lane,
+    DeadLane,
+    Header,
+    DeadHeader,
+    /// Something that lies across the lanes.
+    Band,
+    Good,
+    Busy,
+    Bad,
+    Link,
+    Grey,
+    /// A part of a quota.
+    Share,
+}
+
+/// With sixteen colours or none, brackets and rules take the place of tints.
+pub(super) fn has_tints(theme: Theme) -> bool {
+    matches!(theme.colours, Colours::True | Colours::Indexed)
+}
+
+fn colour(theme: Theme, rgb: u32, indexed: u8, sixteen: Option<Color>) -> Option<Color> {
+    match theme.colours {
+        Colours::True => Some(Color::from_u32(rgb)),
+        Colours::Indexed => Some(Color::Indexed(indexed)),
+        Colours::Sixteen => sixteen,
+        Colours::None => None,
+    }
+}
+
+impl Ink {
+    pub(super) fn of(mark: Mark) -> Self {
+        match mark {
+            Mark::Ready => Self::Good,
+            Mark::Veiled | Mark::Done => Self::Muted,
+            Mark::Starting | Mark::Waiting | Mark::Terminating | Mark::Missing | Mark::Unknown => {
+                Self::Busy
+            }
+            Mark::Broken => Self::Bad,
+        }
+    }
+
+    pub(super) fn style(self, theme: Theme) -> Style {
+        let (rgb, indexed, sixteen) = match self {
+            Self::Plain => (0xd7dae0, 253, None),
+            Self::Strong => (0xffffff, 231, None),
+            Self::Muted => (0x9aa2b6, 248, None),
+            Self::Faint => (0x5f6780, 242, Some(Color::DarkGray)),
+            Self::Good => (0x6fd49a, 114, Some(Color::Green)),
+            Self::Busy => (0xf2bd62, 221, Some(Color::Yellow)),
+            Self::Bad | Self::Alarm => (0xff7a85, 210, Some(Color::Red)),
+            Self::Link => (0x6cb6ff, 75, Some(Color::Blue)),
+            Self::Yours => (0xc3a6ff, 183, Some(Color::Magenta)),
+        };
+        let style = Style { fg: colour(theme, rgb, indexed, sixteen), ..Style::new() };
+        if matches!(self, Self::Strong | Self::Alarm) {
+            style.add_modifier(Modifier::BOLD)
+        } else {
+            style
+        }
+    }
+}
+
+impl Tint {
+    pub(super) fn of(mark: Mark) -> Self {
+        match mark {
+            Mark::Ready => Self::Good,
+            Mark::Veiled | Mark::Done | Mark::Unknown => Self::Grey,
+            Mark::Starting | Mark::Waiting | Mark::Terminating => Self::Busy,
+            Mark::Missing | Mark::Broken => Self::Bad,
+        }
+    }
+
+    /// Whether it is the colour of one object.
+    pub(super) fn is_card(self) -> bool {
+        !matches!(self, Self::Lane | Self::DeadLane | Self::Header | Self::DeadHeader | Self::Band)
+    }
+
+    pub(super) fn style(self, theme: Theme) -> Style {
+        // The dark greens and blues among the 256 colours glare, so most cards are grey there.
+        let (rgb, indexed) = match self {
+            Self::Lane => (0x1b1e2a, 234),
+            Self::DeadLane => (0x2b181d, 233),
+            Self::Header | Self::Grey => (0x2b3042, 237),
+            Self::Band => (0x232838, 236),
+            Self::Good => (0x1f3b30, 237),
+            Self::Busy => (0x44371f, 237),
+            Self::Bad | Self::DeadHeader => (0x4d232b, 52),
+            Self::Link => (0x1b324e, 237),
+            Self::Share => (0x2d5a8c, 24),
+        };
+        Style { bg: colour(theme, rgb, indexed, None), ..Style::new() }
+    }
+}
+
+pub(super) fn selection(theme: Theme) -> Style {
+    match colour(theme, 0x55428f, 60, None) {
+        Some(violet) => Style::new().bg(violet),
+        None => Style::new().add_modifier(Modifier::REVERSED),
+    }
+}
+
+pub(super) fn symbol(theme: Theme, mark: Mark) -> &'static str {
+    match mark {
+        Mark::Veiled => theme.pick("·", "."),
+        Mark::Done => theme.pick("✔", "+"),
+        Mark::Ready => theme.pick("●", "*"),
+        Mark::Terminating => theme.pick("▼", "v"),
+        Mark::Starting => theme.pick("◐", "%"),
+        Mark::Waiting => theme.pick("○", "o"),
+        Mark::Missing => theme.pick("◌", "_"),
+        Mark::Unknown => "?",
+        Mark::Broken => theme.pick("✘", "X"),
+    }
+}

@@ -1,0 +1,316 @@
+//! Draws the way of requests: clients, Ingresses and routes, and the wires from Services to Pods.
+
+use ratatui::layout::Rect;
+
+use podlab_picture::Mark;
+use podlab_picture::band::{Band, Group};
+use podlab_picture::client::{Client, Loss, Traffic};
+use podlab_picture::entrance::{Entrance, Route};
+use podlab_picture::service::{Exposure, Gap, Link, LinkState, Service};
+
+use super::palette::{Ink, Tint};
+use super::pen::Pen;
+use super::phrase::Phrase;
+use super::plan::Density;
+use super::sheet::{Spot, Wire};
+use super::workload::{self, Socket};
+use super::{Look, card, words};
+
+/// The wire of an Ingress runs down the first column, and its arrows take the second.
+const TRUNK_INDENT: u16 = 2;
+const ROUTES_MAX: usize = 3;
+
+pub(super) fn wire_for(traffic: Traffic) -> Wire {
+    match traffic {
+        Traffic { answered: 1.., .. } => Wire::Busy(Ink::Good),
+        Traffic { lost: 1.., .. } => Wire::Busy(Ink::Plain),
+        _ => Wire::Idle,
+    }
+}
+
+fn arrow(look: &Look<'_>) -> Phrase {
+    Ink::Link.say(look.theme.pick("▸", ">"))
+}
+
+/// A client whose address leads nowhere that the picture knows.
+pub(super) fn draw_stray(pen: &mut Pen<'_>, client: &Client) {
+    let look = pen.look;
+    let y = pen.y;
+    let name = Ink::Strong.say(&*client.name);
+    pen.line(Ink::Muted.say(look.word("picture-client")).and(name.clone()).or(name), None);
+    pen.place_spot(pen.label(y), Spot::Client);
+
+    let address = arrow(look).and(Ink::Muted.say(format!("{}:{}", client.host, client.port)));
+    let fate = match client.traffic.total_loss() {
+        Some(loss) => look.broken(look.loss(loss)),
+        None => look.traffic(client.traffic, client.rate.into()),
+    };
+    pen.write(pen.plan.across(y), address.and(fate.clone()).or(fate));
+}
+
+/// The clients above the card that they call.
+fn draw_clients(pen: &mut Pen<'_>, clients: &[Client], names_host: bool) {
+    let look = pen.look;
+    let density = pen.plan.density;
+    let down = Ink::Link.say(look.theme.pick(" ▼", " v"));
+    let is_roomy = density <= if clients.len() == 1 { Density::Brief } else { Density::Airy };
+
+    for client in clients {
+        let top = pen.y;
+        let name = Ink::Strong.say(&*client.name);
+        let room = pen.label(top).width.saturating_sub(3);
+        let traffic = look.traffic(client.traffic, client.rate.into());
+        let port = Ink::Link.say(format!(":{}", client.port));
+
+        if is_roomy {
+            let kind = Ink::Muted.say(look.word("picture-client"));
+            let home = client
+                .pod
+                .as_ref()
+                .map(|pod| Ink::Muted.say(look.with("picture-in", &[("pod", pod)])));
+            let plain = kind.and(name.clone()).or(name.clone());
+            pen.line(
+                match home {
+                    Some(home) => name.and(home).or(plain),
+                    None => plain,
+                },
+                None,
+            );
+            let traffic = traffic.fit(room, look.theme);
+            if density == Density::Airy && clients.len() == 1 {
+                pen.line(Ink::Link.say(look.theme.pick(" ┃", " |")).and(traffic), None);
+                let host = down.clone().and(Ink::Muted.say(&*client.host));
+                let short = if names_host { host.clone() } else { down.clone().and(port.clone()) };
+                pen.line(host.join(port).or(short), None);
+            } else {
+                let with_port = down.clone().and(port).and(traffic.clone());
+                pen.line(with_port.or(down.clone().and(traffic)), None);
+            }
+        } else {
+            let head = down.clone().and(name);
+            let traffic = traffic.whole(pen.label(top).width.saturating_sub(head.width() + 1));
+            let cross = Some(look.mark(Mark::Broken)).filter(|_| client.traffic.lost > 0);
+            pen.line(head.and(traffic.or(cross).unwrap_or_default()), None);
+        }
+        pen.place_spot(Rect { height: pen.y - top, ..pen.label(top) }, Spot::Client);
+    }
+}
+
+/// Returns the row in which its wire to the Services begins.
+pub(super) fn draw_entrance(pen: &mut Pen<'_>, entrance: &Entrance) -> u16 {
+    let look = pen.look;
+    draw_clients(pen, &entrance.clients, true);
+
+    let y = pen.y;
+    let mut lines = vec![words::title(&entrance.id, Ink::Link)];
+    if pen.plan.density.has_details() {
+        let gateways = entrance.gateways.iter().map(|it| look.with("picture-via", &[("name", it)]));
+        lines.extend(entrance.address.iter().cloned().chain(gateways).map(|it| Ink::Muted.say(it)));
+    }
+    let area = pen.card(pen.left_card(y), Tint::Link, lines);
+    pen.place(area, &entrance.id);
+    pen.y = area.bottom();
+
+    // The wire passes behind the cards of all controllers but the last, so only one is drawn.
+    let placed = entrance.controllers.iter().filter_map(|pod| Some((pod.lane?, pod)));
+    if let Some((lane, pod)) = placed.max_by_key(|(_, pod)| pod.mark == Mark::Ready) {
+        let mut traffic = Traffic::default();
+        entrance.clients.iter().for_each(|client| traffic.add(client.traffic));
+
+        let first = pen.lane_card(lane, y);
+        let role = match traffic.total_loss() {
+            Some(Loss::Untrusted) => look.broken(look.loss(Loss::Untrusted)),
+            _ => Ink::Muted.say(look.word("picture-controller")),
+        };
+        let card = card::draw_as(pen, pod, first, role);
+        pen.sheet.across(y, area.right(), first.x - 1, wire_for(traffic));
+        pen.write_at(first.x - 1, y, arrow(look));
+        pen.y = pen.y.max(card.bottom());
+    }
+    area.bottom()
+}
+
+/// `trunk` is the row from which the wire of an Ingress comes down to this group.
+pub(super) fn draw_group(pen: &mut Pen<'_>, band: &Band, group: &Group, trunk: Option<u16>) {
+    pen.indent = if trunk.is_some() { TRUNK_INDENT } else { 0 };
+
+    let mut rows = Vec::new();
+    for service in &group.services {
+        let routes = band.entrances.iter().flat_map(|entrance| &entrance.routes);
+        let routes: Vec<&Route> = routes.filter(|route| route.service == service.id).collect();
+        draw_clients(pen, &service.clients, false);
+        draw_routes(pen, &routes);
+
+        if let Some(top) = trunk.filter(|_| !routes.is_empty()) {
+            let wire = wire_for(service.traffic);
+            pen.sheet.down(0, top, pen.y, wire);
+            pen.sheet.across(pen.y, 0, 1, wire);
+            pen.write_at(1, pen.y, arrow(pen.look));
+        }
+        rows.push(pen.y);
+        draw_service(pen, service);
+    }
+
+    let mut sockets = Vec::new();
+    for (index, workload) in group.workloads.iter().enumerate() {
+        if index > 0 {
+            pen.gap();
+        }
+        sockets.extend(workload::draw(pen, workload, group));
+    }
+
+    for (service, y) in group.services.iter().zip(rows).filter(|(it, _)| it.gap.is_none()) {
+        for lane in 0..pen.picture.lanes.len() {
+            draw_drop(pen, service, y, lane, &sockets);
+        }
+    }
+    pen.indent = 0;
+}
+
+/// `/cart 5/s 0 lost`, above the Service to which the path leads.
+fn draw_routes(pen: &mut Pen<'_>, routes: &[&Route]) {
+    let look = pen.look;
+    let mut shown: Vec<(String, Traffic)> = Vec::new();
+    for route in routes {
+        let path = if route.path.is_empty() { "*" } else { &route.path };
+        let label = route.share.map_or_else(|| path.to_owned(), |share| format!("{path} {share}%"));
+        match shown.iter_mut().find(|(other, _)| *other == label) {
+            Some((_, traffic)) => traffic.add(route.traffic),
+            None => shown.push((label, route.traffic)),
+        }
+    }
+
+    for (label, traffic) in shown.into_iter().take(ROUTES_MAX) {
+        let label = Ink::Plain.say(label);
+        let room = pen.label(pen.y).width.saturating_sub(label.width() + 1);
+        let fate = Some(look.traffic(traffic, traffic.total())).filter(|_| traffic.total() > 0);
+        pen.line(label.and(fate.and_then(|fate| fate.whole(room)).unwrap_or_default()), None);
+    }
+}
+
+/// Draws its card, and leaves the rows below its wire for what the lanes have to say.
+fn draw_service(pen: &mut Pen<'_>, service: &Service) {
+    let look = pen.look;
+    let density = pen.plan.density;
+    let show = pen.picture.show;
+    let y = pen.y;
+    let is_missing = service.gap == Some(Gap::Missing);
+
+    let mut lines = vec![words::title(&service.id, if is_missing { Ink::Bad } else { Ink::Link })];
+    let explains = service.gap == Some(Gap::PicksNoPod);
+    if !service.selector.is_empty() && (explains || show.labels && density.has_details()) {
+        let ink = if explains { Ink::Alarm } else { Ink::Plain };
+        let labels = ink.say(service.selector.join(","));
+        lines.push(Ink::Muted.say(look.word("picture-picks")).and(labels.clone()).or(labels));
+    }
+    if matches!(service.gap, Some(Gap::NoPort(_))) {
+        lines.push(
+            Ink::Muted
+                .say(look.word("picture-port"))
+                .and(Ink::Strong.say(words::ports(&service.ports))),
+        );
+    }
+    lines.extend(exposure(look, &service.exposure).filter(|_| density <= Density::Brief));
+
+    let area = pen.card(pen.left_card(y), if is_missing { Tint::Bad } else { Tint::Link }, lines);
+    if !is_missing {
+        pen.place(area, &service.id);
+    }
+    if let Some(gap) = service.gap {
+        let across = pen.plan.across(y);
+        let wire = if is_missing { Wire::Dashed(Ink::Bad) } else { wire_for(service.traffic) };
+        pen.sheet.across(y, area.right(), across.x, wire);
+        pen.write(across, look.broken(look.gap(gap)));
+    }
+
+    let has_stub = (0..pen.picture.lanes.len()).any(|lane| stub(service, lane).is_some());
+    let said = u16::from(shows_port(pen, service)) + u16::from(has_stub);
+    let below = match density {
+        Density::Airy => said.max(1) + 1,
+        Density::Tight => said,
+        _ => said.max(1),
+    };
+    pen.y = (y + 1 + below).max(area.bottom() + u16::from(density == Density::Airy));
+}
+
+fn shows_port(pen: &Pen<'_>, service: &Service) -> bool {
+    let has_room = pen.plan.density <= Density::Brief || service.has_wrong_port();
+    pen.picture.show.ports && has_room && service.links.iter().any(|link| link.port.is_some())
+}
+
+fn exposure(look: &Look<'_>, exposure: &Exposure) -> Option<Phrase> {
+    let typed = |type_: &str, value: Phrase| Ink::Muted.say(type_).and(value.clone()).or(value);
+    Some(match exposure {
+        Exposure::ClusterIp => return None,
+        Exposure::Headless => Ink::Muted.say(look.word("picture-headless")),
+        Exposure::NodePort(port) => typed("NodePort", Ink::Plain.say(format!(":{port}"))),
+        Exposure::LoadBalancer(Some(address)) => typed("LB", Ink::Plain.say(address)),
+        Exposure::LoadBalancer(None) => typed("LB", Ink::Busy.say("<pending>")),
+        Exposure::ExternalName(name) => typed("CNAME", Ink::Plain.say(name)),
+    })
+}
+
+fn links_in(service: &Service, lane: usize) -> impl Iterator<Item = &Link> {
+    service.links.iter().filter(move |link| link.lane == Some(lane))
+}
+
+/// The state of the links into a lane, if none of them is open. The wire then stops short.
+pub(super) fn stub(service: &Service, lane: usize) -> Option<LinkState> {
+    let is_shut = links_in(service, lane).all(|link| link.state != LinkState::Open);
+    links_in(service, lane).next().map(|link| link.state).filter(|_| is_shut)
+}
+
+/// The wire from the card of a Service in the row `y` into one lane.
+fn draw_drop(pen: &mut Pen<'_>, service: &Service, y: u16, lane: usize, sockets: &[Socket<'_>]) {
+    let look = pen.look;
+    let x = pen.plan.wire(lane);
+    let state_at = |socket: &Socket<'_>| match socket.pod {
+        Some(pod) => links_in(service, lane).find(|it| it.pod == pod.id).map(|link| link.state),
+        None => Some(LinkState::Open)
+            .filter(|_| !service.selector.is_empty() || !service.links.is_empty()),
+    };
+    let here = sockets.iter().filter(|socket| socket.lane == lane);
+    let ends: Vec<(&Socket<'_>, LinkState)> =
+        here.filter_map(|it| Some((it, state_at(it)?))).collect();
+    if ends.is_empty() {
+        return;
+    }
+
+    let stub = stub(service, lane);
+    let wire = if stub == Some(LinkState::Veiled) { Wire::Thin } else { wire_for(service.traffic) };
+    pen.sheet.across(y, pen.left_card(y).right(), x, wire);
+
+    let beside = |pen: &Pen<'_>, x: u16, y| Rect::new(x, y, pen.plan.lane(lane, y).right() - x, 1);
+    let mut row = y + 1;
+    if shows_port(pen, service) {
+        if let Some(port) = links_in(service, lane).find_map(|link| link.port) {
+            let ink =
+                if stub.is_some_and(LinkState::is_wrong_port) { Ink::Alarm } else { Ink::Muted };
+            let words = Ink::Muted.say(look.word("picture-to")).and(ink.say(format!(":{port}")));
+            pen.write(beside(pen, x + 2, row), words);
+        }
+        row += 1;
+    }
+
+    if let Some(state) = stub {
+        pen.sheet.down(x, y, row, wire);
+        let veiled = || Ink::Yours.say(format!("? {}", look.word("picture-guess-first")));
+        pen.write(
+            beside(pen, x, row),
+            look.break_in(state).map_or_else(veiled, |it| look.broken(it)),
+        );
+        return;
+    }
+
+    for (socket, state) in ends {
+        let wire =
+            if socket.pod.is_some_and(|pod| pod.traffic.total() == 0) { Wire::Idle } else { wire };
+        pen.sheet.down(x, y, socket.y, wire);
+        pen.sheet.across(socket.y, x, x + 1, wire);
+        // Two Services may lead to the same Pod.
+        if !pen.sheet.texts.iter().any(|(at, _)| (at.x, at.y) == (x + 1, socket.y)) {
+            let end = if state.is_broken() { look.mark(Mark::Broken) } else { arrow(look) };
+            pen.write_at(x + 1, socket.y, end);
+        }
+    }
+}

@@ -1,0 +1,122 @@
+//! Draws the grace period of a terminating Pod as a ruler below the lanes.
+
+use ratatui::layout::Rect;
+
+use podlab_engine::SimTime;
+use podlab_picture::Mark;
+use podlab_picture::ruler::{Ruler, Stop};
+
+use super::palette::{Ink, Tint};
+use super::pen::Pen;
+use super::phrase::Phrase;
+use super::plan::Density;
+
+const ROWS: u16 = 3;
+const SCALE_WIDTH_MIN: u16 = 24;
+
+fn shown<'a>(pen: &Pen<'a>) -> Option<&'a Ruler> {
+    let has_room =
+        pen.plan.density <= Density::Marks && pen.plan.across(0).width >= SCALE_WIDTH_MIN;
+    pen.picture.ruler.as_ref().filter(|_| has_room)
+}
+
+pub(super) fn height(pen: &Pen<'_>) -> u16 {
+    shown(pen).map_or(0, |_| ROWS + pen.plan.density.gap())
+}
+
+pub(super) fn draw(pen: &mut Pen<'_>) {
+    let Some(ruler) = shown(pen) else { return };
+    let look = pen.look;
+    pen.gap();
+    let y = pen.y;
+    let area = Rect::new(0, y, pen.plan.width, ROWS);
+    pen.sheet.fills.push((area, Tint::Band));
+
+    let card = pen.picture.pods().find(|pod| pod.id == ruler.pod);
+    let name = card.map_or_else(|| ruler.pod.name.to_string(), |card| look.short_name(card));
+    let head = look.mark(Mark::Terminating).and(Ink::Strong.say(name));
+    let seconds = ruler.grace.until.since(ruler.grace.from).as_secs();
+    let grace = |text| Ink::Muted.say(look.counted(text, seconds));
+
+    pen.indent = 1;
+    pen.line(
+        head.clone().and(Ink::Muted.say(look.word("picture-stops"))).or(head),
+        Some(&ruler.pod),
+    );
+    pen.line(grace("picture-grace-period").or(grace("picture-grace")), None);
+    pen.indent = 0;
+
+    let across = pen.plan.across(y);
+    draw_scale(pen, ruler, Rect { width: across.width - 1, ..across });
+}
+
+/// `scale` is the first of its three rows.
+fn draw_scale(pen: &mut Pen<'_>, ruler: &Ruler, scale: Rect) {
+    let look = pen.look;
+    let theme = look.theme;
+    let now = pen.picture.now;
+    let last = scale.width - 1;
+    let offset = |at: SimTime| {
+        let whole = ruler.grace.until.since(ruler.grace.from).as_millis().max(1);
+        let gone = at.max(ruler.grace.from).since(ruler.grace.from).as_millis().min(whole);
+        (gone * u64::from(last) / whole) as u16
+    };
+    let due = |signal: &str, at: SimTime| {
+        let seconds = at.max(now).since(now).as_millis().div_ceil(1_000).to_string();
+        look.with("picture-signal-in", &[("signal", signal), ("seconds", &seconds)])
+    };
+
+    let (signal_at, signal, after) = match &ruler.stop {
+        Stop::Sent { signal, at, is_ignored: true } => (
+            Some(*at),
+            Ink::Alarm.say(look.with("picture-signal-ignored", &[("signal", signal)])),
+            "picture-runs-on",
+        ),
+        Stop::Sent { signal, at, .. } => (
+            Some(*at),
+            Ink::Busy.say(look.with("picture-signal-sent", &[("signal", signal)])),
+            "picture-finish",
+        ),
+        Stop::Due(Some(at)) => (Some(*at), Ink::Busy.say(due("SIGTERM", *at)), "picture-finish"),
+        Stop::Due(None) => {
+            (None, Ink::Muted.say(look.word("picture-signal-later")), "picture-finish")
+        }
+    };
+    let signal_offset = signal_at.filter(|_| ruler.has_pre_stop).map_or(0, offset);
+
+    let line = (0..=last).fold(Phrase::default(), |line, cell| {
+        line.join(match cell {
+            _ if cell == offset(now) => Ink::Busy.say(theme.pick("●", "*")),
+            _ if cell == last => Ink::Bad.say(theme.pick("┨", "|")),
+            0 => Ink::Busy.say(theme.pick("┝", "|")),
+            _ if cell == signal_offset => Ink::Busy.say(theme.pick("╂", "+")),
+            _ if cell < offset(now) => Ink::Busy.say(theme.pick("━", "=")),
+            _ => Ink::Faint.say(theme.pick("─", "-")),
+        })
+    });
+    pen.write(Rect { y: scale.y + 1, ..scale }, line);
+
+    // The words of the signal stand at its tick, unless those before or behind them are in the way.
+    let kill = Ink::Bad.say(due("SIGKILL", ruler.grace.until)).or(Ink::Bad.say("SIGKILL"));
+    let kill = pen.write_right(
+        Rect { x: scale.x + scale.width / 2, width: scale.width.div_ceil(2), ..scale },
+        kill,
+    );
+    let end = kill.x.saturating_sub(1);
+    let mut x = (scale.x + signal_offset).min(end.saturating_sub(signal.width())).max(scale.x);
+
+    let deleted = Ink::Muted.say(look.word("picture-deleted"));
+    if x > scale.x + deleted.width() {
+        pen.write(scale, deleted);
+    }
+    pen.write(Rect { x, width: end.saturating_sub(x), ..scale }, signal);
+
+    let below = Rect { y: scale.y + 2, ..scale };
+    if ruler.has_pre_stop {
+        x = x.max(pen.write(below, Ink::Busy.say("preStop")).right() + 2);
+    }
+    if signal_at.is_some() {
+        let rest = Rect { x, width: scale.right().saturating_sub(x), ..below };
+        pen.write(rest, Ink::Muted.say(look.word(after)).whole(rest.width).unwrap_or_default());
+    }
+}

@@ -1,0 +1,108 @@
+//! Tests of the picture, from a cluster to its cells. They cover `podlab-picture` too.
+
+mod data;
+mod lessons;
+mod sizes;
+
+use ratatui::buffer::Buffer;
+use ratatui::layout::{Rect, Size};
+
+use podlab_picture::{Options, Picture, Show};
+use podlab_scenario::run::Run;
+use podlab_scenario::{Language, catalog};
+
+use super::{Density, Drawing, Look};
+use crate::capture::picture::text;
+use crate::locale::Locale;
+use crate::state::preferences::Motion;
+use crate::theme::{Colours, Glyphs, Theme};
+
+/// The pane beside a story on a terminal of 120×36, and on one of 80×24, with a shell below.
+const LARGE: Size = Size::new(80, 22);
+const SMALL: Size = Size::new(52, 13);
+
+const PLAIN: Theme = Theme { colours: Colours::None, glyphs: Glyphs::Unicode };
+const ASCII: Theme = Theme { colours: Colours::None, glyphs: Glyphs::Ascii };
+
+fn lesson(name: &str, commands: &[&str]) -> Run {
+    let mut run = Run::open(catalog::find(name).unwrap().unwrap(), 1).unwrap();
+    play(&mut run, commands);
+    run
+}
+
+fn play(run: &mut Run, commands: &[&str]) {
+    let lines: Vec<String> = commands.iter().map(|&line| line.to_owned()).collect();
+    run.run_all(&lines).unwrap();
+}
+
+fn showing(show: Show) -> Options {
+    Options { show, ..Options::default() }
+}
+
+fn look<'a>(run: &Run, theme: Theme, locale: &'a Locale) -> Look<'a> {
+    let zero = run.lesson().arrived_at();
+    Look { theme, locale, motion: Motion::Reduced, zero, chosen: None, changes: Vec::new() }
+}
+
+fn painted(drawing: &Drawing, theme: Theme, size: Size) -> Buffer {
+    let area = Rect::new(0, 0, size.width, size.height);
+    let mut buffer = Buffer::empty(area);
+    drawing.paint(theme, None, 0, area, &mut buffer);
+    buffer
+}
+
+fn seen_in(theme: Theme, run: &Run, options: &Options, size: Size) -> String {
+    let picture = Picture::of(run.cluster(), options);
+    let locale = Locale::new(Language::English);
+    let drawing = Drawing::fit(&picture, &look(run, theme, &locale), size, Density::Airy);
+    text(&painted(&drawing, theme, size))
+}
+
+fn seen(run: &Run, options: &Options, size: Size) -> String {
+    seen_in(PLAIN, run, options, size)
+}
+
+/// Twelve nodes and forty workloads in three namespaces, with one node down and one Pod crashing.
+fn crowded() -> Run {
+    let text = "
+apiVersion: podlab.dev/v1
+kind: Scenario
+metadata: {name: crowded}
+spec:
+  title: Crowded
+  summary: Crowded
+  cluster:
+    controlPlanes: 1
+    nodes: [{name: node, count: 12}]
+    addons: [coredns]
+  steps: [{say: Look.}]
+";
+    let mut run =
+        Run::open(podlab_scenario::load("crowded.yaml", text).unwrap().into(), 1).unwrap();
+
+    let mut commands = Vec::new();
+    for (namespace, count) in [("shop", 14), ("tools", 12), ("work", 12)] {
+        commands.push(format!("kubectl create namespace {namespace}"));
+        for number in 1..=count {
+            let replicas = 1 + number % 2;
+            commands.push(format!(
+                "kubectl create deployment app-{number} -n {namespace} --image=podlab/idle:1 --replicas={replicas}"
+            ));
+        }
+    }
+    run.run_all(&commands).unwrap();
+    play(
+        &mut run,
+        &[
+            "kubectl create deployment web -n shop --image=podlab/web:1 --replicas=14",
+            "kubectl set resources deployment web -n shop --requests=cpu=900m",
+            "kubectl expose deployment web -n shop --port=80 --target-port=8080",
+            "kubectl create deployment search -n shop --image=busybox:1.36 -- false",
+            "kubectl create quota shop -n shop --hard=pods=50",
+            "wait 20s",
+            "fault NodeDown node-7",
+            "wait 55s",
+        ],
+    );
+    run
+}

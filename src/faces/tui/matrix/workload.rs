@@ -1,0 +1,284 @@
+//! Draws the row of a workload: what it asks for on the left, and its Pods in their lanes.
+
+use ratatui::layout::Rect;
+
+use podlab_model::Kind;
+use podlab_picture::Mark;
+use podlab_picture::attachment::Attachment;
+use podlab_picture::band::Group;
+use podlab_picture::placement::Misfit;
+use podlab_picture::pod::PodCard;
+use podlab_picture::service::Gap;
+use podlab_picture::workload::{Autoscaler, Progress, Workload};
+
+use super::palette::{Ink, Tint};
+use super::pen::Pen;
+use super::phrase::Phrase;
+use super::plan::Density;
+use super::sheet::Wire;
+use super::{Look, card, claims, marks, words};
+
+/// Where room is tight, a workload with more Pods in one lane draws them as marks.
+const STACK_MAX: u32 = 3;
+/// More Pods without a node are only counted.
+const WAITING_MAX: usize = 2;
+const ATTACHMENTS_MAX: usize = 4;
+
+/// Where a wire can end.
+pub(super) struct Socket<'p> {
+    /// `None` for a row of marks.
+    pub(super) pod: Option<&'p PodCard>,
+    pub(super) lane: usize,
+    pub(super) y: u16,
+    /// The row below it.
+    pub(super) bottom: u16,
+}
+
+pub(super) fn draw<'p>(
+    pen: &mut Pen<'_>,
+    workload: &'p Workload,
+    group: &Group,
+) -> Vec<Socket<'p>> {
+    let top = pen.y;
+    let is_low = workload.spread.lanes.iter().all(|tally| tally.count <= STACK_MAX);
+    let has_cards = workload.has_all_cards() && (is_low || pen.plan.density < Density::Tight);
+    let mut sockets = Vec::new();
+
+    if !has_cards {
+        draw_labels(pen, workload);
+        for (lane, tally) in workload.spread.lanes.iter().enumerate() {
+            marks::draw_cell(pen, workload, lane, pen.lane_card(lane, top));
+            if tally.well > 0 {
+                sockets.push(Socket { pod: None, lane, y: top, bottom: top + 1 });
+            }
+        }
+        draw_waiting(pen, workload.pods.iter(), pen.y);
+    } else if workload.sets.is_empty() {
+        // The card of a Pod without a controller comes first, since it is where that Pod is.
+        let bottom = draw_stacks(pen, workload.pods.iter(), group, &mut sockets);
+        draw_labels(pen, workload);
+        draw_waiting(pen, workload.pods.iter(), bottom);
+    } else {
+        draw_labels(pen, workload);
+        draw_sets(pen, workload, group, &mut sockets);
+    }
+
+    draw_denial(pen, workload);
+    claims::draw(pen, &workload.claims, &sockets);
+    sockets
+}
+
+/// Stacks Pods in their lanes from the pen's row on, and returns the row below the lowest.
+fn draw_stacks<'p>(
+    pen: &mut Pen<'_>,
+    pods: impl Iterator<Item = &'p PodCard>,
+    group: &Group,
+    sockets: &mut Vec<Socket<'p>>,
+) -> u16 {
+    let gap = u16::from(pen.plan.density.has_details());
+    let mut next = vec![pen.y; pen.picture.lanes.len()];
+    let mut bottom = pen.y;
+
+    for pod in pods {
+        let Some(lane) = pod.lane else { continue };
+        let area = card::draw(pen, pod, pen.lane_card(lane, next[lane]), &group.services);
+        sockets.push(Socket { pod: Some(pod), lane, y: area.y, bottom: area.bottom() });
+        next[lane] = area.bottom() + gap;
+        bottom = bottom.max(area.bottom());
+    }
+    bottom
+}
+
+fn draw_labels(pen: &mut Pen<'_>, workload: &Workload) {
+    let look = pen.look;
+    let density = pen.plan.density;
+    let id = &workload.id;
+    let width = pen.label(pen.y).width;
+
+    // A long name gets a line of its own, rather than lose its kind.
+    let is_long = words::short_kind(id.kind).len() + 1 + id.name.len() > usize::from(width);
+    if is_long && density.has_details() {
+        pen.line(Ink::Muted.say(id.kind.name()), None);
+        pen.line(Ink::Strong.say(&*id.name), Some(id));
+    } else {
+        pen.line(words::title(id, Ink::Muted), Some(id));
+    }
+    if let Some(line) = progress(look, workload, width) {
+        pen.line(line, None);
+    }
+
+    let explains = pen.picture.services().any(|it| it.gap == Some(Gap::PicksNoPod));
+    if pen.picture.show.labels && (density.has_details() || explains) {
+        for label in workload.labels.iter().take(2) {
+            let short = Ink::Plain.say(label.rsplit('/').next().unwrap_or(label));
+            pen.line(Ink::Muted.say(look.word("picture-label")).and(short.clone()).or(short), None);
+        }
+    }
+    if let Some(autoscaler) = workload.autoscaler.as_ref().filter(|_| density <= Density::Brief) {
+        draw_autoscaler(pen, autoscaler);
+    }
+
+    let is_shown = |it: &&Attachment| it.is_missing() || density.has_details();
+    for attachment in workload.attachments.iter().filter(is_shown).take(ATTACHMENTS_MAX) {
+        let lead = match attachment.mark {
+            Mark::Ready => Ink::Faint.say("+"),
+            Mark::Missing => look.mark(Mark::Broken),
+            mark => look.mark(mark),
+        };
+        let ink = if attachment.is_missing() { Ink::Bad } else { Ink::Muted };
+        let with = |kind| lead.clone().and(ink.say(kind)).and(ink.say(&*attachment.id.name));
+        let line = with(attachment.id.kind.name()).or(with(words::short_kind(attachment.id.kind)));
+        pen.line(line, Some(&attachment.id).filter(|_| !attachment.is_missing()));
+    }
+}
+
+/// `●●◌ 2 of 3 ready`.
+fn progress(look: &Look<'_>, workload: &Workload, width: u16) -> Option<Phrase> {
+    let (text, some, all) = match &workload.progress {
+        Progress::Ready { ready, wanted } => ("picture-ready-of", *ready, *wanted),
+        Progress::Done { done, wanted, has_failed: false } => ("picture-done-of", *done, *wanted),
+        Progress::Done { .. } => return Some(look.broken("Failed".to_owned())),
+        Progress::Schedule(schedule) => return Some(Ink::Muted.say(schedule)),
+        Progress::Single | Progress::Veiled => return None,
+    };
+
+    let ink = if some >= all { Ink::Muted } else { Ink::of(workload.mark.max(Mark::Starting)) };
+    let long = ink.say(look.locale.with(text, &[("some", some.into()), ("all", all.into())]));
+    let short = ink.say(format!("{some}/{all}"));
+
+    let mut marks = Phrase::default();
+    if workload.has_all_cards() && workload.missing < u32::from(width) {
+        let staying =
+            workload.pods.iter().map(|pod| pod.mark).filter(|it| *it != Mark::Terminating);
+        let (well, unwell): (Vec<Mark>, Vec<Mark>) = staying.partition(|mark| mark.is_well());
+        let missing = std::iter::repeat_n(Mark::Missing, workload.missing as usize);
+        marks = well
+            .into_iter()
+            .chain(unwell)
+            .chain(missing)
+            .fold(marks, |all, it| all.join(look.mark(it)));
+    }
+    Some(marks.clone().and(long.clone()).or(marks.and(short.clone())).or(long).or(short))
+}
+
+/// `hpa 2-10` and `80% of 50%`.
+fn draw_autoscaler(pen: &mut Pen<'_>, autoscaler: &Autoscaler) {
+    let look = pen.look;
+    let range = Ink::Plain.say(format!("{}-{}", autoscaler.min, autoscaler.max));
+    let long = Ink::Muted.say(look.word("picture-autoscaler")).and(range.clone());
+    pen.line(long.or(Ink::Muted.say("hpa").and(range)), Some(&autoscaler.id));
+
+    let Some(target) = autoscaler.target else { return };
+    let Some(current) = autoscaler.current else {
+        return pen.line(Ink::Busy.say(format!("<unknown>/{target}%")), None);
+    };
+    let ink = if current > target { Ink::Busy } else { Ink::Plain };
+    let current = format!("{current}%");
+    let aim = look.with("picture-aim", &[("target", &target.to_string())]);
+    let long = ink.say(current.clone()).join(Ink::Muted.say(aim));
+    pen.line(long.or(ink.say(format!("{current}/{target}%"))), None);
+}
+
+/// Each ReplicaSet of a rollout has a row of its own.
+fn draw_sets<'p>(
+    pen: &mut Pen<'_>,
+    workload: &'p Workload,
+    group: &Group,
+    sockets: &mut Vec<Socket<'p>>,
+) {
+    let look = pen.look;
+    let theme = look.theme;
+    let x = pen.indent;
+    let top = pen.y;
+
+    for (index, set) in workload.sets.iter().enumerate() {
+        if index > 0 && pen.plan.density.has_details() {
+            pen.y += 1;
+        }
+        let pods = workload.pods.iter().filter(|pod| pod.set.unwrap_or(0) == index);
+        let bottom = draw_stacks(pen, pods.clone(), group, sockets);
+        pen.sheet.down(x, top - 1, pen.y, Wire::Thin);
+        pen.sheet.across(pen.y, x, x + 1, Wire::Thin);
+
+        pen.indent = x + 2;
+        let age =
+            Ink::Strong.say(look.word(if index == 0 { "picture-new" } else { "picture-old" }));
+        let hash = Ink::Muted.say(format!("{}{}", theme.ellipsis(), set.hash));
+        let kind = |kind| age.clone().and(Ink::Muted.say(kind));
+        let long = kind(Kind::ReplicaSet.name()).and(hash);
+        pen.line(long.or(kind(Kind::ReplicaSet.name())).or(kind("rs")), Some(&set.id));
+
+        if pen.plan.density <= Density::Brief {
+            let trend = if index == 0 {
+                Ink::Good.say(theme.pick("↑", "^"))
+            } else {
+                Ink::Busy.say(theme.pick("↓", "v"))
+            };
+            pen.line(
+                Ink::Muted.say(look.counted("picture-wants", set.wanted.into())).and(trend),
+                None,
+            );
+        }
+        draw_waiting(pen, pods, bottom);
+        pen.indent = x;
+    }
+}
+
+/// The Pods without a node stay on the left. The lanes are free from the row `free` on.
+fn draw_waiting<'p>(pen: &mut Pen<'_>, pods: impl Iterator<Item = &'p PodCard>, free: u16) {
+    let look = pen.look;
+    let waiting: Vec<&PodCard> = pods.filter(|pod| pod.node.is_none()).collect();
+    let shown = if pen.plan.density.has_details() { WAITING_MAX } else { 1 };
+
+    for pod in waiting.iter().take(shown) {
+        pen.y = pen.y.max(free);
+        let area = card::draw(pen, pod, pen.left_card(pen.y), &[]);
+        pen.y = area.bottom().max(draw_refusals(pen, pod, area));
+    }
+    if waiting.len() > shown {
+        let more = look.counted("picture-more", (waiting.len() - shown) as u64);
+        pen.line(look.mark(Mark::Waiting).and(Ink::Busy.say(more)), None);
+    }
+    pen.y = pen.y.max(free);
+}
+
+/// The Pods that the API server has refused to create.
+fn draw_denial(pen: &mut Pen<'_>, workload: &Workload) {
+    let look = pen.look;
+    if let Some(denial) = workload.denial {
+        let count = look.counted("picture-refused", workload.missing.max(1).into());
+        let head = Ink::Bad.say(look.theme.pick("◌", "_")).and(Ink::Strong.say(count));
+        let lines = vec![head, Ink::Bad.say(look.denial(denial))];
+        let area = pen.card(pen.left_card(pen.y), Tint::Bad, lines);
+        pen.place(area, &workload.id);
+        pen.y = area.bottom();
+    }
+}
+
+/// Each lane says why it did not take a Pod. Returns the row below what they say.
+fn draw_refusals(pen: &mut Pen<'_>, pod: &PodCard, card: Rect) -> u16 {
+    let look = pen.look;
+    let mut bottom = card.y;
+    let mut from = card.right();
+
+    for refusal in &pod.refusals {
+        let cell = pen.lane_card(refusal.lane, card.y);
+        if cell.x > from + 1 {
+            pen.sheet.across(card.y, from, cell.x - 2, Wire::Dashed(Ink::Faint));
+        }
+        from = pen.write(cell, look.broken(look.misfit(&refusal.why))).right() + 1;
+
+        let lane = &pen.picture.lanes[refusal.lane];
+        let left = match refusal.why {
+            _ if card.height < 2 || lane.nodes.count > 1 => continue,
+            Misfit::NoCpu => words::cpu(lane.cpu.allocatable - lane.cpu.requested),
+            Misfit::NoMemory => words::memory(lane.memory.allocatable - lane.memory.requested),
+            _ => continue,
+        };
+        let words = Ink::Muted.say(look.with("picture-left", &[("amount", &left)]));
+        let indented = Ink::Plain.say("  ").join(words.clone());
+        pen.write(Rect { y: card.y + 1, ..cell }, indented.or(words));
+        bottom = card.y + 2;
+    }
+    bottom
+}
