@@ -55,7 +55,7 @@ spec:
         The **Topology** view is a live picture of the cluster (if it isn't on the right, press `tab` to see it, and `tab`
         again to come back).
 
-        Each box is a node with its Pods. On every node, an agent called the **kubelet** looks after them. `greeter` is
+        Each column is a node with its Pods. On every node, an agent called the **kubelet** looks after them. `greeter` is
         in trouble; we'll get to that.
 
         At the top is the control plane:
@@ -67,7 +67,7 @@ spec:
       zh-Hant: |
         **拓撲**畫面顯示叢集現在的樣子（如果它不在右邊，按 `tab` 切過去，再按一次 `tab` 回來）。
 
-        每個方框是一個節點，裡面是它的 Pod。每個節點上都有一個叫 **kubelet** 的程式負責照顧這些 Pod。`greeter` 這個 Pod 有點問題，我們稍後處理。
+        每一欄是一個節點，裡面是它的 Pod。每個節點上都有一個叫 **kubelet** 的程式負責照顧這些 Pod。`greeter` 這個 Pod 有點問題，我們稍後處理。
 
         最上面是控制平面：
 
@@ -78,7 +78,7 @@ spec:
       zh-Hans: |
         **拓扑**视图显示集群现在的样子（如果它不在右边，按 `tab` 切过去，再按一次 `tab` 回来）。
 
-        每个方框是一个节点，里面是它的 Pod。每个节点上都有一个叫 **kubelet** 的程序负责照顾这些 Pod。`greeter` 这个 Pod 有点问题，我们稍后处理。
+        每一列是一个节点，里面是它的 Pod。每个节点上都有一个叫 **kubelet** 的程序负责照顾这些 Pod。`greeter` 这个 Pod 有点问题，我们稍后处理。
 
         最上面是控制平面：
 

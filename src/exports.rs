@@ -3515,10 +3515,10 @@ pub mod tui {
         pub mod topology {
             pub use podlab_tui::screen::topology::Topology;
             pub mod draw {
-                pub use podlab_tui::screen::topology::draw::draw;
+                pub use podlab_tui::node_boxes::draw;
             }
             pub mod layout {
-                pub use podlab_tui::screen::topology::layout::{
+                pub use podlab_tui::node_boxes::{
                     COMPONENTS, Layout, NodeBox, PodDisplay, TopologyItem, WIDE_ROW, component_cell,
                 };
             }

@@ -47,6 +47,7 @@
 //! | | `all` | the [`Registry`](machine::guest::Registry) in which the kernel finds them. Only this crate and `web/` depend on it: they [link](podlab_guests::link) it |
 //! | `cluster/` | [`cluster`] | the composition root: boots the parts, carries signals, breaks things on purpose; it has the learner's [workstation](cluster::workstation) too |
 //! | `learning/` | `explain` | what is wrong with an object, and what has led to it; it only reads a cluster, and tries remedies in a copy |
+//! | | `picture` | a cluster as a matrix of workloads and nodes, in plain data that any face can draw |
 //! | | [`scenario`] | lessons in YAML: load, lint, grade, test |
 //! | | `import` | makes a lesson of a cluster's dump, or of a folder of manifests |
 //! | | [`session`] | the façade: one learner, one cluster, one journal |
@@ -74,6 +75,7 @@
 //! | a scheduler plugin | a file in [`scheduler::plugins`] with a [`Plugin`](scheduler::framework::Plugin) | [`scheduler::plugins::default_set`], or [`optional_set`](scheduler::plugins::optional_set) if profiles have to ask for it |
 //! | what the API server knows of a kind | a file in `api/apiserver/registry/` with a `Strategy` | the list in its `mod.rs`; columns in [`printers::table`] |
 //! | a cause that *why* names | a finding of an examiner in `learning/explain/diagnosis/` | its three files in `assets/locales/why/` |
+//! | something in the picture | its data in `learning/picture/`, its drawing in `faces/tui/matrix/` | `secrecy.rs`, if it is a reason that an exam must not show |
 //! | a screen | a file in [`tui::screen`] | [`tui::screen::ScreenName`], its keys in [`tui::keymap`] |
 //! | something that is not as in Kubernetes | a row in [`model::fidelity`] | `docs/fidelity.md` |
 //!

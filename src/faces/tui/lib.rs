@@ -24,6 +24,7 @@
 //! | [`guidance`] | what the learner is offered next |
 //! | [`overview`] | a small picture of the cluster, as data |
 //! | [`widget`] | parts of screens |
+//! | `matrix` | the picture of the cluster, drawn in cells |
 //! | [`why`] | the answer of *why*, for every face |
 //! | [`screen`] | the screens, and the commands that they return |
 //! | [`app`] | events in, frames out; start reading here |

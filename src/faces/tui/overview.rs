@@ -11,10 +11,10 @@ use podlab_session::{Cluster, Outcome};
 
 use crate::locale::minutes_and_seconds;
 use crate::screen_context::ScreenContext;
-use crate::state::flows::Flows;
 use crate::state::pod_changes::Change;
 use crate::theme::Meaning;
 use crate::wording::{activity, status};
+use podlab_picture::flows::Flows;
 
 /// What is unwell is kept when there are more.
 const NODES_MAX: usize = 12;

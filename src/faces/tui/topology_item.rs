@@ -8,8 +8,12 @@ use podlab_session::ComponentName;
 /// An item that can be selected.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TopologyItem {
-    Component { node: Arc<str>, component: ComponentName },
+    Component {
+        node: Arc<str>,
+        component: ComponentName,
+    },
     Node(Arc<str>),
+    /// A Pod, or any other object but a Node.
     Pod(ObjectKey),
 }
 
@@ -18,7 +22,7 @@ impl TopologyItem {
         Self::Pod(ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name()))
     }
 
-    /// The API object of an item: a Pod, a Node, or the Lease of a component.
+    /// The API object of an item: the object itself, or the Lease of a component.
     pub(crate) fn key(&self) -> Option<ObjectKey> {
         match self {
             Self::Pod(key) => Some(key.clone()),

@@ -8,8 +8,6 @@ use crate::hit::HitAreas;
 use crate::screen::ScreenName;
 use crate::screen::hall::HallScreen;
 use crate::screen::story_pane::StoryPane;
-use crate::screen::topology::draw::Window;
-use crate::screen::topology::layout::{Layout, TopologyItem};
 use crate::screen::topology::{self, Topology};
 use crate::screen_context::ScreenContext;
 use crate::widget::{self, pane};
@@ -38,19 +36,6 @@ pub fn top_bar(
 #[deprecated(note = "draw the lesson's screen with `Screen::draw`")]
 pub fn pod_strip(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
     topology::pod_strip::paint(context, area, buffer, &mut HitAreas::default());
-}
-
-#[deprecated(note = "draw the topology with `Screen::draw`")]
-pub fn topology(
-    context: &ScreenContext<'_>,
-    layout: &Layout<'_>,
-    selected: Option<&TopologyItem>,
-    top: u16,
-    area: Rect,
-    buffer: &mut Buffer,
-) {
-    let window = Window { top, area };
-    topology::draw::paint(context, layout, selected, window, buffer, &mut HitAreas::default());
 }
 
 impl Topology {

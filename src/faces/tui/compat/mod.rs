@@ -1,6 +1,7 @@
 //! The paths that released versions had for what is in a folder now.
 
 pub(crate) mod drawing;
+pub mod node_boxes;
 
 // Not deprecated: the other crates of podlab still use these.
 pub use crate::app::author_pane;

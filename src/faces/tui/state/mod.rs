@@ -7,7 +7,6 @@ pub mod attempts;
 mod autosave;
 pub(crate) mod command_line;
 pub mod console;
-pub(crate) mod flows;
 pub mod lesson_list;
 pub(crate) mod loading;
 pub mod notification;

@@ -35,8 +35,11 @@ fn a_deleted_pod_is_marked_and_so_is_its_replacement() {
 #[test]
 fn lost_requests_are_shown_at_the_pod_that_loses_them() {
     let healthy = seen("2 space wait:2s", LARGE);
-    assert!(healthy.contains("/s") && !healthy.contains("lost"), "{healthy}");
+    assert!(healthy.contains("20/s 0 lost") && !healthy.contains('✘'), "{healthy}");
 
     let shown = seen("space ; 'fault NodeDown node-2' enter esc 2 wait:6s", LARGE);
-    assert!(shown.contains("/s lost: ") && shown.contains(" at web-"), "{shown}");
+    assert!(shown.contains("Client visitors loses"), "{shown}");
+    let column =
+        |wanted| shown.lines().find_map(|line| Some(line[..line.find(wanted)?].chars().count()));
+    assert_eq!(column("✘ no answer"), column("✘ node-2"), "{shown}");
 }

@@ -141,7 +141,7 @@ fn a_started_controller_manager_counts_down_the_old_lease() {
         "x 'stop manager' enter > x enter > > > > >",
         &["waiting for the old lease: 15 s"],
     );
-    assert!(!expect(&mut app, "space wait:15s 2", &["✔ controllers ★"]).contains("old lease"));
+    assert!(!expect(&mut app, "space wait:15s 2", &["● controllers"]).contains("old lease"));
 }
 
 #[test]

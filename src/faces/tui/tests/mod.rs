@@ -29,6 +29,7 @@ mod message;
 mod mouse;
 mod newcomer;
 mod node_shell;
+mod picture_pane;
 mod shell;
 mod story;
 mod users;
@@ -320,6 +321,8 @@ fn every_text_that_is_asked_for_exists() {
             "\"sign-",
             "\"plain-",
             "\"why-",
+            "\"picture-",
+            "\"news-",
         ] {
             for (at, _) in text.match_indices(call) {
                 let quoted = text[at..].split('"').nth(1).unwrap_or_default();

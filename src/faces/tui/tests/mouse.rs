@@ -76,12 +76,12 @@ fn the_way_back_from_the_shell_answers_no_question() {
 #[test]
 fn a_node_is_selected_asked_and_broken() {
     let mut app = in_sandbox("2");
-    click(&mut app, "node-2 ✔", 2);
+    click(&mut app, "node-2   ", 2);
     click(&mut app, "why   ", 1);
     assert_shows(&mut app, "node/node-2");
 
     frame(&mut app, "esc", LARGE);
-    let node = place(&mut app, "node-2 ✔");
+    let node = place(&mut app, "node-2   ");
     send(&mut app, MouseAction::RightPress, node);
     click(&mut app, "break   ", 1);
     // The fault, and then its target, which is the selected node.

@@ -96,7 +96,7 @@ fn a_view_that_is_closed_with_its_own_key_leaves_the_lesson() {
 fn pods_keep_their_names_as_long_as_there_is_room() {
     let named = |size| {
         let shown = seen("; 'scale deployment web --replicas=36' enter esc > > > > 2", size);
-        shown.split("Latest events").next().unwrap().matches("web-").count()
+        shown.matches(" …").count()
     };
     assert_eq!(named(LARGE), 36);
     assert_eq!(named(SMALL), 0);

@@ -4,9 +4,9 @@ use podlab_model::{Kind, Pod, Resource};
 
 use super::status;
 use crate::screen_context::ScreenContext;
-use crate::state::flows::Flows;
 use crate::state::pod_changes::{Change, Mark};
 use crate::theme::{Meaning, Theme};
+use podlab_picture::flows::Flows;
 
 impl Change {
     /// In the order in which a summary names them.

@@ -1,7 +1,9 @@
-//! What can be done with the selected Pod, node or component: by a key, by a button, or from a menu.
+//! What can be done with the selected object or component: by a key, by a button, or from a menu.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
+
+use podlab_model::Kind;
 
 use super::TopologyItem;
 use crate::action::Action;
@@ -18,6 +20,7 @@ use crate::widget::text;
 
 /// These have buttons, and come first in the menu.
 const MAIN: [Action; 3] = [Action::Why, Action::Describe, Action::Fault];
+const FOR_OBJECTS: [Action; 3] = [Action::Yaml, Action::OwnerTree, Action::Delete];
 const FOR_PODS: [Action; 6] =
     [Action::Logs, Action::Inspect, Action::Yaml, Action::OwnerTree, Action::Shell, Action::Delete];
 
@@ -27,7 +30,11 @@ pub(super) fn commands(
     context: &ScreenContext<'_>,
 ) -> Vec<UiCommand> {
     match action {
-        Action::Fault => vec![UiCommand::Open(Box::new(FaultPalette::new(Some(item.target()))))],
+        Action::Fault => {
+            // Faults strike machines, components and Pods. For anything else, all are offered.
+            let is_struck = !matches!(item, TopologyItem::Pod(key) if key.kind != Kind::Pod);
+            vec![UiCommand::Open(Box::new(FaultPalette::new(is_struck.then(|| item.target()))))]
+        }
         Action::Menu => vec![UiCommand::Open(Box::new(menu(item, context)))],
         _ => {
             item.key().map_or_else(Vec::new, |key| object_actions::commands(action, &key, context))
@@ -50,8 +57,9 @@ fn entries(actions: &[Action], context: &ScreenContext<'_>) -> Vec<Entry> {
 /// Each entry names its key, so that the menu teaches them.
 fn menu(item: &TopologyItem, context: &ScreenContext<'_>) -> Menu {
     let mut offered = entries(&MAIN, context);
-    if matches!(item, TopologyItem::Pod(_)) {
-        offered.extend(entries(&FOR_PODS, context));
+    if let TopologyItem::Pod(key) = item {
+        offered
+            .extend(entries(if key.kind == Kind::Pod { &FOR_PODS } else { &FOR_OBJECTS }, context));
     }
 
     let items = offered.into_iter().filter_map(|entry| {

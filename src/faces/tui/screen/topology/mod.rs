@@ -1,37 +1,46 @@
-//! The topology: control-plane nodes with their components, nodes with their Pods, and pending
-//! Pods.
+//! The topology: the picture of the cluster, with the selection that keys and clicks move in it.
 
 use ratatui::buffer::Buffer;
-use ratatui::layout::Rect;
+use ratatui::layout::{Margin, Rect};
+use ratatui::style::Modifier;
 
-use podlab_model::{Kind, Object, ObjectKey};
-use podlab_session::RolloutStatus;
-
-use super::{Screen, ScreenName, object_actions};
-use crate::action::Action;
-use crate::hit::HitAreas;
+use super::{Screen, ScreenName};
+use crate::action::{Action, View};
+use crate::hit::{HitAreas, Target};
+use crate::matrix::{Place, Spot};
 use crate::screen::ui_command::UiCommand;
 use crate::screen_context::ScreenContext;
-use crate::widget::{pane, text};
+use crate::topology_item::TopologyItem;
+use crate::widget::{pane, scroll, text};
+use crate::wording::activity;
 
-mod activity;
-pub mod draw;
 mod item_actions;
-pub mod layout;
+pub(crate) mod navigation;
 pub mod pod_strip;
 pub mod recent_events;
+pub(crate) mod scene;
 pub mod selection;
 
-use draw::Window;
-use layout::{Layout, TopologyItem};
+use scene::{Scene, Steadiness};
 
 /// The topology with the selected item.
 #[derive(Default)]
 pub struct Topology {
-    selected: Option<TopologyItem>,
+    /// What the learner has selected.
+    chosen: Option<TopologyItem>,
+    steadiness: Steadiness,
+}
+
+/// The picture keeps a column away from each side of its frame.
+fn picture_area(frame: Rect) -> Rect {
+    pane::inside(frame).inner(Margin::new(1, 0))
 }
 
 impl Topology {
+    fn scene(&self, context: &ScreenContext<'_>, frame: Rect) -> Option<Scene> {
+        Scene::new(context, picture_area(frame).as_size(), self.chosen.as_ref(), &self.steadiness)
+    }
+
     /// Draws the topology with a frame.
     pub(crate) fn paint_in(
         &self,
@@ -43,22 +52,35 @@ impl Topology {
     ) {
         let title = context.text("view-topology");
         let inside = pane::frame(buffer, area, context.theme, &title, focus);
-        let layout = Layout::new(context, inside);
-        let selected = layout.selected(self.selected.as_ref());
-        selection::draw(context, selected, area, buffer);
+        let Some(scene) = self.scene(context, area) else { return };
+        let selected = scene.selected(self.chosen.as_ref());
+        selection::draw(context, selected.as_ref(), area, buffer);
 
-        // Without the focus nothing is highlighted, but the summary above still shows what keys
-        // like `w` apply to.
-        let selected = selected.filter(|_| focus == pane::Focus::Here);
         // A change is brought into view, unless the learner is looking at something else.
+        let is_chosen = focus == pane::Focus::Here && self.chosen.is_some();
         let changed = context.active.and_then(|active| active.pod_changes.latest());
-        let changed = changed.map(|pod| TopologyItem::of_pod(pod));
-        let is_chosen = selected.is_some() && self.selected.is_some();
-        let in_view = changed.as_ref().filter(|_| !is_chosen).or(selected);
+        let changed = changed.map(|pod| TopologyItem::of_pod(pod)).filter(|_| !is_chosen);
+        let top = scene.drawing.top_for(changed.as_ref().or(selected.as_ref()));
 
-        let window = Window { top: layout.top(in_view, inside.height), area: inside };
-        draw::paint(context, &layout, selected, window, buffer, hits);
-        recent_events::draw(context, layout.height, inside, buffer);
+        // Without the focus nothing is highlighted, but the summary in the frame still shows what
+        // keys like `w` apply to.
+        let selected = selected.as_ref().filter(|_| focus == pane::Focus::Here);
+        let places = scene.drawing.paint(context.theme, selected, top, picture_area(area), buffer);
+        for Place { area, spot } in places {
+            let target = match spot {
+                Spot::Item(item) => Target::Item { is_selected: selected == Some(&item), item },
+                Spot::Client => Target::View(View::Load),
+            };
+            hits.add(area, target);
+        }
+        let (rows, seen) = scene.drawing.rows();
+        scroll::bar(
+            buffer,
+            Rect { height: seen, ..inside },
+            context.theme,
+            top.into(),
+            rows.into(),
+        );
 
         // The upper edge, behind the title.
         let taken = text::width(&title) as u16 + 3;
@@ -67,7 +89,10 @@ impl Topology {
         if is_chosen {
             item_actions::draw_buttons(context, edge, buffer, hits);
         }
-        text::put(buffer, edge, 0, &activity::summary(context));
+        let changes = activity::change_summary(context).into_iter().map(|(words, meaning)| {
+            (format!(" {words} "), context.style(meaning).add_modifier(Modifier::REVERSED))
+        });
+        text::put(buffer, edge, 0, &text::spans(changes.collect()));
     }
 
     /// Handles an action, with the topology drawn at `area`.
@@ -77,30 +102,21 @@ impl Topology {
         context: &ScreenContext<'_>,
         area: Rect,
     ) -> Vec<UiCommand> {
-        let inside = pane::inside(area);
-        let layout = Layout::new(context, inside);
-
         if let Action::SelectItem(item) = action {
-            self.selected = Some(item.clone());
+            self.chosen = Some(item.clone());
             return vec![UiCommand::Handled];
         }
+
+        let Some(scene) = self.scene(context, area) else { return Vec::new() };
+        let selected = scene.selected(self.chosen.as_ref());
 
         // Keys that move the selection come first; the others apply to what is selected.
-        if let Some(next) = layout.moved(self.selected.as_ref(), action.wheel_as_arrow()) {
-            self.selected = Some(next);
+        let stops = navigation::stops(&scene.drawing);
+        if let Some(next) = navigation::moved(&stops, selected.as_ref(), action.wheel_as_arrow()) {
+            self.chosen = Some(next);
             return vec![UiCommand::Handled];
         }
-
-        if *action == Action::Why
-            && self.selected.is_none()
-            && !layout.has_unhealthy_pod()
-            && let Some(key) = workload_without_pods(context)
-        {
-            return object_actions::commands(action, &key, context);
-        }
-
-        let Some(selected) = layout.selected(self.selected.as_ref()) else { return Vec::new() };
-        item_actions::commands(action, selected, context)
+        selected.map_or_else(Vec::new, |item| item_actions::commands(action, &item, context))
     }
 }
 
@@ -127,13 +143,4 @@ impl Screen for Topology {
     ) {
         self.paint_in(context, area, pane::Focus::Here, buffer, hits);
     }
-}
-
-/// A workload whose Pods are refused by the API server. None of them are shown here, so the key for
-/// `why` selects it.
-fn workload_without_pods(context: &ScreenContext<'_>) -> Option<ObjectKey> {
-    let cluster = context.cluster()?;
-    let kinds = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::Job];
-    let mut keys = kinds.into_iter().flat_map(|kind| context.objects(kind)).map(Object::key);
-    keys.find(|key| matches!(cluster.rollout_status(key), Some(RolloutStatus::CreateFailed(_))))
 }

@@ -15,10 +15,10 @@ use crate::action::{Action, Half, View};
 pub use crate::compat::drawing::pod_strip as draw;
 use crate::hit::{HitAreas, Target};
 use crate::screen_context::ScreenContext;
-use crate::state::flows::Flows;
 use crate::theme::Meaning;
 use crate::widget::text;
 use crate::wording::{activity, status};
+use podlab_picture::flows::Flows;
 
 /// Longer names are shortened in the middle.
 const NAME_MAX: usize = 40;

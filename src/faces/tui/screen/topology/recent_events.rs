@@ -1,4 +1,4 @@
-//! The latest events, below the nodes if there is space.
+//! The latest events, below the nodes of home's cluster if there is space.
 
 use std::sync::Arc;
 

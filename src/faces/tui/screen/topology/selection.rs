@@ -5,7 +5,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
 use podlab_model::core::Node;
-use podlab_model::{Kind, Meta, Pod, Resource};
+use podlab_model::{Kind, Meta, Object, Pod, Resource};
 use podlab_printers::PodSummary;
 
 use super::TopologyItem;
@@ -54,8 +54,12 @@ pub fn draw(
     buffer: &mut Buffer,
 ) {
     let label = match selected {
+        Some(TopologyItem::Pod(key)) if key.kind != Kind::Pod => {
+            Some((format!("{} {}", key.kind.name(), key.name), Meaning::Text))
+        }
         Some(TopologyItem::Pod(key)) => {
-            let mut pods = context.objects(Kind::Pod).iter().filter(|object| object.key() == *key);
+            let is_it = |it: &&Object| it.name() == &*key.name && it.namespace() == &*key.namespace;
+            let mut pods = context.objects(Kind::Pod).iter().filter(is_it);
             pods.find_map(Pod::of).map(|found| pod(context, found))
         }
         Some(TopologyItem::Node(name)) => {

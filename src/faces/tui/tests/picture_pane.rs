@@ -1,0 +1,81 @@
+//! The picture in the app: selecting in it, looking back, and what a lesson keeps out of it.
+
+use podlab_scenario::{Language, catalog};
+
+use super::{LARGE, app, frame, plain, sandbox, seen};
+use crate::capture::picture::text;
+
+const UNSCHEDULABLE: &str = r#"
+apiVersion: podlab.dev/v1
+kind: Scenario
+metadata: {name: large}
+spec:
+  title: Too large
+  summary: A Pod asks for more than any node has.
+  cluster: {controlPlaneNodes: false, nodes: [{name: node, count: 1}]}
+  manifests:
+  - apiVersion: v1
+    kind: Pod
+    metadata: {name: large}
+    spec: {containers: [{name: app, image: nginx, resources: {requests: {cpu: "64"}}}]}
+  steps:
+  - say: Delete it.
+    goal: {title: It is gone, expr: "!exists('Pod', 'default', 'large')"}
+    task: {points: 1, competency: CKA/storage/claims}
+"#;
+
+#[test]
+fn a_service_is_selected_with_the_arrows_and_asked_why() {
+    let shown = seen("2 left up", LARGE);
+    assert!(shown.contains("─ Service web ─"), "{shown}");
+    let shown = seen("2 left up w", LARGE);
+    assert!(shown.contains("why service/web"), "{shown}");
+}
+
+#[test]
+fn the_control_plane_and_the_system_open_while_they_are_selected() {
+    let closed = seen("2", LARGE);
+    assert!(!closed.contains("follower") && !closed.contains("coredns"), "{closed}");
+    assert!(seen("2 home", LARGE).contains("follower"));
+    assert!(seen("2 end", LARGE).contains("coredns"));
+}
+
+#[test]
+fn the_past_and_each_branch_of_a_fork_have_their_own_picture() {
+    let mut app = sandbox(plain(), Language::English);
+    let mut after = |keys: &str| text(&frame(&mut app, keys, LARGE));
+
+    assert!(
+        after("f esc ; 'scale deployment web --replicas=1' enter esc > > 2")
+            .contains("1 of 1 ready")
+    );
+    assert!(after("[ [ [").contains("3 of 3 ready"));
+    assert!(after("esc").contains("1 of 1 ready"));
+    assert!(after("f tab esc 2").contains("3 of 3 ready"));
+}
+
+#[test]
+fn an_exam_shows_only_symptoms() {
+    let shown = |assessment: &str| {
+        let yaml = format!("{UNSCHEDULABLE}  {assessment}\n");
+        let mut app = app(Language::English, plain());
+        app.open(podlab_scenario::load("large.yaml", &yaml).unwrap().into()).unwrap();
+        text(&frame(&mut app, "wait:3s : 'topology' enter", LARGE))
+    };
+
+    let lesson = shown("");
+    assert!(lesson.contains("Pending") && lesson.contains("no room"), "{lesson}");
+    let exam = shown("assessment: {kind: exam, timeLimit: 20m, passMark: 50}");
+    assert!(exam.contains("[Pending") && !exam.contains("no room"), "{exam}");
+}
+
+#[test]
+fn a_reason_is_shown_only_after_the_guess() {
+    let mut app = app(Language::English, plain());
+    app.open(catalog::find("quota").unwrap().unwrap()).unwrap();
+
+    let asked = text(&frame(&mut app, "wait:5s", LARGE));
+    assert!(asked.contains("0 of 2 ready") && !asked.contains("2 refused"), "{asked}");
+    let answered = text(&frame(&mut app, "down enter", LARGE));
+    assert!(answered.contains("2 refused"), "{answered}");
+}
