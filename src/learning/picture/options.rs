@@ -32,6 +32,10 @@ pub struct Show {
     pub control_plane: bool,
     /// The grace period of a Pod that terminates.
     pub ruler: bool,
+    /// The DNS servers, even while they are well.
+    pub dns: bool,
+    /// Who is bound to which role.
+    pub access: bool,
 }
 
 impl Options {

@@ -47,8 +47,15 @@ pub struct GoalPart {
     /// A CEL expression. What is written as `script:` is a call of `script()` here.
     pub expr: String,
     pub unmet: Text,
+    met: Text,
     /// Its share in the points of a task that is not solved.
     pub(crate) points: u32,
+}
+
+/// The few words that say that a part holds.
+#[must_use]
+pub fn met_text(part: &GoalPart) -> Option<&Text> {
+    Some(&part.met).filter(|text| !text.is_empty())
 }
 
 /// One condition of a goal: an `expr` or a `script`.
@@ -64,6 +71,9 @@ struct WrittenPart {
     /// One short sentence that says what is missing while this is the first part that does not
     /// hold. It names the condition, and leaves the solution to the hints.
     unmet: Text,
+    /// A few words that say that it holds, such as "web exists". Without them it is a check mark.
+    #[serde(default)]
+    met: Text,
     /// In an exam: its share in the task's points, which is earned if this part and all before it
     /// hold at the end.
     #[serde(default)]
@@ -117,8 +127,8 @@ impl TryFrom<WrittenPart> for GoalPart {
     type Error = &'static str;
 
     fn try_from(written: WrittenPart) -> Result<Self, Self::Error> {
-        let WrittenPart { expr, script, unmet, points } = written;
-        Ok(Self { expr: expression(expr, script)?, unmet, points })
+        let WrittenPart { expr, script, unmet, met, points } = written;
+        Ok(Self { expr: expression(expr, script)?, unmet, met, points })
     }
 }
 

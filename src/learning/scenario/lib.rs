@@ -7,7 +7,7 @@
 //! **Invariants.** A lesson is checked by what the cluster does, never by what was typed.
 //! Evaluating a goal changes nothing.
 //!
-//! Reading order: [`spec`], `goal_parts`, [`text`], [`load`](mod@load) with `shorthand` and
+//! Reading order: [`spec`], `goal_parts`, [`staging`], [`text`], [`load`](mod@load) with `shorthand` and
 //! `borrowed_image`, [`bundle`](mod@bundle) with [`folder`] and `origins`, [`scenario`] with `prelude`, [`goal`],
 //! [`goals`], [`lesson`] with [`step_progress`], `unmet`, `tries`, `mistakes`, [`lesson_action`], [`words`] and
 //! [`timeline`], [`assessment`] with [`host`], [`lint`](mod@lint), [`command`], [`script`], [`run`], [`test`](mod@test),
@@ -52,6 +52,7 @@ mod size;
 pub mod snapshot;
 mod solution_text;
 pub mod spec;
+pub mod staging;
 pub mod step_progress;
 pub mod test;
 pub mod text;
@@ -64,7 +65,7 @@ pub mod words;
 pub use bundle::bundle;
 pub use command::{Command, CommandError};
 pub use folder::{Folder, FolderError};
-pub use goal_parts::GoalPart;
+pub use goal_parts::{GoalPart, met_text};
 pub use lesson::Lesson;
 pub use lesson_action::LessonAction;
 pub use lint::{Finding, Severity, lint, lint_in, lint_text};

@@ -20,6 +20,7 @@ use super::pages::{self, Pages};
 use super::scenario::Scenario;
 use super::size::{self, SmallSize};
 use super::spec::{ScenarioFile, TimelineEntry};
+use super::staging::Staging;
 use super::{borrowed_image, bundle, exported_manifest, shorthand};
 
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -206,6 +207,7 @@ fn scenario(source: SourceText, origins: Origins, document: &Value) -> Result<Sc
     let early_entries = shorthand::take_early_entries(&mut plain);
     borrowed_image::without_from(&mut plain);
     let pages = take_pages(&origins, document, &mut plain)?;
+    let stagings = take_stagings(&origins, document, &mut plain)?;
     let parts = pages.as_ref().map(|_| GoalParts::of_steps(&plain));
 
     let mut decoded: ScenarioFile = from_value(plain)
@@ -226,6 +228,7 @@ fn scenario(source: SourceText, origins: Origins, document: &Value) -> Result<Sc
     let parts = parts.unwrap_or_else(|| GoalParts::of_steps(document));
     let mut scenario = Scenario::new(source, Arc::new(origins), decoded, parts, early_entries);
     scenario.small = small.map(Arc::new);
+    scenario.stagings = stagings.into();
     Ok(scenario.with_pages(pages))
 }
 
@@ -235,7 +238,7 @@ fn take_small_size(
     document: &Value,
     plain: &mut Value,
 ) -> Result<Option<SmallSize>, LoadError> {
-    let Some(small) = take_section::<SmallSize>("small", origins, document, plain)? else {
+    let Some(small) = take_field::<SmallSize>("/spec", "small", origins, document, plain)? else {
         return Ok(None);
     };
 
@@ -245,18 +248,37 @@ fn take_small_size(
     }
 }
 
-/// Takes a field of `spec` that the type of `spec` does not have.
-fn take_section<T: DeserializeOwned>(
+/// Takes `picture` out of `spec` and out of its steps. Returns what holds for each step.
+fn take_stagings(
+    origins: &Origins,
+    document: &Value,
+    plain: &mut Value,
+) -> Result<Vec<Staging>, LoadError> {
+    let general = take_field("/spec", "picture", origins, document, plain)?.unwrap_or_default();
+    let steps = plain.pointer("/spec/steps").and_then(Value::as_array).map_or(0, Vec::len);
+
+    let mut stagings = Vec::new();
+    for step in 0..steps {
+        let parent = format!("/spec/steps/{step}");
+        let own: Option<Staging> = take_field(&parent, "picture", origins, document, plain)?;
+        stagings.push(own.unwrap_or_default().or(&general));
+    }
+    Ok(stagings)
+}
+
+/// Takes a field that the type of the value at the pointer `parent` does not have.
+fn take_field<T: DeserializeOwned>(
+    parent: &str,
     name: &str,
     origins: &Origins,
     document: &Value,
     plain: &mut Value,
 ) -> Result<Option<T>, LoadError> {
-    let spec = plain.get_mut("spec").and_then(Value::as_object_mut);
-    let Some(written) = spec.and_then(|spec| spec.remove(name)) else { return Ok(None) };
+    let fields = plain.pointer_mut(parent).and_then(Value::as_object_mut);
+    let Some(written) = fields.and_then(|fields| fields.remove(name)) else { return Ok(None) };
 
     from_value(written).map(Some).map_err(|error| {
-        let path = format!("spec.{name}.{}", error.path);
+        let path = format!("{}.{name}.{}", path_of(parent), error.path);
         explain(origins, document, path.trim_end_matches('.'), &error.message)
     })
 }
@@ -267,7 +289,7 @@ fn take_pages(
     document: &Value,
     plain: &mut Value,
 ) -> Result<Option<Pages>, LoadError> {
-    let Some(pages) = take_section::<Pages>("pages", origins, document, plain)? else {
+    let Some(pages) = take_field::<Pages>("/spec", "pages", origins, document, plain)? else {
         return Ok(None);
     };
 

@@ -22,6 +22,7 @@ use super::pages::{self, Pages};
 use super::size::{Size, SmallSize};
 use super::snapshot::Refusal;
 use super::spec::{Duration, Load, ScenarioFile, ScenarioSpec, Step};
+use super::staging::Staging;
 use super::text::Text;
 use super::{host, prelude};
 
@@ -59,6 +60,8 @@ pub struct Scenario {
     step_in_exam: Option<usize>,
     pages: Option<Arc<Pages>>,
     pub(super) small: Option<Arc<SmallSize>>,
+    /// By step.
+    pub(super) stagings: Arc<[Staging]>,
 }
 
 impl Scenario {
@@ -76,6 +79,7 @@ impl Scenario {
             step_in_exam: None,
             pages: None,
             small: None,
+            stagings: Arc::default(),
             source: source.file,
             text: source.text,
             file: Arc::new(file),

@@ -10,6 +10,7 @@ use super::bundle::ManifestSource;
 use super::pages::Pages;
 use super::size::SmallSize;
 use super::spec::ScenarioFile;
+use super::staging::Staging;
 
 /// The definitions that have a list of objects, and its field.
 const MANIFEST_LISTS: [(&str, &str); 3] =
@@ -66,12 +67,16 @@ fn format_schema() -> Value {
     generator.subschema_for::<ManifestSource>();
     let pages = generator.subschema_for::<Pages>();
     let small = generator.subschema_for::<SmallSize>();
+    let picture = generator.subschema_for::<Staging>().to_value();
 
     let mut schema = generator.into_root_schema_for::<ScenarioFile>().to_value();
     allow_files(&mut schema["$defs"]);
     allow_shorthand(&mut schema["$defs"]);
     allow_pages(&mut schema["$defs"]["ScenarioSpec"], pages.to_value());
     schema["$defs"]["ScenarioSpec"]["properties"]["small"] = small.to_value();
+    for parent in ["ScenarioSpec", "Step"] {
+        schema["$defs"][parent]["properties"]["picture"] = picture.clone();
+    }
     schema
 }
 

@@ -8,6 +8,7 @@ pub(crate) mod exam_report;
 pub mod instruction;
 pub(crate) mod node_shell;
 pub(crate) mod pages;
+pub(crate) mod secrets;
 pub(crate) mod story_code;
 pub mod story_commands;
 pub mod tabs;

@@ -47,6 +47,9 @@ impl Lint<'_> {
                 let pointer = format!("{at}/goal/parts/{number}/unmet");
                 self.text(&pointer, &part.unmet, true);
                 self.check_leak(&pointer, &part.unmet, "text");
+                if let Some(met) = crate::met_text(part) {
+                    self.text(&format!("{at}/goal/parts/{number}/met"), met, true);
+                }
             }
             if let Some(broken) = scenario.broken_text(index) {
                 self.text(&format!("{at}/goal/broken"), broken, true);

@@ -15,6 +15,8 @@ pub(super) const PORTS: Show = Show {
     taints: false,
     control_plane: false,
     ruler: false,
+    dns: false,
+    access: false,
 };
 
 #[test]

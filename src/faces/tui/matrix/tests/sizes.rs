@@ -77,6 +77,7 @@ fn options(random: &mut Stream, run: &Run) -> Options {
         taints: flag(),
         control_plane: flag(),
         ruler: flag(),
+        ..Show::default()
     };
     Options { subject, show, veil, symptoms_only: flag() }
 }

@@ -5,12 +5,14 @@ use std::sync::{Mutex, PoisonError};
 use ratatui::layout::Size;
 
 use podlab_engine::{SimDuration, SimTime};
-use podlab_model::{Kind, Object, Pod, Resource};
+use podlab_model::{Kind, Object, ObjectKey, Pod, Resource};
 use podlab_picture::{Mark, Options, Picture, Show};
+use podlab_scenario::Lesson;
 use podlab_scenario::assessment::AssessmentKind;
+use podlab_scenario::staging::{Detail, ObjectName, Staging};
 use podlab_session::Session;
 
-use crate::guidance::assessment;
+use crate::guidance::{assessment, secrets};
 use crate::matrix::{Density, Drawing, Look, RecentChange};
 use crate::screen_context::ScreenContext;
 use crate::topology_item::TopologyItem;
@@ -24,7 +26,7 @@ const PODS_MAX: usize = 200;
 pub(crate) struct Scene {
     pub(crate) picture: Picture,
     pub(crate) drawing: Drawing,
-    /// The Pods that the goal of the step names.
+    /// What the step is about.
     named: Vec<TopologyItem>,
 }
 
@@ -100,30 +102,60 @@ impl Scene {
 
 fn options(context: &ScreenContext<'_>, session: &Session) -> Options {
     let lesson = session.lesson();
+    let unstaged = Staging::default();
+    let staging = Staging::of(session.scenario(), lesson.shown()).unwrap_or(&unstaged);
+    let keys = |names: &[ObjectName]| names.iter().map(|name| name.0.clone()).collect();
+
+    let is_exam = assessment::running(session) == Some(AssessmentKind::Exam);
+    let subject = match &staging.subject {
+        _ if is_exam => Vec::new(),
+        Some(names) => keys(names),
+        None => named_by_goal(context, lesson),
+    };
+    let show = match &staging.show {
+        Some(details) => show_of(details),
+        None => show_for(session.scenario().label("track").unwrap_or_default()),
+    };
+
+    // Unless the author has veiled it, any reason in the picture may answer the question.
+    let veil = staging.veil.as_deref().filter(|_| secrets::is_veil_down(lesson));
+    let is_guessing = lesson.shown_question().is_some() && veil.is_none();
+    let symptoms_only = is_exam || is_guessing || secrets::is_puzzle(lesson);
+    Options { subject, show, veil: veil.map(keys).unwrap_or_default(), symptoms_only }
+}
+
+fn named_by_goal(context: &ScreenContext<'_>, lesson: &Lesson) -> Vec<ObjectKey> {
     let pods = context.objects(Kind::Pod);
     let pods = pods.iter().take_while(|_| pods.len() <= PODS_MAX);
     let named = pods.filter(|object| Pod::of(object).is_some_and(|pod| lesson.is_about(pod)));
+    named.map(Object::key).collect()
+}
 
-    let show = show_for(session.scenario().label("track").unwrap_or_default());
-
-    // A reason in the picture would answer the question that is being asked.
-    let is_exam = assessment::running(session) == Some(AssessmentKind::Exam);
-    let symptoms_only = is_exam || lesson.question().is_some();
-    let subject = named.filter(|_| !is_exam).map(Object::key).collect();
-    Options { subject, show, veil: Vec::new(), symptoms_only }
+fn show_of(details: &[Detail]) -> Show {
+    let has = |detail| details.contains(&detail);
+    Show {
+        ports: has(Detail::Ports),
+        labels: has(Detail::Labels),
+        meters: has(Detail::Meters),
+        taints: has(Detail::Taints),
+        zones: has(Detail::Zones),
+        control_plane: has(Detail::ControlPlane),
+        ruler: has(Detail::Ruler),
+        dns: has(Detail::Dns),
+        access: has(Detail::Access),
+    }
 }
 
 /// Each chapter looks at its own side of the cluster.
 pub(crate) fn show_for(track: &str) -> Show {
-    Show {
-        ports: track == "services",
-        labels: track == "services",
-        meters: track == "scheduling",
-        taints: track == "scheduling",
-        zones: matches!(track, "scheduling" | "storage"),
-        control_plane: track == "control-plane",
-        ruler: track == "shutdown",
-    }
+    show_of(match track {
+        "services" => &[Detail::Ports, Detail::Labels],
+        "scheduling" => &[Detail::Meters, Detail::Taints, Detail::Zones],
+        "storage" => &[Detail::Zones],
+        "control-plane" => &[Detail::ControlPlane],
+        "shutdown" => &[Detail::Ruler],
+        _ => &[],
+    })
 }
 
 impl Steadiness {

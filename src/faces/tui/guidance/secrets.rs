@@ -1,0 +1,22 @@
+//! What the screen must not show yet, because the learner is to guess it or to find it.
+
+use podlab_scenario::Lesson;
+use podlab_scenario::staging::Staging;
+
+/// Whether the learner is looking for a cause that the screen could give away.
+pub(crate) fn is_puzzle(lesson: &Lesson) -> bool {
+    let staging = Staging::of(lesson.scenario(), lesson.shown());
+    staging.is_some_and(|it| it.puzzle == Some(true)) && is_unsolved(lesson)
+}
+
+/// Whether what the author has veiled is still hidden.
+pub(crate) fn is_veil_down(lesson: &Lesson) -> bool {
+    match lesson.scenario().spec().steps.get(lesson.shown()) {
+        Some(step) if step.predict.is_some() => lesson.shown_question().is_some(),
+        _ => is_unsolved(lesson),
+    }
+}
+
+fn is_unsolved(lesson: &Lesson) -> bool {
+    !lesson.is_behind() && !lesson.is_finished()
+}
