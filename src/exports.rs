@@ -3492,7 +3492,8 @@ pub mod tui {
             pub use podlab_tui::screen::storage::StorageScreen;
         }
         pub mod story {
-            pub use podlab_tui::screen::story::{RenderedStory, Story, caption};
+            pub use podlab_tui::screen::story::{RenderedStory, Story};
+            pub use podlab_tui::story_caption::caption;
         }
         pub mod story_pane {
             pub use podlab_tui::screen::story_pane::{StoryPane, text_area};
@@ -3523,7 +3524,7 @@ pub mod tui {
                 };
             }
             pub mod pod_strip {
-                pub use podlab_tui::screen::topology::pod_strip::draw;
+                pub use podlab_tui::pod_strip::draw;
             }
             pub mod recent_events {
                 pub use podlab_tui::screen::topology::recent_events::draw;

@@ -100,6 +100,7 @@ impl Runtime {
             Request::TerminalView { columns, rows } => {
                 self.view = Some(View::terminal(columns, rows));
                 self.app.on(Event::Resize(columns, rows));
+                podlab_tui::app::keyboard::give_to_shell(&mut self.app);
             }
             Request::TextView { device } => self.view = Some(View::text(device)),
             Request::ReduceMotion { is_reduced } => {

@@ -12,7 +12,7 @@ use ratatui::backend::Backend;
 use podlab_tui::App;
 
 use super::event_reader::{BURST_EVENTS_MAX, EventReader};
-use super::{signals, terminal};
+use super::{progress_line, signals, terminal};
 
 /// Time between two frames while the simulation runs: thirty a second.
 const FRAME: Duration = Duration::from_millis(33);
@@ -91,7 +91,7 @@ impl Default for Keyboard {
     clippy::disallowed_methods,
     reason = "the pace of frames is the one thing here that follows real time"
 )]
-fn now() -> Instant {
+pub(super) fn now() -> Instant {
     Instant::now()
 }
 
@@ -165,7 +165,9 @@ where
                 {
                     burst.push(event);
                 }
-                app.on_burst(burst);
+                if progress_line::during(app.language(), || app.on_burst(burst)).1 {
+                    forget_screen(terminal)?;
+                }
                 if let Some(text) = app.take_copied() {
                     input.copy(&text)?;
                 }
@@ -223,9 +225,15 @@ where
         }
     }
     input.reclaim_terminal()?;
+    forget_screen(terminal)
+}
 
-    // This clears the screen. `clear` would ask the terminal for its cursor and wait, for ever if
-    // it has gone away meanwhile.
+/// Makes the next frame a whole one.
+fn forget_screen<B: Backend>(terminal: &mut Terminal<B>) -> io::Result<()>
+where
+    B::Error: Send + Sync + 'static,
+{
+    // `clear` would ask the terminal for its cursor and wait, for ever if it has gone away.
     terminal.size().and_then(|size| terminal.resize(size.into())).map_err(io::Error::other)
 }
 

@@ -50,6 +50,7 @@ pub mod png;
 mod process_limits;
 mod programme;
 pub mod progress_file;
+mod progress_line;
 pub mod proxies;
 pub mod record;
 pub mod replay;

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use podlab_scenario::{Language, Scenario, Size};
 use podlab_session::ProgressStore;
+use podlab_tui::app::keyboard;
 use podlab_tui::app::{App, Start};
 use podlab_tui::lesson_list::LessonList;
 use podlab_tui::locale::Locale;
@@ -19,7 +20,7 @@ use super::failure::{Failure, warn};
 use super::local_host::LocalHost;
 use super::progress_file::ProgressFile;
 use super::terminal::TerminalGuard;
-use super::{args, environment, killercoda, plain, signals, sources};
+use super::{args, environment, killercoda, plain, progress_line, signals, sources};
 
 /// The name of the scenario of `--from`.
 const IMPORTED_NAME: &str = "imported";
@@ -82,11 +83,15 @@ pub fn play(
         let lessons = sources::lessons_in(&course)?.into_iter();
         app.add_lessons(lessons.map(|it| it.map_err(|error| error.to_string())).collect(), true);
     }
-    match scenario {
-        Some(scenario) if args.restart => app.open(scenario).map_err(io::Error::other)?,
-        Some(scenario) => app.play(scenario).map_err(io::Error::other)?,
-        None => {}
+    if !args.plain {
+        progress_line::watch()?;
     }
+    let (opened, _) = progress_line::during(app.language(), || match scenario {
+        Some(scenario) if args.restart => app.open(scenario).map_err(io::Error::other),
+        Some(scenario) => app.play(scenario).map_err(io::Error::other),
+        None => Ok(()),
+    });
+    opened?;
 
     app.settle();
     if args.serve {
@@ -132,6 +137,8 @@ pub(super) fn run_on_terminal(app: &mut App) -> io::Result<()> {
         app.set_motion(Motion::Reduced);
     }
 
+    keyboard::give_to_shell(app);
+    progress_line::watch()?;
     signals::catch()?;
     let mut screen = TerminalGuard::take_over()?;
     let ended = run(app, screen.terminal(), &mut Keyboard::new());

@@ -57,6 +57,10 @@ impl Drop for TerminalGuard {
 /// output after a panic would overwrite the panic message.
 static IS_TAKEN: AtomicBool = AtomicBool::new(false);
 
+pub(super) fn is_taken() -> bool {
+    IS_TAKEN.load(Ordering::SeqCst)
+}
+
 pub(super) fn enter() -> io::Result<()> {
     enable_raw_mode()?;
     IS_TAKEN.store(true, Ordering::SeqCst);

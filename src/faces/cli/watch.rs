@@ -56,6 +56,7 @@ pub(super) fn play_file(
     let options = play::Options { progress: None, ..play::options(args.seed, 1.0, language) };
     let mut app = play::app(Some(scenario), options).map_err(Failure::input)?;
     app.show_author_pane(mode);
+    podlab_tui::app::keyboard::give_to_shell(&mut app);
 
     let mut input = UntilSaved { keyboard: Keyboard::new(), files, waited: Duration::ZERO };
 

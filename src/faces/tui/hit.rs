@@ -6,8 +6,9 @@
 use ratatui::layout::{Position, Rect};
 use serde::Serialize;
 
-use crate::action::{Action, Half, View};
+use crate::action::{Action, Half};
 use crate::state::reading::Item;
+use crate::tab::Tab;
 use crate::topology_item::TopologyItem;
 
 /// What a part of a frame stands for.
@@ -45,9 +46,12 @@ pub(crate) enum Target {
     },
     /// The running cluster of home, and the action that opens one like it.
     Cluster(Action),
-    View(View),
-    /// A part of the path at the top: the screen at this depth, where home has 0.
-    Screen(usize),
+    /// It does what a key of the key sheet does.
+    Key(Action),
+    /// It goes to the story, whatever is in front.
+    ForStory(Action),
+    Tab(Tab),
+    Home,
     /// The line of the time bar.
     Time,
     Border(Border),
@@ -78,6 +82,17 @@ pub struct HitAreas {
     areas: Vec<HitArea>,
     screen: Option<usize>,
     half: Option<Half>,
+    pub(crate) seen: Seen,
+}
+
+/// What the screens have drawn that the bars refer to.
+#[derive(Debug, Default)]
+pub(crate) struct Seen {
+    pub(crate) selected: Option<TopologyItem>,
+    /// Whether the story has to be read on before the options of its question appear.
+    pub(crate) hides_question: bool,
+    /// How many sections an answer of *why* has that a number unfolds.
+    pub(crate) why_sections: Option<usize>,
 }
 
 /// What the mouse can do in an area, for a caller that sets the shape of the pointer.
@@ -139,6 +154,14 @@ impl HitAreas {
 
     pub(crate) fn at(&self, position: Position) -> Option<&HitArea> {
         self.areas.iter().rfind(|hit| hit.area.contains(position))
+    }
+
+    /// Where the objects of the picture are.
+    pub(crate) fn items(&self) -> impl Iterator<Item = (&TopologyItem, Rect)> {
+        self.areas.iter().filter_map(|hit| match &hit.target {
+            Target::Item { item, .. } => Some((item, hit.area)),
+            _ => None,
+        })
     }
 
     pub(crate) fn pane_at(&self, position: Position) -> Option<&HitArea> {

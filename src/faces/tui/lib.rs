@@ -14,7 +14,7 @@
 //! | module | what it is |
 //! |---|---|
 //! | [`event`] [`theme`] [`locale`] | keys and clicks; colours and symbols; texts in three languages |
-//! | `topology_item` [`action`] `screen_name` [`mod@keymap`] | what a key means on each screen |
+//! | `topology_item` `tab` [`action`] `screen_name` [`mod@keymap`] | what a key means on each screen |
 //! | [`hit`] | what a click means in each cell |
 //! | [`host_services`] | the API server for the real kubectl, and the user's shell |
 //! | [`typeset`] | wrapping and Markdown |
@@ -49,6 +49,7 @@ pub mod screen;
 pub mod screen_context;
 mod screen_name;
 pub mod state;
+mod tab;
 pub mod theme;
 mod topology_item;
 pub mod typeset;

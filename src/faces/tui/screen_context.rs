@@ -17,6 +17,7 @@ use crate::screen_name::ScreenName;
 use crate::state::active_session::ActiveSession;
 use crate::state::lesson_list::LessonList;
 use crate::state::preferences::Preferences;
+use crate::state::terminals;
 use crate::theme::{Meaning, Theme};
 
 /// What a screen may read while it draws or handles an action.
@@ -87,9 +88,15 @@ impl<'a> ScreenContext<'a> {
     }
 
     /// Whether the keys go to a program like vim in the shell's pane.
-    pub(crate) fn is_beside_program(&self) -> bool {
+    pub(crate) fn is_in_program(&self) -> bool {
         self.front == ScreenName::Prompt
             && self.active.is_some_and(ActiveSession::has_full_screen_program)
+    }
+
+    /// Whether that program has the place of the picture too.
+    pub(crate) fn is_beside_program(&self) -> bool {
+        let terminal = self.active.and_then(ActiveSession::terminal);
+        self.front == ScreenName::Prompt && terminal.is_some_and(terminals::needs_rows)
     }
 
     /// The text `id` with its variables filled in.

@@ -1,6 +1,8 @@
 //! The theme: maps the meaning of a text to a colour and a symbol. Nothing is shown by colour
 //! alone.
 
+use ratatui::buffer::Buffer;
+use ratatui::layout::Rect;
 use ratatui::style::{Color, Modifier, Style};
 use serde::Serialize;
 
@@ -50,6 +52,17 @@ pub enum Meaning {
     Input,
 }
 
+/// What lies behind the text of a pane.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Surface {
+    /// Behind all that has no other.
+    Ground,
+    Story,
+    Task,
+    Shell,
+    Sheet,
+}
+
 /// Colours and characters of one terminal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Theme {
@@ -69,18 +82,18 @@ struct Shade {
 
 /// With sixteen colours, text has the foreground colour of the terminal.
 const INK: Shade = Shade { rgb: Color::Rgb(215, 218, 224), indexed: 253, sixteen: Color::Reset };
+const WHITE: Shade = Shade { rgb: Color::Rgb(255, 255, 255), indexed: 231, sixteen: Color::Reset };
 const GREY: Shade =
-    Shade { rgb: Color::Rgb(128, 136, 152), indexed: 246, sixteen: Color::DarkGray };
-const BLUE: Shade = Shade { rgb: Color::Rgb(97, 175, 239), indexed: 75, sixteen: Color::Blue };
-const GREEN: Shade = Shade { rgb: Color::Rgb(152, 195, 121), indexed: 114, sixteen: Color::Green };
-const YELLOW: Shade =
-    Shade { rgb: Color::Rgb(229, 192, 123), indexed: 180, sixteen: Color::Yellow };
+    Shade { rgb: Color::Rgb(154, 162, 182), indexed: 248, sixteen: Color::DarkGray };
+const BLUE: Shade = Shade { rgb: Color::Rgb(108, 182, 255), indexed: 75, sixteen: Color::Blue };
+const GREEN: Shade = Shade { rgb: Color::Rgb(111, 212, 154), indexed: 114, sixteen: Color::Green };
+const YELLOW: Shade = Shade { rgb: Color::Rgb(242, 189, 98), indexed: 221, sixteen: Color::Yellow };
 const ORANGE: Shade =
-    Shade { rgb: Color::Rgb(222, 146, 84), indexed: 173, sixteen: Color::LightYellow };
-const RED: Shade = Shade { rgb: Color::Rgb(240, 113, 120), indexed: 203, sixteen: Color::Red };
+    Shade { rgb: Color::Rgb(240, 160, 96), indexed: 215, sixteen: Color::LightYellow };
+const RED: Shade = Shade { rgb: Color::Rgb(255, 122, 133), indexed: 210, sixteen: Color::Red };
 const VIOLET: Shade =
-    Shade { rgb: Color::Rgb(198, 160, 246), indexed: 183, sixteen: Color::Magenta };
-const NIGHT: Shade = Shade { rgb: Color::Rgb(32, 36, 50), indexed: 235, sixteen: Color::Black };
+    Shade { rgb: Color::Rgb(195, 166, 255), indexed: 183, sixteen: Color::Magenta };
+const NIGHT: Shade = Shade { rgb: Color::Rgb(35, 40, 56), indexed: 235, sixteen: Color::Black };
 const LINE: Shade = Shade { rgb: Color::Rgb(68, 76, 96), indexed: 239, sixteen: Color::DarkGray };
 
 impl Theme {
@@ -126,6 +139,49 @@ impl Theme {
             Meaning::FocusFrame => self.foreground(BLUE),
             Meaning::Bar => self.bar(),
         }
+    }
+
+    /// With sixteen colours or none, brackets and rules take the place of tints.
+    pub(crate) fn has_tints(self) -> bool {
+        matches!(self.colours, Colours::True | Colours::Indexed)
+    }
+
+    pub(crate) fn surface(self, surface: Surface) -> Style {
+        let (rgb, indexed) = match surface {
+            Surface::Ground => (0x101218, 233),
+            Surface::Story => (0x1a1c28, 234),
+            Surface::Task => (0x2b2548, 237),
+            Surface::Shell => (0x090a0e, 232),
+            Surface::Sheet => (0x2d3246, 236),
+        };
+        let shade = Shade { rgb: Color::from_u32(rgb), indexed, sixteen: Color::Reset };
+        Style { bg: self.colour(shade).filter(|_| self.has_tints()), ..Style::new() }
+    }
+
+    /// The theme's colours are made for a dark ground, which a light terminal does not have.
+    pub(crate) fn fill_ground(self, area: Rect, buffer: &mut Buffer) {
+        let Some((ground, ink)) = self.surface(Surface::Ground).bg.zip(self.colour(INK)) else {
+            return;
+        };
+        for position in area.intersection(buffer.area).positions() {
+            let cell = &mut buffer[position];
+            if cell.bg == Color::Reset {
+                cell.bg = ground;
+            }
+            if cell.fg == Color::Reset {
+                cell.fg = ink;
+            }
+        }
+    }
+
+    /// A title, or a name that matters.
+    pub(crate) fn strong(self) -> Style {
+        self.foreground(WHITE).add_modifier(Modifier::BOLD)
+    }
+
+    /// A command that the learner may run.
+    pub(crate) fn command(self) -> Style {
+        self.foreground(VIOLET)
     }
 
     /// A style in a selected row. With few colours only the selection is shown.

@@ -72,9 +72,7 @@ impl AuthorPane {
         let is_typing = matches!(ui.stack.front().name(), ScreenName::Prompt | ScreenName::Editor);
         let typing = if is_typing { ui.stack.pop() } else { None };
         ui.attach(session, Opening::New);
-        if let Some(view) = view {
-            ui.show(view);
-        }
+        ui.show(view);
         if let Some(screen) = typing {
             ui.stack.push(screen);
         }

@@ -13,6 +13,7 @@ use crate::event::{KeyCode, KeyEvent};
 use crate::screen::ScreenName;
 use crate::screen::ui_command::UiCommand;
 use crate::state::attempts::Opening;
+use crate::state::preferences::Keyboard;
 use crate::theme::Meaning;
 use crate::wording::fault_effect;
 
@@ -79,7 +80,7 @@ pub(super) fn take_key(ui: &mut Ui, key: &KeyEvent) -> bool {
     }
 
     // nano saves with this key.
-    let is_in_program = ui.context(ui.stack.front().name()).is_beside_program();
+    let is_in_program = ui.context(ui.stack.front().name()).is_in_program();
     let is_for_menu = key.code == KeyCode::Char('o') && key.modifiers.ctrl && !is_in_program;
     if is_for_menu {
         let is_open = ui.stack.front().name() == ScreenName::Menu;
@@ -146,7 +147,7 @@ fn follow(ui: &mut Ui, id: AttemptId, mut session: Session) {
     let is_at_story = matches!(ui.stack.front().name(), ScreenName::Lesson | ScreenName::Tasks);
     let has_run_more =
         ui.latest_command() != command_before || ui.last_invocation() != invocation_before;
-    if has_run_more && is_at_story {
+    if has_run_more && is_at_story && ui.preferences.keyboard == Keyboard::Script {
         ui.stack.open_prompt("");
     }
 }

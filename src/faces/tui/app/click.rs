@@ -3,12 +3,13 @@
 
 use ratatui::layout::Position;
 
+use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
-use super::{pages, shell};
+use super::{keyboard, pages, shell, views};
 use crate::action::{Action, Half, TimeCommand};
 use crate::hit::{Border, HitArea, Target};
-use crate::screen::ScreenName;
-use crate::screen::ui_command::{ShellCommand, UiCommand};
+use crate::screen::ui_command::UiCommand;
+use crate::screen::{ScreenName, panes};
 use crate::widget::time_bar;
 
 pub(super) fn perform(ui: &mut Ui, hit: &HitArea) {
@@ -16,21 +17,30 @@ pub(super) fn perform(ui: &mut Ui, hit: &HitArea) {
         Target::Command { line, node } => shell::offer(ui, line, node.as_deref()),
         Target::OnPage { item, top } => pages::click(ui, *item, *top),
         Target::Outside => ui.dispatch(&Action::Back),
-        Target::View(view) if is_free_to_leave(ui) => ui.show(*view),
-        Target::Screen(depth) if is_free_to_leave(ui) => go_back_to(ui, *depth),
-        Target::View(_) | Target::Screen(_) | Target::Time | Target::Border(_) => {}
-        _ if !bring_to_front(ui, hit) => {}
-
-        Target::Pane => {}
         Target::AppButton(action) => ui.dispatch_to_app(action),
-        Target::Button(action) | Target::Cluster(action) => ui.dispatch(action),
-        Target::Row { index, opens: false } => ui.dispatch(&Action::Select(*index)),
+        Target::Time | Target::Border(_) => {}
+        Target::Pane if hit.half.is_none() => {}
+
+        Target::Tab(_) | Target::Home | Target::Key(_) | Target::ForStory(_)
+            if !is_free_to_leave(ui) => {}
+        Target::Tab(tab) => views::show(ui, *tab),
+        Target::Key(action) => keyboard::press(ui, action),
+        Target::ForStory(Action::Enter) => _ = keyboard::go_on(ui),
+        Target::ForStory(action) => ui.dispatch_at(LESSON_DEPTH, action),
+        Target::Home => {
+            // As the key does, this asks first if something would be lost.
+            ui.stack.return_to_view();
+            ui.dispatch(&Action::Quit);
+        }
+
+        Target::Pane => give(ui, hit, &[]),
+        Target::Button(action) | Target::Cluster(action) => give(ui, hit, &[action.clone()]),
+        Target::Row { index, opens: false } => give(ui, hit, &[Action::Select(*index)]),
         Target::Row { index, opens: true } | Target::Choice(index) => {
-            ui.dispatch(&Action::Select(*index));
-            ui.dispatch(&Action::Enter);
+            give(ui, hit, &[Action::Select(*index), Action::Enter]);
         }
         Target::Item { is_selected: true, .. } => open_menu(ui, hit),
-        Target::Item { item, .. } => ui.dispatch(&Action::SelectItem(item.clone())),
+        Target::Item { item, .. } => give(ui, hit, &[Action::SelectItem(item.clone())]),
     }
 }
 
@@ -40,7 +50,7 @@ pub(super) fn repeat(ui: &mut Ui, first: &HitArea, is_double: bool) -> bool {
     let is_in_shell = ui.stack.front().name() == ScreenName::Prompt;
     match &first.target {
         Target::Command { .. } if is_in_shell => perform(ui, first),
-        Target::Row { opens: false, .. } => ui.dispatch(&Action::Enter),
+        Target::Row { opens: false, .. } => give(ui, first, &[Action::Enter]),
         Target::Item { is_selected: false, .. } => open_menu(ui, first),
         Target::OnPage { .. } if is_double => {}
         // Whoever double-clicks a lesson does not mean the answer that has appeared there.
@@ -51,49 +61,35 @@ pub(super) fn repeat(ui: &mut Ui, first: &HitArea, is_double: bool) -> bool {
 }
 
 pub(super) fn open_menu(ui: &mut Ui, hit: &HitArea) {
-    if let Target::Item { item, .. } = &hit.target
-        && bring_to_front(ui, hit)
-    {
-        ui.dispatch(&Action::SelectItem(item.clone()));
-        ui.dispatch(&Action::Menu);
+    if let Target::Item { item, .. } = &hit.target {
+        give(ui, hit, &[Action::SelectItem(item.clone()), Action::Menu]);
     }
 }
 
 /// Scrolls the pane under the mouse.
 pub(super) fn wheel(ui: &mut Ui, pane: Option<&HitArea>, direction: Action) {
     let front = ui.stack.screens().len() - 1;
-    let is_behind = pane.is_some_and(|pane| pane.screen.is_some_and(|screen| screen < front));
-
-    match ui.stack.front().name() {
-        ScreenName::Prompt if is_behind && !is_beside_story(pane) => {
-            ui.execute(UiCommand::Shell(ShellCommand::ForTask(direction)));
-        }
-        ScreenName::Prompt if is_behind => {}
-        ScreenName::Lesson => {
-            if let Some(half) = pane.and_then(|pane| pane.half) {
-                ui.dispatch(&Action::Focus(half));
-            }
-            ui.dispatch(&direction);
-        }
-        ScreenName::Prompt
-        | ScreenName::Home
-        | ScreenName::Why
-        | ScreenName::Text
-        | ScreenName::Tasks
-        | ScreenName::Help => {
-            ui.dispatch(&direction);
-        }
-        _ => ui.dispatch(direction.wheel_as_arrow()),
+    let depth = pane.and_then(|pane| pane.screen).unwrap_or(front);
+    if let Some(half) = pane.and_then(|pane| pane.half) {
+        ui.offer_at(depth, &Action::Focus(half));
     }
-}
 
-fn is_beside_story(pane: Option<&HitArea>) -> bool {
-    pane.is_some_and(|pane| pane.half == Some(Half::Cluster))
+    let is_text = matches!(
+        ui.stack.screens()[depth].name(),
+        ScreenName::Lesson
+            | ScreenName::Prompt
+            | ScreenName::Home
+            | ScreenName::Why
+            | ScreenName::Text
+            | ScreenName::Tasks
+    );
+    ui.offer_at(depth, if is_text { &direction } else { direction.wheel_as_arrow() });
 }
 
 /// Moves the time bar's knob or a border to the mouse.
 pub(super) fn drag(ui: &mut Ui, handle: &HitArea, to: Position) {
-    let body = ui.layout().body;
+    let layout = ui.layout();
+    let body = layout.body;
 
     match handle.target {
         Target::Time if ui.refuses(&Action::ScrubBack) => {}
@@ -108,9 +104,9 @@ pub(super) fn drag(ui: &mut Ui, handle: &HitArea, to: Position) {
             ui.change_preferences(|it| it.set_story_width(to.x.saturating_sub(body.x), body));
         }
         Target::Border(Border::Shell) => {
-            ui.change_preferences(|it| {
-                it.set_shell_height(body.bottom().saturating_sub(to.y), body)
-            });
+            let rows = layout.footer.y.saturating_sub(to.y + layout.task.height);
+            let area = ui.area;
+            ui.change_preferences(|it| it.set_shell_height(rows, area));
         }
         _ => unreachable!("nothing else is held"),
     }
@@ -121,28 +117,31 @@ fn is_free_to_leave(ui: &Ui) -> bool {
     !matches!(ui.stack.front().name(), ScreenName::Editor | ScreenName::Confirm)
 }
 
-fn go_back_to(ui: &mut Ui, depth: usize) {
-    if depth > 0 {
-        return ui.stack.truncate(depth + 1);
+/// Gives actions to the screen that was hit, and closes the screens that lie over it. A view stays
+/// beside the story, and the answer of *why* beside the picture.
+fn give(ui: &mut Ui, hit: &HitArea, actions: &[Action]) {
+    let front = ui.stack.screens().len() - 1;
+    let depth = hit.screen.unwrap_or(front).min(front);
+    if depth < front && !is_free_to_leave(ui) {
+        return;
     }
 
-    // As the key does, this asks first if something would be lost.
-    ui.stack.return_to_view();
-    ui.dispatch(&Action::Quit);
-}
-
-/// Closes what is in front of the screen that was hit, and gives its half the focus. Returns false
-/// if that cannot be closed.
-fn bring_to_front(ui: &mut Ui, hit: &HitArea) -> bool {
-    if let Some(depth) = hit.screen.filter(|depth| depth + 1 < ui.stack.screens().len()) {
-        if !is_free_to_leave(ui) {
-            return false;
+    if depth < front {
+        ui.stack.remove(ScreenName::Prompt);
+        let later = ui.stack.screens().iter().skip(depth + 1).map(|screen| screen.name());
+        let context = ui.context(ScreenName::Lesson);
+        if later.into_iter().any(|name| panes::keeps_keyboard(&context, name)) {
+            ui.stack.truncate(depth + 1);
         }
-        ui.stack.truncate(depth + 1);
     }
 
-    if let Some(half) = hit.half {
-        ui.dispatch(&Action::Focus(half));
+    ui.keys.has_chosen |=
+        hit.half == Some(Half::Cluster) || matches!(hit.target, Target::Item { .. });
+    let focus = hit.half.map(Action::Focus);
+    for action in focus.iter().chain(actions) {
+        // An action may have closed its screen.
+        if depth < ui.stack.screens().len() {
+            ui.dispatch_at(depth, action);
+        }
     }
-    true
 }

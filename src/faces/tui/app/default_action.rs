@@ -65,7 +65,7 @@ fn back(ui: &Ui) -> Option<UiCommand> {
         UiCommand::Close
     } else if session.is_in_the_past() {
         UiCommand::Time(TimeCommand::ReturnToPresent)
-    } else if ui.stack.view() == Some(View::Lesson) {
+    } else if ui.stack.view() == View::Lesson {
         UiCommand::ShowMessage(ui.locale.text("said-leave"))
     } else {
         UiCommand::View(View::Lesson)

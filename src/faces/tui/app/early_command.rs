@@ -1,5 +1,5 @@
-//! A command that is typed before the prompt is open. Its first letter acts as a key; when the next
-//! ones show that it began a command, that is undone and the prompt opens.
+//! A command that a script types without `;` before it. Its first letter acts as a key; when the
+//! next ones show that it began a command, that is undone and the shell gets the keyboard.
 
 use podlab_session::{Pace, Session, complete};
 
@@ -27,7 +27,7 @@ pub(super) struct EarlyCommand {
 /// The letters so far, and what the app showed before them.
 struct Candidate {
     letters: String,
-    view: Option<View>,
+    view: View,
     screens: usize,
     /// If `k` and a space came before the letters: the pace that the space may have changed.
     pace_before_alias: Option<Pace>,
@@ -103,8 +103,8 @@ impl Candidate {
         }
 
         ui.stack.truncate(self.screens);
-        if let Some(view) = self.view.filter(|_| self.view != ui.stack.view()) {
-            ui.show(view);
+        if self.view != ui.stack.view() {
+            ui.show(self.view);
         }
         // `g` and `k` have moved the cursor.
         if self.letters.starts_with(['g', 'k']) {

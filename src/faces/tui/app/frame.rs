@@ -5,17 +5,20 @@ use ratatui::layout::{Position, Rect};
 use ratatui::style::Modifier;
 use ratatui::widgets::{Clear, Widget};
 
-use super::layout::{behind, covered};
+use super::layout::Layout;
 use super::ui::Ui;
+use super::views;
 use crate::action::{Action, ClassCommand};
 use crate::class::Role;
-use crate::guidance::assessment;
+use crate::guidance::keys;
 use crate::hit::{HitAreas, Target};
 use crate::screen::home::preview;
-use crate::screen::{BESIDE_MIN, Cover, ScreenName};
+use crate::screen::prompt::Prompt;
+use crate::screen::{Cover, Screen, ScreenName, panes};
 use crate::screen_context::ScreenContext;
+use crate::state::preferences::Keyboard;
 use crate::theme::Meaning;
-use crate::widget::{footer, shared_screen, text, time_bar, top_bar};
+use crate::widget::{footer, key_sheet, shared_screen, task_bar, text};
 
 const CLASS_ROWS_MAX: usize = 5;
 
@@ -113,93 +116,154 @@ fn draw_app(ui: &Ui, buffer: &mut Buffer, hits: &mut HitAreas) -> Option<Positio
         return None;
     }
 
-    let context = ui.context(ui.stack.front().name());
-    let cursor = draw_screens(ui, &context, buffer, hits);
+    let layout = ui.layout();
+    let context = ui.context_in(layout.body, ui.stack.front().name());
+    let screens = ui.stack.screens();
+
+    // Boxes lie over the task and the shell too.
+    let is_box = |screen: &dyn Screen| matches!(screen.cover(&context), Cover::Box { .. });
+    let boxes = screens.iter().rposition(|screen| !is_box(screen.as_ref())).map_or(0, |at| at + 1);
+
+    let mut cursor = None;
+    for depth in visible(ui, layout, &context, boxes) {
+        cursor = draw_screen(ui, layout, &context, depth, buffer, hits);
+    }
+    if ui.active.is_some() {
+        hits.begin_screen(None);
+        task_bar::paint(&context, layout.task, buffer, hits);
+        views::header(ui).paint(&context, layout.header, buffer, hits);
+        cursor = draw_shell(ui, layout, &context, buffer, hits).or(cursor);
+    }
+    for depth in boxes..screens.len() {
+        cursor = draw_screen(ui, layout, &context, depth, buffer, hits);
+    }
+
     hits.begin_screen(None);
-    draw_bars(ui, &context, buffer, hits);
+    draw_footer(ui, layout, &context, buffer, hits);
     cursor
 }
 
-fn draw_screens(
+/// The depths of those of the first `count` screens that can be seen, without the shell.
+fn visible(ui: &Ui, layout: Layout, context: &ScreenContext<'_>, count: usize) -> Vec<usize> {
+    if context.is_beside_program() {
+        return Vec::from_iter(Some(ui.stack.story_depth()).filter(|_| !layout.body.is_empty()));
+    }
+
+    let mut covered: Vec<Rect> = Vec::new();
+    let mut depths = Vec::new();
+    for (depth, screen) in ui.stack.screens()[..count].iter().enumerate().rev() {
+        let area = layout.area_of(screen.as_ref(), context);
+        let is_hidden = area.is_empty() || covered.iter().any(|it| it.union(area) == *it);
+        let is_home_behind = depth == 0 && ui.active.is_some();
+        if !is_hidden && !is_home_behind && screen.name() != ScreenName::Prompt {
+            covered.push(area);
+            depths.insert(0, depth);
+        }
+    }
+    depths
+}
+
+fn draw_screen(
     ui: &Ui,
+    layout: Layout,
     context: &ScreenContext<'_>,
+    depth: usize,
     buffer: &mut Buffer,
     hits: &mut HitAreas,
 ) -> Option<Position> {
     let screens = ui.stack.screens();
-    let front = screens.len() - 1;
-    let front_cover = ui.stack.front().cover(context);
+    let screen = screens[depth].as_ref();
+    let body = layout.area_of(screen, context);
+    let is_front = depth + 1 == screens.len();
+    let own = ScreenContext { body, is_front, ..*context };
 
-    // Drawing begins with the last screen that covers everything behind it.
-    let first = screens.iter().rposition(|screen| covers_all(screen.cover(context), context.body));
-    let first = first.unwrap_or(0);
+    // The picture is not worked out behind another view.
+    let halves = panes::halves(context, body);
+    let mut later = screens[depth + 1..].iter().filter(|it| it.cover(context) == Cover::Whole);
+    let is_half = screen.name() == ScreenName::Lesson
+        && later.any(|it| Some(layout.area_of(it.as_ref(), context)) == halves.side);
+    let area = if is_half { halves.story } else { body };
 
-    let above = behind(context.body, ui.stack.front(), context);
-
-    let mut cursor = None;
-    for (place, screen) in screens.iter().enumerate().skip(first) {
-        let cover = screen.cover(context);
-        let is_bottom = matches!(cover, Cover::Bottom(_));
-        // A bottom pane that is not in front would hide the story.
-        if place < front && is_bottom && matches!(front_cover, Cover::Beside | Cover::Bottom(_)) {
-            continue;
-        }
-
-        let body = if is_bottom || place == front { context.body } else { above };
-        let area = covered(body, cover, context);
-        hits.begin_screen(Some(place));
-        if matches!(cover, Cover::Box { .. }) {
-            hits.add(body, Target::Outside);
-        }
-        hits.add(area, Target::Pane);
-
-        let context = ScreenContext { body: area, is_front: place == front, ..*context };
-        screen.paint(&context, area, buffer, hits);
-        if let Some(place) = screen.preview_place(&context, area) {
-            preview::draw(&context, &ui.preview, place.area, buffer);
-            // Whoever clicks on a cluster wants to play with it.
-            let is_tour = ui.preview.shown.as_ref().is_none_or(|shown| shown.lesson().is_none());
-            hits.add(
-                place.area,
-                Target::Cluster(if is_tour { Action::Sandbox } else { Action::Enter }),
-            );
-        }
-        cursor = screen.cursor(&context, area);
+    hits.begin_screen(Some(depth));
+    match screen.cover(context) {
+        Cover::Box { .. } => hits.add(layout.middle(), Target::Outside),
+        _ => Clear.render(area, buffer),
     }
-    cursor
+    hits.add(area, Target::Pane);
+    screen.paint(&own, area, buffer, hits);
+
+    if let Some(place) = screen.preview_place(&own, area) {
+        preview::draw(&own, &ui.preview, place.area, buffer);
+        // Whoever clicks on a cluster wants to play with it.
+        let is_tour = ui.preview.shown.as_ref().is_none_or(|shown| shown.lesson().is_none());
+        hits.add(
+            place.area,
+            Target::Cluster(if is_tour { Action::Sandbox } else { Action::Enter }),
+        );
+    }
+    screen.cursor(&own, area).filter(|_| is_front)
 }
 
-fn covers_all(cover: Cover, body: Rect) -> bool {
-    cover == Cover::Whole || cover == Cover::Beside && body.width < BESIDE_MIN
-}
-
-fn draw_bars(ui: &Ui, context: &ScreenContext<'_>, buffer: &mut Buffer, hits: &mut HitAreas) {
-    let area = ui.area;
-    if let Some(session) = ui.session() {
-        let title = session.scenario().spec().title.get(context.language());
-        let time_left = assessment::time_left(context, session);
-        let mut path = vec![time_left.map_or(title.to_owned(), |left| format!("{title} ({left})"))];
-        path.extend(ui.stack.screens().iter().skip(1).map(|screen| screen.title(context)));
-
-        top_bar::paint(context, &path, ui.stack.view(), Rect { height: 2, ..area }, buffer, hits);
-        time_bar::paint(context, Rect { y: area.bottom() - 2, height: 1, ..area }, buffer, hits);
+/// The shell is drawn whether it has the keyboard or not, unless the key sheet lies over it.
+fn draw_shell(
+    ui: &Ui,
+    layout: Layout,
+    context: &ScreenContext<'_>,
+    buffer: &mut Buffer,
+    hits: &mut HitAreas,
+) -> Option<Position> {
+    let area = layout.shell;
+    if area.is_empty() {
+        return None;
+    }
+    if ui.preferences.keyboard == Keyboard::Sheet {
+        key_sheet::paint(context, area, buffer, hits);
+        return None;
     }
 
-    // A short message takes the place of the key hints; a long one has rows of its own.
-    let last_line = Rect { y: area.bottom() - 1, height: 1, ..area };
-    let own_rows = ui.layout().message;
-    if ui.notifier.shown().is_none() || !own_rows.is_empty() {
-        footer::paint(context, context.front, last_line, buffer, hits);
+    let screens = ui.stack.screens();
+    if let Some(depth) = screens.iter().rposition(|it| it.name() == ScreenName::Prompt) {
+        return draw_screen(ui, layout, context, depth, buffer, hits);
     }
-    draw_message(ui, if own_rows.is_empty() { last_line } else { own_rows }, buffer);
+
+    let idle = ScreenContext { body: area, is_front: false, ..*context };
+    Prompt::new("").paint(&idle, area, buffer, &mut HitAreas::default());
+    hits.add(area, Target::Key(Action::Prompt));
+    if panes::keeps_keyboard(context, context.front) {
+        buffer.set_style(area, ui.theme.style(Meaning::Gone));
+    }
+    None
 }
 
-fn draw_message(ui: &Ui, area: Rect, buffer: &mut Buffer) {
-    let Some(message) = ui.notifier.shown() else { return };
+fn draw_footer(
+    ui: &Ui,
+    layout: Layout,
+    context: &ScreenContext<'_>,
+    buffer: &mut Buffer,
+    hits: &mut HitAreas,
+) {
+    let rows = ui.notifier.rows(ui.theme, ui.area.width);
+    let message = ui.notifier.shown().map(|shown| (layout.message(rows.len()), shown.meaning));
 
-    Clear.render(area, buffer);
-    buffer.set_style(area, ui.theme.style(Meaning::Bar));
-    for (row, line) in (0..).zip(ui.notifier.rows(ui.theme, area.width)) {
-        text::put_at(buffer, area, (0, row), &line, ui.theme.style(message.meaning));
+    if message.is_none_or(|(area, _)| area != layout.footer) {
+        let front = context.front;
+        let keys = match context.active {
+            Some(_) if ui.preferences.keyboard == Keyboard::Sheet => keys::below_sheet(context),
+            Some(active)
+                if front == ScreenName::Prompt || !panes::keeps_keyboard(context, front) =>
+            {
+                keys::at_prompt(context, active, &hits.seen)
+            }
+            _ => keys::of_screen(context, front),
+        };
+        footer::paint(context, keys, layout.footer, buffer, hits);
+    }
+
+    if let Some((area, meaning)) = message {
+        Clear.render(area, buffer);
+        buffer.set_style(area, ui.theme.style(Meaning::Bar));
+        for (row, line) in (0..).zip(rows) {
+            text::put_at(buffer, area, (0, row), &line, ui.theme.style(meaning));
+        }
     }
 }

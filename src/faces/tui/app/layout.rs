@@ -1,73 +1,155 @@
-//! Where the screens and a long message are on the terminal.
+//! Where the panes are on the terminal. Their sizes follow from the terminal, the step and the
+//! screen in front, and never from what a command prints.
 
 use ratatui::layout::Rect;
 
-use crate::screen::{BESIDE_MIN, Cover, Screen, ScreenName};
+use podlab_terminal::Terminal;
+
+use super::screen_stack::ScreenStack;
+use crate::screen::panes::{self, Halves};
+use crate::screen::{BESIDE_MIN, Cover, Screen, ScreenName, prompt};
 use crate::screen_context::ScreenContext;
+use crate::widget::task_bar;
 
-/// The rows that the screens keep, however long a message is.
-const BODY_ROWS_MIN: u16 = 4;
+/// The screens with tables and frames need an area of this size.
+const FRAMED_COLUMNS_MIN: u16 = 78;
+const FRAMED_ROWS_MIN: u16 = 18;
+/// The rows that the story keeps above the shell.
+const BODY_ROWS_MIN: u16 = 3;
+/// A long task takes its rows from the shell, down to this many, and then from the story.
+const SHELL_ROWS_MIN: u16 = 6;
 
-/// The rows between the bars at the top and those at the bottom.
 #[derive(Clone, Copy)]
-pub(super) struct Layout {
-    /// The area of the screens.
-    pub(super) body: Rect,
-    /// The rows of a long message, below the screens. Without any, the message is shown in the
-    /// last line, instead of the key hints.
-    pub(super) message: Rect,
+pub(crate) struct Layout {
+    pub(super) header: Rect,
+    /// The story and the picture, or the screen that takes their place.
+    pub(crate) body: Rect,
+    pub(crate) task: Rect,
+    /// Empty while a screen needs its rows.
+    pub(crate) shell: Rect,
+    pub(super) footer: Rect,
 }
 
 impl Layout {
-    pub(super) fn new(area: Rect, has_session: bool, message_rows: usize) -> Self {
-        // A session has two rows of tabs above, and the time bar and the key hints below.
-        let (top, bottom) = if has_session { (2, 2) } else { (0, 1) };
-        let height = area.height.saturating_sub(top + bottom);
+    /// `context.body` is the whole terminal.
+    pub(super) fn of(context: &ScreenContext<'_>, stack: &ScreenStack) -> Self {
+        let area = context.body;
+        let Some(active) = context.active else {
+            let (body, footer) = split_below(area, 1);
+            let nothing = Rect::default();
+            return Self { header: nothing, body, task: nothing, shell: nothing, footer };
+        };
 
-        let fitting = message_rows.min(height.saturating_sub(BODY_ROWS_MIN).into()) as u16;
-        let message_rows = if fitting > 1 { fitting } else { 0 };
-
-        let body = Rect { y: area.y + top, height: height - message_rows, ..area };
-        Self { body, message: Rect { y: body.bottom(), height: message_rows, ..area } }
-    }
-}
-
-/// The part of the body that is left for the screens behind the one in front.
-pub(super) fn behind(body: Rect, front: &dyn Screen, context: &ScreenContext<'_>) -> Rect {
-    match front.cover(context) {
-        cover @ Cover::Bottom(_) => {
-            Rect { height: body.height - covered(body, cover, context).height, ..body }
+        // A box in front does not move what is behind it.
+        let is_pane = |cover| !matches!(cover, Cover::Box { .. } | Cover::Line);
+        let mut screens = stack.screens().iter().map(Box::as_ref);
+        let top = screens.rfind(|screen| is_pane(screen.cover(context))).unwrap_or(stack.front());
+        if top.name() == ScreenName::Prompt {
+            return Self::around_terminal(context, active.terminal());
         }
-        // The task has to be wrapped to the half that an editor leaves.
-        Cover::Beside if front.name() == ScreenName::Prompt => context.preferences().halves(body).0,
-        _ => body,
-    }
-}
 
-/// The part of the body that a screen covers.
-pub(super) fn covered(body: Rect, cover: Cover, context: &ScreenContext<'_>) -> Rect {
-    match cover {
-        Cover::Whole => body,
-        Cover::Beside if body.width < BESIDE_MIN => body,
-        Cover::Beside => context.preferences().halves(body).1,
-        // On a small terminal a large box covers everything, to save space.
-        Cover::Box { width, .. } if width > 80 && body.width < 100 => body,
-        Cover::Box { width, height } => {
-            let width = (body.width * width / 100).max(70.min(body.width));
-            let height = (body.height * height / 100).max(12.min(body.height));
-            Rect {
-                x: body.x + (body.width - width) / 2,
-                y: body.y + (body.height - height) / 2,
-                width,
-                height,
+        let usual = Self::usual(context);
+        let is_low = usual.body.height < FRAMED_ROWS_MIN || top.name() == ScreenName::Tasks;
+        if is_low && panes::keeps_keyboard(context, top.name()) { usual.tall() } else { usual }
+    }
+
+    /// The layout while the shell has the keyboard and shows this terminal.
+    pub(super) fn around_terminal(
+        context: &ScreenContext<'_>,
+        terminal: Option<&Terminal>,
+    ) -> Self {
+        let usual = Self::usual(context);
+        let tall = usual.tall();
+
+        match prompt::cover(context, terminal) {
+            Cover::Whole => {
+                Self { body: Rect { height: 0, ..tall.body }, shell: tall.body, ..tall }
             }
-        }
-        Cover::Bottom(rows) => {
-            let height = rows.min(body.height);
-            Rect { y: body.bottom() - height, height, ..body }
-        }
-        Cover::Line => {
-            Rect { y: body.bottom().saturating_sub(1), height: body.height.min(1), ..body }
+            Cover::Beside if tall.body.width >= BESIDE_MIN => {
+                let body = Rect { width: panes::story_columns(context, tall.body), ..tall.body };
+                let shell = Rect { x: body.right(), width: tall.body.width - body.width, ..body };
+                Self { body, shell, ..tall }
+            }
+            Cover::Beside => usual.with_shell_rows(tall.body.height * 2 / 3),
+            _ => usual,
         }
     }
+
+    fn usual(context: &ScreenContext<'_>) -> Self {
+        let area = context.body;
+        let (header, rest) = split_below(area, area.height.saturating_sub(1));
+        let (rest, footer) = split_below(rest, 1);
+        let task_rows = task_bar::rows(context, area.width).min(rest.height / 3);
+        let (body, task) = split_below(rest, task_rows);
+
+        let wanted = context.preferences().shell_rows(area);
+        let extra = task_rows.saturating_sub(task_bar::ROWS_MIN);
+        let shell_rows = wanted.saturating_sub(extra).max(SHELL_ROWS_MIN);
+        Self { header, body, task, shell: Rect { y: footer.y, height: 0, ..area }, footer }
+            .with_shell_rows(shell_rows.min(body.height.saturating_sub(BODY_ROWS_MIN)))
+    }
+
+    /// The body takes the rows of the shell.
+    fn tall(self) -> Self {
+        self.with_shell_rows(0)
+    }
+
+    fn with_shell_rows(self, rows: u16) -> Self {
+        let (rest, shell) = split_below(self.middle(), rows);
+        let (body, task) = split_below(rest, self.task.height);
+        Self { body, task, shell, ..self }
+    }
+
+    /// All between the header and the footer.
+    pub(super) fn middle(self) -> Rect {
+        let y = self.header.bottom().max(self.body.y);
+        Rect { y, height: self.footer.y.saturating_sub(y), ..self.footer }
+    }
+
+    /// A short message takes the place of the footer. A longer one lies over the body's last rows.
+    pub(super) fn message(self, rows: usize) -> Rect {
+        let above_task = if self.task.is_empty() { self.footer.y } else { self.task.y };
+        let room = Rect { height: above_task.saturating_sub(self.body.y), ..self.middle() };
+        if rows > 1 && !room.is_empty() { split_below(room, rows as u16).1 } else { self.footer }
+    }
+
+    /// The part of the terminal that a screen covers.
+    pub(super) fn area_of(self, screen: &dyn Screen, context: &ScreenContext<'_>) -> Rect {
+        let body = self.body;
+        let halves = || panes::halves(context, body);
+
+        match (screen.name(), screen.cover(context)) {
+            (ScreenName::Prompt, _) => self.shell,
+            (_, Cover::Box { width, height }) => centred(self.middle(), width, height),
+            (_, Cover::Line) => split_below(body, 1).1,
+            (_, Cover::Bottom(rows)) => split_below(body, rows).1,
+            (ScreenName::Lesson | ScreenName::Tasks, _) => body,
+            _ if context.active.is_none() => body,
+            (ScreenName::Why, _) => halves().story,
+            (name, _) => match halves() {
+                Halves { side: Some(side), .. } if panes::is_beside_story(name) => side,
+                Halves { side: Some(side), .. } if side.width >= FRAMED_COLUMNS_MIN => side,
+                _ => body,
+            },
+        }
+    }
+}
+
+/// What is above the last `rows` of an area, and those rows.
+fn split_below(area: Rect, rows: u16) -> (Rect, Rect) {
+    let above = Rect { height: area.height.saturating_sub(rows), ..area };
+    (above, Rect { y: above.bottom(), height: area.height - above.height, ..area })
+}
+
+/// A box with its size in percent.
+fn centred(area: Rect, width: u16, height: u16) -> Rect {
+    // On a small terminal a large box covers everything, to save space.
+    if width > 80 && area.width < 100 {
+        return area;
+    }
+
+    let percent = |whole: u16, share: u16| (u32::from(whole) * u32::from(share) / 100) as u16;
+    let width = percent(area.width, width).max(70).min(area.width);
+    let height = percent(area.height, height).max(12).min(area.height);
+    Rect::new(area.x + (area.width - width) / 2, area.y + (area.height - height) / 2, width, height)
 }

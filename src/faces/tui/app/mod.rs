@@ -6,12 +6,14 @@
 //! | `ui` | holds the open session and the screens, and executes what the screens ask for |
 //! | `screen_stack` | which screens are open |
 //! | `notifier` | which message is shown, and what the user has been told |
+//! | [`keyboard`] | the shell has the keyboard, and esc opens the key sheet |
+//! | `views` | which views the header names |
 //! | `default_action` | what a key does if the screen in front has no use for it |
 //! | `mouse` `selection` `click` | presses and drags; selected text; what a click does |
 //! | `session_command` | interrupts, faults and changes of time |
 //! | `host` | what the caller has to do for the API server and the user's shell |
 //! | `page` | what a web page shows and offers around the app |
-//! | `burst` `early_command` | keys that turn out to be a paste, or a command for the prompt |
+//! | `burst` `early_command` | keys that turn out to be a paste, or in a script a command for the prompt |
 //! | `shell` | types into the workstation's terminals, and gives them their size |
 //! | `task_hosts` | follows the learner from host to host in an exam |
 //! | `editing` | saves a text that was edited outside the app |
@@ -30,7 +32,8 @@ mod early_command;
 mod editing;
 mod frame;
 mod host;
-mod layout;
+pub mod keyboard;
+pub(crate) mod layout;
 mod mouse;
 mod notifier;
 mod page;
@@ -41,6 +44,7 @@ mod session_command;
 mod shell;
 mod task_hosts;
 pub(crate) mod ui;
+mod views;
 
 use std::sync::Arc;
 
@@ -61,7 +65,7 @@ use crate::screen::{PastedKeys, ScreenName};
 use crate::state::attempts::Opening;
 use crate::state::lesson_list::LessonList;
 use crate::state::loading::Loading;
-use crate::state::preferences::Motion;
+use crate::state::preferences::{Keyboard, Motion};
 use crate::state::preview;
 use crate::theme::{Meaning, Theme};
 use author_pane::{AuthorMode, AuthorPane};
@@ -124,7 +128,7 @@ impl App {
                 self.cancel_loading();
             }
             _ if is_loading => return,
-            Event::Key(key) => self.with_layout_seen(|app| app.key(&key)),
+            Event::Key(key) => self.key(&key),
             Event::Paste(text) => self.ui.dispatch(&Action::Paste(text)),
             Event::Click { column, row } => {
                 self.on(Event::Mouse { action: MouseAction::Press, column, row });
@@ -162,17 +166,11 @@ impl App {
 
     fn pasted_keys(&self) -> PastedKeys {
         // The letters after an early command's first one may still be meant for the prompt.
-        if self.early_command.is_pending() {
+        if self.early_command.is_pending() || self.ui.keys.is_waiting() {
             PastedKeys::None
         } else {
             shell::pasted_keys(&self.ui)
         }
-    }
-
-    fn with_layout_seen(&mut self, handle: impl FnOnce(&mut Self)) {
-        self.ui.layout_seen = Some(self.ui.layout());
-        handle(self);
-        self.ui.layout_seen = None;
     }
 
     fn key(&mut self, key: &KeyEvent) {
@@ -180,8 +178,12 @@ impl App {
         let is_typing = front.takes_text() && !matches!(key.code, KeyCode::Enter | KeyCode::Esc);
         self.ui.notifier.on_key(is_typing);
 
-        if !class_sync::take_key(&mut self.ui, key)
-            && !self.early_command.take_key(&mut self.ui, key)
+        if class_sync::take_key(&mut self.ui, key) {
+            return;
+        }
+        if self.ui.preferences.keyboard != Keyboard::Script {
+            keyboard::on_key(&mut self.ui, key);
+        } else if !self.early_command.take_key(&mut self.ui, key)
             && let Some(action) = keymap::action(front, key)
         {
             self.ui.dispatch(&action);
@@ -195,6 +197,10 @@ impl App {
         }
 
         // These go on at home and while time is paused.
+        if keyboard::tick(&mut self.ui, wall_micros) {
+            self.ui.is_dirty = true;
+            self.settle();
+        }
         self.retry_saving(wall_micros);
         self.sync_class(wall_micros);
         self.ui.let_screen_work();
@@ -243,10 +249,12 @@ impl App {
 
     /// Draws everything; returns the position of the text cursor.
     pub fn draw(&mut self, area: Rect, buffer: &mut Buffer) -> Option<Position> {
+        let whole = area;
         let area = self.author.as_ref().map_or(area, |pane| pane.draw(&self.ui, area, buffer));
         self.hits = HitAreas::default();
         let cursor = frame::draw(&mut self.ui, area, buffer, &mut self.hits);
         self.mouse.draw(&self.hits, self.ui.theme, buffer);
+        self.ui.theme.fill_ground(whole, buffer);
         cursor
     }
 
@@ -291,7 +299,8 @@ impl App {
         self.is_running()
             || self.is_loading()
             || self.ui.class.is_some()
-            || self.ui.stack.front().has_work()
+            || self.ui.screen_with_work().is_some()
+            || self.ui.keys.is_waiting()
             || self.ui.has_failed_to_save()
     }
 

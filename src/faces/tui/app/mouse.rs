@@ -3,7 +3,7 @@
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
-use ratatui::style::{Color, Modifier};
+use ratatui::style::Modifier;
 
 use super::selection::Selection;
 use super::ui::Ui;
@@ -12,7 +12,7 @@ use crate::action::Action;
 use crate::event::MouseAction;
 use crate::hit::{Gesture, HitArea, HitAreas, Target};
 use crate::screen::ScreenName;
-use crate::theme::{Meaning, Theme};
+use crate::theme::{Meaning, Surface, Theme};
 
 /// Two clicks within this time are a double click.
 const DOUBLE_CLICK_MICROS: u64 = 400_000;
@@ -199,9 +199,10 @@ fn hover(ui: &mut Ui, seen: &HitAreas, before: Option<Position>, position: Posit
 }
 
 fn shade(area: Rect, theme: Theme, buffer: &mut Buffer) {
-    let Some(background) = theme.style(Meaning::Bar).bg else { return underline(area, buffer) };
+    let Some(background) = theme.surface(Surface::Sheet).bg else { return underline(area, buffer) };
+    let selected = theme.style(Meaning::Selected).bg;
     for position in area.positions() {
-        if let Some(cell) = buffer.cell_mut(position).filter(|cell| cell.bg == Color::Reset) {
+        if let Some(cell) = buffer.cell_mut(position).filter(|cell| Some(cell.bg) != selected) {
             cell.bg = background;
         }
     }

@@ -6,7 +6,7 @@ use std::fmt::Display;
 use podlab_session::{ExceededLimit, Session};
 
 use super::screen_stack::ScreenStack;
-use crate::action::{Action, View};
+use crate::action::Action;
 use crate::guidance::assessment;
 use crate::locale::Locale;
 use crate::screen::ScreenName;
@@ -81,7 +81,7 @@ impl Notifier {
         self.known_limit = session.exceeded_limit().filter(|_| opening != Opening::New);
     }
 
-    /// Tells of progress in the lesson, unless its story is in front and shows it. Returns whether
+    /// Tells of progress in the lesson, unless the screen shows it anyway. Returns whether
     /// the story has more to read now.
     pub(super) fn report_progress(
         &mut self,
@@ -94,19 +94,17 @@ impl Notifier {
         }
 
         let lesson = session.lesson();
-        let Some(mut news) = self.lesson.since(lesson, locale) else { return false };
+        let Some(news) = self.lesson.since(lesson, locale) else { return false };
         let is_assessment = lesson.assessment().is_some();
         let has_more_to_read = news.meaning == Meaning::Good || is_assessment;
 
-        // When the lesson is right behind the front screen, another key leads to the debrief.
-        if has_more_to_read
-            && lesson.is_finished()
-            && !is_assessment
-            && stack.view() == Some(View::Lesson)
-        {
-            news = Notification::persistent(locale.text("said-solved-here"), Meaning::Good);
-        }
-        if !matches!(stack.front().name(), ScreenName::Lesson | ScreenName::Tasks) {
+        // The task shows the rest, and the story that stands beside most screens.
+        let is_told = match stack.front().name() {
+            ScreenName::Tasks => true,
+            _ if is_assessment => false,
+            _ => news.meaning != Meaning::Warning || !stack.has_screen_over_view(),
+        };
+        if !is_told {
             self.shown = Some(news);
         }
         has_more_to_read

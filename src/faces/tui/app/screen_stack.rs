@@ -1,4 +1,5 @@
-//! The open screens: home, then the view of the session, then what was opened from there.
+//! The open screens: home, the lesson, a view beside its story, and what was opened from there.
+//! The shell's pane is always drawn, and is on the stack while it has the keyboard.
 
 use podlab_session::Session;
 
@@ -7,12 +8,13 @@ use crate::class::ClassLink;
 use crate::screen::{self, Screen, ScreenName};
 use crate::state::lesson_list::LessonList;
 
-/// Home and a view.
-const VIEW_DEPTH: usize = 2;
+/// The place of the lesson, or of the tasks of an exam. Home is below it.
+pub(super) const LESSON_DEPTH: usize = 1;
 
 pub(crate) struct ScreenStack {
     /// The last one is in front, and gets the keys.
     screens: Vec<Box<dyn Screen>>,
+    /// The view that follows the lesson, if one does.
     view: Option<View>,
 }
 
@@ -29,13 +31,28 @@ impl ScreenStack {
         self.screens.last().expect("home is always open").as_ref()
     }
 
-    pub(super) fn view(&self) -> Option<View> {
-        self.view
+    pub(super) fn view(&self) -> View {
+        self.view.unwrap_or(View::Lesson)
     }
 
-    /// Whether a screen is open over the view.
+    /// The number of screens up to the view.
+    fn view_end(&self) -> usize {
+        LESSON_DEPTH + 1 + usize::from(self.view.is_some())
+    }
+
+    /// Whether a screen is open over the view, be it the shell.
     pub(super) fn is_over_view(&self) -> bool {
-        self.screens.len() > VIEW_DEPTH
+        self.screens.len() > self.view_end()
+    }
+
+    /// The same without the shell.
+    pub(super) fn has_screen_over_view(&self) -> bool {
+        self.screens.iter().skip(self.view_end()).any(|it| it.name() != ScreenName::Prompt)
+    }
+
+    /// The place of what is in the story's pane: an answer of *why*, or else the lesson.
+    pub(super) fn story_depth(&self) -> usize {
+        self.screens.iter().rposition(|it| it.name() == ScreenName::Why).unwrap_or(LESSON_DEPTH)
     }
 
     /// The text of the editor, if that is in front.
@@ -47,11 +64,14 @@ impl ScreenStack {
         self.screens[0] = home;
     }
 
-    pub(super) fn push(&mut self, screen: Box<dyn Screen>) {
+    pub(crate) fn push(&mut self, screen: Box<dyn Screen>) {
+        if matches!(screen.name(), ScreenName::Prompt | ScreenName::Why) {
+            self.remove(ScreenName::Prompt);
+        }
         self.screens.push(screen);
     }
 
-    /// Opens the shell's pane with the beginning of a line.
+    /// Gives the shell the keyboard, and the beginning of a line.
     pub(crate) fn open_prompt(&mut self, line: &str) {
         self.push(Box::new(screen::prompt::Prompt::new(line)));
     }
@@ -64,16 +84,25 @@ impl ScreenStack {
         self.screens.pop()
     }
 
+    pub(super) fn take(&mut self, depth: usize) -> Box<dyn Screen> {
+        self.screens.remove(depth)
+    }
+
+    pub(super) fn put_back(&mut self, depth: usize, screen: Box<dyn Screen>) {
+        self.screens.insert(depth, screen);
+    }
+
     pub(super) fn remove(&mut self, name: ScreenName) {
         self.screens.retain(|screen| screen.name() != name);
     }
 
     pub(super) fn truncate(&mut self, depth: usize) {
         self.screens.truncate(depth);
+        self.view.take_if(|_| depth <= LESSON_DEPTH + 1);
     }
 
     pub(super) fn return_to_view(&mut self) {
-        self.truncate(VIEW_DEPTH);
+        self.truncate(self.view_end());
     }
 
     /// Sends typed text to a screen: 0 is the one in front, 1 the one behind it.
@@ -83,11 +112,27 @@ impl ScreenStack {
         }
     }
 
-    /// Closes everything but home and shows a view.
-    pub(super) fn show(&mut self, view: View, session: Option<&Session>) {
+    /// Closes everything but home, and shows the lesson of a session.
+    pub(super) fn begin(&mut self, session: &Session) {
+        self.truncate(LESSON_DEPTH);
+        self.push(screen_of(View::Lesson, session));
+    }
+
+    /// Closes everything over the lesson, and shows a view.
+    pub(super) fn show(&mut self, view: View, session: &Session) {
+        if self.screens.len() <= LESSON_DEPTH {
+            self.begin(session);
+        }
+        self.truncate(LESSON_DEPTH + 1);
+        if view != View::Lesson {
+            self.show_as(view, screen_of(view, session));
+        }
+    }
+
+    pub(super) fn show_as(&mut self, view: View, screen: Box<dyn Screen>) {
+        self.truncate(LESSON_DEPTH + 1);
         self.view = Some(view);
-        self.truncate(1);
-        self.push(screen_of(view, session));
+        self.push(screen);
     }
 }
 
@@ -99,9 +144,9 @@ pub(super) fn home(lesson_list: &LessonList, class: Option<&ClassLink>) -> Box<d
     }
 }
 
-fn screen_of(view: View, session: Option<&Session>) -> Box<dyn Screen> {
-    let has_hall = session.is_some_and(|session| session.cluster().hall().is_some());
-    let is_assessment = session.is_some_and(|session| session.lesson().assessment().is_some());
+fn screen_of(view: View, session: &Session) -> Box<dyn Screen> {
+    let has_hall = session.cluster().hall().is_some();
+    let is_assessment = session.lesson().assessment().is_some();
 
     match view {
         View::Lesson if is_assessment => Box::new(screen::tasks::TasksScreen::default()),

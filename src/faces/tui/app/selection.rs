@@ -9,6 +9,8 @@ use crate::widget::text;
 
 /// The edge of a pane, and its scroll bar.
 const FRAME: [char; 2] = ['│', '┃'];
+/// What stands before a row of code in a story.
+const CODE_MARKS: [&str; 3] = ["▏ ", "▸ ", "✔ "];
 
 #[derive(Clone, Copy)]
 pub(super) struct Selection {
@@ -73,6 +75,6 @@ fn row_text(row: Rect, buffer: &Buffer) -> String {
     }
 
     let inside = found.trim_matches(FRAME).trim_end();
-    let code = inside.trim_start().strip_prefix("▏ ");
+    let code = CODE_MARKS.iter().find_map(|mark| inside.trim_start().strip_prefix(mark));
     code.unwrap_or(inside).to_owned()
 }

@@ -2,14 +2,16 @@
 
 use podlab_terminal::{ShellState, Terminal};
 
-use super::layout::{behind, covered};
+use super::layout::Layout;
+use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
-use crate::action::Action;
+use crate::action::{Action, Half};
 use crate::guidance::{node_shell, story_commands};
-use crate::screen::ui_command::{ShellCommand, UiCommand};
+use crate::screen::ui_command::ShellCommand;
 use crate::screen::{PastedKeys, ScreenName, prompt};
 use crate::state::active_session::ActiveSession;
 use crate::state::command_line;
+use crate::state::preferences::Keyboard;
 use crate::theme::Meaning;
 
 pub(super) const CTRL_C: u8 = 0x03;
@@ -36,7 +38,7 @@ pub(super) fn execute(ui: &mut Ui, command: ShellCommand) {
         }
         ShellCommand::SelectTab(number) => active.shell.chosen = number,
         ShellCommand::ToggleWholeScreen => active.shell.has_whole_screen ^= true,
-        ShellCommand::ForTask(action) => give_to_screen_behind(ui, &action),
+        ShellCommand::ForTask(action) => scroll_story(ui, &action),
     }
 }
 
@@ -82,7 +84,7 @@ pub(super) fn send(ui: &mut Ui, code: &str, interrupts: bool) -> bool {
     } else if terminal
         .is_some_and(|it| it.is_at_prompt() && !it.is_free() || node_shell::prompt(it).is_some())
     {
-        type_keys(ui, vec![CTRL_E, CTRL_U]);
+        clear_line(ui);
     }
 
     ui.dispatch(&Action::Paste(code.to_owned()));
@@ -122,7 +124,7 @@ pub(super) fn offer(ui: &mut Ui, command: &str, node: Option<&str>) {
     }
 
     if is_ready {
-        type_keys(ui, vec![CTRL_E, CTRL_U]);
+        clear_line(ui);
     } else if !use_free_tab(ui) {
         return;
     }
@@ -144,6 +146,7 @@ pub(super) fn open_for_typing(ui: &mut Ui) -> bool {
     is_waiting || use_free_tab(ui)
 }
 
+/// Gives the shell the keyboard.
 pub(super) fn open(ui: &mut Ui) {
     if ui.stack.front().name() != ScreenName::Prompt {
         ui.stack.open_prompt("");
@@ -152,7 +155,7 @@ pub(super) fn open(ui: &mut Ui) {
 }
 
 /// Follows the pane: starts its shell, types the line that it was opened with, gives the terminal
-/// its size, and closes the pane when the last shell has exited.
+/// its size. In a script, the pane loses the keyboard when the last shell has exited.
 pub(super) fn settle(ui: &mut Ui) {
     if ui.stack.front().name() != ScreenName::Prompt {
         return;
@@ -170,9 +173,13 @@ pub(super) fn settle(ui: &mut Ui) {
     }
 
     let has_had_shell = active.session.cluster().workstation().terminal(active.tab()).is_some();
-    if beginning.is_none() && has_had_shell && active.terminal().is_none() {
+    let is_scripted = ui.preferences.keyboard == Keyboard::Script;
+    // Otherwise the first key starts the shell, so that a lesson that is only read saves nothing.
+    let starts_at_once = is_scripted || active.session.lesson().assessment().is_some();
+
+    if is_scripted && beginning.is_none() && has_had_shell && active.terminal().is_none() {
         ui.stack.pop();
-    } else {
+    } else if starts_at_once || active.terminal().is_some() {
         fit(ui, active.tab());
     }
 }
@@ -270,8 +277,8 @@ fn fit(ui: &mut Ui, number: u8) {
     let Some(active) = &ui.active else { return };
     let terminal = active.tabs().find(|(open, _)| *open == number).map(|(_, terminal)| terminal);
 
-    let context = ui.context(ScreenName::Prompt);
-    let inside = prompt::inside(covered(context.body, prompt::cover(&context, terminal), &context));
+    let context = ui.context_in(ui.area, ScreenName::Prompt);
+    let inside = prompt::inside(&context, Layout::around_terminal(&context, terminal).shell);
     let (columns, rows) = Terminal::possible_size(inside.width, inside.height);
 
     if terminal.map(Terminal::size) != Some((columns, rows))
@@ -281,21 +288,17 @@ fn fit(ui: &mut Ui, number: u8) {
     }
 }
 
-fn give_to_screen_behind(ui: &mut Ui, action: &Action) {
-    let pane = ui.stack.pop().expect("the pane has asked for this");
-    let mut screen = ui.stack.pop().expect("home is always open");
+fn scroll_story(ui: &mut Ui, action: &Action) {
+    ui.offer_at(LESSON_DEPTH, &Action::Focus(Half::Story));
+    ui.offer_at(ui.stack.story_depth(), action);
+}
 
-    let mut context = ui.context(ScreenName::Prompt);
-    context.body = behind(context.body, pane.as_ref(), &context);
-    context.is_front = false;
-    let mut commands = screen.update(action, &context);
+pub(super) fn clear_line(ui: &mut Ui) {
+    type_keys(ui, vec![CTRL_E, CTRL_U]);
+}
 
-    ui.stack.push(screen);
-    ui.stack.push(pane);
-
-    // Other screens keep their scrolling themselves.
-    commands.retain(|command| matches!(command, UiCommand::Page(_)));
-    for command in commands {
-        ui.execute(command);
-    }
+/// Whether a command like `get pods -w` runs, which has no use for keys.
+pub(super) fn runs_endlessly(ui: &Ui) -> bool {
+    let running = ui.active.as_ref().and_then(ActiveSession::terminal).and_then(Terminal::running);
+    running.is_some_and(|command| command_line::is_endless(&command.line))
 }

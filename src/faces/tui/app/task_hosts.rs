@@ -15,7 +15,7 @@ pub(super) fn arrive(ui: &mut Ui) {
     ui.host.close_connections();
 
     let has_shell = ui.stack.front().name() == ScreenName::Prompt;
-    let is_at_tasks = ui.stack.view() == Some(View::Lesson);
+    let is_at_tasks = ui.stack.view() == View::Lesson;
     if is_at_base(ui) && !is_at_tasks {
         ui.show(View::Lesson);
         if has_shell {

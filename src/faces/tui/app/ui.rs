@@ -8,19 +8,20 @@ use ratatui::layout::Rect;
 use podlab_scenario::{Language, Scenario};
 use podlab_session::{Session, SessionError};
 
-use super::layout::{Layout, covered};
+use super::keyboard::{self, KeyState};
+use super::layout::Layout;
 use super::notifier::Notifier;
-use super::screen_stack::{ScreenStack, home};
+use super::screen_stack::{LESSON_DEPTH, ScreenStack, home};
 use super::{Start, class_command, default_action, editing, session_command, shell, task_hosts};
-use crate::action::{Action, ClassCommand, View};
+use crate::action::{Action, ClassCommand, Half, View};
 use crate::class::ClassLink;
 use crate::guidance::assessment;
 use crate::host_services::{HostServices, NoHostServices};
 use crate::keymap;
 use crate::locale::Locale;
-use crate::screen::ScreenName;
 use crate::screen::home::PreviewPlace;
 use crate::screen::ui_command::UiCommand;
+use crate::screen::{Screen, ScreenName};
 use crate::screen_context::ScreenContext;
 use crate::state::active_session::ActiveSession;
 use crate::state::attempts::{Attempts, Continuation, Opening};
@@ -28,7 +29,7 @@ use crate::state::command_line;
 use crate::state::console::{ConsoleOutput, Origin};
 use crate::state::lesson_list::LessonList;
 use crate::state::loading::Loading;
-use crate::state::preferences::Preferences;
+use crate::state::preferences::{Keyboard, Preferences};
 use crate::state::preview::Preview;
 use crate::theme::{Meaning, Theme};
 
@@ -53,9 +54,7 @@ pub(crate) struct Ui {
     pub(super) area: Rect,
     /// The rows that the lines of a class took from the last frame.
     pub(super) class_rows: u16,
-    /// While a key is handled, the layout that the user saw. The event dismisses the
-    /// message first, and that gives the screens more rows than were drawn.
-    pub(super) layout_seen: Option<Layout>,
+    pub(super) keys: KeyState,
     pub(super) shell_requested: bool,
     /// For an author, who has no home to return to.
     pub(super) ends_on_leave: bool,
@@ -85,7 +84,7 @@ impl Ui {
             host: Box::new(NoHostServices),
             area: Rect::new(0, 0, 80, 24),
             class_rows: 0,
-            layout_seen: None,
+            keys: KeyState::default(),
             shell_requested: false,
             ends_on_leave: false,
             is_plain: false,
@@ -129,24 +128,23 @@ impl Ui {
             || self.active.as_ref().is_some_and(|active| active.other.is_some())
     }
 
-    pub(super) fn layout(&self) -> Layout {
-        if let Some(seen) = self.layout_seen {
-            return seen;
-        }
-
-        let message = self.notifier.rows(self.theme, self.area.width);
-        Layout::new(self.area, self.active.is_some(), message.len())
+    pub(crate) fn layout(&self) -> Layout {
+        Layout::of(&self.context_in(self.area, self.stack.front().name()), &self.stack)
     }
 
     /// What a screen may read, if the screen `front` is in front.
     pub(crate) fn context(&self, front: ScreenName) -> ScreenContext<'_> {
+        self.context_in(self.layout().body, front)
+    }
+
+    pub(super) fn context_in(&self, body: Rect, front: ScreenName) -> ScreenContext<'_> {
         ScreenContext {
             theme: self.theme,
             locale: &self.locale,
             lesson_list: &self.lesson_list,
             active: self.active.as_ref(),
             class: self.class.as_ref(),
-            body: self.layout().body,
+            body,
             is_front: true,
             front,
         }
@@ -168,48 +166,72 @@ impl Ui {
         self.is_dirty = true;
     }
 
+    pub(super) fn set_keyboard(&mut self, keyboard: Keyboard) {
+        if self.preferences.keyboard != keyboard {
+            self.change_preferences(|preferences| preferences.keyboard = keyboard);
+        }
+    }
+
+    /// The last screen that has some, which the shell may be in front of.
+    pub(super) fn screen_with_work(&self) -> Option<&dyn Screen> {
+        self.stack.screens().iter().map(Box::as_ref).rfind(|screen| screen.has_work())
+    }
+
     pub(super) fn let_screen_work(&mut self) {
-        let front = self.stack.front();
-        if front.has_work() {
-            front.work(&self.context(front.name()));
+        if let Some(screen) = self.screen_with_work() {
+            screen.work(&self.context(screen.name()));
             self.is_dirty = true;
         }
     }
 
-    /// Gives an action to the front screen. If that does not handle it, the default of all screens
-    /// applies.
+    /// Gives an action to the front screen.
     pub(crate) fn dispatch(&mut self, action: &Action) {
+        self.dispatch_at(self.stack.screens().len() - 1, action);
+    }
+
+    /// Gives an action to the screen at this depth. If that does not handle it, the default of all
+    /// screens applies.
+    pub(super) fn dispatch_at(&mut self, depth: usize, action: &Action) {
         if self.refuses(action) {
             return;
         }
-
         if *action == Action::Enter && !self.is_plain {
             shell::keep_step(self);
         }
 
-        // The screen is off the stack while it runs, because its context borrows all of `self`.
-        let mut front = self.stack.pop().expect("home is always open");
-        let name = front.name();
-        let mut context = self.context(name);
-        context.body = covered(context.body, front.cover(&context), &context);
-        let mut commands = front.update(action, &context);
-        self.stack.push(front);
-
+        let name = self.stack.screens()[depth].name();
         match action {
-            _ if !commands.is_empty() => {}
+            _ if self.offer_at(depth, action) => {}
             Action::OwnShell => self.shell_requested = self.active.is_some(),
             Action::Serve => self.serve(),
-            // A paste outside the prompt is most likely a command, so it opens the prompt.
+            // A paste outside the prompt is most likely a command, so it goes to the prompt.
             Action::Paste(_) if keymap::has_prompt(name) => {
                 if shell::open_for_typing(self) {
                     self.dispatch(action);
                 }
             }
-            _ => commands.extend(default_action::command(self, action)),
+            _ => self.dispatch_to_app(action),
         }
+    }
+
+    /// Returns whether the screen at this depth has handled the action.
+    pub(crate) fn offer_at(&mut self, depth: usize, action: &Action) -> bool {
+        let front = self.stack.front().name();
+        let is_front = depth + 1 == self.stack.screens().len();
+        let area =
+            self.layout().area_of(self.stack.screens()[depth].as_ref(), &self.context(front));
+
+        // The screen is off the stack while it runs, because its context borrows all of `self`.
+        let mut screen = self.stack.take(depth);
+        let context = ScreenContext { is_front, ..self.context_in(area, front) };
+        let commands = screen.update(action, &context);
+        self.stack.put_back(depth, screen);
+
+        let is_handled = !commands.is_empty();
         for command in commands {
             self.execute(command);
         }
+        is_handled
     }
 
     /// Applies the default of all screens, whichever is in front.
@@ -307,6 +329,7 @@ impl Ui {
     /// See [`App::settle`](super::App::settle).
     pub(super) fn settle(&mut self) {
         super::pages::settle(self);
+        keyboard::settle(self);
         shell::settle(self);
         let Some(active) = &mut self.active else { return };
         active.console.run_queued(&mut active.session);
@@ -339,7 +362,9 @@ impl Ui {
         if view != View::Lesson && task_hosts::is_at_base(self) {
             return self.notifier.show(self.locale.text("exam-at-base"), Meaning::Warning);
         }
-        self.stack.show(view, self.active.as_ref().map(|active| &active.session));
+        let Some(active) = &self.active else { return };
+        self.stack.show(view, &active.session);
+        self.offer_at(LESSON_DEPTH, &Action::Focus(Half::Story));
     }
 
     /// A new home screen selects the next lesson.
@@ -373,8 +398,9 @@ impl Ui {
         let active = self.active.insert(ActiveSession::new(session));
         active.preferences = self.preferences;
         active.is_only_lesson = self.ends_on_leave;
+        self.stack.begin(&active.session);
+        self.keys = KeyState::default();
         self.is_dirty = true;
-        self.show(View::Lesson);
 
         if is_progress {
             self.save_progress();

@@ -9,7 +9,7 @@ use ratatui::layout::Rect;
 use podlab_engine::SimDuration;
 use podlab_scenario::{Language, Scenario};
 
-use crate::app::{App, Start};
+use crate::app::{App, Start, keyboard};
 use crate::event::{Event, KeyCode, KeyEvent, KeyModifiers};
 use crate::locale::Locale;
 use crate::state::lesson_list::LessonList;
@@ -82,9 +82,11 @@ pub(super) fn open(shot: Screenshot) -> Result<App, ScreenshotError> {
 /// A waiting time is simulated in steps of this length.
 const WAIT_STEP_MICROS: u64 = 50_000;
 
-/// Presses the keys and returns the last frame. Wall time passes only during `wait:`.
+/// Presses the keys and returns the last frame. They go to the view without an esc before them,
+/// until `;` gives them to the shell. Wall time passes only during `wait:`.
 pub fn run_keys(app: &mut App, keys: Keys, (width, height): (u16, u16)) -> Buffer {
     let area = Rect::new(0, 0, width, height);
+    keyboard::give_to_script(&mut app.ui);
     app.on(Event::Resize(width, height));
     let mut frame = draw(app, area);
     for step in keys.0 {
@@ -102,7 +104,7 @@ pub fn run_keys(app: &mut App, keys: Keys, (width, height): (u16, u16)) -> Buffe
     frame
 }
 
-pub(super) fn wait(app: &mut App, span: SimDuration) {
+pub(crate) fn wait(app: &mut App, span: SimDuration) {
     for _ in 0..span.as_micros() / WAIT_STEP_MICROS {
         app.tick(WAIT_STEP_MICROS);
     }
@@ -117,10 +119,10 @@ pub(super) fn draw(app: &mut App, area: Rect) -> Buffer {
 
 /// A list of keys and waiting times.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Keys(pub(super) Vec<KeyStep>);
+pub struct Keys(pub(crate) Vec<KeyStep>);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum KeyStep {
+pub(crate) enum KeyStep {
     Key(KeyEvent),
     Wait(SimDuration),
 }

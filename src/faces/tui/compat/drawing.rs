@@ -1,20 +1,24 @@
 //! The released ways to draw parts of screens, which knew no hit areas.
 
 use ratatui::buffer::Buffer;
-use ratatui::layout::Rect;
+use ratatui::layout::{Position, Rect};
 
 use crate::action::View;
-use crate::hit::HitAreas;
+use crate::guidance::{keys, tabs};
+use crate::hit::{HitAreas, Target};
 use crate::screen::ScreenName;
 use crate::screen::hall::HallScreen;
 use crate::screen::story_pane::StoryPane;
-use crate::screen::topology::{self, Topology};
+use crate::screen::topology::Topology;
 use crate::screen_context::ScreenContext;
+use crate::tab::Tab;
+use crate::widget::top_bar::{Current, Header};
 use crate::widget::{self, pane};
 
 #[deprecated(note = "draw the whole app with `App::draw`")]
 pub fn footer(context: &ScreenContext<'_>, screen: ScreenName, area: Rect, buffer: &mut Buffer) {
-    widget::footer::paint(context, screen, area, buffer, &mut HitAreas::default());
+    let keys = keys::of_screen(context, screen);
+    widget::footer::paint(context, keys, area, buffer, &mut HitAreas::default());
 }
 
 #[deprecated(note = "draw the whole app with `App::draw`")]
@@ -30,12 +34,44 @@ pub fn top_bar(
     area: Rect,
     buffer: &mut Buffer,
 ) {
-    widget::top_bar::paint(context, path, view, area, buffer, &mut HitAreas::default());
+    let area = Rect { height: area.height.min(1), ..area };
+    header(context, path, view).paint(context, area, buffer, &mut HitAreas::default());
 }
 
-#[deprecated(note = "draw the lesson's screen with `Screen::draw`")]
-pub fn pod_strip(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
-    topology::pod_strip::paint(context, area, buffer, &mut HitAreas::default());
+/// The view whose name stands at a column of the header.
+#[must_use]
+#[deprecated(note = "give `Event::Click` to the app, which finds what it has hit")]
+pub fn view_at(
+    context: &ScreenContext<'_>,
+    view: Option<View>,
+    width: u16,
+    column: u16,
+) -> Option<View> {
+    let area = Rect::new(0, 0, width, 1);
+    let mut hits = HitAreas::default();
+    header(context, &[], view).paint(context, area, &mut Buffer::empty(area), &mut hits);
+    match hits.at(Position::new(column, 0))?.target {
+        Target::Tab(tab) => Some(view_of(tab)),
+        _ => None,
+    }
+}
+
+fn header(context: &ScreenContext<'_>, path: &[String], view: Option<View>) -> Header {
+    let tabs = tabs::offered(context, false);
+    let current = match tabs.iter().find(|tab| view == Some(view_of(**tab))) {
+        Some(tab) => Current::Tab(*tab),
+        None => Current::Other(path.last().cloned().unwrap_or_default()),
+    };
+    Header { title_columns: 40, tabs, current }
+}
+
+fn view_of(tab: Tab) -> View {
+    match tab {
+        Tab::Story => View::Lesson,
+        Tab::Hall | Tab::Cluster => View::Topology,
+        Tab::Requests => View::Load,
+        Tab::Messages => View::Trace,
+    }
 }
 
 impl Topology {
@@ -70,9 +106,9 @@ impl StoryPane {
         &self,
         context: &ScreenContext<'_>,
         area: Rect,
-        focus: pane::Focus,
+        _focus: pane::Focus,
         buffer: &mut Buffer,
     ) {
-        self.paint(context, area, focus, buffer, &mut HitAreas::default());
+        self.paint(context, area, buffer, &mut HitAreas::default());
     }
 }

@@ -2,6 +2,8 @@
 
 pub(crate) mod drawing;
 pub mod node_boxes;
+pub mod pod_strip;
+pub mod story_caption;
 
 // Not deprecated: the other crates of podlab still use these.
 pub use crate::app::author_pane;

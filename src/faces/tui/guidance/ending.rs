@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use podlab_engine::{SimTime, Sort};
+use podlab_engine::{SimDuration, SimTime, Sort};
+use podlab_scenario::Lesson;
 use podlab_scenario::script::Effect;
 use podlab_session::Input;
 use podlab_session::teacher::Author;
@@ -69,6 +70,14 @@ fn changes(terminal: &Terminal, command: &Command) -> Vec<(SimTime, String)> {
     }
     let first_line = command.line.lines().next().unwrap_or_default();
     vec![(command.started_at, first_line.trim().to_owned())]
+}
+
+/// How long the lesson took, and with how many hints.
+pub(crate) fn solved_sentence(context: &ScreenContext<'_>, lesson: &Lesson) -> String {
+    let took = lesson.solved_at().map_or(SimDuration::ZERO, |at| at.since(lesson.arrived_at()));
+    let time = minutes_and_seconds(took);
+    let values = [("time", time.into()), ("hints", lesson.hints_taken().into())];
+    context.locale.with("lesson-solved", &values)
 }
 
 /// The lesson that follows a finished one.

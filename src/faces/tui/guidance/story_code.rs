@@ -65,7 +65,7 @@ pub(crate) fn is_inline_command(code: &str) -> bool {
     story_commands::is_command(code) && words.len() >= words_min
 }
 
-/// A key that a story names, such as `x`, or a view, such as `:storage`.
+/// A key that a story names, such as `esc x`, or a view, such as `esc :storage`.
 pub(crate) struct NamedKey {
     pub(crate) action: Action,
     /// The text id of what it does.
@@ -73,12 +73,17 @@ pub(crate) struct NamedKey {
 }
 
 pub(crate) fn named_key(code: &str) -> Option<NamedKey> {
+    let (code, is_after_esc) = code.strip_prefix("esc ").map_or((code, false), |key| (key, true));
+    if code == "esc" {
+        return Some(NamedKey { action: Action::LeaveShell, hint: "key-all" });
+    }
     if let Some(view) = code.strip_prefix(':').and_then(View::from_word) {
         return Some(NamedKey { action: Action::View(view), hint: view.caption() });
     }
 
     let mut entries = keymap::on(ScreenName::Lesson).into_iter();
-    let entry = entries.find(|entry| entry.chord.caption() == code && !NO_KEYS.contains(&code))?;
+    let is_key = is_after_esc || !NO_KEYS.contains(&code);
+    let entry = entries.find(|entry| is_key && entry.chord.caption() == code)?;
     let is_move = keymap::Topic::of(&entry) == keymap::Topic::Moving;
     (!is_move).then_some(NamedKey { action: entry.action, hint: entry.hint })
 }

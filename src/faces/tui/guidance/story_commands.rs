@@ -148,6 +148,11 @@ pub fn next(context: &ScreenContext<'_>, typed: &str) -> Option<usize> {
     })
 }
 
+/// The command that an empty prompt suggests.
+pub(crate) fn suggested(context: &ScreenContext<'_>) -> Option<String> {
+    next(context, "").map(|next| all(context).swap_remove(next))
+}
+
 /// Goes on behind the command of the story that this login has got to.
 fn next_on_node(context: &ScreenContext<'_>, host: &str, typed: &str) -> Option<usize> {
     let terminal = context.active?.terminal()?;
@@ -190,7 +195,7 @@ fn extends(command: &str, typed: &str) -> bool {
     command_line::rest(command, typed).is_some()
 }
 
-fn has_run(context: &ScreenContext<'_>, command: &str) -> bool {
+pub(crate) fn has_run(context: &ScreenContext<'_>, command: &str) -> bool {
     let Some(active) = context.active else { return false };
     // A pasted block is one command for the shell.
     let mut lines = active.commands().flat_map(|command| command.line.lines());

@@ -1,11 +1,32 @@
-//! Which views the top bar offers. A beginner sees two, and more as a lesson needs them. The number
-//! keys work regardless.
+//! Which views the header offers. `:` and the number keys reach all others.
 
 use podlab_model::Kind;
+use podlab_scenario::staging::{FirstView, Staging};
 use podlab_scenario::{Language, Lesson};
 
 use crate::action::View;
 use crate::screen_context::ScreenContext;
+use crate::tab::Tab;
+
+/// `has_side` says that the story has room beside it. The first is what the lesson itself shows.
+pub(crate) fn offered(context: &ScreenContext<'_>, has_side: bool) -> Vec<Tab> {
+    let has_cluster = is_offered(context, View::Topology, 2);
+    let has_messages = context.session().is_some_and(|session| {
+        let lesson = session.lesson();
+        let staged = Staging::of(session.scenario(), lesson.shown()).and_then(|it| it.view);
+        let is_beginner = session.scenario().label("track") == Some("first-steps");
+        lesson.assessment().is_none() && !is_beginner || staged == Some(FirstView::Messages)
+    });
+
+    let all = [
+        (Tab::Story, !has_side || !has_cluster),
+        (Tab::Hall, has_cluster && context.hall().is_some()),
+        (Tab::Cluster, has_cluster),
+        (Tab::Requests, context.cluster().is_some_and(|it| has_cluster && !it.loads().is_empty())),
+        (Tab::Messages, has_messages),
+    ];
+    all.into_iter().filter_map(|(tab, is_offered)| is_offered.then_some(tab)).collect()
+}
 
 /// Whether the lesson has a use for the tab with this number key: its cluster fills the view, or
 /// its text has named it.

@@ -44,7 +44,7 @@ pub(super) fn lesson() -> Vec<Entry> {
         entry(key(KeyCode::Enter), Action::Enter, "key-log-in", Scope::On(&[S::Tasks]), 0),
         entry(letter('F'), Action::Flag, "key-flag", Scope::On(&[S::Tasks]), 1),
         entry(letter('h'), Action::Hint, "key-hint", scope, 1),
-        entry(key(KeyCode::Tab), Action::NextPane, "key-other-half", scope, 0),
+        entry(key(KeyCode::Tab), Action::NextPane, "key-next-tab-view", scope, 0),
     ]
 }
 

@@ -9,6 +9,7 @@ pub(super) const OBJECTS: &[S] = &[
     S::Rack,
     S::Server,
     S::Lesson,
+    S::Tasks,
     S::Table,
     S::Tree,
     S::Events,

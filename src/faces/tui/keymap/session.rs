@@ -9,7 +9,7 @@ use crate::event::KeyCode;
 pub(super) fn session() -> Vec<Entry> {
     let scope = Scope::Session;
     let mut all = vec![
-        entry(letter(';'), Action::Prompt, "key-prompt", scope, 0),
+        entry(letter(';'), Action::Prompt, "key-prompt", scope, 1),
         entry(letter('`'), Action::Prompt, "key-prompt", scope, 9),
         entry(letter(':'), Action::Command, "key-command", scope, 2),
         entry(letter('w'), Action::Why, "key-why", Scope::On(OBJECTS), 1),

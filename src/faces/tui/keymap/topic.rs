@@ -21,7 +21,11 @@ impl Topic {
 
     #[must_use]
     pub fn of(entry: &Entry) -> Self {
-        match entry.action {
+        Self::of_action(&entry.action)
+    }
+
+    pub(crate) fn of_action(action: &Action) -> Self {
+        match action {
             Action::Describe
             | Action::Yaml
             | Action::Logs

@@ -6,7 +6,7 @@
 //!
 //! | module | its job |
 //! |---|---|
-//! | [`palette`] [`phrase`] [`words`] [`headline`] | colours, marks and words |
+//! | [`palette`] [`phrase`] [`words`] [`headline`] [`legend`] | colours, marks and words |
 //! | [`plan`] [`sheet`] [`pen`] | where the lanes are; what has been drawn; where the next row goes |
 //! | [`bands`] | the order of the rows, and which of them fold |
 //! | [`lanes`] [`control_plane`] [`quota`] [`ruler`] | what lies across the lanes |
@@ -19,10 +19,11 @@ mod claims;
 mod control_plane;
 mod headline;
 mod lanes;
+pub(crate) mod legend;
 mod marks;
-mod palette;
+pub(crate) mod palette;
 mod pen;
-mod phrase;
+pub(crate) mod phrase;
 mod plan;
 mod quota;
 mod requests;

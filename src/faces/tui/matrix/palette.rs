@@ -8,7 +8,7 @@ use crate::theme::{Colours, Theme};
 
 /// The colour of a text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Ink {
+pub(crate) enum Ink {
     Plain,
     /// A name, or the figure that matters.
     Strong,
@@ -26,7 +26,7 @@ pub(super) enum Ink {
 
 /// The colour behind an area.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Tint {
+pub(crate) enum Tint {
     Lane,
     DeadLane,
     Header,
@@ -43,7 +43,7 @@ pub(super) enum Tint {
 }
 
 /// With sixteen colours or none, brackets and rules take the place of tints.
-pub(super) fn has_tints(theme: Theme) -> bool {
+pub(crate) fn has_tints(theme: Theme) -> bool {
     matches!(theme.colours, Colours::True | Colours::Indexed)
 }
 
@@ -57,7 +57,7 @@ fn colour(theme: Theme, rgb: u32, indexed: u8, sixteen: Option<Color>) -> Option
 }
 
 impl Ink {
-    pub(super) fn of(mark: Mark) -> Self {
+    pub(crate) fn of(mark: Mark) -> Self {
         match mark {
             Mark::Ready => Self::Good,
             Mark::Veiled | Mark::Done => Self::Muted,
@@ -68,7 +68,7 @@ impl Ink {
         }
     }
 
-    pub(super) fn style(self, theme: Theme) -> Style {
+    pub(crate) fn style(self, theme: Theme) -> Style {
         let (rgb, indexed, sixteen) = match self {
             Self::Plain => (0xd7dae0, 253, None),
             Self::Strong => (0xffffff, 231, None),
@@ -90,7 +90,7 @@ impl Ink {
 }
 
 impl Tint {
-    pub(super) fn of(mark: Mark) -> Self {
+    pub(crate) fn of(mark: Mark) -> Self {
         match mark {
             Mark::Ready => Self::Good,
             Mark::Veiled | Mark::Done | Mark::Unknown => Self::Grey,
@@ -100,11 +100,11 @@ impl Tint {
     }
 
     /// Whether it is the colour of one object.
-    pub(super) fn is_card(self) -> bool {
+    pub(crate) fn is_card(self) -> bool {
         !matches!(self, Self::Lane | Self::DeadLane | Self::Header | Self::DeadHeader | Self::Band)
     }
 
-    pub(super) fn style(self, theme: Theme) -> Style {
+    pub(crate) fn style(self, theme: Theme) -> Style {
         // The dark greens and blues among the 256 colours glare, so most cards are grey there.
         let (rgb, indexed) = match self {
             Self::Lane => (0x1b1e2a, 234),
@@ -121,14 +121,14 @@ impl Tint {
     }
 }
 
-pub(super) fn selection(theme: Theme) -> Style {
+pub(crate) fn selection(theme: Theme) -> Style {
     match colour(theme, 0x55428f, 60, None) {
         Some(violet) => Style::new().bg(violet),
         None => Style::new().add_modifier(Modifier::REVERSED),
     }
 }
 
-pub(super) fn symbol(theme: Theme, mark: Mark) -> &'static str {
+pub(crate) fn symbol(theme: Theme, mark: Mark) -> &'static str {
     match mark {
         Mark::Veiled => theme.pick("·", "."),
         Mark::Done => theme.pick("✔", "+"),

@@ -8,32 +8,32 @@ use crate::theme::Theme;
 use crate::widget::text;
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Phrase {
+pub(crate) struct Phrase {
     pieces: Vec<(String, Ink)>,
     shorter: Option<Box<Phrase>>,
 }
 
 impl Ink {
-    pub(super) fn say(self, words: impl Into<String>) -> Phrase {
+    pub(crate) fn say(self, words: impl Into<String>) -> Phrase {
         Phrase { pieces: vec![(words.into(), self)], shorter: None }
     }
 }
 
 impl Phrase {
     /// Appends the first wording of `other`, without a space.
-    pub(super) fn join(mut self, other: Self) -> Self {
+    pub(crate) fn join(mut self, other: Self) -> Self {
         self.pieces.extend(other.pieces);
         self
     }
 
     /// Appends `other` after a space, unless one of the two is empty.
-    pub(super) fn and(self, other: Self) -> Self {
+    pub(crate) fn and(self, other: Self) -> Self {
         let has_both = self.width() > 0 && other.width() > 0;
         if has_both { self.join(Ink::Plain.say(" ")).join(other) } else { self.join(other) }
     }
 
     /// Adds a wording that is used if none of those before it fits.
-    pub(super) fn or(mut self, other: Self) -> Self {
+    pub(crate) fn or(mut self, other: Self) -> Self {
         self.shorter = Some(Box::new(match self.shorter.take() {
             Some(shorter) => shorter.or(other),
             None => other,
@@ -41,19 +41,19 @@ impl Phrase {
         self
     }
 
-    pub(super) fn width(&self) -> u16 {
+    pub(crate) fn width(&self) -> u16 {
         let columns: usize = self.pieces.iter().map(|(words, _)| text::width(words)).sum();
         u16::try_from(columns).unwrap_or(u16::MAX)
     }
 
     /// The first wording that fits, if any does.
-    pub(super) fn whole(mut self, columns: u16) -> Option<Self> {
+    pub(crate) fn whole(mut self, columns: u16) -> Option<Self> {
         let shorter = self.shorter.take();
         if self.width() <= columns { Some(self) } else { shorter?.whole(columns) }
     }
 
     /// The first wording that fits, or else the beginning of the last.
-    pub(super) fn fit(mut self, columns: u16, theme: Theme) -> Self {
+    pub(crate) fn fit(mut self, columns: u16, theme: Theme) -> Self {
         let shorter = self.shorter.take();
         if self.width() <= columns {
             return self;
@@ -78,7 +78,7 @@ impl Phrase {
     }
 
     /// Paints it from `x` up to `end`.
-    pub(super) fn paint(&self, theme: Theme, mut x: u16, y: u16, end: u16, buffer: &mut Buffer) {
+    pub(crate) fn paint(&self, theme: Theme, mut x: u16, y: u16, end: u16, buffer: &mut Buffer) {
         // A wide character resets its second cell, which has to keep its tint.
         let columns = x..end.min(x.saturating_add(self.width()));
         let tints: Vec<Color> = columns.clone().map(|x| buffer[(x, y)].bg).collect();

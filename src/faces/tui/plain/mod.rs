@@ -18,7 +18,7 @@ mod tests;
 pub mod why;
 mod words;
 
-use crate::app::App;
+use crate::app::{App, keyboard};
 use crate::guidance::unmet;
 use crate::screen_context::ScreenContext;
 use crate::wording::exceeded_limit;
@@ -86,6 +86,7 @@ impl PlainMode {
 
     /// What has happened since the last call.
     pub fn poll(&mut self, app: &mut App) -> Vec<Block> {
+        keyboard::give_to_script(&mut app.ui);
         if app.loading_percent().is_some() {
             return Vec::new();
         }

@@ -10,9 +10,9 @@ use podlab_scenario::{GoalState, Lesson, Miss, Scenario};
 use super::block::{AnswerOption, Block, LessonEntry, from_markdown};
 use super::page::Device;
 use super::{exam, pages};
+use crate::guidance::ending::solved_sentence;
 use crate::guidance::{assessment, ending, unmet};
 use crate::screen::home::{other_entries, searched_text, track_title};
-use crate::screen::story::solved_sentence;
 use crate::screen_context::ScreenContext;
 
 /// A part of the story that is printed once. The first number is the index of a step.

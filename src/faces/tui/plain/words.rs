@@ -4,6 +4,7 @@
 //! A reply is an input like a key, so a replay needs no app.
 
 use podlab_engine::SimDuration;
+use podlab_explain::diagnosis::Subject;
 use podlab_scenario::words::{USAGE_ERROR, Word, parse_duration};
 use podlab_session::workstation::WordCall;
 
@@ -15,6 +16,9 @@ use crate::class::{ClassCommand, ClassLink};
 use crate::guidance::assessment;
 use crate::screen::ScreenName;
 use crate::screen::ui_command::{TimeCommand, UiCommand};
+use crate::screen::why::WhyScreen;
+use crate::state::preferences::Keyboard;
+use crate::why::{Answer, Question, Reader};
 use crate::widget::shared_screen;
 
 /// How many calls are answered at once. While time is paused, each reply may lead to the next call.
@@ -29,8 +33,10 @@ pub(crate) fn answer_words(app: &mut App) {
             Err((code, message)) => (code, format!("{}\n", message.trim_end())),
         };
 
+        let subject = subject_for_pane(app, &call);
         app.session_mut().expect("it has the call").reply_to_word(call.reply(code, text));
         if code == 0 {
+            subject.into_iter().flat_map(WhyScreen::open).for_each(|it| app.ui.execute(it));
             carry_out(app, &call);
         }
 
@@ -69,6 +75,11 @@ fn output(app: &App, call: &WordCall) -> Result<Vec<Block>, (i32, String)> {
     let name = call.word.name();
     let seat = app.ui.class.as_ref().and_then(ClassLink::seat);
     match call.word {
+        Word::Why if let Some(subject) = subject_for_pane(app, call) => {
+            let reader = Reader::of(&app.ui.context(ScreenName::Lesson)).expect("it has the call");
+            let summary = Answer::new(reader.cluster, subject).summary(&reader);
+            Ok(summary.into_iter().map(Block::Text).collect())
+        }
         Word::Why => commands::why(app, &call.arguments)
             .map_err(|offers| (1, offers.iter().map(Block::to_string).collect())),
         Word::Story => {
@@ -98,6 +109,19 @@ fn output(app: &App, call: &WordCall) -> Result<Vec<Block>, (i32, String)> {
         }
         _ => Ok(Vec::new()),
     }
+}
+
+/// What `why` is asked about, if the answer goes beside the picture: the word has been typed by
+/// itself, and not for a pipe, a file or a script.
+fn subject_for_pane(app: &App, call: &WordCall) -> Option<Subject> {
+    let active =
+        app.ui.active.as_ref().filter(|_| app.ui.preferences.keyboard == Keyboard::Shell)?;
+    let line = &active.terminal()?.running()?.line;
+    if call.word != Word::Why || !line.starts_with("why") || line.contains(['|', '>', ';', '&']) {
+        return None;
+    }
+    // A wrong question gets its message from the usual answer.
+    Question::parse(&call.arguments).ok()?.subject(active.session.cluster()).ok()
 }
 
 fn carry_out(app: &mut App, call: &WordCall) {

@@ -8,11 +8,13 @@ use ratatui::widgets::{Clear, Widget};
 use podlab_engine::Sort;
 use podlab_model::{Kind, suggest};
 
+use super::confirm::Confirm;
 use super::ui_command::UiCommand;
 use super::{Cover, Screen, ScreenName};
 use crate::action::{Action, View};
 use crate::hit::{HitAreas, Target};
 use crate::screen_context::ScreenContext;
+use crate::state::preferences::Keyboard;
 use crate::theme::Meaning;
 use crate::widget::input::Input;
 use crate::widget::text;
@@ -55,9 +57,15 @@ impl CommandLine {
     fn run(&self, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let typed = self.typed_word();
         let first = self.offers().into_iter().next();
+        let is_scripted = context.preferences().keyboard == Keyboard::Script;
         match typed.as_str() {
             "" => return vec![UiCommand::Close],
-            "q" | "quit" => return vec![UiCommand::Quit],
+            "q" | "quit" if is_scripted => return vec![UiCommand::Quit],
+            // It may be vim's habit, and not meant for podlab.
+            "q" | "quit" => {
+                let question = Confirm::new(context.text("confirm-quit"), UiCommand::Quit);
+                return vec![UiCommand::Close, UiCommand::Open(Box::new(question))];
+            }
             "home" => return vec![UiCommand::Leave],
             "restart" => return vec![UiCommand::Restart],
             "help" => {

@@ -1,116 +1,32 @@
-//! Help: every key of a screen, and the meaning of the symbols.
+//! Help: the keys of a screen in groups, and the marks of the picture. It fits on one screen.
 
 use ratatui::buffer::Buffer;
-use ratatui::layout::Rect;
-use ratatui::text::{Line, Span};
+use ratatui::layout::{Margin, Rect};
+use ratatui::text::Line;
 
 use super::ui_command::UiCommand;
-use super::{Cover, Screen, ScreenName};
+use super::{Cover, Screen, ScreenName, panes};
 use crate::action::Action;
-use crate::keymap::{self, Danger, Entry, Topic};
+use crate::guidance::keys;
+use crate::hit::HitAreas;
+use crate::matrix;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::typeset::markdown;
-use crate::widget::{pane, scroll, text};
+use crate::widget::{key_columns, pane, text};
 
-/// The width of an entry, and of its keys.
-const ENTRY_WIDTH: usize = 34;
-const KEY_WIDTH: usize = 8;
+/// Higher columns are harder to read than more of them.
+const KEY_ROWS_MAX: u16 = 18;
 
 /// The keys of one screen.
 pub struct Help {
     screen: ScreenName,
-    top: usize,
 }
 
 impl Help {
     #[must_use]
     pub fn new(screen: ScreenName) -> Self {
-        Self { screen, top: 0 }
+        Self { screen }
     }
-
-    fn lines(&self, context: &ScreenContext<'_>, columns: usize) -> Vec<Line<'static>> {
-        let mut lines = Vec::new();
-        let entries = keymap::on(self.screen);
-        for topic in Topic::ALL {
-            let keys = keys(entries.iter().filter(|entry| Topic::of(entry) == topic));
-            if keys.is_empty() {
-                continue;
-            }
-            if !lines.is_empty() {
-                lines.push(Line::default());
-            }
-            lines.push(context.line(context.text(topic.caption()), Meaning::Accent));
-            lines.extend(columns_of(context, &keys, columns));
-        }
-
-        lines.push(Line::default());
-        lines.push(context.line(context.text("help-signs"), Meaning::Accent));
-        let symbols = [
-            (Meaning::Good, "sign-good"),
-            (Meaning::Busy, "sign-busy"),
-            (Meaning::Warning, "sign-warning"),
-            (Meaning::Bad, "sign-bad"),
-            (Meaning::Gone, "sign-gone"),
-        ];
-        let mut line = Line::default();
-        for (meaning, id) in symbols {
-            line.push_span(Span::styled(
-                format!(" {} {}  ", context.theme.symbol(meaning), context.text(id)),
-                context.style(meaning),
-            ));
-        }
-        lines.push(line);
-
-        lines.push(Line::default());
-        lines.extend(markdown::lines(&context.text("help-concepts"), columns, context.theme));
-        lines
-    }
-}
-
-/// The actions, each with all its keys.
-fn keys<'e>(entries: impl Iterator<Item = &'e Entry>) -> Vec<(String, &'e Entry)> {
-    let mut keys: Vec<(String, &Entry)> = Vec::new();
-    for entry in entries {
-        let caption = entry.chord.caption();
-        match keys
-            .iter_mut()
-            .find(|(_, known)| known.action == entry.action && known.hint == entry.hint)
-        {
-            Some((captions, _)) => *captions = format!("{captions} {caption}"),
-            None => keys.push((caption, entry)),
-        }
-    }
-    keys
-}
-
-fn columns_of(
-    context: &ScreenContext<'_>,
-    keys: &[(String, &Entry)],
-    columns: usize,
-) -> Vec<Line<'static>> {
-    let per_row = (columns / ENTRY_WIDTH).max(1);
-    let rows = keys.len().div_ceil(per_row);
-    let mut lines = vec![Line::default(); rows];
-
-    // The keys are read column by column.
-    for (index, (captions, entry)) in keys.iter().enumerate() {
-        let meaning =
-            if entry.danger == Danger::Changes { Meaning::Warning } else { Meaning::Text };
-        let hint = text::fit(
-            &context.text(entry.hint),
-            ENTRY_WIDTH - KEY_WIDTH - 1,
-            context.theme.ellipsis(),
-        );
-
-        let line = &mut lines[index % rows];
-        line.push_span(Span::styled(
-            format!("{captions:>KEY_WIDTH$} "),
-            context.style(Meaning::Key),
-        ));
-        line.push_span(Span::styled(hint, context.style(meaning)));
-    }
-    lines
 }
 
 impl Screen for Help {
@@ -126,25 +42,37 @@ impl Screen for Help {
         Cover::Box { width: 94, height: 96 }
     }
 
-    fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
-        let inside = pane::inside(context.body);
-        let count = self.lines(context, usize::from(inside.width).saturating_sub(2)).len();
-        if let Some(top) = scroll::scrolled(self.top, action, count, usize::from(inside.height)) {
-            self.top = top;
-            return vec![UiCommand::Handled];
-        }
-        match action {
-            Action::Help | Action::Back | Action::Enter => vec![UiCommand::Close],
-            _ => Vec::new(),
-        }
+    fn update(&mut self, action: &Action, _context: &ScreenContext<'_>) -> Vec<UiCommand> {
+        let closes = matches!(action, Action::Help | Action::Back | Action::Enter);
+        Vec::from_iter(closes.then_some(UiCommand::Close))
     }
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
-        let inside = pane::popup(buffer, area, context.theme, &self.title(context));
-        let lines = self.lines(context, usize::from(inside.width).saturating_sub(2));
-        let top = self.top.min(lines.len().saturating_sub(usize::from(inside.height)));
-        let available = Rect { x: inside.x + 1, width: inside.width.saturating_sub(2), ..inside };
-        text::put_lines(buffer, available, &lines[top..]);
-        scroll::bar(buffer, inside, context.theme, top, lines.len());
+        let has_shell = context.active.is_some() && !panes::keeps_keyboard(context, self.screen);
+        let title = context.text(if has_shell { "help-after-esc" } else { "key-help" });
+        let inside = pane::popup(buffer, area, context.theme, &title).inner(Margin::new(1, 0));
+
+        let mut groups = keys::groups(context, self.screen, None);
+        if has_shell {
+            groups.insert(0, keys::of_shell(context));
+        }
+        let columns = Rect { height: inside.height.min(KEY_ROWS_MAX), ..inside };
+        let mut used =
+            key_columns::paint(context, &groups, columns, buffer, &mut HitAreas::default());
+
+        // The rest is shown as far as whole parts of it fit.
+        let width = usize::from(inside.width);
+        let concepts = markdown::lines(&context.text("help-concepts"), width, context.theme);
+        for mut lines in [matrix::legend::lines(context, width), concepts] {
+            let room = usize::from(inside.height.saturating_sub(used));
+            if lines.len() > room {
+                break;
+            }
+            if lines.len() < room {
+                lines.insert(0, Line::default());
+            }
+            text::put_lines(buffer, Rect { y: inside.y + used, ..inside }, &lines);
+            used += lines.len() as u16;
+        }
     }
 }

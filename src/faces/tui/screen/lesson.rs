@@ -1,24 +1,26 @@
-//! The lesson: the story with its goals and questions, beside the topology of the cluster.
+//! The lesson: its story, beside the picture of the cluster.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
 use podlab_scenario::LessonAction;
 
-use super::hall::{HallScreen, summary};
+use super::hall::HallScreen;
 use super::page::PageView;
+use super::panes::{self, Halves};
 use super::story_pane::StoryPane;
-use super::topology::{Topology, pod_strip};
+use super::topology::Topology;
 use super::ui_command::UiCommand;
-use super::{BESIDE_MIN, Screen, ScreenName};
+use super::{Screen, ScreenName};
 use crate::action::{Action, Half};
 use crate::hit::{Border, HitAreas, Target};
 use crate::screen_context::ScreenContext;
+use crate::state::preferences::Keyboard;
 use crate::widget::pane;
 
 #[derive(Default)]
 pub struct LessonScreen {
-    /// The half that has the focus.
+    /// The half that gets the arrows and enter.
     half: Half,
     story: StoryPane,
     /// The pane before the last action.
@@ -32,32 +34,57 @@ impl LessonScreen {
         &mut self,
         action: &Action,
         context: &ScreenContext<'_>,
-        area: Rect,
     ) -> Vec<UiCommand> {
+        let area = panes::halves(context, context.body).side.unwrap_or(context.body);
         match context.hall() {
             Some(_) => self.hall.handle(action, context, area),
             None => self.topology.handle(action, context, area),
         }
     }
 
-    /// The areas of the story and of the cluster. A narrow terminal has only the one with the
-    /// focus.
-    fn halves(&self, context: &ScreenContext<'_>, area: Rect) -> (Option<Rect>, Option<Rect>) {
-        if area.width >= BESIDE_MIN {
-            let (story, cluster) = context.preferences().halves(area);
-            return (Some(story), Some(cluster));
-        }
-        match self.half {
-            // Whoever writes in an editor needs the task.
-            _ if context.is_beside_program() => (Some(area), None),
-            Half::Story => (Some(area), None),
-            Half::Cluster => (None, Some(area)),
+    fn paint_cluster(
+        &self,
+        context: &ScreenContext<'_>,
+        area: Rect,
+        buffer: &mut Buffer,
+        hits: &mut HitAreas,
+    ) {
+        hits.begin_half(Half::Cluster);
+        hits.add(area, Target::Pane);
+
+        // The sheet's keys apply to the selection, so that has to be seen.
+        let has_sheet = context.is_front && context.preferences().keyboard == Keyboard::Sheet;
+        let focus = pane::Focus::here_if(self.half == Half::Cluster || has_sheet);
+        match context.hall() {
+            Some(_) => self.hall.paint_in(context, area, focus, buffer, hits),
+            None => self.topology.paint_in(context, area, focus, buffer, hits),
         }
     }
 }
 
-fn has_pages(context: &ScreenContext<'_>) -> bool {
-    context.session().is_some_and(|session| session.scenario().pages().is_some())
+fn hint(context: &ScreenContext<'_>) -> UiCommand {
+    let lesson = context.session().map(|session| session.lesson());
+    if lesson.is_some_and(|lesson| !lesson.is_behind() && lesson.hints_left() > 0) {
+        UiCommand::Lesson(LessonAction::Hint)
+    } else {
+        UiCommand::ShowMessage(context.text("lesson-no-hints"))
+    }
+}
+
+/// These only look, so they apply to the selection even before the learner has moved it.
+fn is_harmless(action: &Action) -> bool {
+    matches!(
+        action,
+        Action::Why
+            | Action::Describe
+            | Action::Yaml
+            | Action::Logs
+            | Action::PreviousLogs
+            | Action::OwnerTree
+            | Action::Decision
+            | Action::Inspect
+            | Action::Shell
+    )
 }
 
 impl Screen for LessonScreen {
@@ -70,92 +97,49 @@ impl Screen for LessonScreen {
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
-        let (story, cluster) = self.halves(context, context.body);
+        let story = panes::halves(context, context.body).story;
         // `g` and `k` scroll, but may turn out to be the first letter of a command.
         let before = std::mem::replace(&mut self.story_before, self.story);
 
-        let is_for_story = self.half == Half::Story
-            || *action == Action::Hint
-            || context.front == ScreenName::Prompt;
-        if is_for_story
-            && let Some(page) = PageView::new(context, story.unwrap_or(context.body))
-            && let Some(command) = page.handle(action)
-        {
-            self.half = Half::Story;
-            return vec![command];
-        }
-
-        let story = story.filter(|_| !has_pages(context) || context.front != ScreenName::Prompt);
-        match action {
-            Action::UndoMove => self.story = before,
-            // The shell's pane passes on the keys that scroll the task.
-            _ if context.front == ScreenName::Prompt => {
-                return Vec::from_iter(
-                    story.and_then(|area| self.story.handle(action, context, area)),
-                );
+        let page = || PageView::new(context, story);
+        let is_in_the_past = context.session().is_some_and(|session| session.is_in_the_past());
+        let command = match action {
+            Action::Focus(half) => {
+                self.half = *half;
+                Some(UiCommand::Handled)
             }
             Action::NextPane => {
                 self.half = if self.half == Half::Story { Half::Cluster } else { Half::Story };
-                return vec![UiCommand::Handled];
+                Some(UiCommand::Handled)
             }
             // In the past, esc returns to the present first.
-            Action::Back
-                if self.half == Half::Cluster
-                    && !context.session().is_some_and(|session| session.is_in_the_past()) =>
-            {
+            Action::Back if self.half == Half::Cluster && !is_in_the_past => {
                 self.half = Half::Story;
-                return vec![UiCommand::Handled];
+                Some(UiCommand::Handled)
             }
             Action::Hint => {
-                let lesson = context
-                    .session()
-                    .map(podlab_session::Session::lesson)
-                    .filter(|lesson| !lesson.is_behind());
-                let left = lesson.map_or(0, podlab_scenario::Lesson::hints_left);
                 self.half = Half::Story;
-                let command = if left > 0 {
-                    UiCommand::Lesson(LessonAction::Hint)
-                } else {
-                    UiCommand::ShowMessage(context.text("lesson-no-hints"))
-                };
-                return vec![command];
+                page().map_or_else(|| Some(hint(context)), |page| page.handle(action))
             }
-            Action::Focus(half) => {
-                self.half = *half;
-                return vec![UiCommand::Handled];
+            _ if self.half == Half::Cluster || is_harmless(action) => {
+                return self.handle_in_cluster(action, context);
             }
-            _ => {}
-        }
-
-        match (self.half, story, cluster) {
-            (Half::Story, Some(area), cluster) => {
-                // Keys for objects apply to the selection in the topology, even if the story has
-                // the focus.
-                let applies_to_selection = matches!(
-                    action,
-                    Action::Why
-                        | Action::Describe
-                        | Action::Yaml
-                        | Action::Logs
-                        | Action::PreviousLogs
-                        | Action::OwnerTree
-                        | Action::Decision
-                        | Action::Inspect
-                        | Action::Shell
-                );
-                if applies_to_selection {
-                    self.handle_in_cluster(action, context, cluster.unwrap_or(context.body))
-                } else if has_pages(context) {
-                    Vec::new()
-                } else {
-                    Vec::from_iter(self.story.handle(action, context, area))
-                }
+            _ if let Some(page) = page() => page.handle(action),
+            Action::UndoMove => {
+                self.story = before;
+                None
             }
-            (_, _, Some(area)) => self.handle_in_cluster(action, context, area),
-            _ => Vec::new(),
-        }
+            _ => self.story.handle(action, context, story),
+        };
+        Vec::from_iter(command)
     }
 
+    fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
+        let context = ScreenContext { body: area, ..*context };
+        self.paint(&context, area, buffer, &mut HitAreas::default());
+    }
+
+    /// `area` is the part of the body that no other view covers.
     fn paint(
         &self,
         context: &ScreenContext<'_>,
@@ -163,36 +147,22 @@ impl Screen for LessonScreen {
         buffer: &mut Buffer,
         hits: &mut HitAreas,
     ) {
-        let (story, cluster) = self.halves(context, area);
-        if let Some(area) = story {
-            hits.begin_half(Half::Story);
-            hits.add(area, Target::Pane);
-            let focus = pane::Focus::here_if(self.half == Half::Story);
-            match PageView::new(context, area) {
-                Some(page) => page.paint(area, focus, buffer, hits),
-                None => self.story.paint(context, area, focus, buffer, hits),
-            }
+        let Halves { story, side } = panes::halves(context, context.body);
+        if side.is_none() && self.half == Half::Cluster && !context.is_beside_program() {
+            return self.paint_cluster(context, area, buffer, hits);
         }
 
-        hits.begin_half(Half::Cluster);
-        let Some(area) = cluster else {
-            // On a narrow terminal, a strip in the frame stands in for the topology.
-            return match context.hall() {
-                Some(hall) => summary::draw_strip(context, hall, area, buffer),
-                None => pod_strip::paint(context, area, buffer, hits),
-            };
-        };
-
-        hits.add(area, Target::Pane);
-        let focus = pane::Focus::here_if(self.half == Half::Cluster);
-        match context.hall() {
-            Some(_) => self.hall.paint_in(context, area, focus, buffer, hits),
-            None => self.topology.paint_in(context, area, focus, buffer, hits),
+        hits.begin_half(Half::Story);
+        hits.add(story, Target::Pane);
+        match PageView::new(context, story) {
+            Some(page) => page.paint(story, buffer, hits),
+            None => self.story.paint(context, story, buffer, hits),
         }
 
-        if story.is_some() {
-            let edges = Rect { x: area.x - 1, width: 2, ..area };
-            hits.add(edges, Target::Border(Border::Story));
+        let Some(side) = side else { return };
+        hits.add(Rect { x: side.x - 1, width: 1, ..side }, Target::Border(Border::Story));
+        if side.intersects(area) {
+            self.paint_cluster(context, side, buffer, hits);
         }
     }
 }

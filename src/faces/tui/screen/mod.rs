@@ -37,6 +37,7 @@ pub mod namespaces;
 pub mod network;
 pub mod object_actions;
 mod page;
+pub(crate) mod panes;
 pub mod prompt;
 pub mod quota;
 pub mod releases;
@@ -65,13 +66,14 @@ pub mod why;
 pub use crate::guidance::instruction;
 pub use crate::screen_name::ScreenName;
 
-/// The smallest width at which the story and the cluster are shown side by side.
+/// The smallest width at which an editor stands beside the story.
 pub const BESIDE_MIN: u16 = 100;
 
 /// The areas of the story and of what is beside it, until the border is dragged.
 #[must_use]
 pub fn halves(area: Rect) -> (Rect, Rect) {
-    Preferences::default().halves(area)
+    let story = Rect { width: Preferences::default().story_columns(area), ..area };
+    (story, Rect { x: story.right(), width: area.width - story.width, ..area })
 }
 
 /// The part of the terminal that a screen covers.

@@ -1,16 +1,15 @@
-//! Renders the story of a lesson: goals, steps, questions, hints, wrong answers and the debrief.
+//! Renders the story of a lesson: steps, questions, hints, wrong answers and the debrief.
 
 use std::ops::Range;
 
 use ratatui::text::{Line, Span};
 
 use podlab_classroom::handout::is_withheld;
-use podlab_engine::SimDuration;
-use podlab_scenario::spec::{Predict, Step};
-use podlab_scenario::{Answer, GoalState, Lesson, Miss, StepProgress, Unmet};
+use podlab_scenario::spec::Predict;
+use podlab_scenario::{Answer, GoalState, Lesson, Miss};
 
 use crate::guidance::{ending, unmet};
-use crate::screen_context::{ScreenContext, minutes_and_seconds};
+use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
 use crate::typeset::markdown;
 use crate::typeset::passage::{Code, Passage};
@@ -29,7 +28,7 @@ pub struct Story<'s> {
 #[derive(Default)]
 pub struct RenderedStory {
     pub lines: Vec<Line<'static>>,
-    /// The text of the step with its goal, or the debrief.
+    /// The text of the step, or the debrief.
     pub task: Range<usize>,
     /// The unanswered question with its options.
     pub question: Option<Range<usize>>,
@@ -48,6 +47,12 @@ pub(super) struct Typeset {
     pub(super) next_lesson: Option<Range<usize>>,
 }
 
+pub(super) struct Question {
+    pub(super) text: Passage,
+    /// The rows of each option.
+    options: Vec<Range<usize>>,
+}
+
 /// The text so far. Its parts have no lines of their own until the end.
 #[derive(Default)]
 struct Draft {
@@ -57,7 +62,10 @@ struct Draft {
 
 impl Draft {
     /// Forgets where the parts of the previous step are, so that those of the last one remain.
-    fn begin_step(&mut self, task: Passage) {
+    fn begin_step(&mut self, rule: Line<'static>, task: Passage) {
+        if !self.text.lines.is_empty() {
+            self.text.append_paragraph(vec![rule]);
+        }
         self.parts =
             RenderedStory { task: self.text.append_paragraph(task), ..RenderedStory::default() };
     }
@@ -75,22 +83,22 @@ impl Story<'_> {
 
     pub(super) fn typeset(&self) -> Typeset {
         let lesson = self.lesson;
-        let mut story = Draft { text: self.goals().into(), ..Draft::default() };
+        let mut story = Draft::default();
         let steps = lesson.scenario().spec().steps.iter().zip(lesson.steps());
+        let question = self.open_question();
 
         // Earlier steps stay in the story, so that the learner can scroll back to them.
         for (index, (step, state)) in steps.enumerate().take(lesson.shown() + 1) {
-            story.begin_step(self.task(index, step, state));
-            if let Some(predict) = &step.predict {
-                self.add_question(predict, state.answer, index == lesson.shown(), &mut story);
+            story
+                .begin_step(self.rule(index), self.markdown(step.say.get(self.context.language())));
+            let is_open = index == lesson.shown() && question.is_some();
+            if let Some(predict) = step.predict.as_ref().filter(|_| !is_open) {
+                self.add_answered(predict, state.answer, &mut story);
             }
             for (number, hint) in (1..).zip(&state.hints) {
                 let heading = format!("{} {number}", self.context.text("lesson-hint"));
-                story.add_remark(self.section(
-                    &heading,
-                    Meaning::Key,
-                    hint.get(self.context.language()),
-                ));
+                let text = hint.get(self.context.language());
+                story.add_remark(self.section(&heading, Meaning::Key, text));
             }
             self.add_missed_goal(index, &mut story);
         }
@@ -102,10 +110,18 @@ impl Story<'_> {
 
         let mut next_lesson = None;
         if lesson.is_finished() {
-            story.begin_step(self.debrief());
+            story.begin_step(self.rule(lesson.shown()), self.debrief());
             next_lesson = self.next_lesson().map(|rows| story.text.append_paragraph(rows));
         } else if !lesson.is_solved() {
             self.add_mistakes(&mut story);
+        }
+
+        // It comes last, so that it can stay in sight below the rest.
+        if let Some(Question { text, options }) = question {
+            let rows = story.text.append_paragraph(text);
+            let moved = |option: Range<usize>| option.start + rows.start..option.end + rows.start;
+            story.parts.options = options.into_iter().map(moved).collect();
+            story.parts.question = Some(rows);
         }
 
         let Passage { lines, code } = story.text;
@@ -126,46 +142,14 @@ impl Story<'_> {
         Passage::from(self.item("", heading, meaning)).followed_by(self.markdown(body))
     }
 
-    fn task(&self, index: usize, step: &Step, state: &StepProgress) -> Passage {
-        let context = self.context;
-        let lesson = self.lesson;
-        let mut task = Passage::default();
-        if !lesson.is_sandbox() {
-            task.lines.push(self.rule(index, lesson.steps().len()));
-        }
-        task.append(self.markdown(step.say.get(context.language())));
-
-        if let Some(goal) = &step.goal {
-            let (symbol, meaning) = symbol(context, &state.goal);
-            let title = context
-                .locale
-                .with("plain-goal", &[("title", goal.title.get(context.language()).into())]);
-            task.append_paragraph(self.item(&format!("{symbol} "), &title, meaning));
-            task.append(self.unmet(index));
-        }
-        task
-    }
-
-    /// Why the goal of a step is not reached. These are the last lines of its task.
-    pub(super) fn unmet(&self, step: usize) -> Passage {
-        let Some(told) = unmet::told(self.context, self.lesson, step) else {
-            return Passage::default();
-        };
-        let is_holding = self.lesson.unmet(step) == Some(Unmet::Hold);
-        self.tinted("  ", &told, if is_holding { Meaning::Busy } else { Meaning::Warning })
-    }
-
     /// Markdown whose ordinary text has the colour of `meaning`.
-    fn tinted(&self, indent: &'static str, text: &str, meaning: Meaning) -> Passage {
+    fn tinted(&self, text: &str, meaning: Meaning) -> Passage {
         let context = self.context;
-        let columns = self.columns.saturating_sub(indent.len());
-
-        let mut passage = markdown::passage(text, columns, context.theme);
+        let mut passage = self.markdown(text);
         let spans = passage.lines.iter_mut().flat_map(Line::iter_mut);
         for span in spans.filter(|span| span.style == context.style(Meaning::Text)) {
             span.style = context.style(meaning);
         }
-        passage.indent(indent);
         passage
     }
 
@@ -178,7 +162,7 @@ impl Story<'_> {
             Miss::TooLate | Miss::Interrupted => {
                 let loss = unmet::loss(context, self.lesson, step);
                 let way_back = self.item("", &context.text("lesson-way-back"), Meaning::Text);
-                self.tinted("", &loss, Meaning::Bad).followed_by(way_back)
+                self.tinted(&loss, Meaning::Bad).followed_by(way_back)
             }
         };
         story.add_remark(lines);
@@ -199,101 +183,82 @@ impl Story<'_> {
         }
     }
 
-    /// Adds a question with its options and, once it is answered or passed, its explanation.
-    fn add_question(
-        &self,
-        predict: &Predict,
-        answer: Option<Answer>,
-        is_shown: bool,
-        story: &mut Draft,
-    ) {
+    pub(super) fn open_question(&self) -> Option<Question> {
+        let marks = |number: usize| match self.option {
+            Some(selected) if selected == number => {
+                (self.context.theme.pointer(true).to_owned(), Meaning::Selected)
+            }
+            _ => ((number + 1).to_string(), Meaning::Text),
+        };
+        Some(self.question(self.lesson.shown_question()?, marks))
+    }
+
+    /// `marks` gives what stands before each option, and its colour.
+    fn question(&self, predict: &Predict, marks: impl Fn(usize) -> (String, Meaning)) -> Question {
         let context = self.context;
-        let language = self.context.language();
-        // A recorded attempt may have skipped the question.
-        let is_revealed = answer.is_some() || !is_shown;
-        let ask = story.text.append_paragraph(self.section(
-            &context.text("lesson-predict"),
-            Meaning::Key,
-            predict.ask.get(language),
-        ));
+        let language = context.language();
+        let heading = context.text("lesson-predict");
+        let mut text = self.section(&heading, Meaning::Key, predict.ask.get(language));
 
+        let mut options = Vec::new();
         for (number, option) in predict.options.iter().enumerate() {
-            let meaning = match answer {
-                // In a class the right answer comes from the server, and is not known yet.
-                Some(given) if given.option == number && is_withheld(&predict.because) => {
-                    Meaning::Busy
-                }
-                Some(given) if given.option == number && !given.is_right => Meaning::Bad,
-                _ if is_revealed && number == predict.answer => Meaning::Good,
-                _ if is_revealed => Meaning::Muted,
-                _ if self.option == Some(number) => Meaning::Selected,
-                _ => Meaning::Text,
-            };
-            let symbol = context.theme.symbol(if meaning == Meaning::Muted {
-                Meaning::Gone
-            } else {
-                meaning
-            });
-            let rows =
-                story.text.append(self.item(&format!(" {symbol} "), option.get(language), meaning));
-            story.parts.options.push(rows);
+            let (mark, meaning) = marks(number);
+            let head = format!("{mark} ");
+            let mut lines = self.item(&head, option.get(language), meaning);
+            if let Some(first) = lines.first_mut().filter(|_| meaning == Meaning::Text) {
+                let words = first.to_string().split_off(head.len());
+                *first = context.spans(vec![(head, Meaning::Key), (words, meaning)]);
+            }
+            options.push(text.append(lines));
         }
+        Question { text, options }
+    }
 
-        let because = predict.because.get(language);
-        let explanation = match answer {
-            Some(_) if is_withheld(&predict.because) => self.markdown(because),
+    /// A question with its explanation. A recorded attempt may have skipped it.
+    fn add_answered(&self, predict: &Predict, answer: Option<Answer>, story: &mut Draft) {
+        let context = self.context;
+        let marks = |number: usize| {
+            let meaning = match answer.filter(|given| given.option == number) {
+                // In a class the right answer comes from the server, and is not known yet.
+                Some(_) if is_withheld(&predict.because) => Meaning::Busy,
+                Some(given) if !given.is_right => Meaning::Bad,
+                _ if number == predict.answer => Meaning::Good,
+                _ => return (context.theme.symbol(Meaning::Gone).to_owned(), Meaning::Muted),
+            };
+            (context.theme.symbol(meaning).to_owned(), meaning)
+        };
+        story.text.append_paragraph(self.question(predict, marks).text);
+
+        let because = predict.because.get(context.language());
+        let explanation = match answer.filter(|_| !is_withheld(&predict.because)) {
             Some(given) if given.is_right => {
                 self.section(&context.text("lesson-right"), Meaning::Good, because)
             }
             Some(_) => self.section(&context.text("lesson-wrong"), Meaning::Warning, because),
-            None if is_revealed => self.markdown(because),
-            None => {
-                story.parts.question = Some(ask.start..story.text.lines.len());
-                return;
-            }
+            None => self.markdown(because),
         };
         story.parts.explanation = Some(story.text.append_paragraph(explanation));
     }
 
-    /// The list of goals with their states.
-    fn goals(&self) -> Vec<Line<'static>> {
+    /// The line between two steps, with the number of the second.
+    fn rule(&self, index: usize) -> Line<'static> {
         let context = self.context;
-        let mut lines = Vec::new();
-        for (_, goal, state) in self.lesson.goals() {
-            let (symbol, meaning) = symbol(context, state);
-            lines.extend(self.item(
-                &format!("{symbol} "),
-                goal.title.get(context.language()),
-                meaning,
-            ));
-        }
-        if !lines.is_empty() {
-            lines.insert(0, context.line(context.text("lesson-goals"), Meaning::Accent));
-        }
-        lines
-    }
-
-    /// The line above a step, with its number.
-    fn rule(&self, index: usize, count: usize) -> Line<'static> {
-        let context = self.context;
-        let caption = format!(" {} {}/{count} ", context.text("lesson-step"), index + 1);
+        let caption = match index < self.lesson.steps().len() {
+            true => format!(" {} {} ", context.text("lesson-step"), index + 1),
+            false => String::new(),
+        };
         let dash = context.theme.pick("─", "-");
         let rest = self.columns.saturating_sub(text::width(&caption) + 2);
         Line::from(vec![
             Span::styled(dash.repeat(2), context.style(Meaning::Frame)),
-            Span::styled(caption, context.style(Meaning::Accent)),
+            Span::styled(caption, context.style(Meaning::Muted)),
             Span::styled(dash.repeat(rest), context.style(Meaning::Frame)),
         ])
     }
 
     fn debrief(&self) -> Passage {
         let context = self.context;
-        let solved = solved_sentence(context, self.lesson);
-        let solved = format!("{} {solved}", context.theme.symbol(Meaning::Good));
-        let debrief = self.lesson.scenario().spec().debrief.get(context.language());
-
-        let mut text = Passage::from(vec![context.line(solved, Meaning::Good)]);
-        text.append_paragraph(self.markdown(debrief));
+        let mut text = self.markdown(self.lesson.scenario().spec().debrief.get(context.language()));
 
         let deeds = ending::deeds(context);
         if !deeds.is_empty() {
@@ -310,49 +275,4 @@ impl Story<'_> {
         let title = ending::next_title(context, &ending::next_lesson(context)?);
         Some(self.item(context.theme.pick("→ ", "> "), &title, Meaning::Accent))
     }
-}
-
-/// How long the lesson took, and with how many hints.
-pub(crate) fn solved_sentence(context: &ScreenContext<'_>, lesson: &Lesson) -> String {
-    let took = lesson.solved_at().map_or(SimDuration::ZERO, |at| at.since(lesson.arrived_at()));
-    let time = minutes_and_seconds(took);
-    let values = [("time", time.into()), ("hints", lesson.hints_taken().into())];
-    context.locale.with("lesson-solved", &values)
-}
-
-/// The symbol of a goal's state.
-fn symbol(context: &ScreenContext<'_>, state: &GoalState) -> (&'static str, Meaning) {
-    match state {
-        GoalState::Reached { .. } => (context.theme.symbol(Meaning::Good), Meaning::Good),
-        GoalState::Holding { .. } => (context.theme.symbol(Meaning::Busy), Meaning::Busy),
-        GoalState::Missed { .. } => (context.theme.symbol(Meaning::Bad), Meaning::Bad),
-        GoalState::Open => (context.theme.pick("○", "o"), Meaning::Text),
-        GoalState::Ahead => (context.theme.pick("○", "o"), Meaning::Muted),
-    }
-}
-
-/// The caption of the pane: the step, one symbol for each goal, and the title of the goal if all of
-/// it fits.
-#[must_use]
-pub fn caption(context: &ScreenContext<'_>, lesson: &Lesson, columns: usize) -> String {
-    if lesson.goals().next().is_none() {
-        return lesson.scenario().spec().title.get(context.language()).to_owned();
-    }
-
-    let symbols: String =
-        lesson.goals().map(|(_, _, state)| format!(" {}", symbol(context, state).0)).collect();
-    // After the last step, `shown` is one past the end.
-    let step = (lesson.shown() + 1).min(lesson.steps().len());
-    let count = lesson.steps().len();
-    let short = format!(
-        "{} {step}/{count}  {}{symbols}",
-        context.text("lesson-step"),
-        context.text("lesson-goals")
-    );
-
-    let goal = lesson.goals().find(|(index, ..)| *index == lesson.shown());
-    let long = goal.map(|(_, goal, _)| {
-        format!("{short}  {}", goal.title.get(context.language()).replace('`', ""))
-    });
-    long.filter(|long| text::width(long) <= columns).unwrap_or(short)
 }

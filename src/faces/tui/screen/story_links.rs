@@ -1,42 +1,96 @@
-//! Makes the commands and the keys in a story clickable.
+//! The code in a story: marks the commands that were run and the next one, and makes commands and
+//! keys clickable.
 
+use std::ops::Range;
+
+use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
-use crate::guidance::story_code::{commands_in_block, is_inline_command, named_key};
+use crate::guidance::story_code::{BlockCommand, commands_in_block, is_inline_command, named_key};
+use crate::guidance::story_commands;
 use crate::hit::{HitAreas, Target};
+use crate::screen_context::ScreenContext;
+use crate::theme::{Meaning, Surface};
 use crate::typeset::passage::{Code, Place};
+use crate::widget::text;
+
+/// The bar before a row of code, and its space.
+const BAR_WIDTH: usize = 2;
 
 /// `top` is the row of the passage that is shown at the top of `area`.
-pub(super) fn add(code: &[Code], top: usize, area: Rect, hits: &mut HitAreas) {
+pub(super) fn paint(
+    context: &ScreenContext<'_>,
+    code: &[Code],
+    top: usize,
+    area: Rect,
+    buffer: &mut Buffer,
+    hits: &mut HitAreas,
+) {
+    let theme = context.theme;
     let shown = top..top + usize::from(area.height);
-    let is_shown = |code: &&Code| code.places.iter().any(|place| shown.contains(&place.row));
+    let is_shown = |place: &&Place| shown.contains(&place.row);
+    let at = |place: &Place| Position::new(place.columns.start as u16, (place.row - top) as u16);
+    let next = story_commands::suggested(context);
 
-    for (place, target) in code.iter().filter(is_shown).flat_map(targets) {
-        if shown.contains(&place.row) {
-            let at = Position::new(place.columns.start as u16, (place.row - top) as u16);
-            hits.add_text(area, at, place.columns.len(), target);
+    for code in code.iter().filter(|code| code.places.iter().any(|place| is_shown(&place))) {
+        let places = code.places.iter().filter(is_shown);
+        if !code.is_block {
+            let Some(target) = inline_target(&code.text) else { continue };
+            places.for_each(|it| hits.add_text(area, at(it), it.columns.len(), target.clone()));
+            continue;
+        }
+
+        for place in places {
+            let row = Rect { y: area.y + at(place).y, height: 1, ..area };
+            buffer.set_style(row, theme.surface(Surface::Shell));
+        }
+        for command in commands_in_block(&code.text) {
+            let mark = if next.as_ref().is_some_and(|next| is_same(&command, next)) {
+                Some((theme.pick("▸", ">"), Meaning::Key))
+            } else {
+                let has_run = story_commands::has_run(context, &command.text);
+                has_run.then(|| (theme.symbol(Meaning::Good), Meaning::Good))
+            };
+            let first = places_of(code, &command).next().filter(is_shown);
+            if let Some(((mark, meaning), place)) = mark.zip(first) {
+                let column = place.columns.start.saturating_sub(BAR_WIDTH) as u16;
+                text::put_at(buffer, area, (column, at(place).y), mark, theme.style(meaning));
+            }
+
+            for place in places_of(code, &command).filter(is_shown) {
+                let Position { x, y } = at(place);
+                let cells = Rect::new(area.x + x, area.y + y, place.columns.len() as u16, 1);
+                buffer.set_style(cells.intersection(area), theme.command());
+
+                let (line, node) = (command.text.clone(), command.node.clone());
+                hits.add_text(area, at(place), cells.width.into(), Target::Command { line, node });
+            }
         }
     }
 }
 
-fn targets(code: &Code) -> Vec<(&Place, Target)> {
-    if !code.is_block {
-        let Some(target) = inline_target(&code.text) else { return Vec::new() };
-        return code.places.iter().map(|place| (place, target.clone())).collect();
-    }
+/// The rows of the first command in a block `within` some rows that is `line`.
+pub(super) fn rows_of(code: &[Code], line: &str, within: &Range<usize>) -> Option<Range<usize>> {
+    let is_within = |code: &&Code| code.places.first().is_some_and(|it| within.contains(&it.row));
+    code.iter().filter(|code| code.is_block).filter(is_within).find_map(|code| {
+        let command = commands_in_block(&code.text).into_iter().find(|it| is_same(it, line))?;
+        let rows: Vec<usize> = places_of(code, &command).map(|place| place.row).collect();
+        Some(*rows.first()?..rows.last()? + 1)
+    })
+}
 
-    let mut targets = Vec::new();
-    for command in commands_in_block(&code.text) {
-        let target = Target::Command { line: command.text, node: command.node };
-        let places = code.places.iter().filter(|place| command.lines.contains(&place.line));
-        targets.extend(places.map(|place| (place, target.clone())));
-    }
-    targets
+/// A suggestion is the first line of a command, up to an ellipsis.
+fn is_same(command: &BlockCommand, suggestion: &str) -> bool {
+    command.text.split(['\n', '…']).next() == Some(suggestion)
+}
+
+fn places_of<'c>(code: &'c Code, command: &BlockCommand) -> impl Iterator<Item = &'c Place> {
+    code.places.iter().filter(|place| command.lines.contains(&place.line))
 }
 
 fn inline_target(code: &str) -> Option<Target> {
     if is_inline_command(code) {
         return Some(Target::Command { line: code.to_owned(), node: None });
     }
-    named_key(code).map(|key| Target::Button(key.action))
+    named_key(code).map(|key| Target::Key(key.action))
 }

@@ -7,19 +7,19 @@ use ratatui::layout::Rect;
 
 use podlab_scenario::Lesson;
 
-use super::story::{self, RenderedStory, Story, Typeset};
+use super::story::{RenderedStory, Story, Typeset};
 use super::ui_command::UiCommand;
-use super::{ScreenName, instruction, story_links};
+use super::{panes, story_links};
 use crate::action::Action;
 use crate::guidance::{ending, story_commands};
 use crate::hit::{HitAreas, Target};
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use crate::typeset::passage::{Code, Passage};
+use crate::typeset::passage::Code;
 use crate::widget::{pane, scroll, text};
 
-/// Nothing is pinned if that leaves fewer rows for the text.
-const TEXT_ROWS_MIN: usize = 3;
+/// A question stays in sight below a long text, if that leaves the text so many rows.
+const TEXT_ROWS_MIN: usize = 6;
 
 #[derive(Clone, Copy, Default)]
 pub struct StoryPane {
@@ -42,9 +42,8 @@ enum Position {
     #[default]
     Newest,
     Explanation,
-    Line(usize),
-    /// It was scrolled from the shell's pane, after this many commands. The next one ends that.
-    FromShell {
+    /// It was scrolled there after this many commands. After the next, it follows them again.
+    Line {
         top: usize,
         commands: usize,
     },
@@ -56,18 +55,35 @@ struct Page {
     code: Vec<Code>,
     next_lesson: Option<Range<usize>>,
     top: usize,
+    /// The rows of the text that scrolls.
     height: usize,
-    /// Why the goal is not reached, in rows of its own below the text, while the goal is out of
-    /// sight.
-    pinned: Passage,
+    /// Whether the open question has rows of its own below those.
+    is_pinned: bool,
 }
 
 impl Page {
-    /// The lines to scroll over. A step begins at the top even if that leaves empty rows, unless
-    /// the whole story fits.
+    /// The end of the text that scrolls.
+    fn end(&self) -> usize {
+        match &self.story.question {
+            Some(question) if self.is_pinned => question.start.saturating_sub(1),
+            _ => self.story.lines.len(),
+        }
+    }
+
+    /// The lines to scroll over. A step begins at the top, even if that leaves empty rows.
     fn count(&self) -> usize {
-        let count = self.story.lines.len();
-        if count <= self.height { count } else { count.max(self.story.task.start + self.height) }
+        self.end().max(self.story.task.start + self.height)
+    }
+
+    /// A question is shown whole, or not yet.
+    fn shown(&self) -> Range<usize> {
+        let end = self.end().min(self.top + self.height);
+        match &self.story.question {
+            Some(question) if self.top < question.start && end < question.end => {
+                self.top..end.min(question.start)
+            }
+            _ => self.top.min(end)..end,
+        }
     }
 
     /// The nearest first line with which `part` is visible, or its beginning if it is too long.
@@ -75,19 +91,30 @@ impl Page {
         self.top.max(part.end.saturating_sub(self.height)).min(part.start)
     }
 
-    /// The first line of the next page, if there is more to read up to the question or the end.
+    /// The first line of the next page, if there is more to read.
     fn next_top(&self) -> Option<usize> {
-        let end = self.story.lines.len().saturating_sub(self.height);
-        let wanted = self.story.question.as_ref().map_or(end, |question| self.top_for(question));
-        (wanted > self.top).then(|| wanted.min(self.top + self.height.saturating_sub(2).max(1)))
+        let last = self.end().saturating_sub(self.height);
+        let read = self.shown().end;
+        let is_at_question = self.story.question.as_ref().is_some_and(|it| it.start <= read + 1);
+        let next = if is_at_question { last } else { read.saturating_sub(1).max(self.top + 1) };
+        (last > self.top).then(|| next.min(last))
     }
 
-    /// Adds the code, the options of an open question, and the next lesson.
-    fn add_links(&self, area: Rect, hits: &mut HitAreas) {
-        story_links::add(&self.code, self.top, area, hits);
+    /// Paints some lines from the top of `area`, with what can be clicked in them.
+    fn paint(
+        &self,
+        context: &ScreenContext<'_>,
+        lines: Range<usize>,
+        area: Rect,
+        buffer: &mut Buffer,
+        hits: &mut HitAreas,
+    ) {
+        let area = Rect { height: area.height.min(lines.len() as u16), ..area };
+        text::put_lines(buffer, area, &self.story.lines[lines.clone()]);
+        story_links::paint(context, &self.code, lines.start, area, buffer, hits);
 
         let options = self.story.question.as_ref().map_or(&[][..], |_| &self.story.options);
-        for (row, line) in area.rows().zip(self.top..) {
+        for (row, line) in area.rows().zip(lines) {
             if let Some(option) = options.iter().position(|lines| lines.contains(&line)) {
                 hits.add(row, Target::Choice(option));
             } else if self.next_lesson.as_ref().is_some_and(|lines| lines.contains(&line)) {
@@ -96,26 +123,17 @@ impl Page {
         }
     }
 
-    /// Above the prompt there are few rows. They follow the commands of the step as the learner
-    /// runs them.
-    fn part_for_prompt(
-        &self,
-        context: &ScreenContext<'_>,
-        lesson: &Lesson,
-    ) -> Option<Range<usize>> {
+    /// Once the learner has run a command in this step: the rows of the next one, or else the end
+    /// of the step.
+    fn next_part(&self, context: &ScreenContext<'_>, lesson: &Lesson) -> Option<Range<usize>> {
         if context.active?.shell.step_of_last_command? != lesson.shown() {
             return None;
         }
 
         let task = &self.story.task;
-        let command = story_commands::next(context, "")
-            .map(|next| story_commands::all(context).swap_remove(next));
-        let row = command.and_then(|command| {
-            task.clone()
-                .find(|row| begins_command(context, &self.story.lines[*row].to_string(), &command))
-        });
-        let row = row.unwrap_or(task.end);
-        Some(row..task.end.min(row + self.height / 2))
+        let command = story_commands::suggested(context);
+        let rows = command.and_then(|it| story_links::rows_of(&self.code, &it, task));
+        rows.or_else(|| self.story.question.clone()).or(Some(task.end.saturating_sub(1)..task.end))
     }
 }
 
@@ -123,22 +141,15 @@ fn command_count(context: &ScreenContext<'_>) -> usize {
     context.active.map_or(0, |active| active.commands().count())
 }
 
-/// Whether a rendered line is the first of this command's block of code.
-fn begins_command(context: &ScreenContext<'_>, line: &str, command: &str) -> bool {
-    let Some(code) = line.strip_prefix(context.theme.pick("▏ ", "| ")) else { return false };
-    let code = code.strip_suffix(" \\").unwrap_or(code);
-    command.starts_with(code.split_once('…').map_or(code, |(start, _)| start))
-}
-
-/// The area of the text: the last row is for the instruction.
+/// The area of the text. The row below it says when there is more.
 #[must_use]
 pub fn text_area(area: Rect) -> Rect {
-    let inside = pane::inside(area);
+    let area = pane::below_margin(area);
     Rect {
-        x: inside.x + 1,
-        width: inside.width.saturating_sub(2),
-        height: inside.height.saturating_sub(1),
-        ..inside
+        x: area.x + 1,
+        width: area.width.saturating_sub(3),
+        height: area.height.saturating_sub(1),
+        ..area
     }
 }
 
@@ -148,55 +159,43 @@ impl StoryPane {
         let mistakes = lesson.mistakes().filter(|(_, mistake)| mistake.is_present).count();
         let remarks = lesson.hints_taken() + mistakes + usize::from(lesson.is_lost());
         let content = Content { step: lesson.shown(), remarks, columns: area.width };
-        if content == self.content { self } else { Self { content, ..Self::default() } }
+
+        // The answer to a long question makes the story narrow again.
+        let is_same_step = (content.step, remarks) == (self.content.step, self.content.remarks);
+        match self.position {
+            _ if content == self.content => self,
+            Position::Explanation if is_same_step => Self { content, ..self },
+            _ => Self { content, ..Self::default() },
+        }
     }
 
     fn page(&self, context: &ScreenContext<'_>, lesson: &Lesson, area: Rect) -> Page {
         let area = text_area(area);
         let story = Story { context, lesson, option: self.option, columns: area.width.into() };
-        let unmet = story.unmet(lesson.shown());
-
-        let height = area.height.into();
         let Typeset { story, code, next_lesson } = story.typeset();
-        let mut page =
-            Page { story, code, next_lesson, top: 0, height, pinned: Passage::default() };
-        self.scroll(&mut page, context, lesson);
 
-        let end = page.story.task.end;
-        let is_in_sight = page.top + unmet.lines.len() <= end && end <= page.top + height;
-        if !is_in_sight && !unmet.lines.is_empty() && height >= unmet.lines.len() + TEXT_ROWS_MIN {
-            page.height -= unmet.lines.len();
-            page.pinned = unmet;
-            self.scroll(&mut page, context, lesson);
-        }
-        page
-    }
+        let rows = usize::from(area.height);
+        let pinned = story.question.as_ref().filter(|question| {
+            question.end > story.task.start + rows && question.len() + TEXT_ROWS_MIN <= rows
+        });
+        let (height, is_pinned) = (rows - pinned.map_or(0, Range::len), pinned.is_some());
 
-    /// Finds the first visible line.
-    fn scroll(&self, page: &mut Page, context: &ScreenContext<'_>, lesson: &Lesson) {
-        page.top = page.story.task.start;
-        let RenderedStory { remark, explanation, question, .. } = &page.story;
+        let mut page = Page { top: story.task.start, story, code, next_lesson, height, is_pinned };
         let part = match self.position {
-            Position::FromShell { top, commands } if commands == command_count(context) => {
-                Some(top..top + page.height)
+            Position::Line { top, commands } if commands == command_count(context) => {
+                Some(top..top + height)
             }
-            // The keys go to the prompt, so the story has to scroll by itself.
-            _ if context.front == ScreenName::Prompt => {
-                remark.clone().or_else(|| page.part_for_prompt(context, lesson))
+            Position::Line { top, .. } => {
+                page.top = top.max(page.top);
+                page.story.remark.clone().or_else(|| page.next_part(context, lesson))
             }
-            Position::Line(top) | Position::FromShell { top, .. } => Some(top..top + page.height),
-            Position::Explanation => explanation.clone(),
-            Position::Newest
-                if lesson.is_behind() && page.part_for_prompt(context, lesson).is_some() =>
-            {
-                question.clone().or(explanation.clone())
-            }
-            Position::Newest => remark.clone(),
+            Position::Explanation => page.story.explanation.clone(),
+            Position::Newest => page.story.remark.clone().or(page.next_part(context, lesson)),
         };
 
-        page.top = part
-            .map_or(page.top, |part| page.top_for(&part))
-            .min(page.count().saturating_sub(page.height));
+        let top = part.map_or(page.top, |part| page.top_for(&part));
+        page.top = top.min(page.count().saturating_sub(height));
+        page
     }
 
     /// Returns `None` for actions that do not concern the story.
@@ -211,10 +210,13 @@ impl StoryPane {
         let page = self.page(context, lesson, area);
 
         let top = match action {
+            Action::Answer(option) => {
+                page.story.question.as_ref().and(page.story.options.get(*option))?;
+                return Some(self.answer(lesson, *option));
+            }
             // Enter does the first of these that is possible: answer, read on, leave the step.
-            Action::Enter if let Some(option) = self.option.take() => {
-                self.position = Position::Explanation;
-                return Some(UiCommand::Lesson(lesson.answer_action(option)));
+            Action::Enter if let Some(option) = self.option => {
+                return Some(self.answer(lesson, option));
             }
             Action::Enter if let Some(top) = page.next_top() => top,
             Action::Enter if let Some(next) = ending::next_lesson(context) => {
@@ -224,14 +226,10 @@ impl StoryPane {
             Action::Enter if let Some(next) = lesson.next_action() => {
                 return Some(UiCommand::Lesson(next));
             }
-            Action::Enter if let Some(question) = &page.story.question => {
-                self.position = Position::Line(page.top_for(question));
+            Action::Enter if page.story.question.is_some() => {
                 return Some(UiCommand::ShowMessage(context.text("lesson-choose-first")));
             }
-            Action::Enter if lesson.is_sandbox() => return None,
-            Action::Enter => {
-                return Some(UiCommand::ShowMessage(context.text("lesson-goal-first")));
-            }
+            Action::Enter => return None,
             _ if let Some(top) = self.select(action, &page) => top,
             _ => {
                 let top = scroll::scrolled(page.top, action, page.count(), page.height)?;
@@ -241,70 +239,62 @@ impl StoryPane {
             }
         };
 
-        self.position = match context.front {
-            ScreenName::Prompt => Position::FromShell { top, commands: command_count(context) },
-            _ => Position::Line(top),
-        };
+        self.position = Position::Line { top, commands: command_count(context) };
         Some(UiCommand::Handled)
+    }
+
+    fn answer(&mut self, lesson: &Lesson, option: usize) -> UiCommand {
+        self.option = None;
+        self.position = Position::Explanation;
+        UiCommand::Lesson(lesson.answer_action(option))
     }
 
     /// Moves towards the question or among its options; returns the first visible line.
     fn select(&mut self, action: &Action, page: &Page) -> Option<usize> {
-        page.story.question.as_ref()?;
-        let options = &page.story.options;
-        let option = match (action, self.option) {
-            (Action::Down, None) if let Some(top) = page.next_top() => return Some(top),
+        let question = page.story.question.as_ref()?;
+        let count = page.story.options.len();
+        self.option = Some(match (action, self.option) {
             (Action::Down, None) => 0,
-            (Action::Down, Some(option)) => (option + 1).min(options.len() - 1),
+            (Action::Down, Some(option)) => (option + 1).min(count - 1),
             (Action::Up, Some(option)) => option.checked_sub(1)?,
-            (Action::Select(option), _) => *option,
+            (Action::Select(option), _) if *option < count => *option,
             _ => return None,
-        };
-
-        let top = page.top_for(options.get(option)?);
-        self.option = Some(option);
-        Some(top)
+        });
+        Some(if page.is_pinned { page.top } else { page.top_for(question) })
     }
 
     pub(crate) fn paint(
         &self,
         context: &ScreenContext<'_>,
         area: Rect,
-        focus: pane::Focus,
         buffer: &mut Buffer,
         hits: &mut HitAreas,
     ) {
         let Some(lesson) = context.session().map(podlab_session::Session::lesson) else { return };
         let page = self.refreshed(lesson, area).page(context, lesson, area);
+        let inside = panes::paint_ground(context, area, buffer);
         let rows = text_area(area);
-
-        let inside = pane::frame(
-            buffer,
-            area,
-            context.theme,
-            &story::caption(context, lesson, rows.width.into()),
-            focus,
-        );
         let height = page.height as u16;
-        text::put_lines(buffer, Rect { height, ..rows }, &page.story.lines[page.top..]);
-        let below = Rect { y: rows.y + height, height: rows.height - height, ..rows };
-        text::put_lines(buffer, below, &page.pinned.lines);
-        scroll::bar(buffer, inside, context.theme, page.top, page.count());
 
-        let has_more = if context.is_front {
-            page.next_top().is_some()
-        } else {
-            page.top + page.height < page.story.remark.as_ref().unwrap_or(&page.story.task).end
-        };
-        let instruction = instruction::text(context, lesson, focus == pane::Focus::Here, has_more);
-        let instruction = format!("{} {instruction}", context.theme.symbol(Meaning::Selected));
-        text::put_at(buffer, inside, (1, rows.height), &instruction, context.style(Meaning::Key));
+        page.paint(context, page.shown(), rows, buffer, hits);
+        if let Some(question) = page.story.question.clone().filter(|_| page.is_pinned) {
+            let below = Rect { y: rows.y + height + 1, height: rows.height - height, ..rows };
+            page.paint(context, question, below, buffer, hits);
+        }
 
-        page.add_links(Rect { height, ..rows }, hits);
-        story_links::add(&page.pinned.code, 0, below, hits);
-        if let Some(action) = instruction::action(context, lesson, has_more) {
-            let at = ratatui::layout::Position::new(1, rows.height);
-            hits.add_text(inside, at, text::width(&instruction), Target::Button(action));
+        // Earlier steps are above too, but only the rest of this one is worth a scroll bar.
+        let first = page.story.task.start.min(page.top);
+        let bar = Rect { y: rows.y, height, ..inside };
+        scroll::bar(buffer, bar, context.theme, page.top - first, page.end().saturating_sub(first));
+
+        let has_more = page.next_top().is_some();
+        hits.seen.hides_question = has_more && page.story.question.is_some() && !page.is_pinned;
+        if has_more {
+            let row = Rect { y: rows.y + height, height: 1, ..rows }.intersection(area);
+            let id = if context.is_beside_program() { "story-more-beside" } else { "story-more" };
+            let more = format!("{} {}", context.theme.pick("↓", "v"), context.text(id));
+            text::put_at(buffer, row, (0, 0), &more, context.style(Meaning::Key));
+            hits.add(row, Target::Button(Action::PageDown));
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The tasks of an exam or the pager of an on-call night, and afterwards the report.
 
 use ratatui::buffer::Buffer;
-use ratatui::layout::{Margin, Rect};
+use ratatui::layout::Rect;
 use ratatui::text::Line;
 
 use podlab_engine::Sort;
@@ -10,13 +10,15 @@ use podlab_scenario::{GoalState, Lesson, LessonAction};
 
 use super::confirm::Confirm;
 use super::exam_sheet::Sheet;
+use super::panes::{self, Halves};
 use super::prompt::Prompt;
+use super::topology::Topology;
 use super::ui_command::{ShellCommand, UiCommand};
 use super::{Screen, ScreenName};
 use crate::action::Action;
 use crate::guidance::assessment::{self, Way};
 use crate::guidance::{ending, unmet};
-use crate::hit::HitAreas;
+use crate::hit::{HitAreas, Target};
 use crate::screen_context::ScreenContext;
 use crate::state::active_session::ActiveSession;
 use crate::theme::Meaning;
@@ -29,6 +31,7 @@ pub struct TasksScreen {
     previous_task: usize,
     /// Where the arrows have moved the cursor among the options of a question.
     cursor: Option<OptionCursor>,
+    topology: Topology,
 }
 
 #[derive(Clone, Copy)]
@@ -44,7 +47,7 @@ fn shown_kind(active: &ActiveSession) -> Option<AssessmentKind> {
 }
 
 fn text_area(area: Rect) -> Rect {
-    area.inner(Margin::new(2, 1))
+    Rect { x: area.x + 1, width: area.width.saturating_sub(3), ..pane::below_margin(area) }
 }
 
 fn lines(context: &ScreenContext<'_>, active: &ActiveSession, area: Rect) -> Vec<Line<'static>> {
@@ -196,6 +199,19 @@ impl Screen for TasksScreen {
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let Some(active) = context.active else { return Vec::new() };
+        let Halves { story, side } = panes::halves(context, context.body);
+        let is_for_picture = matches!(
+            action,
+            Action::SelectItem(_) | Action::Menu | Action::Why | Action::Describe | Action::Fault
+        );
+        match action {
+            Action::Focus(_) => return vec![UiCommand::Handled],
+            _ if is_for_picture => {
+                return self.topology.handle(action, context, side.unwrap_or(context.body));
+            }
+            _ => {}
+        }
+
         let kind = shown_kind(active);
         if *action == Action::HandIn && kind.is_some() {
             return vec![confirm_hand_in(context, active.session.lesson())];
@@ -217,8 +233,8 @@ impl Screen for TasksScreen {
             return self.in_exam(action, active);
         }
 
-        let count = lines(context, active, context.body).len();
-        let height = text_area(context.body).height.into();
+        let count = lines(context, active, story).len();
+        let height = text_area(story).height.into();
         let Some(top) = scroll::scrolled(self.top, action, count, height) else {
             return Vec::new();
         };
@@ -234,8 +250,15 @@ impl Screen for TasksScreen {
         hits: &mut HitAreas,
     ) {
         let Some(active) = context.active else { return };
-        let inside =
-            pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
+        let Halves { story: area, side } = panes::halves(context, area);
+        if let Some(side) = side {
+            hits.add(side, Target::Pane);
+            let focus = pane::Focus::here_if(self.topology.has_choice());
+            self.topology.paint_in(context, side, focus, buffer, hits);
+        }
+
+        hits.add(area, Target::Pane);
+        let inside = pane::below_margin(panes::paint_ground(context, area, buffer));
         let text_area = text_area(area);
         let last_top = |count: usize| self.top.min(count.saturating_sub(inside.height.into()));
 

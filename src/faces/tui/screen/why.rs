@@ -1,4 +1,5 @@
-//! Shows the [answer](crate::why) of *why*, and lets the learner open its links and commands.
+//! Shows the [answer](crate::why) of *why* in the place of the story, and marks the objects that
+//! it names in the picture. Numbers unfold its sections, and its links and commands can be opened.
 
 use std::cell::RefCell;
 
@@ -9,18 +10,22 @@ use ratatui::text::Line;
 use podlab_explain::diagnosis::Subject;
 use podlab_explain::why::why;
 use podlab_model::ObjectKey;
+use podlab_scenario::LessonAction;
 
 use super::prompt::Prompt;
+use super::story_pane::text_area;
 use super::ui_command::{TimeCommand, UiCommand};
-use super::{Screen, ScreenName, object_actions};
+use super::{Screen, ScreenName, object_actions, panes};
 use crate::action::Action;
 use crate::hit::{self, HitAreas};
+use crate::matrix::palette;
 use crate::screen_context::ScreenContext;
+use crate::state::preferences::Keyboard;
 use crate::theme::Meaning;
 use crate::typeset::line_wrap;
 use crate::typeset::shell_wrap::ShellWrap;
 use crate::why::{Answer, Mark, Reader, Row};
-use crate::widget::{pane, scroll, text};
+use crate::widget::{scroll, text};
 
 /// A trial handles this many signals between two frames: a few milliseconds of work.
 const SIGNALS_PER_FRAME: u64 = 800;
@@ -32,6 +37,25 @@ pub struct WhyScreen {
     top: usize,
     /// The index among the links and commands.
     selected: Option<usize>,
+    /// The title of the section that is unfolded. At first that is the one about the source.
+    unfolded: Unfolded,
+    /// Whether a fix has been shown, which costs a hint once.
+    has_paid: bool,
+}
+
+#[derive(PartialEq)]
+enum Unfolded {
+    Source,
+    Section(String),
+    Nothing,
+}
+
+struct Section {
+    title: String,
+    /// The line of its heading.
+    line: usize,
+    is_unfolded: bool,
+    costs_hint: bool,
 }
 
 /// The lines of an answer, and what can be selected in them.
@@ -39,6 +63,8 @@ pub struct WhyScreen {
 struct Page {
     lines: Vec<Line<'static>>,
     targets: Vec<Target>,
+    /// Those that fold.
+    sections: Vec<Section>,
 }
 
 struct Target {
@@ -58,10 +84,11 @@ impl WhyScreen {
     }
 
     fn about(subject: Subject) -> Self {
-        Self { subject, answer: RefCell::new(None), top: 0, selected: None }
+        let (answer, unfolded) = (RefCell::new(None), Unfolded::Source);
+        Self { subject, answer, top: 0, selected: None, unfolded, has_paid: false }
     }
 
-    pub(super) fn open(subject: Subject) -> Vec<UiCommand> {
+    pub(crate) fn open(subject: Subject) -> Vec<UiCommand> {
         vec![UiCommand::Open(Box::new(Self::about(subject)))]
     }
 
@@ -75,10 +102,20 @@ impl WhyScreen {
 
     fn page(&self, context: &ScreenContext<'_>, inside: Rect) -> Page {
         let Some(reader) = Reader::of(context) else { return Page::default() };
-        let columns = usize::from(inside.width).saturating_sub(2);
+        let columns = usize::from(inside.width);
+        // A script has no number to unfold with.
+        let folds = context.preferences().keyboard != Keyboard::Script;
 
-        let mut page = Page::default();
+        let mut page = Page { lines: self.heading(context, columns), ..Page::default() };
         for row in self.with_answer(&reader, |answer| answer.rows(&reader)) {
+            if let (Row::Heading(title), true) = (&row, folds) {
+                self.add_section(context, title, columns, &mut page);
+                continue;
+            }
+            if page.sections.last().is_some_and(|section| !section.is_unfolded) {
+                continue;
+            }
+
             let is_selected = self.selected == Some(page.targets.len());
             let first = page.lines.len();
             page.lines.extend(lines(context, &row, is_selected, columns));
@@ -91,6 +128,85 @@ impl WhyScreen {
             page.targets.push(Target { lines: first..page.lines.len(), what });
         }
         page
+    }
+
+    fn heading(&self, context: &ScreenContext<'_>, columns: usize) -> Vec<Line<'static>> {
+        let head = format!("{} ", context.text("why-label"));
+        hanging(context, (&head, Meaning::Key), (&self.subject.to_string(), Meaning::Text), columns)
+    }
+
+    fn add_section(
+        &self,
+        context: &ScreenContext<'_>,
+        title: &str,
+        columns: usize,
+        page: &mut Page,
+    ) {
+        let is_unfolded = match &self.unfolded {
+            Unfolded::Source => title == context.text("why-source"),
+            Unfolded::Section(unfolded) => title == unfolded,
+            Unfolded::Nothing => false,
+        };
+        let lesson = context.session().map(|session| session.lesson());
+        let has_hints = lesson.is_some_and(|it| !it.is_behind() && it.hints_left() > 0);
+        let is_fix = ["why-remedies", "why-if"].iter().any(|id| title == context.text(id));
+        let costs_hint = is_fix && has_hints && !self.has_paid;
+
+        if page.sections.last().is_none_or(|last| last.is_unfolded) {
+            page.lines.push(Line::default());
+        }
+        let theme = context.theme;
+        let arrow = if is_unfolded { theme.pick("▾", "v") } else { theme.pick("▸", ">") };
+        let head = format!("{} {arrow} ", page.sections.len() + 1);
+        let words = match costs_hint {
+            true => context.sentence("why-costs-hint", &[("title", title)]),
+            false => title.to_owned(),
+        };
+
+        let line = page.lines.len();
+        let meaning = if is_unfolded { Meaning::Accent } else { Meaning::Text };
+        page.lines.extend(hanging(context, (&head, Meaning::Key), (&words, meaning), columns));
+        page.sections.push(Section { title: title.to_owned(), line, is_unfolded, costs_hint });
+    }
+
+    /// One section is unfolded at a time, and is scrolled into view.
+    fn toggle(
+        &mut self,
+        index: usize,
+        context: &ScreenContext<'_>,
+        inside: Rect,
+    ) -> Vec<UiCommand> {
+        let page = self.page(context, inside);
+        let Some(section) = page.sections.get(index) else { return Vec::new() };
+        self.selected = None;
+        self.has_paid |= section.costs_hint;
+        self.unfolded = match section.is_unfolded {
+            true => Unfolded::Nothing,
+            false => Unfolded::Section(section.title.clone()),
+        };
+
+        let after = self.page(context, inside);
+        let end = after.sections.get(index + 1).map_or(after.lines.len(), |next| next.line);
+        self.top = end.saturating_sub(inside.height.into()).min(after.sections[index].line);
+        vec![match section.costs_hint {
+            true => UiCommand::Lesson(LessonAction::Hint),
+            false => UiCommand::Handled,
+        }]
+    }
+
+    /// Marks the subject and the steps to its cause, where the picture beside it has them.
+    fn mark_in_picture(&self, context: &ScreenContext<'_>, buffer: &mut Buffer, hits: &HitAreas) {
+        let answer = self.answer.borrow();
+        let links = answer.iter().flat_map(|answer| &answer.diagnosis.links);
+        let named: Vec<&ObjectKey> = links.filter_map(|link| link.subject.key()).collect();
+
+        for key in named {
+            let Some((_, area)) = hits.items().find(|(item, _)| item.key().as_ref() == Some(key))
+            else {
+                continue;
+            };
+            buffer.set_style(Rect { height: 1, ..area }, palette::selection(context.theme));
+        }
     }
 
     /// Selects the next link or command, and after the last one none.
@@ -148,15 +264,16 @@ fn lines(
     };
 
     match row {
-        // The frame has the name already.
-        Row::Title { status, .. } if status.is_empty() => Vec::new(),
-        Row::Title { subject, status, meaning } => {
-            let symbol = format!("{} ", theme.symbol(*meaning));
-            let pieces = [(symbol, *meaning), (subject.clone(), Meaning::Accent)];
-            vec![context.spans([&pieces[..], &[(format!("  {status}"), *meaning)]].concat())]
+        // The heading has the name already.
+        Row::Title { status, .. } if status.is_empty() => vec![Line::default()],
+        Row::Title { status, meaning, .. } => {
+            vec![
+                context.line(format!("{} {status}", theme.symbol(*meaning)), *meaning),
+                Line::default(),
+            ]
         }
-        Row::Heading(title) => vec![Line::default(), context.line(title, Meaning::Accent)],
-        Row::Paragraph(text, meaning) => hang("", text, *meaning),
+        Row::Heading(title) => [vec![Line::default()], hang("", title, Meaning::Accent)].concat(),
+        Row::Paragraph(text, _) => hang("", text, Meaning::Text),
         Row::Item(text, meaning) => hang(theme.pick("• ", "* "), text, *meaning),
         Row::Detail(text, meaning) => hang("  ", text, *meaning),
         Row::Root(text) => hang(theme.pick("● ", "o "), text, Meaning::Warning),
@@ -169,7 +286,8 @@ fn lines(
                 Mark::Repetition => theme.pick("⋮", ":"),
                 Mark::Signal => theme.pick("↯", "!"),
             };
-            hang(&format!("{mark} {clock:>10}  "), text, Meaning::Text)
+            let head = context.line(format!("{mark} {clock}"), Meaning::Muted);
+            [vec![head], hang("  ", text, Meaning::Text)].concat()
         }
     }
 }
@@ -253,7 +371,7 @@ impl Screen for WhyScreen {
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let Some(reader) = Reader::of(context) else { return Vec::new() };
-        let inside = pane::inside(context.body);
+        let inside = text_area(context.body);
         let height = usize::from(inside.height);
         let page = self.page(context, inside);
 
@@ -265,6 +383,7 @@ impl Screen for WhyScreen {
         let is_present = context.session().is_some_and(|session| !session.is_in_the_past());
         let selected = self.selected.and_then(|index| page.targets.get(index));
         match (action, selected) {
+            (Action::Answer(index), _) => self.toggle(*index, context, inside),
             (Action::Rewind, _) if is_present => self.look_at_beginning(&reader),
             (Action::Cycle, _) | (Action::Enter, None) => {
                 self.select_next(&page, height);
@@ -296,17 +415,30 @@ impl Screen for WhyScreen {
         buffer: &mut Buffer,
         hits: &mut HitAreas,
     ) {
-        let inside = pane::popup(buffer, area, context.theme, &self.title(context));
-        let Page { lines, targets } = self.page(context, inside);
+        let inside = panes::paint_ground(context, area, buffer);
+        let available = text_area(area);
+        let Page { lines, targets, sections } = self.page(context, available);
 
-        let top = self.top.min(lines.len().saturating_sub(usize::from(inside.height)));
-        let available = Rect { x: inside.x + 1, width: inside.width.saturating_sub(2), ..inside };
+        let height = usize::from(available.height);
+        let top = self.top.min(lines.len().saturating_sub(height));
         text::put_lines(buffer, available, &lines[top..]);
-        scroll::bar(buffer, inside, context.theme, top, lines.len());
+        let bar = Rect { y: available.y, height: available.height, ..inside };
+        scroll::bar(buffer, bar, context.theme, top, lines.len());
+        if top + height < lines.len() {
+            let row = Rect { y: available.bottom(), height: 1, ..available }.intersection(area);
+            let more =
+                format!("{} {}", context.theme.pick("↓", "v"), context.text("story-more-beside"));
+            text::put_at(buffer, row, (0, 0), &more, context.style(Meaning::Key));
+            hits.add(row, hit::Target::Button(Action::PageDown));
+        }
 
+        self.mark_in_picture(context, buffer, hits);
+        hits.seen.why_sections = Some(sections.len());
         for (row, line) in available.rows().zip(top..) {
             if let Some(index) = targets.iter().position(|target| target.lines.contains(&line)) {
                 hits.add(row, hit::Target::Row { index, opens: true });
+            } else if let Some(index) = sections.iter().position(|section| section.line == line) {
+                hits.add(row, hit::Target::Button(Action::Answer(index)));
             }
         }
     }

@@ -1,6 +1,5 @@
 //! What the words of a command tell about it, as far as the app needs to know.
 
-use podlab_scenario::script::has_word;
 pub(crate) use podlab_scenario::script::is_endless;
 
 /// The names under which kubectl is called. The shell also takes its verbs without any.
@@ -21,12 +20,6 @@ pub(crate) fn rest<'c>(command: &'c str, typed: &str) -> Option<&'c str> {
         .strip_prefix(typed)
         .or_else(|| command.strip_prefix(KUBECTL[0])?.strip_prefix(without_kubectl(typed)));
     rest.filter(|rest| !rest.is_empty())
-}
-
-/// Whether the last lines of its output matter most, as the events of `describe` do.
-pub(crate) fn has_news_at_end(line: &str) -> bool {
-    let words = ["describe", "logs", "events", "tail", "journalctl", "dmesg", "history"];
-    has_word(line, &words) && !has_word(line, &["--help", "-h", "help", "explain"])
 }
 
 #[cfg(test)]

@@ -15,5 +15,5 @@ pub(crate) mod pod_changes;
 pub mod preferences;
 pub(crate) mod preview;
 pub(crate) mod reading;
-mod terminals;
+pub(crate) mod terminals;
 pub(crate) mod tour;

@@ -1,4 +1,5 @@
-//! How the learner wants the screen: the sizes of the panes, and whether things may move.
+//! How the learner wants the screen: the sizes of the panes, who gets the keys, and whether things
+//! may move.
 
 use ratatui::layout::Rect;
 
@@ -11,40 +12,63 @@ pub enum Motion {
     Reduced,
 }
 
+/// Who gets the keys in a session.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Keyboard {
+    /// The view, until `;` gives them to the shell and esc takes them back. `podlab shot --keys`
+    /// and the library mean this.
+    Script,
+    /// The shell, or a screen that keeps the keyboard.
+    Shell,
+    /// The key sheet.
+    Sheet,
+}
+
 /// They last until the app ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Preferences {
     pub(crate) motion: Motion,
-    /// The story's share of the width, in thousandths.
-    story_share: u32,
-    /// The shell's share of the height, in thousandths.
+    pub(crate) keyboard: Keyboard,
+    /// The story's share of the width, in thousandths, once its edge has been dragged.
+    story_share: Option<u32>,
+    /// The shell's share of the terminal's height, in thousandths.
     shell_share: u32,
 }
 
 impl Default for Preferences {
     fn default() -> Self {
-        Self { motion: Motion::Full, story_share: 460, shell_share: 550 }
+        Self {
+            motion: Motion::Full,
+            keyboard: Keyboard::Script,
+            story_share: None,
+            shell_share: 300,
+        }
     }
 }
 
 impl Preferences {
-    /// The areas of the story and of what is beside it.
-    pub(crate) fn halves(self, area: Rect) -> (Rect, Rect) {
-        let story = Rect { width: part(area.width, self.story_share), ..area };
-        (story, Rect { x: story.right(), width: area.width - story.width, ..area })
+    /// A third, but neither too narrow for a command nor too wide to read.
+    pub(crate) fn story_columns(self, area: Rect) -> u16 {
+        let usual = || (area.width / 3).clamp(28, 64).min(area.width);
+        self.story_share.map_or_else(usual, |share| part(area.width, share))
     }
 
-    pub(crate) fn shell_rows(self, body: Rect) -> u16 {
-        part(body.height, self.shell_share)
+    /// The tasks of an exam need more.
+    pub(crate) fn sheet_columns(self, area: Rect) -> u16 {
+        part(area.width, self.story_share.unwrap_or(500))
+    }
+
+    pub(crate) fn shell_rows(self, terminal: Rect) -> u16 {
+        part(terminal.height, self.shell_share)
     }
 
     /// Neither half can be dragged out of use.
     pub(crate) fn set_story_width(&mut self, columns: u16, body: Rect) {
-        self.story_share = share(columns, body.width).clamp(250, 700);
+        self.story_share = Some(share(columns, body.width).clamp(250, 620));
     }
 
-    pub(crate) fn set_shell_height(&mut self, rows: u16, body: Rect) {
-        self.shell_share = share(rows, body.height).min(850);
+    pub(crate) fn set_shell_height(&mut self, rows: u16, terminal: Rect) {
+        self.shell_share = share(rows, terminal.height).min(750);
     }
 }
 

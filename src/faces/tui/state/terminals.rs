@@ -6,7 +6,7 @@ use podlab_terminal::{Command, Terminal};
 
 use super::active_session::ActiveSession;
 
-/// What the app remembers of the pane while it is closed.
+/// What the app remembers of the pane while it does not have the keyboard.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct ShellPane {
     /// The terminal that was chosen last. It may have been closed since.
@@ -29,6 +29,12 @@ impl ShellPane {
             return;
         }
     }
+}
+
+/// Whether an editor or a pager runs. The tables of `watch` need the columns of the usual pane.
+pub(crate) fn needs_rows(terminal: &Terminal) -> bool {
+    let is_watch = terminal.running().is_some_and(|command| command.line.starts_with("watch "));
+    terminal.is_full_screen() && !is_watch
 }
 
 /// All of these look at the viewed instant.

@@ -18,14 +18,18 @@ use crate::state::lesson_list::LessonList;
 use crate::theme::{Colours, Glyphs, Theme};
 
 mod activity;
+mod every_step;
 mod exam;
 mod first_hour;
 mod fit;
 mod goals;
 mod hall;
 mod home;
+mod keyboard;
+mod learner;
 mod markdown;
 mod message;
+mod mock_ups;
 mod mouse;
 mod newcomer;
 mod node_shell;
@@ -316,7 +320,9 @@ fn every_text_that_is_asked_for_exists() {
             "\"etcd-",
             "\"trace-",
             "\"time-",
-            "\"health-",
+            "\"task-",
+            "\"story-",
+            "\"help-",
             "\"lesson-",
             "\"sign-",
             "\"plain-",

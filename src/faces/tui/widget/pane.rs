@@ -107,6 +107,12 @@ pub fn placeholder(buffer: &mut Buffer, inside: Rect, theme: Theme, message: &st
     }
 }
 
+/// A pane without a frame leaves its first row blank, if it has many.
+pub(crate) fn below_margin(area: Rect) -> Rect {
+    let margin = u16::from(area.height >= 20);
+    Rect { y: area.y + margin, height: area.height - margin, ..area }
+}
+
 /// The area inside a frame, without drawing it.
 #[must_use]
 pub fn inside(area: Rect) -> Rect {

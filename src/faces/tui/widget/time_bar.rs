@@ -2,10 +2,10 @@
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
-use ratatui::style::{Modifier, Style};
-use ratatui::text::{Line, Span};
+use ratatui::style::Style;
 
 use podlab_engine::{SimDuration, SimTime};
+use podlab_scenario::GoalState;
 use podlab_session::Session;
 
 use super::text;
@@ -17,16 +17,59 @@ use crate::screen_context::{ScreenContext, minutes_and_seconds};
 use crate::theme::Meaning;
 
 /// The smallest width of the time line.
-const TRACK_MIN: u16 = 12;
+const TRACK_MIN: u16 = 8;
+/// The width of the clock and the line together, where there is room.
+pub(crate) const WIDTH_MAX: u16 = 38;
 
+/// The line is left out where there is no room for it.
 pub(crate) fn paint(
     context: &ScreenContext<'_>,
     area: Rect,
     buffer: &mut Buffer,
     hits: &mut HitAreas,
 ) {
-    let (Some(active), Some(session)) = (context.active, context.session()) else { return };
+    let Some(session) = context.session() else { return };
     buffer.set_style(area, context.style(Meaning::Bar));
+
+    let parts = parts(context);
+    let needed = least_width(context) as u16;
+    let track = area.width.saturating_sub(needed + 1);
+    let mut x = if track >= TRACK_MIN { 0 } else { area.width.saturating_sub(needed) };
+    for (words, style, action) in parts {
+        text::put_at(buffer, area, (x, 0), &words, style);
+        if let Some(action) = action {
+            hits.add_text(
+                area,
+                Position::new(x, 0),
+                text::width(&words),
+                Target::AppButton(action),
+            );
+        }
+        x += text::width(&words) as u16;
+    }
+
+    if track >= TRACK_MIN {
+        let track = Rect { x: area.x + x, width: track, ..area };
+        draw_track(context, session, track, buffer);
+        hits.add(track, Target::Time);
+    }
+}
+
+pub(crate) fn least_width(context: &ScreenContext<'_>) -> usize {
+    parts(context).iter().map(|(words, ..)| text::width(words)).sum()
+}
+
+/// The branch of a fork, the state and the clock, and the speed; each with what a click does.
+fn parts(context: &ScreenContext<'_>) -> Vec<(String, Style, Option<Action>)> {
+    let Some(active) = context.active else { return Vec::new() };
+    let session = &active.session;
+    let mut parts = Vec::new();
+
+    if active.other.is_some() {
+        let name = if active.is_fork { "B" } else { "A" };
+        let branch = format!(" {} {name} ", context.text("time-future"));
+        parts.push((branch, context.style(Meaning::Key), Some(Action::Fork)));
+    }
 
     // A followed session is paused here, but shows another client's present.
     let is_live =
@@ -36,40 +79,14 @@ pub(crate) fn paint(
     } else {
         state(context, session)
     };
+    let word = if active.is_running() { String::new() } else { context.text(word) + " " };
+    parts.push((format!(" {symbol} {word}"), context.style(meaning), Some(Action::TogglePause)));
 
-    let mut line = Line::from(vec![
-        Span::styled(format!(" {symbol} "), context.style(meaning)),
-        Span::styled(context.text(word), context.style(meaning)),
-        Span::styled(
-            format!("  {}", context.session_clock(session.now())),
-            Style::new().add_modifier(Modifier::BOLD),
-        ),
-    ]);
-    let speed = format!("  {}  ", speed(context, session));
-    let at = Position::new(line.width() as u16, 0);
-    hits.add_text(area, Position::ORIGIN, line.width(), Target::AppButton(Action::TogglePause));
-    hits.add_text(area, at, text::width(&speed), Target::AppButton(Action::Speeds));
-    line.push_span(Span::styled(speed, context.style(Meaning::Muted)));
-
-    if active.other.is_some() {
-        let name = if active.is_fork { "B" } else { "A" };
-        line.push_span(Span::styled(
-            format!("{} {name}  ", context.text("time-future")),
-            context.style(Meaning::Key),
-        ));
-    }
-    text::put(buffer, area, 0, &line);
-
-    let used = line.width() as u16;
-    let tail = format!(" {} ", context.session_clock(session.present()));
-    let tail_width = text::width(&tail) as u16;
-    let available = area.width.saturating_sub(used + tail_width);
-    if available >= TRACK_MIN {
-        let track = Rect { x: area.x + used, width: available, ..area };
-        draw_track(context, session, track, buffer);
-        hits.add(track, Target::Time);
-        text::put_at(buffer, area, (used + available, 0), &tail, context.style(Meaning::Muted));
-    }
+    let clock = minutes_and_seconds(session.now().since(session.arrived_at()));
+    parts.push((format!("{clock} "), context.theme.strong(), Some(Action::TogglePause)));
+    let speed = format!("{} ", speed(context, session));
+    parts.push((speed, context.style(Meaning::Muted), Some(Action::Speeds)));
+    parts
 }
 
 /// The clock, the speed and the line, for a cluster that is only watched.
@@ -132,12 +149,13 @@ pub(crate) fn instant_at(column: u16, session: &Session, track: Rect) -> SimTime
 
 fn draw_track(context: &ScreenContext<'_>, session: &Session, track: Rect, buffer: &mut Buffer) {
     let theme = context.theme;
+    let is_assessment = session.lesson().assessment().is_some();
     let now = column_of(session.now(), session, track.width);
     for x in 0..track.width {
         let (symbol, meaning) = if x <= now {
-            (theme.pick("━", "="), Meaning::Accent)
+            (theme.pick("─", "-"), Meaning::Muted)
         } else {
-            (theme.pick("─", "-"), Meaning::Frame)
+            (theme.pick("┄", "."), Meaning::Frame)
         };
         text::put_at(buffer, track, (x, 0), symbol, theme.style(meaning));
     }
@@ -145,11 +163,17 @@ fn draw_track(context: &ScreenContext<'_>, session: &Session, track: Rect, buffe
     // Later marks cover earlier ones in the same column.
     for at in session.learner_actions().filter(|at| *at >= session.arrived_at()) {
         let x = column_of(at, session, track.width);
-        text::put_at(buffer, track, (x, 0), theme.pick("╋", "+"), theme.style(Meaning::Key));
+        text::put_at(buffer, track, (x, 0), theme.pick("◆", "^"), theme.style(Meaning::Key));
+    }
+    for (.., state) in session.present_lesson().goals().filter(|_| !is_assessment) {
+        if let GoalState::Reached { at } = state {
+            let (x, check) = (column_of(*at, session, track.width), theme.symbol(Meaning::Good));
+            text::put_at(buffer, track, (x, 0), check, theme.style(Meaning::Good));
+        }
     }
     for (at, _) in session.bookmarks() {
         let x = column_of(*at, session, track.width);
-        text::put_at(buffer, track, (x, 0), theme.pick("◆", "o"), theme.style(Meaning::Key));
+        text::put_at(buffer, track, (x, 0), theme.pick("⚑", "!"), theme.style(Meaning::Busy));
     }
-    text::put_at(buffer, track, (now, 0), theme.pick("●", "O"), theme.style(Meaning::Accent));
+    text::put_at(buffer, track, (now, 0), theme.pick("●", "*"), theme.strong());
 }

@@ -53,12 +53,12 @@ impl HallScreen {
         &self,
         context: &ScreenContext<'_>,
         area: Rect,
-        focus: pane::Focus,
+        _focus: pane::Focus,
         buffer: &mut Buffer,
         hits: &mut HitAreas,
     ) {
         let Some(hall) = context.hall() else { return };
-        let inside = pane::frame(buffer, area, context.theme, &context.text("view-hall"), focus);
+        let inside = pane::below_margin(area);
 
         let readings = Readings::new(context, hall);
         let middle = floor_area(inside);
@@ -72,8 +72,8 @@ impl HallScreen {
         }
 
         let mut header = vec![summary::servers(context, hall), summary::nodes(context, &readings)];
-        // In a lesson, tab goes to the other half, so the layers cannot be switched there.
-        if area.width == context.body.width && context.front != ScreenName::Lesson {
+        // In a lesson, tab goes to the next view, so the layers cannot be switched there.
+        if area == context.body && context.front != ScreenName::Lesson {
             header.insert(0, self.layer.tabs(context));
             hits.add(Rect { height: 1, ..inside }, Target::Button(Action::Cycle));
         }

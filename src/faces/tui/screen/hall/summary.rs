@@ -1,7 +1,5 @@
 //! One-line summaries of the hall and of a rack.
 
-use ratatui::buffer::Buffer;
-use ratatui::layout::Rect;
 use ratatui::text::Line;
 
 use podlab_model::core::Node;
@@ -10,7 +8,6 @@ use podlab_session::hall::{Hall, Part, Rack, ServerState, Unit};
 use super::layer::{Readings, is_ready, state_meaning};
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use crate::widget::text;
 
 fn line(
     context: &ScreenContext<'_>,
@@ -96,21 +93,4 @@ pub(super) fn repairs(context: &ScreenContext<'_>, hall: &Hall) -> Line<'static>
         ("disks", queue.spares(Part::Disk).into()),
     ];
     line(context, [(context.locale.with("hall-repairs", &values), Meaning::Muted)])
-}
-
-/// Draws the counts into the lower edge of the frame at `area`, for screens without space for the
-/// racks.
-pub(crate) fn draw_strip(
-    context: &ScreenContext<'_>,
-    hall: &Hall,
-    area: Rect,
-    buffer: &mut Buffer,
-) {
-    let mut strip = servers(context, hall);
-    let nodes = nodes(context, &Readings::new(context, hall));
-    let edge = Rect { x: area.x + 2, width: area.width.saturating_sub(4), ..area };
-    // The label of the nodes gives way to their counts.
-    let is_tight = strip.width() + nodes.width() > usize::from(edge.width);
-    strip.spans.extend(nodes.spans.into_iter().skip(usize::from(is_tight)));
-    text::put(buffer, edge, area.height.saturating_sub(1), &strip);
 }

@@ -10,6 +10,7 @@ use podlab_scenario::pages::Pages;
 use podlab_scenario::{Lesson, LessonAction};
 use ratatui::layout::Rect;
 
+use super::ScreenName;
 use super::story_pane::text_area;
 use super::ui_command::UiCommand;
 use crate::action::Action;
@@ -23,7 +24,6 @@ use sheet::{Placed, Role, Sheet};
 pub(super) struct PageView<'v> {
     context: &'v ScreenContext<'v>,
     lesson: &'v Lesson,
-    pages: &'v Pages,
     reading: &'v Reading,
     sheet: Sheet,
     top: usize,
@@ -53,7 +53,7 @@ impl<'v> PageView<'v> {
         let area = text_area(area);
         let sheet = Sheet::new(context, lesson, pages, reading, area.width.into());
         let height = usize::from(area.height).max(1);
-        let mut view = Self { context, lesson, pages, reading, sheet, top: 0, height };
+        let mut view = Self { context, lesson, reading, sheet, top: 0, height };
         view.top = view.wanted_top().min(view.last_top());
         Some(view)
     }
@@ -132,6 +132,11 @@ impl<'v> PageView<'v> {
 
         let command = match action {
             Action::Enter => match self.next() {
+                Next::Choose(placed @ Placed { item: Item::Part(part), .. })
+                    if self.only_offers(placed) =>
+                {
+                    PageCommand::Offer(*part)
+                }
                 Next::Choose(placed) => PageCommand::Choose(placed.item),
                 Next::ReadOn(top) => place(top, None),
                 Next::TurnForward => PageCommand::Turn(page + 1),
@@ -160,6 +165,11 @@ impl<'v> PageView<'v> {
             }
         };
         Some(UiCommand::Page(command))
+    }
+
+    /// At the prompt, enter only types a command. One enter too many must not run it.
+    fn only_offers(&self, placed: &Placed) -> bool {
+        placed.role == Role::Run && self.context.front == ScreenName::Prompt
     }
 
     /// It is only selected, since `h` may turn out to be the first letter of `helm`.

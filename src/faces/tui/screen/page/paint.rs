@@ -1,40 +1,29 @@
-//! Draws a page: its caption, its text with the marks beside it, and what to do now.
+//! Draws a page: its text with the marks beside it, and what to do now.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
-use podlab_scenario::GoalState;
 use podlab_scenario::pages::CheckState;
 
 use super::sheet::{Placed, Role};
 use super::{Next, PageView};
-use crate::action::{Action, Half};
+use crate::action::Action;
 use crate::guidance::instruction::is_at_own_pace;
 use crate::guidance::pages;
 use crate::guidance::story_code::is_inline_command;
 use crate::hit::{HitAreas, Target};
-use crate::screen::ScreenName;
+use crate::screen::panes;
 use crate::screen::story_pane::text_area;
 use crate::state::reading::Item;
 use crate::theme::Meaning;
 use crate::typeset::passage::Place;
-use crate::widget::{pane, scroll, text};
-
-/// With more checks than this, the caption has no symbol for each.
-const SYMBOLS_MAX: usize = 8;
+use crate::widget::{scroll, text};
 
 impl PageView<'_> {
-    pub(in crate::screen) fn paint(
-        &self,
-        area: Rect,
-        focus: pane::Focus,
-        buffer: &mut Buffer,
-        hits: &mut HitAreas,
-    ) {
+    pub(in crate::screen) fn paint(&self, area: Rect, buffer: &mut Buffer, hits: &mut HitAreas) {
         let context = self.context;
         let rows = text_area(area);
-        let caption = text::cut(&self.caption(), rows.width.into(), context.theme.ellipsis());
-        let inside = pane::frame(buffer, area, context.theme, &caption, focus);
+        let inside = Rect { y: rows.y, ..panes::paint_ground(context, area, buffer) };
 
         let lines = &self.sheet.text.lines;
         text::put_lines(buffer, rows, &lines[self.top..]);
@@ -48,33 +37,14 @@ impl PageView<'_> {
         self.paint_items(inside, rows, buffer);
         self.add_targets(rows, hits);
 
-        let (instruction, meaning) = self.instruction(focus == pane::Focus::Here);
+        let (instruction, meaning) = self.instruction();
         let symbol = if meaning == Meaning::Key { Meaning::Selected } else { meaning };
         let instruction = format!("{} {instruction}", context.theme.symbol(symbol));
         let instruction = text::cut(&instruction, rows.width.into(), context.theme.ellipsis());
         text::put_at(buffer, inside, (1, rows.height), &instruction, context.style(meaning));
 
-        let action = if context.is_front { Action::Enter } else { Action::Focus(Half::Story) };
         let at = Position::new(1, rows.height);
-        hits.add_text(inside, at, text::width(&instruction), Target::Button(action));
-    }
-
-    fn caption(&self) -> String {
-        let theme = self.context.theme;
-        let symbols = self.lesson.goals().map(|(step, _, state)| match state {
-            GoalState::Reached { .. } => theme.symbol(Meaning::Good),
-            _ if self.lesson.is_skipped(step) => theme.symbol(Meaning::Warning),
-            _ => theme.pick("○", "o"),
-        });
-        let mut symbols: Vec<&str> = symbols.collect();
-        if symbols.len() > SYMBOLS_MAX {
-            symbols.clear();
-        }
-
-        let page = self.reading.page;
-        let name = pages::name(self.context, self.pages, page);
-        let parts = [name, symbols.join(" "), self.pages.get(page).title.clone()];
-        parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("  ")
+        hits.add_text(inside, at, text::width(&instruction), Target::Button(Action::Enter));
     }
 
     /// The cells of a place, if it is in sight.
@@ -137,23 +107,19 @@ impl PageView<'_> {
         }
     }
 
-    fn instruction(&self, has_focus: bool) -> (String, Meaning) {
+    fn instruction(&self) -> (String, Meaning) {
         let context = self.context;
         let next = self.next();
 
         // One may read while the scenario is set up.
-        let is_reading = context.is_front && matches!(next, Next::ReadOn(_) | Next::TurnForward);
+        let is_reading = matches!(next, Next::ReadOn(_) | Next::TurnForward);
         if let Some(waiting) = self.waiting().filter(|_| !is_reading) {
             return (waiting, Meaning::Busy);
         }
 
-        let id = match context.front {
-            _ if context.is_beside_program() => "lesson-do-scroll",
-            ScreenName::Prompt if self.lesson.is_behind() => "pages-do-passed-shell",
-            ScreenName::Prompt if self.next_command().is_some() => "pages-do-offer",
-            ScreenName::Prompt if self.lesson.awaits_check() => "pages-do-check-shell",
-            _ if !context.is_front => "lesson-do-esc",
-            _ if !has_focus => "lesson-do-tab",
+        let id = match next {
+            _ if context.is_beside_program() => "story-more-beside",
+            Next::Choose(placed) if self.only_offers(placed) => "pages-do-offer",
             _ => self.what_enter_does(&next),
         };
         (context.text(id), Meaning::Key)
@@ -169,7 +135,7 @@ impl PageView<'_> {
                 Role::Button if placed.item == Item::Skip => "pages-do-skip",
                 Role::Button => "pages-do-check",
             },
-            Next::ReadOn(_) => "lesson-do-read-on",
+            Next::ReadOn(_) => "story-more",
             Next::TurnForward => "pages-do-forward",
             Next::Check | Next::WaitForCheck => "pages-do-check",
             Next::Step(_) if self.lesson.is_behind() => "pages-do-passed",

@@ -1,26 +1,25 @@
-//! Paints the shell's pane: the frame with the tabs, the terminal, and what the app adds to it.
+//! Paints the shell's pane: its tabs, the terminal, and what the app adds to it.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
+use ratatui::style::Style;
 use ratatui::text::{Line, Span};
 use ratatui::widgets::{Clear, Widget};
 
 use podlab_terminal::Terminal;
 
-use super::page::{Anchor, Page, Row};
-use super::{FRAMED_ROWS_MIN, inside, suggestion};
+use super::page::{Anchor, Hidden, Page, Row};
+use super::{inside, suggestion};
 use crate::action::Action;
 use crate::event::{KeyCode, KeyEvent, KeyModifiers};
 use crate::guidance::waits;
-use crate::hit::{Border, HitAreas, Target};
+use crate::hit::{HitAreas, Target};
 use crate::screen_context::ScreenContext;
 use crate::state::active_session::ActiveSession;
 use crate::state::command_line;
-use crate::theme::Meaning;
-use crate::widget::{pane, scroll, text};
+use crate::theme::{Meaning, Surface};
+use crate::widget::{scroll, text};
 
-/// The column of the pane at which its caption begins.
-const CAPTION_COLUMN: u16 = 2;
 /// The columns of a tab's title, if there is room for all tabs.
 const TITLE_COLUMNS_MAX: usize = 18;
 /// Of a running command's output, only the last lines are searched for what it waits for.
@@ -34,70 +33,70 @@ pub(super) fn pane(
     hits: &mut HitAreas,
 ) {
     let Some(active) = context.active else { return };
-    let inside = inside(area);
-    let caption_width = frame(context, active, area, buffer, hits);
+    let inside = inside(context, area);
+    Clear.render(area, buffer);
+    buffer.set_style(area, context.theme.surface(Surface::Shell));
+    if inside.y > area.y {
+        tabs(context, active, Rect { y: area.y, height: 1, ..inside }, buffer, hits);
+    }
 
-    let note = match active.terminal().filter(|terminal| terminal.is_full_screen()) {
-        Some(terminal) => {
-            program(context, terminal, inside, buffer);
-            // A message may cover the footer, and esc does not lead out of here.
-            Some(format!("ctrl-] {}", context.text("key-leave-shell")))
-        }
-        None => {
-            let page = Page::new(context, inside, anchor);
-            transcript(context, active, &page, inside, buffer);
-            add_line(context, active, &page, inside, hits);
-            page.has_more.then(|| context.text("prompt-more"))
-        }
-    };
-
-    if let Some(note) = note.map(|note| format!(" {note} "))
-        && let column = area.width.saturating_sub(text::width(&note) as u16 + 2)
-        && usize::from(column) > usize::from(CAPTION_COLUMN) + caption_width
-    {
-        text::put_at(buffer, area, (column, 0), &note, context.style(Meaning::Key));
+    if let Some(terminal) = active.terminal().filter(|terminal| terminal.is_full_screen()) {
+        return program(context, terminal, inside, buffer);
+    }
+    let page = Page::new(context, inside, anchor);
+    transcript(context, active, &page, inside, buffer);
+    add_line(context, active, &page, inside, hits);
+    if let Some((row, note, action)) = more(context, &page) {
+        let row = Rect { y: inside.y + row as u16, height: 1, ..inside };
+        let note = text::fit(&note, row.width.into(), "");
+        text::put_at(buffer, row, (0, 0), &note, Style::reset().patch(context.theme.command()));
+        buffer.set_style(row, context.theme.surface(Surface::Shell));
+        hits.add_text(row, Position::ORIGIN, text::width(note.trim_end()), Target::Button(action));
     }
 }
 
-/// Returns the width of the caption.
-fn frame(
+/// Says that the output goes on out of sight: in which row, in what words, and what shows more.
+fn more(context: &ScreenContext<'_>, page: &Page) -> Option<(usize, String, Action)> {
+    let say = |arrow, id, count: usize| {
+        format!("{arrow} {}", context.locale.with(id, &[("count", count.into())]))
+    };
+    let theme = context.theme;
+
+    // The note hides one more row.
+    match page.hidden() {
+        Hidden::Above(rows) => {
+            Some((0, say(theme.pick("↑", "^"), "prompt-more-above", rows + 1), Action::PageUp))
+        }
+        Hidden::Below { rows, last_shown } => {
+            let note = say(theme.pick("↓", "v"), "prompt-more-below", rows + 1);
+            Some((last_shown, note, Action::PageDown))
+        }
+        Hidden::Nothing => None,
+    }
+}
+
+fn tabs(
     context: &ScreenContext<'_>,
     active: &ActiveSession,
-    area: Rect,
+    row: Rect,
     buffer: &mut Buffer,
     hits: &mut HitAreas,
-) -> usize {
-    if !active.shell.has_whole_screen && !active.has_full_screen_program() {
-        hits.add(Rect { height: 1, ..area }, Target::Border(Border::Shell));
-    }
-
-    let mut caption = Line::default();
-    for (number, label) in labels(context, active, area.width) {
-        let at = Position::new(CAPTION_COLUMN + caption.width() as u16, 0);
-        hits.add_text(area, at, text::width(&label), Target::Button(Action::Select(number.into())));
+) {
+    let mut line = Line::default();
+    for (number, label) in labels(context, active, row.width) {
+        let at = Position::new(line.width() as u16, 0);
+        hits.add_text(row, at, text::width(&label), Target::Button(Action::Select(number.into())));
 
         let meaning = if number == active.tab() { Meaning::Accent } else { Meaning::Muted };
-        caption.push_span(Span::styled(label, context.style(meaning)));
+        line.push_span(Span::styled(label, context.style(meaning)));
     }
-    if !active.session.lesson().is_at_base() {
-        let namespace = format!(" ({})", active.session.cluster().namespace());
-        caption.push_span(Span::styled(namespace, context.style(Meaning::Accent)));
-    }
-
-    Clear.render(area, buffer);
-    let draw = if area.height >= FRAMED_ROWS_MIN { pane::framed } else { pane::open_below };
-    draw(buffer, area, context.theme, &caption, context.style(Meaning::FocusFrame));
-    caption.width()
+    text::put(buffer, row, 0, &line);
 }
 
 /// The number and the label of each tab. The label of the one in front has brackets.
 fn labels(context: &ScreenContext<'_>, active: &ActiveSession, width: u16) -> Vec<(u8, String)> {
     let count = active.tabs().count();
-    if count <= 1 {
-        return vec![(active.tab(), format!("{} ", context.text("key-prompt")))];
-    }
-
-    let columns = (usize::from(width) * 2 / 3 / count).saturating_sub(4).min(TITLE_COLUMNS_MAX);
+    let columns = (usize::from(width) / count).saturating_sub(4).min(TITLE_COLUMNS_MAX);
     let labels = active.tabs().map(|(number, terminal)| {
         let line = terminal.running().and_then(|command| command.line.lines().next());
         let title = command_line::without_kubectl(line.unwrap_or("bash"));
@@ -149,7 +148,7 @@ fn transcript(
     if is_new && active.host.is_none() {
         let id = if active.session.lesson().is_at_base() { "exam-at-base" } else { "prompt-empty" };
         let columns = usize::from(area.width).saturating_sub(1);
-        let hint = text::paragraph(&context.text(id), columns, context.style(Meaning::Muted));
+        let hint = text::paragraph(&context.text(id), columns, context.style(Meaning::Gone));
         if let Some(free) = page.height.checked_sub(hint.len()).filter(|free| *free > visible.len())
         {
             let below = Rect { y: area.y + free as u16, height: hint.len() as u16, ..area };

@@ -11,25 +11,21 @@ mod suggestion;
 use podlab_scenario::LessonAction;
 use podlab_terminal::{ShellState, Terminal};
 use ratatui::buffer::Buffer;
-use ratatui::layout::{Position, Rect};
+use ratatui::layout::{Margin, Position, Rect};
 
 use super::ui_command::{ShellCommand, TimeCommand, UiCommand};
-use super::{BESIDE_MIN, Cover, Screen, ScreenName, instruction};
+use super::{Cover, Screen, ScreenName, instruction};
 use crate::action::Action;
 use crate::event::{KeyCode, KeyEvent, KeyModifiers};
 use crate::guidance::node_shell;
 use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
 use crate::state::active_session::ActiveSession;
-use crate::state::command_line;
 use crate::state::reading::PageCommand;
-use crate::widget::{pane, scroll};
+use crate::state::{command_line, terminals};
+use crate::widget::scroll;
 use page::{Anchor, Page};
 pub(crate) use suggestion::typed;
-
-/// A lower pane has no lower edge, which gives the terminal one more row.
-const FRAMED_ROWS_MIN: u16 = 14;
-const ROWS_MIN: u16 = 8;
 
 pub struct Prompt {
     /// What it was opened with, until the app has typed that.
@@ -40,33 +36,22 @@ pub struct Prompt {
     story_place: Option<usize>,
 }
 
-/// The part of the screen for this terminal. It does not depend on what a command has printed.
+/// How much room this terminal needs. It does not depend on what a command has printed.
 pub(crate) fn cover(context: &ScreenContext<'_>, terminal: Option<&Terminal>) -> Cover {
-    let body = context.body;
     if context.active.is_some_and(|active| active.shell.has_whole_screen) {
-        return Cover::Whole;
-    }
-
-    let Some(terminal) = terminal.filter(|terminal| terminal.is_full_screen()) else {
-        return Cover::Bottom(context.preferences().shell_rows(body).max(ROWS_MIN));
-    };
-    // An editor needs rows, and the tables of `watch` need columns.
-    let is_watch = terminal.running().is_some_and(|command| command.line.starts_with("watch "));
-    if body.width >= BESIDE_MIN && !is_watch {
+        Cover::Whole
+    } else if terminal.is_some_and(terminals::needs_rows) {
         Cover::Beside
     } else {
-        Cover::Bottom((body.height * 3 / 5).max(ROWS_MIN))
+        Cover::Bottom(context.preferences().shell_rows(context.body))
     }
 }
 
-/// The area of the terminal in a pane.
-pub(crate) fn inside(area: Rect) -> Rect {
-    let inside = pane::inside(area);
-    if area.height >= FRAMED_ROWS_MIN {
-        inside
-    } else {
-        Rect { height: area.height.saturating_sub(1), ..inside }
-    }
+/// The area of the terminal in a pane: within its margins, and below the tabs if it has several.
+pub(crate) fn inside(context: &ScreenContext<'_>, area: Rect) -> Rect {
+    let tabs = u16::from(context.active.is_some_and(|active| active.tabs().count() > 1));
+    let area = area.inner(Margin::new(1, 0));
+    Rect { y: area.y + tabs, height: area.height.saturating_sub(tabs), ..area }
 }
 
 impl Prompt {
@@ -101,13 +86,14 @@ impl Prompt {
     }
 
     fn scroll(&mut self, action: &Action, context: &ScreenContext<'_>) {
-        let page = Page::new(context, inside(context.body), self.top);
+        let page = Page::new(context, inside(context, context.body), self.top);
         let last = page.last_top().max(page.usual_top);
         let top = match action {
             Action::WheelUp => page.top.saturating_sub(scroll::WHEEL_LINES),
             Action::WheelDown => (page.top + scroll::WHEEL_LINES).min(last),
             // The line that is being typed covers the last row of each page.
-            _ => scroll::moved(page.top, action, last + 1, page.height - 1).unwrap_or(page.top),
+            _ => scroll::moved(page.top, action, last + 1, page.height.saturating_sub(2))
+                .unwrap_or(page.top),
         };
 
         // Back at the usual place, the view follows new output again.
@@ -138,7 +124,7 @@ impl Prompt {
             Action::Enter if instruction::awaits_key(active.session.lesson()) => {
                 Some(UiCommand::Close)
             }
-            // Space resumes time, as on other screens. `;` opens the pane, which is open.
+            // Space resumes time, as on other screens. `;` asks for the keyboard, which it has.
             _ if is_letter(action, ' ') && active.session.pace().is_paused() => {
                 Some(UiCommand::Time(TimeCommand::TogglePause))
             }
@@ -246,6 +232,6 @@ impl Screen for Prompt {
     }
 
     fn cursor(&self, context: &ScreenContext<'_>, area: Rect) -> Option<Position> {
-        draw::cursor(context, inside(area), self.top)
+        draw::cursor(context, inside(context, area), self.top)
     }
 }

@@ -8,19 +8,16 @@ use std::ops::Range;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
-use podlab_engine::SimDuration;
+use podlab_engine::SimTime;
 use podlab_terminal::{self as emulator, Command, Terminal};
 
 use crate::screen::transcript::Transcript;
 use crate::screen_context::ScreenContext;
-use crate::state::command_line;
 use crate::theme::{Meaning, Theme};
 use crate::widget::{output, text};
 
-/// Output that took longer was watched as it came, so the view stays at its end.
-const AT_ONCE: SimDuration = SimDuration::from_secs(2);
-/// Of a longer command only the last row is shown above the beginning of its output.
-const COMMAND_ROWS_MAX: usize = 3;
+/// The first prompt of `assets/workstation/bashrc`. It is shown until a key starts the shell.
+const FIRST_PROMPT: &[u8] = b"\x1b[1m~ $\x1b[0m ";
 
 /// A row, in terms that hold while output is added.
 #[derive(Clone, Copy)]
@@ -66,15 +63,28 @@ pub(super) struct Page {
     pub(super) cursor: (usize, usize),
     /// The rows of the line at the prompt, which stay in view.
     input: Range<usize>,
-    /// Whether the last output is higher than the pane.
-    pub(super) has_more: bool,
+    /// The first row of the last output.
+    output_start: Option<usize>,
+}
+
+/// The rows that the learner may have missed.
+pub(super) enum Hidden {
+    Nothing,
+    /// The beginning of the last output.
+    Above(usize),
+    /// After scrolling back. `last_shown` is the row of the pane above the line at the prompt.
+    Below {
+        rows: usize,
+        last_shown: usize,
+    },
 }
 
 impl Page {
     pub(super) fn new(context: &ScreenContext<'_>, area: Rect, anchor: Option<Anchor>) -> Self {
         let columns = usize::from(area.width).max(2);
         let mut page = Self { height: usize::from(area.height).max(1), ..Self::default() };
-        let unopened = Terminal::default();
+        let mut unopened = Terminal::default();
+        unopened.write(FIRST_PROMPT, SimTime::ZERO);
         let terminal = context.active.and_then(|active| active.terminal()).unwrap_or(&unopened);
 
         page.lay_out(context, terminal, columns, anchor);
@@ -111,7 +121,7 @@ impl Page {
             let rows = match command {
                 Some(command) => output_rows(context, &lines, command, columns),
                 None if laid_out.is_empty() => exact_rows(&lines, columns, Meaning::Input),
-                None => exact_rows(&lines, columns, Meaning::Accent),
+                None => exact_rows(&lines, columns, Meaning::Key),
             };
             spare_rows += if line < needed { rows.len() } else { 0 };
             laid_out.push((line, rows));
@@ -152,18 +162,20 @@ impl Page {
         };
         self.usual_top = self.last_top().min(self.cursor.1).max(cleared);
 
-        let Some(command) = terminal.commands().back() else { return };
-        let start = self.row_of(Some(command.output_start));
-        self.has_more = start.max(cleared) < self.usual_top;
+        let start = terminal.commands().back().map(|it| self.row_of(Some(it.output_start)));
+        self.output_start = start.map(|start| start.max(cleared));
+    }
 
-        // A list of completions or a second line of the next command brings the end into view.
-        let is_prompt_alone = command
-            .ending
-            .is_some_and(|ending| ending.output_end + 1 == terminal.line_numbers().end);
-        if self.has_more && is_prompt_alone && is_read_from_top(command) {
-            let before = self.sections.iter().map(|(_, row)| *row).rfind(|row| *row < start);
-            let command_start = before.filter(|row| start - row <= COMMAND_ROWS_MAX);
-            self.usual_top = command_start.unwrap_or(start.saturating_sub(1)).max(cleared);
+    pub(super) fn hidden(&self) -> Hidden {
+        let shown = self.height.saturating_sub(self.input.len());
+        let below = (self.rows.len() - self.input.len()).saturating_sub(self.top + shown);
+        match self.output_start {
+            _ if shown < 2 => Hidden::Nothing,
+            _ if self.top < self.usual_top && below > 0 => {
+                Hidden::Below { rows: below, last_shown: shown - 1 }
+            }
+            Some(start) if start < self.top => Hidden::Above(self.top - start),
+            _ => Hidden::Nothing,
         }
     }
 
@@ -192,13 +204,6 @@ impl Page {
         }
         (self.top..end - self.input.len()).chain(self.input.clone()).collect()
     }
-}
-
-fn is_read_from_top(command: &Command) -> bool {
-    let came_at_once = command.ending.is_some_and(|ending| {
-        ending.status == Some(0) && ending.at.since(command.started_at) <= AT_ONCE
-    });
-    came_at_once && !command.has_got_keys && !command_line::has_news_at_end(&command.line)
 }
 
 /// The lines of each section, the newest first, and the command whose output it is.

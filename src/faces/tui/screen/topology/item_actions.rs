@@ -79,9 +79,7 @@ pub(super) fn draw_buttons(
 ) {
     let mut column = edge.width;
     for entry in entries(&MAIN, context).into_iter().rev() {
-        let key = (format!(" {}", entry.chord.caption()), Meaning::Key);
-        let line =
-            context.spans(vec![key, (format!(" {} ", context.text(entry.hint)), Meaning::Text)]);
+        let line = context.line(format!(" [{}]", context.text(entry.hint)), Meaning::Key);
         let Some(start) = column.checked_sub(line.width() as u16) else { return };
 
         column = start;

@@ -1,22 +1,22 @@
 //! The topology: the picture of the cluster, with the selection that keys and clicks move in it.
 
 use ratatui::buffer::Buffer;
-use ratatui::layout::{Margin, Rect};
-use ratatui::style::Modifier;
+use ratatui::layout::Rect;
+use ratatui::widgets::{Clear, Widget};
 
 use super::{Screen, ScreenName};
-use crate::action::{Action, View};
+use crate::action::Action;
 use crate::hit::{HitAreas, Target};
 use crate::matrix::{Place, Spot};
 use crate::screen::ui_command::UiCommand;
 use crate::screen_context::ScreenContext;
+use crate::state::preferences::Keyboard;
+use crate::tab::Tab;
 use crate::topology_item::TopologyItem;
-use crate::widget::{pane, scroll, text};
-use crate::wording::activity;
+use crate::widget::{pane, scroll};
 
 mod item_actions;
 pub(crate) mod navigation;
-pub mod pod_strip;
 pub mod recent_events;
 pub(crate) mod scene;
 pub mod selection;
@@ -31,17 +31,20 @@ pub struct Topology {
     steadiness: Steadiness,
 }
 
-/// The picture keeps a column away from each side of its frame.
-fn picture_area(frame: Rect) -> Rect {
-    pane::inside(frame).inner(Margin::new(1, 0))
+/// The last column is for the scroll bar.
+fn picture_area(area: Rect) -> Rect {
+    Rect { width: area.width.saturating_sub(1), ..pane::below_margin(area) }
 }
 
 impl Topology {
-    fn scene(&self, context: &ScreenContext<'_>, frame: Rect) -> Option<Scene> {
-        Scene::new(context, picture_area(frame).as_size(), self.chosen.as_ref(), &self.steadiness)
+    pub(super) fn has_choice(&self) -> bool {
+        self.chosen.is_some()
     }
 
-    /// Draws the topology with a frame.
+    fn scene(&self, context: &ScreenContext<'_>, area: Rect) -> Option<Scene> {
+        Scene::new(context, picture_area(area).as_size(), self.chosen.as_ref(), &self.steadiness)
+    }
+
     pub(crate) fn paint_in(
         &self,
         context: &ScreenContext<'_>,
@@ -50,11 +53,9 @@ impl Topology {
         buffer: &mut Buffer,
         hits: &mut HitAreas,
     ) {
-        let title = context.text("view-topology");
-        let inside = pane::frame(buffer, area, context.theme, &title, focus);
         let Some(scene) = self.scene(context, area) else { return };
         let selected = scene.selected(self.chosen.as_ref());
-        selection::draw(context, selected.as_ref(), area, buffer);
+        let inside = picture_area(area);
 
         // A change is brought into view, unless the learner is looking at something else.
         let is_chosen = focus == pane::Focus::Here && self.chosen.is_some();
@@ -62,14 +63,12 @@ impl Topology {
         let changed = changed.map(|pod| TopologyItem::of_pod(pod)).filter(|_| !is_chosen);
         let top = scene.drawing.top_for(changed.as_ref().or(selected.as_ref()));
 
-        // Without the focus nothing is highlighted, but the summary in the frame still shows what
-        // keys like `w` apply to.
         let selected = selected.as_ref().filter(|_| focus == pane::Focus::Here);
-        let places = scene.drawing.paint(context.theme, selected, top, picture_area(area), buffer);
+        let places = scene.drawing.paint(context.theme, selected, top, inside, buffer);
         for Place { area, spot } in places {
             let target = match spot {
                 Spot::Item(item) => Target::Item { is_selected: selected == Some(&item), item },
-                Spot::Client => Target::View(View::Load),
+                Spot::Client => Target::Tab(Tab::Requests),
             };
             hits.add(area, target);
         }
@@ -82,17 +81,17 @@ impl Topology {
             rows.into(),
         );
 
-        // The upper edge, behind the title.
-        let taken = text::width(&title) as u16 + 3;
-        let width = area.width.saturating_sub(taken + 1);
-        let edge = Rect { x: area.x + taken, width, height: 1, ..area };
-        if is_chosen {
-            item_actions::draw_buttons(context, edge, buffer, hits);
+        // The selection is told in the place of the news.
+        if selected.is_some() && inside.height > 0 {
+            let row = Rect { y: inside.bottom() - 1, height: 1, ..inside };
+            Clear.render(row, buffer);
+            let used = selection::paint(context, selected, row, buffer);
+            if is_chosen {
+                let rest = Rect { x: row.x + used, width: row.width - used, ..row };
+                item_actions::draw_buttons(context, rest, buffer, hits);
+            }
+            hits.seen.selected = selected.cloned();
         }
-        let changes = activity::change_summary(context).into_iter().map(|(words, meaning)| {
-            (format!(" {words} "), context.style(meaning).add_modifier(Modifier::REVERSED))
-        });
-        text::put(buffer, edge, 0, &text::spans(changes.collect()));
     }
 
     /// Handles an action, with the topology drawn at `area`.
@@ -141,6 +140,8 @@ impl Screen for Topology {
         buffer: &mut Buffer,
         hits: &mut HitAreas,
     ) {
-        self.paint_in(context, area, pane::Focus::Here, buffer, hits);
+        let has_keys = context.is_front && context.preferences().keyboard != Keyboard::Shell;
+        let focus = pane::Focus::here_if(has_keys || self.chosen.is_some());
+        self.paint_in(context, area, focus, buffer, hits);
     }
 }

@@ -1,12 +1,12 @@
-//! A summary of the selected item on the lower edge of the frame. The keys for objects apply to
-//! this item.
+//! A summary of the selected item, to which the keys for objects apply.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_engine::SimTime;
 use podlab_model::core::Node;
 use podlab_model::{Kind, Meta, Object, Pod, Resource};
-use podlab_printers::PodSummary;
+use podlab_printers::{PodSummary, cells, columns};
 
 use super::TopologyItem;
 use crate::screen_context::ScreenContext;
@@ -46,6 +46,20 @@ fn node(node: &Node) -> (String, Meaning) {
     (format!("{}  {status}{address}", node.metadata.name()), meaning)
 }
 
+/// `service/web  ClusterIP  10.97.100.172  80/TCP`: what `kubectl get` says of it.
+fn other(object: &Object, now: SimTime) -> (String, Meaning) {
+    let all = columns(object.kind()).iter().zip(cells(object, now));
+    let told = all.filter(|(column, cell)| {
+        !column.wide
+            && !["Name", "Age"].contains(&column.name)
+            && !["", "<none>"].contains(&&**cell)
+    });
+
+    let mut words = vec![format!("{}/{}", object.kind().info().singular, object.name())];
+    words.extend(told.map(|(column, cell)| format!("{} {cell}", column.name.to_lowercase())));
+    (words.join("  "), Meaning::Text)
+}
+
 /// Draws the summary of the selected item into the lower edge of the frame at `area`.
 pub fn draw(
     context: &ScreenContext<'_>,
@@ -53,9 +67,20 @@ pub fn draw(
     area: Rect,
     buffer: &mut Buffer,
 ) {
+    let y = area.bottom().saturating_sub(1);
+    paint(context, selected, Rect::new(area.x + 2, y, area.width.saturating_sub(4), 1), buffer);
+}
+
+/// Returns the columns of the row that it has used.
+pub(super) fn paint(
+    context: &ScreenContext<'_>,
+    selected: Option<&TopologyItem>,
+    row: Rect,
+    buffer: &mut Buffer,
+) -> u16 {
     let label = match selected {
         Some(TopologyItem::Pod(key)) if key.kind != Kind::Pod => {
-            Some((format!("{} {}", key.kind.name(), key.name), Meaning::Text))
+            context.cluster().and_then(|cluster| Some(other(&cluster.object(key)?, cluster.now())))
         }
         Some(TopologyItem::Pod(key)) => {
             let is_it = |it: &&Object| it.name() == &*key.name && it.namespace() == &*key.namespace;
@@ -66,17 +91,11 @@ pub fn draw(
             let mut nodes = context.objects(Kind::Node).iter().filter_map(Node::of);
             nodes.find(|node| node.metadata.name() == &**name).map(|found| node(found))
         }
-        Some(TopologyItem::Component { .. }) | None => None,
+        item => item.map(|item| (item.target(), Meaning::Text)),
     };
-    let Some((label, meaning)) = label else { return };
+    let Some((label, meaning)) = label else { return 0 };
 
-    let edge = Rect {
-        x: area.x + 2,
-        y: area.bottom().saturating_sub(1),
-        width: area.width.saturating_sub(4),
-        height: 1,
-    };
-    let label =
-        text::cut(&label, usize::from(edge.width).saturating_sub(2), context.theme.ellipsis());
-    text::put_at(buffer, edge, (0, 0), &format!(" {label} "), context.style(meaning));
+    let label = text::cut(&label, row.width.into(), context.theme.ellipsis());
+    text::put_at(buffer, row, (0, 0), &label, context.style(meaning));
+    text::width(&label) as u16
 }

@@ -1,19 +1,14 @@
-//! The Pods in one line of a frame, for screens without space for the topology.
+//! The Pods in one line of a frame, as released versions drew them on a narrow terminal.
 
 use std::sync::Arc;
 
 use ratatui::buffer::Buffer;
-use ratatui::layout::{Position, Rect};
+use ratatui::layout::Rect;
 use ratatui::style::{Modifier, Style};
 
 use podlab_engine::Sort;
 use podlab_model::{Kind, Meta, Pod, Resource};
 
-use super::TopologyItem;
-use crate::action::{Action, Half, View};
-#[expect(deprecated, reason = "the released path has to resolve")]
-pub use crate::compat::drawing::pod_strip as draw;
-use crate::hit::{HitAreas, Target};
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
 use crate::widget::text;
@@ -29,7 +24,6 @@ const REST: usize = 6;
 struct Label {
     text: String,
     style: Style,
-    target: Target,
 }
 
 fn pod_label(context: &ScreenContext<'_>, pod: &Pod) -> Label {
@@ -42,8 +36,7 @@ fn pod_label(context: &ScreenContext<'_>, pod: &Pod) -> Label {
         style = style.add_modifier(Modifier::REVERSED);
     }
     let text = format!(" {} {name}{status} ", context.theme.symbol(meaning));
-    let target = Target::Item { item: TopologyItem::of_pod(pod), is_selected: false };
-    Label { text, style, target }
+    Label { text, style }
 }
 
 /// The counts of what has just changed, and of the requests that are being lost.
@@ -51,8 +44,7 @@ fn news(context: &ScreenContext<'_>) -> Vec<Label> {
     let mut labels = Vec::new();
     for (words, meaning) in activity::change_summary(context) {
         let style = context.style(meaning).add_modifier(Modifier::REVERSED);
-        let target = Target::Button(Action::Focus(Half::Cluster));
-        labels.push(Label { text: format!(" {words} "), style, target });
+        labels.push(Label { text: format!(" {words} "), style });
     }
 
     let flows = context.cluster().into_iter().flat_map(|cluster| Flows::of(cluster).by_load);
@@ -62,11 +54,7 @@ fn news(context: &ScreenContext<'_>) -> Vec<Label> {
             context.theme.symbol(Meaning::Bad),
             context.text("load-lost")
         );
-        labels.push(Label {
-            text,
-            style: context.style(Meaning::Bad),
-            target: Target::View(View::Load),
-        });
+        labels.push(Label { text, style: context.style(Meaning::Bad) });
     }
     labels
 }
@@ -84,12 +72,8 @@ fn rank(pod: &Pod, meaning: Meaning) -> u8 {
 }
 
 /// Draws the Pods into the lower edge of the frame at `area`.
-pub(crate) fn paint(
-    context: &ScreenContext<'_>,
-    area: Rect,
-    buffer: &mut Buffer,
-    hits: &mut HitAreas,
-) {
+#[deprecated(note = "draw the lesson's screen with `Screen::draw`")]
+pub fn draw(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
     let Some(active) = context.active else { return };
     let pods = active.object_cache.strip.get_or_init(|| {
         let all = context.objects(Kind::Pod).iter();
@@ -117,20 +101,14 @@ pub(crate) fn paint(
         rest -= 1;
     }
     if rest > 0 {
-        let target = Target::Button(Action::Focus(Half::Cluster));
-        labels.push(Label {
-            text: format!(" +{rest} "),
-            style: context.style(Meaning::Muted),
-            target,
-        });
+        labels.push(Label { text: format!(" +{rest} "), style: context.style(Meaning::Muted) });
     }
 
     let y = area.bottom().saturating_sub(1);
     let edge = Rect { x: area.x + 2, y, width: area.width.saturating_sub(4), height: 1 };
     let mut column = 0;
-    for Label { text, style, target } in labels {
+    for Label { text, style } in labels {
         text::put_at(buffer, edge, (column, 0), &text, style);
-        hits.add_text(edge, Position::new(column, 0), text::width(&text), target);
         column += text::width(&text) as u16;
     }
 }

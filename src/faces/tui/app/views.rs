@@ -1,0 +1,60 @@
+//! The views that the header names, and which of them is shown.
+
+use ratatui::layout::Rect;
+
+use super::screen_stack::LESSON_DEPTH;
+use super::task_hosts;
+use super::ui::Ui;
+use crate::action::View;
+use crate::guidance::tabs;
+use crate::screen::topology::Topology;
+use crate::screen::{Cover, ScreenName, panes};
+use crate::tab::Tab;
+use crate::widget::top_bar::{Current, Header};
+
+/// The columns of the title where no story stands below it.
+const TITLE_COLUMNS: u16 = 40;
+
+pub(super) fn header(ui: &Ui) -> Header {
+    // An editor leaves the header as it is.
+    let context = ui.context(ScreenName::Lesson);
+    let halves = panes::halves(&context, Rect { width: ui.area.width, ..context.body });
+    let tabs = tabs::offered(&context, halves.side.is_some());
+
+    let is_beside = |name| !matches!(name, ScreenName::Prompt | ScreenName::Why);
+    let mut screens = ui.stack.screens().iter().skip(LESSON_DEPTH);
+    let shown = screens.rfind(|it| is_beside(it.name()) && it.cover(&context) == Cover::Whole);
+    let current = match shown.map(|screen| (screen.name(), screen)) {
+        None | Some((ScreenName::Lesson | ScreenName::Tasks, _)) => Current::Tab(tabs[0]),
+        Some((ScreenName::Topology, _)) => Current::Tab(Tab::Cluster),
+        Some((ScreenName::Hall, _)) => Current::Tab(Tab::Hall),
+        Some((ScreenName::Load, _)) if tabs.contains(&Tab::Requests) => Current::Tab(Tab::Requests),
+        Some((ScreenName::Trace, _)) if tabs.contains(&Tab::Messages) => {
+            Current::Tab(Tab::Messages)
+        }
+        Some((_, screen)) => Current::Other(screen.title(&context)),
+    };
+
+    let title_columns = halves.side.map_or(TITLE_COLUMNS, |_| halves.story.width);
+    Header { title_columns, tabs, current }
+}
+
+pub(super) fn show(ui: &mut Ui, tab: Tab) {
+    match tab {
+        _ if tab == header(ui).tabs[0] => ui.show(View::Lesson),
+        Tab::Story => ui.show(View::Lesson),
+        // In a hall, the view of that name is the floor.
+        Tab::Cluster if !task_hosts::is_at_base(ui) => {
+            ui.stack.show_as(View::Topology, Box::new(Topology::default()));
+        }
+        Tab::Cluster | Tab::Hall => ui.show(View::Topology),
+        Tab::Requests => ui.show(View::Load),
+        Tab::Messages => ui.show(View::Trace),
+    }
+}
+
+pub(super) fn show_next(ui: &mut Ui) {
+    let Header { tabs, current, .. } = header(ui);
+    let place = tabs.iter().position(|tab| current == Current::Tab(*tab));
+    show(ui, tabs[place.map_or(0, |place| (place + 1) % tabs.len())]);
+}

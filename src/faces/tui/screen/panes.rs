@@ -1,0 +1,98 @@
+//! How the story and what is beside it share their rows, and which screens leave the keyboard to
+//! the shell.
+
+use ratatui::buffer::Buffer;
+use ratatui::layout::Rect;
+
+use podlab_scenario::Lesson;
+
+use super::story::Story;
+use super::story_pane::text_area;
+use super::{BESIDE_MIN, ScreenName};
+use crate::screen_context::ScreenContext;
+use crate::theme::{Meaning, Surface};
+use crate::widget::text;
+
+/// On a narrower terminal, the story is a view like the others.
+const STORY_BESIDE_MIN: u16 = 80;
+/// A narrower picture is of no use.
+const SIDE_COLUMNS_MIN: u16 = 30;
+
+pub(crate) struct Halves {
+    pub(crate) story: Rect,
+    /// `None` if the story needs all columns.
+    pub(crate) side: Option<Rect>,
+}
+
+pub(crate) fn halves(context: &ScreenContext<'_>, body: Rect) -> Halves {
+    let columns = story_columns(context, body);
+    if context.is_beside_program() || body.width - columns < SIDE_COLUMNS_MIN {
+        return Halves { story: body, side: None };
+    }
+
+    let story = Rect { width: columns, ..body };
+    Halves { story, side: Some(Rect { x: story.right(), width: body.width - columns, ..body }) }
+}
+
+pub(crate) fn story_columns(context: &ScreenContext<'_>, body: Rect) -> u16 {
+    let preferences = context.preferences();
+    let usual = preferences.story_columns(body);
+    let Some(lesson) = context.session().map(|session| session.lesson()) else { return usual };
+    let is_editing = context.is_beside_program();
+
+    if lesson.assessment().is_some() {
+        let has_picture = !lesson.is_at_base() && !keeps_keyboard(context, ScreenName::Tasks);
+        let shares = is_editing || has_picture && body.width >= BESIDE_MIN;
+        return if shares { preferences.sheet_columns(body) } else { body.width };
+    }
+    if body.width < STORY_BESIDE_MIN {
+        return body.width;
+    }
+    if is_editing {
+        return usual;
+    }
+
+    // The options of a question are never cut, so a long one widens the story.
+    let fits = |width: &u16| question_fits(context, lesson, Rect { width: *width, ..body });
+    (usual..body.width).step_by(4).find(fits).unwrap_or(body.width)
+}
+
+fn question_fits(context: &ScreenContext<'_>, lesson: &Lesson, area: Rect) -> bool {
+    let area = text_area(area);
+    let story = Story { context, lesson, option: None, columns: area.width.into() };
+    story.open_question().is_none_or(|it| it.text.lines.len() <= area.height.into())
+}
+
+/// Whether a view is made for the place of the picture, however small that is.
+pub(crate) fn is_beside_story(screen: ScreenName) -> bool {
+    matches!(screen, ScreenName::Topology | ScreenName::Hall | ScreenName::Load | ScreenName::Trace)
+}
+
+/// Whether a screen has the keyboard until it is closed, as a pager has. The others give it back
+/// to the shell after each key.
+pub(crate) fn keeps_keyboard(context: &ScreenContext<'_>, screen: ScreenName) -> bool {
+    match screen {
+        // A question and the report need no shell.
+        ScreenName::Tasks => context.active.is_some_and(|active| {
+            let lesson = active.session.lesson();
+            lesson.is_finished() || lesson.exam_question(active.task).is_some()
+        }),
+        ScreenName::Lesson | ScreenName::Why => false,
+        _ => !is_beside_story(screen),
+    }
+}
+
+/// Sets the story's pane off from what is beside it. Returns the area that ends at its scroll bar.
+pub(super) fn paint_ground(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) -> Rect {
+    let theme = context.theme;
+    let inside = Rect { width: area.width.saturating_sub(1), ..area };
+
+    buffer.set_style(area, theme.surface(Surface::Story));
+    if !theme.has_tints() && area.right() < buffer.area.right() {
+        for row in 0..area.height {
+            let edge = theme.pick("│", "|");
+            text::put_at(buffer, area, (inside.width, row), edge, theme.style(Meaning::Frame));
+        }
+    }
+    inside
+}

@@ -1,0 +1,25 @@
+//! The views that have their name in the header.
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Tab {
+    /// Only where there is no room for the story beside the others.
+    Story,
+    Hall,
+    /// The picture.
+    Cluster,
+    Requests,
+    Messages,
+}
+
+impl Tab {
+    /// The text id of its name.
+    pub(crate) fn caption(self) -> &'static str {
+        match self {
+            Self::Story => "view-story",
+            Self::Hall => "view-hall",
+            Self::Cluster => "view-topology",
+            Self::Requests => "view-load",
+            Self::Messages => "view-trace",
+        }
+    }
+}

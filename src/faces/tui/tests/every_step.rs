@@ -1,0 +1,149 @@
+//! Every step of every lesson is drawn at two sizes, in three languages, in Unicode and in ASCII.
+//! The lessons are played at the keyboard, with their first solution.
+
+use std::sync::Arc;
+
+use podlab_engine::SimDuration;
+use podlab_scenario::{Language, LessonAction, Scenario, Size, catalog};
+
+use super::learner::Learner;
+use super::{LARGE, SMALL};
+use crate::action::Action;
+use crate::guidance::task::{Next, Task};
+use crate::screen::ScreenName;
+use crate::theme::{Colours, Glyphs, Theme};
+use crate::widget::text;
+
+/// Plays a lesson, and calls `look` at the beginning of each step, after each command that was
+/// typed, and at the end.
+pub(super) fn play(scenario: &Arc<Scenario>, look: &mut dyn FnMut(&mut Learner, Option<&str>)) {
+    let mut learner = Learner::of(scenario.in_size(Size::Small).unwrap(), LARGE);
+    look(&mut learner, None);
+
+    for line in &scenario.spec().solutions[0].run {
+        let shown = learner.session().lesson().shown();
+        learner.run(line);
+        look(&mut learner, Some(line));
+        go_on(&mut learner, shown, look);
+    }
+
+    for _ in 0..600 {
+        let lesson = learner.session().lesson();
+        let (shown, is_finished, is_reading) =
+            (lesson.shown(), lesson.is_finished(), lesson.awaits_reading());
+        if is_finished {
+            return;
+        }
+        if is_reading {
+            answer(&mut learner);
+            learner.session_mut().perform(LessonAction::Advance);
+        }
+        learner.wait(SimDuration::from_secs(1));
+        go_on(&mut learner, shown, look);
+    }
+    panic!("{} was not finished\n{}", scenario.name(), learner.screen());
+}
+
+fn answer(learner: &mut Learner) {
+    let lesson = learner.session().lesson();
+    if let Some(action) = lesson.shown_question().map(|it| lesson.answer_action(it.answer)) {
+        learner.session_mut().perform(action);
+    }
+}
+
+/// Leaves the steps that are done. `shown` is the one that was looked at last.
+fn go_on(learner: &mut Learner, shown: usize, look: &mut dyn FnMut(&mut Learner, Option<&str>)) {
+    if learner.session().lesson().shown() != shown {
+        look(learner, None);
+    }
+    while learner.session().lesson().is_behind() {
+        answer(learner);
+        learner.session_mut().perform(LessonAction::Continue);
+        learner.app.settle();
+        look(learner, None);
+    }
+}
+
+/// Wrapping moves blanks, and nothing else.
+fn squeezed(text: &str) -> String {
+    text.replace(|letter: char| letter.is_whitespace() || "`*".contains(letter), "")
+}
+
+fn flaws(learner: &mut Learner, is_new_step: bool) -> Vec<String> {
+    let shown = learner.screen();
+    let layout = learner.panes();
+    let mut flaws = Vec::new();
+
+    let (width, _) = learner.size;
+    if shown.lines().any(|line| text::width(line) > width.into()) {
+        flaws.push("a row is too wide".to_owned());
+    }
+
+    let context = learner.app.ui.context(ScreenName::Prompt);
+    let task = Task::of(&context, learner.app.hit_areas().seen.hides_question).unwrap();
+    let next = match task.next {
+        Next::Nothing => String::new(),
+        Next::Unmet(text) | Next::Advice(text, ..) => text,
+    };
+    let bar = squeezed(&layout.task);
+    let cut = [task.title, next].into_iter().filter(|text| !bar.contains(&squeezed(text)));
+    flaws.extend(cut.map(|text| format!("the task is cut: {text}")));
+
+    if learner.app.ui.theme.glyphs == Glyphs::Ascii
+        && learner.app.language() == Language::English
+        && !layout.side.is_ascii()
+    {
+        flaws.push("the picture is not in ASCII".to_owned());
+    }
+    if !layout.side.is_empty() && !layout.edge.chars().all(|edge| "│┃|#\n".contains(edge)) {
+        flaws.push("something is drawn over the edge of the story".to_owned());
+    }
+
+    let question = learner.session().lesson().shown_question().cloned();
+    if let Some(question) = question.filter(|_| is_new_step) {
+        learner.tell_story(&Action::Bottom);
+        let story = squeezed(&learner.panes().story);
+        let options = question.options.iter().map(|option| option.get(learner.app.language()));
+        let hidden = options.filter(|option| !story.contains(&squeezed(option)));
+        flaws.extend(hidden.map(|option| format!("an option is out of sight: {option}")));
+    }
+    flaws.into_iter().map(|flaw| format!("{flaw}\n{shown}")).collect()
+}
+
+fn draw_all(part: usize, parts: usize) {
+    // The gate plays all of them, which takes minutes.
+    let stride = if std::env::var_os("PODLAB_GATE").is_some() { parts } else { parts * 10 };
+    let mut found = Vec::new();
+
+    for scenario in catalog::all().unwrap().iter().skip(part).step_by(stride) {
+        let mut steps = std::collections::BTreeSet::new();
+        play(scenario, &mut |learner, command| {
+            steps.insert(learner.session().lesson().shown());
+            // What a command changes is the task, so one look is enough then.
+            let languages = &Language::ALL[..if command.is_some() { 1 } else { 3 }];
+            for (index, language) in languages.iter().enumerate() {
+                for (size, glyphs) in [(SMALL, Glyphs::Ascii), (LARGE, Glyphs::Unicode)] {
+                    let other =
+                        if glyphs == Glyphs::Ascii { Glyphs::Unicode } else { Glyphs::Ascii };
+                    let glyphs = if (steps.len() + index) % 2 == 0 { glyphs } else { other };
+                    learner.size = size;
+                    learner.app.set_language(*language);
+                    learner.app.ui.theme = Theme { colours: Colours::None, glyphs };
+                    found.extend(flaws(learner, command.is_none()));
+                }
+            }
+        });
+        assert_eq!(steps.len(), scenario.spec().steps.len() + 1, "{}", scenario.name());
+    }
+    assert!(found.is_empty(), "{} flaws\n{}", found.len(), found[..found.len().min(8)].join("\n"));
+}
+
+#[test]
+fn every_step_of_one_half_of_the_lessons_is_drawn_whole() {
+    draw_all(0, 2);
+}
+
+#[test]
+fn every_step_of_the_other_half_is_drawn_whole() {
+    draw_all(1, 2);
+}

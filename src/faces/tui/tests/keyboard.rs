@@ -1,0 +1,225 @@
+//! The shell has the keyboard, esc opens the key sheet, and no slip changes the cluster.
+
+use podlab_model::{Kind, Meta};
+use podlab_scenario::{Language, catalog};
+
+use super::learner::Learner;
+use super::{LARGE, SMALL, plain, sandbox};
+use crate::screen::ScreenName;
+
+fn in_sandbox(size: (u16, u16)) -> Learner {
+    let mut learner = Learner::with(sandbox(plain(), Language::English), size);
+    learner.session_mut().pace_mut().resume();
+    learner
+}
+
+fn typed(learner: &Learner) -> String {
+    let terminal = learner.app.ui.active.as_ref().unwrap().terminal().unwrap();
+    terminal.typed().unwrap().text
+}
+
+#[test]
+fn letters_are_text_with_or_without_a_stray_esc() {
+    let lines =
+        ["history", "find .", "helm ls", "rm -r a", "ls", "echo a", "k get po", "cd", "date"];
+    for before in ["", "esc", "esc esc", "esc esc esc", "esc d wait:1s"] {
+        let mut learner = Learner::at("pending-cpu", LARGE);
+        for line in lines {
+            learner.press(&format!("{before} '{line}'"));
+            assert_eq!(typed(&learner), line, "after {before:?}\n{}", learner.screen());
+            learner.press("ctrl-u");
+        }
+        assert_eq!(learner.session().lesson().hints_taken(), 0);
+        assert!(learner.app.ui.active.as_ref().unwrap().other.is_none());
+    }
+}
+
+#[test]
+fn the_habits_of_vim_delete_and_break_nothing() {
+    let habits = [
+        "esc ':wq' enter",
+        "esc ':q' enter",
+        "esc ':q!' enter",
+        "esc 'dd' enter",
+        "esc x enter enter",
+        "esc ctrl-d enter",
+        "esc 'ZZ' enter",
+        "esc u enter",
+        "esc 'gg' 'dG' enter",
+        "esc r wait:1s enter",
+        "esc enter enter",
+    ];
+    for habit in habits {
+        let mut learner = in_sandbox(SMALL);
+        let pods = |it: &Learner| {
+            let pods = it.session().cluster().objects(Kind::Pod);
+            pods.iter().map(|pod| (pod.key(), pod.revision())).collect::<Vec<_>>()
+        };
+        let before = pods(&learner);
+
+        let screen = learner.press(&format!("{habit} wait:2s"));
+        assert!(!learner.app.is_over(), "{habit}");
+        assert_eq!(pods(&learner), before, "{habit}\n{screen}");
+        let mut inputs = learner.session().learner_inputs();
+        assert!(!inputs.any(|it| matches!(it.input, podlab_session::Input::Fault(_))), "{habit}");
+    }
+}
+
+#[test]
+fn a_key_of_the_sheet_works_once_and_then_the_shell_has_the_keyboard() {
+    let mut learner = Learner::at("pending-cpu", LARGE);
+    learner.press("1 enter");
+    assert!(learner.press("esc").contains("ONE KEY"));
+
+    let screen = learner.press("h");
+    assert!(screen.contains("Hint 1") && !screen.contains("ONE KEY"), "{screen}");
+    learner.press("h");
+    assert_eq!((typed(&learner).as_str(), learner.session().lesson().hints_taken()), ("h", 1));
+
+    assert!(learner.press("alt-h").contains("Hint 2"));
+}
+
+#[test]
+fn arrows_and_the_keys_of_time_keep_the_sheet_open() {
+    let mut learner = in_sandbox(LARGE);
+    let screen = learner.press("esc + + - up");
+    assert!(screen.contains("ONE KEY") && screen.contains("2×"), "{screen}");
+    assert!(!learner.press("esc").contains("ONE KEY"));
+}
+
+#[test]
+fn only_what_was_chosen_can_be_deleted() {
+    let mut learner = in_sandbox(LARGE);
+    assert!(learner.press("esc ctrl-d").contains("Choose an object with the arrows first"));
+    assert!(learner.press("right ctrl-d").contains("Delete pod"));
+    assert!(learner.press("enter").contains("deleted"));
+}
+
+#[test]
+fn a_number_answers_and_enter_goes_on_but_a_step_never_goes_by_itself() {
+    let mut learner = Learner::at("service", LARGE);
+    assert!(learner.press("2 enter").contains("Correct."));
+    assert_eq!(typed(&learner), "");
+
+    learner.press("'kubectl delete pods -l app=web' enter wait:15s");
+    assert!(learner.panes().task.contains("Goal reached"), "{}", learner.screen());
+    assert_eq!(learner.session().lesson().shown(), 0);
+
+    for _ in 0..3 {
+        if learner.session().lesson().shown() == 0 {
+            learner.press("enter");
+        }
+    }
+    assert!(learner.panes().task.contains("There is no Service web yet."), "{}", learner.screen());
+}
+
+#[test]
+fn output_moves_no_pane_and_its_end_is_shown() {
+    for size in [SMALL, LARGE] {
+        let mut learner = in_sandbox(size);
+        let before = learner.panes();
+        learner.press("'seq 100; echo the end' enter");
+
+        let after = learner.panes();
+        assert_eq!((&before.story, &before.task), (&after.story, &after.task));
+        assert!(
+            after.shell.lines().next().unwrap().contains("more lines above"),
+            "{}",
+            after.shell
+        );
+        assert!(after.shell.contains("the end"), "{}", after.shell);
+        assert!(learner.press("pgup").contains("more lines below"));
+    }
+}
+
+#[test]
+fn an_editor_covers_neither_story_nor_task_and_keeps_esc() {
+    for size in [SMALL, LARGE] {
+        let mut learner = in_sandbox(size);
+        learner.press("'vim a.yaml' enter wait:1s i 'kind: Pod' esc");
+
+        let panes = learner.panes();
+        assert!(panes.shell.contains("kind: Pod") && panes.shell.lines().count() > 11);
+        assert!(
+            panes.story.contains("cluster") && panes.task.contains("FREE"),
+            "{}",
+            learner.screen()
+        );
+        assert!(learner.press("ctrl-]").contains("ONE KEY"));
+        assert!(learner.press("esc ':wq' enter wait:1s 'cat a.yaml' enter").contains("kind: Pod"));
+    }
+}
+
+#[test]
+fn tab_goes_through_the_views_by_their_names() {
+    let mut learner = in_sandbox(LARGE);
+    learner.press("esc");
+    let mut header = || learner.press("tab").lines().next().unwrap().to_owned();
+    for name in ["[Requests]", "[Messages]", "[Cluster]"] {
+        assert!(header().contains(name), "{name}");
+    }
+}
+
+#[test]
+fn a_narrow_terminal_has_the_story_as_a_view() {
+    let mut learner = Learner::at("service", (60, 24));
+    assert!(learner.screen().contains("[Story]"));
+    let screen = learner.press("esc tab esc");
+    assert!(
+        screen.contains("node-1") && screen.contains("TASK") && screen.contains("~ $"),
+        "{screen}"
+    );
+}
+
+#[test]
+fn the_answer_of_why_unfolds_by_number_and_its_fix_costs_a_hint() {
+    let mut learner = Learner::at("pending-cpu", LARGE);
+    learner.press("1 enter 'why deployment/web' enter");
+    let panes = learner.panes();
+    assert!(panes.story.contains("WHY") && panes.side.contains("node-1"), "{}", learner.screen());
+    assert!(!learner.screen().contains("kubectl set resources"));
+
+    learner.press("2 enter");
+    assert!(learner.panes().story.contains("kubectl set"), "{}", learner.screen());
+    assert_eq!(learner.session().lesson().hints_taken(), 1);
+
+    assert!(!learner.press("enter").contains("WHY"));
+    assert!(learner.press("'why deployment/web | wc -l' enter").contains("TASK"));
+    assert!(!learner.screen().contains("WHY"));
+}
+
+#[test]
+fn a_lesson_that_is_only_read_has_an_empty_journal() {
+    let mut learner = Learner::of(catalog::find("service").unwrap().unwrap(), LARGE);
+    assert!(learner.press("wait:1s").contains("~ $"));
+    assert_eq!(learner.session().learner_inputs().count(), 0);
+}
+
+#[test]
+fn the_footer_has_six_keys_at_most_and_the_help_fits_on_the_screen() {
+    let mut learner = in_sandbox((200, 50));
+    let screen = learner.screen();
+    assert_eq!(screen.lines().last().unwrap().split("    ").count(), 6, "{screen}");
+
+    for language in Language::ALL {
+        learner.size = SMALL;
+        learner.app.set_language(language);
+        let help = learner.press("esc ?");
+        let context = learner.app.ui.context(ScreenName::Help);
+        for group in crate::guidance::keys::groups(&context, ScreenName::Lesson, None) {
+            for key in group.keys {
+                assert!(help.contains(&context.text(key.hint)), "{}\n{help}", key.hint);
+            }
+        }
+        learner.press("esc");
+    }
+}
+
+#[test]
+fn the_keys_in_the_footer_and_on_the_sheet_can_be_clicked() {
+    let mut learner = in_sandbox(LARGE);
+    assert!(learner.click("esc all keys").contains("ONE KEY"));
+    assert!(learner.click("pause").contains("paused"));
+    assert!(!learner.click("back to the shell").contains("ONE KEY"));
+    assert!(learner.click("Requests").contains("[Requests]"));
+}

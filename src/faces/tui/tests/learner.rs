@@ -1,0 +1,140 @@
+//! Somebody at a terminal, for whom the shell has the keyboard. The other tests press keys as a
+//! script does.
+
+use std::sync::Arc;
+
+use ratatui::buffer::Buffer;
+use ratatui::layout::Rect;
+
+use podlab_engine::SimDuration;
+use podlab_scenario::{Language, Scenario, catalog};
+use podlab_session::Session;
+
+use super::{app, plain};
+use crate::action::Action;
+use crate::app::{App, keyboard};
+use crate::capture::picture;
+use crate::capture::screenshot::{self, KeyStep, Keys};
+use crate::event::{Event, KeyCode, KeyEvent, KeyModifiers};
+use crate::screen::{ScreenName, panes};
+
+/// Longer than a letter of the key sheet waits for a second one.
+const PAUSE: SimDuration = SimDuration::from_millis(400);
+
+pub(super) struct Learner {
+    pub(super) app: App,
+    pub(super) size: (u16, u16),
+}
+
+/// The text of each pane.
+pub(super) struct Panes {
+    pub(super) story: String,
+    /// The last column of the story's pane.
+    pub(super) edge: String,
+    pub(super) side: String,
+    pub(super) task: String,
+    pub(super) shell: String,
+}
+
+impl Learner {
+    pub(super) fn at(lesson: &str, size: (u16, u16)) -> Self {
+        Self::of(catalog::find(lesson).unwrap().unwrap(), size)
+    }
+
+    pub(super) fn of(scenario: Arc<Scenario>, size: (u16, u16)) -> Self {
+        let mut app = app(Language::English, plain());
+        app.open(scenario).unwrap();
+        Self::with(app, size)
+    }
+
+    pub(super) fn with(mut app: App, size: (u16, u16)) -> Self {
+        app.on(Event::Resize(size.0, size.1));
+        keyboard::give_to_shell(&mut app);
+        Self { app, size }
+    }
+
+    pub(super) fn session(&self) -> &Session {
+        self.app.session().unwrap()
+    }
+
+    pub(super) fn session_mut(&mut self) -> &mut Session {
+        self.app.session_mut().unwrap()
+    }
+
+    /// Presses keys in the syntax of `podlab shot`, with no time between them but a pause after
+    /// the last. Returns the screen.
+    pub(super) fn press(&mut self, keys: &str) -> String {
+        for step in Keys::parse(keys).unwrap().0 {
+            match step {
+                KeyStep::Key(key) => self.app.on(Event::Key(key)),
+                KeyStep::Wait(span) => screenshot::wait(&mut self.app, span),
+            }
+        }
+        screenshot::wait(&mut self.app, PAUSE);
+        self.screen()
+    }
+
+    /// Enters a command, and waits until it has ended.
+    pub(super) fn run(&mut self, line: &str) {
+        self.app.on(Event::Paste(line.to_owned()));
+        self.app.on(Event::Key(KeyEvent::new(KeyCode::Enter, KeyModifiers::NONE)));
+        for _ in 0..20_000 {
+            self.wait(SimDuration::from_millis(100));
+            let terminal = self.app.ui.active.as_ref().unwrap().terminal();
+            if terminal.is_none_or(|it| it.is_at_prompt() || it.is_at_prompt_of_program()) {
+                return;
+            }
+        }
+        panic!("{line} does not end\n{}", self.screen());
+    }
+
+    pub(super) fn wait(&mut self, span: SimDuration) {
+        self.session_mut().run_for(span);
+        self.app.settle();
+    }
+
+    pub(super) fn click(&mut self, text: &str) -> String {
+        let frame = self.frame();
+        let at = picture::find(&frame, text);
+        let at = at.unwrap_or_else(|| panic!("no {text:?} in\n{}", picture::text(&frame)));
+        self.app.on(Event::Click { column: at.x, row: at.y });
+        self.screen()
+    }
+
+    pub(super) fn tell_story(&mut self, action: &Action) {
+        self.app.ui.offer_at(1, action);
+    }
+
+    pub(super) fn frame(&mut self) -> Buffer {
+        let area = Rect::new(0, 0, self.size.0, self.size.1);
+        let mut buffer = Buffer::empty(area);
+        self.app.draw(area, &mut buffer);
+        buffer
+    }
+
+    pub(super) fn screen(&mut self) -> String {
+        picture::text(&self.frame())
+    }
+
+    pub(super) fn panes(&mut self) -> Panes {
+        let frame = self.frame();
+        let text = |area: Rect| {
+            let mut part = Buffer::empty(Rect { x: 0, y: 0, ..area });
+            for (cell, position) in part.content.iter_mut().zip(area.positions()) {
+                cell.clone_from(&frame[position]);
+            }
+            if area.is_empty() { String::new() } else { picture::text(&part) }
+        };
+
+        let layout = self.app.ui.layout();
+        let halves = panes::halves(&self.app.ui.context(ScreenName::Prompt), layout.body);
+        let story = Rect { width: halves.story.width - 1, ..halves.story };
+        Panes {
+            story: text(story),
+            edge: text(Rect { x: story.right(), width: 1, ..story }),
+            side: text(halves.side.unwrap_or_default()),
+            task: text(layout.task),
+            shell: text(layout.shell),
+        }
+    }
+}
