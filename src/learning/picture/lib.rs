@@ -17,6 +17,7 @@
 //! | [`client`] [`entrance`] [`service`] [`flows`] | the way of requests |
 //! | [`claim`] [`quota`] | disks, and limits |
 //! | [`ruler`] [`news`] | the end of a Pod; the sentence below the picture |
+//! | [`rejection`] | the last command that the API has refused |
 //! | `source` `secrecy` | reading the cluster; leaving out what would give an answer away |
 
 pub mod attachment;
@@ -33,6 +34,7 @@ pub mod options;
 pub mod placement;
 pub mod pod;
 pub mod quota;
+pub mod rejection;
 pub mod ruler;
 mod secrecy;
 pub mod service;
