@@ -23,6 +23,7 @@ pub(super) fn objects() -> Vec<Entry> {
         S::Dns,
         S::Network,
         S::Why,
+        S::Trace,
     ]);
     vec![
         entry(
@@ -35,7 +36,6 @@ pub(super) fn objects() -> Vec<Entry> {
                 S::Table,
                 S::Tree,
                 S::Events,
-                S::Trace,
                 S::Scheduler,
                 S::Quota,
                 S::Usage,
@@ -70,7 +70,7 @@ pub(super) fn objects() -> Vec<Entry> {
             letter('/'),
             Action::Filter,
             "key-filter",
-            Scope::On(&[S::Table, S::Text, S::Events, S::Trace]),
+            Scope::On(&[S::Table, S::Text, S::Events]),
             3,
         ),
         entry(letter('0'), Action::AllNamespaces, "key-all-namespaces", table, 5),
@@ -78,12 +78,11 @@ pub(super) fn objects() -> Vec<Entry> {
         entry(letter('S'), Action::Sort, "key-sort", table, 7),
         entry(letter('R'), Action::SortReverse, "key-sort-reverse", table, 9),
         entry(letter('W'), Action::Wide, "key-wide", table, 7),
-        entry(letter('W'), Action::Wide, "key-heartbeats", Scope::On(&[S::Trace]), 4),
         entry(
             key(KeyCode::Tab),
             Action::Cycle,
             "key-cycle",
-            Scope::On(&[S::Scheduler, S::Load, S::Quota, S::Etcd, S::Inspect]),
+            Scope::On(&[S::Scheduler, S::Quota, S::Etcd, S::Inspect]),
             3,
         ),
         entry(
@@ -107,5 +106,11 @@ pub(super) fn objects() -> Vec<Entry> {
         entry(key(KeyCode::Left), Action::Left, "key-earlier-end", Scope::On(&[S::Termination]), 1),
         entry(key(KeyCode::Right), Action::Right, "key-later-end", Scope::On(&[S::Termination]), 1),
         entry(key(KeyCode::Tab), Action::NextPane, "key-next-box", Scope::On(&[S::Topology]), 7),
+        entry(key(KeyCode::Left), Action::Left, "key-read-second", Scope::On(&[S::Load]), 0),
+        entry(key(KeyCode::Right), Action::Right, "key-later-end", Scope::On(&[S::Load]), 9),
+        entry(key(KeyCode::Left), Action::Left, "key-earlier-command", Scope::On(&[S::Trace]), 0),
+        entry(key(KeyCode::Right), Action::Right, "key-later-end", Scope::On(&[S::Trace]), 9),
+        entry(key(KeyCode::Enter), Action::Enter, "key-unfold", Scope::On(&[S::Trace]), 1),
+        entry(letter('W'), Action::Wide, "key-unfold", Scope::On(&[S::Trace]), 9),
     ]
 }

@@ -12,6 +12,7 @@ use crate::screen_context::ScreenContext;
 use crate::state::preferences::Preferences;
 
 pub mod alerts;
+mod canvas;
 pub(crate) mod class;
 pub mod command;
 pub mod compare;

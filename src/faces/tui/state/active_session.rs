@@ -37,7 +37,8 @@ pub struct ActiveSession {
     pub(crate) preferences: Preferences,
     /// For an author, whom no other lesson awaits.
     pub(crate) is_only_lesson: bool,
-    epoch: u64,
+    /// Counts rewinds, forks and changes of host, after which the history is another one.
+    pub(crate) epoch: u64,
 }
 
 impl ActiveSession {

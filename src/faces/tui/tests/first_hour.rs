@@ -180,10 +180,7 @@ fn the_sandbox_is_never_solved_and_asks_before_a_fork_is_lost() {
 #[test]
 fn the_load_has_a_scale_and_a_legend_and_names_stay_whole() {
     let shown = seen("9", LARGE);
-    assert!(
-        [" 0/s", "-30s", "█ answered  ▒ lost"].iter().all(|text| shown.contains(text)),
-        "{shown}"
-    );
+    assert!(["/s ", "└0:15", "ok ▲", "lost ▼"].iter().all(|text| shown.contains(text)), "{shown}");
     let shown = seen("", (100, 30));
     assert!(!shown.contains('…'), "{shown}");
 }

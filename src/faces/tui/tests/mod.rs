@@ -37,6 +37,7 @@ mod picture_pane;
 mod shell;
 mod story;
 mod users;
+mod views;
 mod why;
 
 const SMALL: (u16, u16) = (80, 24);
@@ -257,7 +258,7 @@ fn a_load_is_shown_with_its_scheme() {
     app.open(podlab_scenario::load("secure.yaml", &text).unwrap().into()).unwrap();
 
     let shown = picture::text(&frame(&mut app, "9", SMALL));
-    assert!(shown.contains("https://web.default:443/"), "{shown}");
+    assert!(shown.contains("https://web.default"), "{shown}");
 }
 
 #[test]

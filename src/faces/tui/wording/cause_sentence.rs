@@ -45,17 +45,20 @@ pub(crate) fn describe(
     locale.with("did-how", &[("told", sentence.into()), ("text", text.into())])
 }
 
-/// An injected fault, by its name in the fault palette.
-fn fault(locale: &Locale, link: &WhyLink) -> String {
+/// The name in the fault palette of the fault that has this verb in the trace.
+pub(crate) fn fault_name(locale: &Locale, verb: &str) -> String {
     // Faults that the palette offers as one, such as `StopComponent`, go by their first word.
-    let kebab = kebab_case(link.verb);
+    let kebab = kebab_case(verb);
     let first_word = kebab.split('-').next().unwrap_or_default();
     let ids = [format!("fault-{kebab}"), format!("fault-{first_word}")];
-    let name = match ids.iter().find(|id| locale.has(id)) {
+    match ids.iter().find(|id| locale.has(id)) {
         Some(id) => locale.text(id),
-        None => link.verb.to_owned(),
-    };
+        None => verb.to_owned(),
+    }
+}
 
+fn fault(locale: &Locale, link: &WhyLink) -> String {
+    let name = fault_name(locale, link.verb);
     let text = if *link.text == *link.object { "" } else { &link.text };
     let sentence = locale
         .with("did-fault", &[("fault", name.into()), ("what", link.object.to_string().into())]);
@@ -98,7 +101,7 @@ fn is_chinese(letter: char) -> bool {
     ('\u{2e80}'..='\u{ffef}').contains(&letter)
 }
 
-fn actor_text(locale: &Locale, actor: &str) -> String {
+pub(crate) fn actor_text(locale: &Locale, actor: &str) -> String {
     if let Actor::Kubelet { node } = Actor::named(actor) {
         return locale.with("did-kubelet", &[("node", node.into())]);
     }
