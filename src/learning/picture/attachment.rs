@@ -4,7 +4,6 @@ use serde::Serialize;
 
 use podlab_model::core::PodSpec;
 use podlab_model::metav1::LabelSelector;
-use podlab_model::networking::NetworkPolicy;
 use podlab_model::policy::PodDisruptionBudget;
 use podlab_model::selector::Labels;
 use podlab_model::{Kind, Meta, Selector};
@@ -15,7 +14,7 @@ use crate::source::Source;
 /// Every Pod mounts it.
 const ROOT_CERTIFICATE: &str = "kube-root-ca.crt";
 
-/// A ConfigMap, a Secret, a ServiceAccount, a NetworkPolicy or a PodDisruptionBudget.
+/// A ConfigMap, a Secret, a ServiceAccount or a PodDisruptionBudget.
 #[derive(Clone, Debug, Serialize)]
 pub struct Attachment {
     pub id: Id,
@@ -54,13 +53,6 @@ pub(crate) fn all(
     let selects = |selector: Option<&LabelSelector>| {
         Selector::from_typed(selector).is_ok_and(|selector| selector.matches(labels))
     };
-    for policy in source.all::<NetworkPolicy>(namespace) {
-        let selector = policy.spec.as_ref().and_then(|spec| spec.pod_selector.as_ref());
-        if selector.is_none() || selects(selector) {
-            let id = Id::new(Kind::NetworkPolicy, namespace, policy.metadata.name());
-            all.push(Attachment { id, mark: Mark::Ready });
-        }
-    }
     for budget in source.all::<PodDisruptionBudget>(namespace) {
         if selects(budget.spec.as_ref().and_then(|spec| spec.selector.as_ref())) {
             let allowed = budget.status.as_ref().and_then(|status| status.disruptions_allowed);

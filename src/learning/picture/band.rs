@@ -126,6 +126,9 @@ impl Band {
         let routed = entrances.iter().flat_map(|it| &it.routes).map(|route| route.service.clone());
         let mut wanted: Vec<Id> = routed.filter(|id| *id.namespace == *namespace).collect();
         wanted.extend(calls.services_in(namespace));
+        let dns =
+            Some(service::dns_id()).filter(|id| source.shows_dns && *id.namespace == *namespace);
+        wanted.extend(dns.filter(|id| source.find(id.kind, namespace, &id.name).is_some()));
         let (ids, more_services) = service_ids(source, namespace, wanted, is_open);
 
         let mut rest = Rest { workloads: 0, spread: Spread::over(source.seating.count()) };

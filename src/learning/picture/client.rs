@@ -11,6 +11,7 @@ use podlab_network::{Load, LoadSource, LoadSpec, Outcome};
 
 use crate::flows::Flow;
 use crate::mark::Id;
+use crate::obstacle::{self, Obstacle};
 use crate::source::Source;
 
 /// How far back the beginning of a loss is looked for.
@@ -30,6 +31,8 @@ pub struct Client {
     pub traffic: Traffic,
     /// Since when it has lost requests in every second.
     pub losing_since: Option<SimTime>,
+    /// What stops its requests before they reach a Pod.
+    pub obstacle: Option<Obstacle>,
 }
 
 /// Requests a second, over the last two.
@@ -44,8 +47,8 @@ pub struct Traffic {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Loss {
-    /// An answer with a status of 400 or above.
-    ErrorStatus,
+    /// An answer with a status of 400 or above, which is named if it is certain.
+    ErrorStatus(Option<u16>),
     NoName,
     Refused,
     Reset,
@@ -59,7 +62,7 @@ impl From<Flow> for Traffic {
     fn from(flow: Flow) -> Self {
         let loss = flow.failure.and_then(|outcome| match outcome {
             Outcome::Ok => None,
-            Outcome::Wrong => Some(Loss::ErrorStatus),
+            Outcome::Wrong => Some(Loss::ErrorStatus(None)),
             Outcome::NoName => Some(Loss::NoName),
             Outcome::Refused => Some(Loss::Refused),
             Outcome::Reset => Some(Loss::Reset),
@@ -104,9 +107,10 @@ pub(crate) struct Calls(Vec<(Client, Callee)>);
 
 impl Calls {
     pub(crate) fn new(source: &Source<'_>) -> Self {
-        let loads = source.cluster.loads().iter().zip(&source.flows.by_load);
-        let call = |(load, flow): (&Load, &Flow)| (client(load, *flow), callee(source, &load.spec));
-        Self(loads.filter(|(load, _)| load.spec.rate > 0).map(call).collect())
+        let loads = source.cluster.loads().iter().enumerate();
+        let call =
+            |(index, load): (usize, &Load)| (client(source, index), callee(source, &load.spec));
+        Self(loads.filter(|(_, load)| load.spec.rate > 0).map(call).collect())
     }
 
     /// The Services of a namespace that are called, whether they exist or not.
@@ -139,9 +143,14 @@ impl Calls {
     }
 }
 
-fn client(load: &Load, flow: Flow) -> Client {
+/// `index` is that of its load.
+fn client(source: &Source<'_>, index: usize) -> Client {
+    let load = &source.cluster.loads()[index];
     let spec = &load.spec;
-    let traffic = Traffic::from(flow);
+    let mut traffic = Traffic::from(source.flows.by_load[index]);
+    if traffic.total_loss() == Some(Loss::ErrorStatus(None)) {
+        traffic.loss = Some(Loss::ErrorStatus(obstacle::error_status(source.cluster, spec)));
+    }
 
     // The last seconds may have no loss yet, while their requests wait to time out.
     let seconds = load.seconds().rev().take(if traffic.lost > 0 { LOSS_SECONDS_MAX } else { 0 });
@@ -159,6 +168,7 @@ fn client(load: &Load, flow: Flow) -> Client {
         rate: spec.rate,
         traffic,
         losing_since: losing.last().map(|(second, _)| SimTime::from_secs(second)),
+        obstacle: source.obstacles[index].clone(),
     }
 }
 

@@ -13,6 +13,7 @@ use podlab_model::{Kind, Meta, Pod, Resource, Resources, time, well_known};
 use crate::mark::{Id, Mark, Tally};
 use crate::options::Options;
 use crate::pod::{self, Requests};
+use crate::service::DNS_NAME;
 use crate::source::{Lister, Source, is_system, named};
 
 pub const LANES_MAX: usize = 12;
@@ -110,7 +111,12 @@ pub(crate) struct Seating<'a> {
 }
 
 impl<'a> Seating<'a> {
-    pub(crate) fn new(cluster: &'a Cluster, list: Lister<'a>, options: &Options) -> Self {
+    pub(crate) fn new(
+        cluster: &'a Cluster,
+        list: Lister<'a>,
+        options: &Options,
+        shows_dns: bool,
+    ) -> Self {
         let nodes = list(Kind::Node);
         let mut seats = FastMap::default();
         for (index, machine) in cluster.nodes().iter().enumerate() {
@@ -122,7 +128,7 @@ impl<'a> Seating<'a> {
             seats.insert(&*machine.name, Seat { machine, node, lane: None, is_silent });
         }
 
-        let idle = idle_control_plane(cluster, list, options);
+        let idle = idle_control_plane(cluster, list, options, shows_dns);
         let is_alone = idle.len() == seats.len();
         let mut shown: Vec<&mut Seat<'_>> = seats
             .values_mut()
@@ -158,6 +164,7 @@ fn idle_control_plane<'a>(
     cluster: &'a Cluster,
     list: Lister<'a>,
     options: &Options,
+    shows_dns: bool,
 ) -> Vec<&'a str> {
     let names = cluster.control_plane_nodes().iter().map(|node| &*node.name);
     let mut idle: Vec<&str> = names.filter(|name| cluster.node(name).is_some()).collect();
@@ -171,6 +178,7 @@ fn idle_control_plane<'a>(
         let is_daemon = pod.metadata.controller().is_some_and(|owner| owner.kind == "DaemonSet");
         let is_worth_a_lane = !is_system(namespace)
             || options.opens(namespace) && !is_daemon
+            || shows_dns && pod.metadata.label("k8s-app") == Some(DNS_NAME)
             || pod::own_mark(pod) == Mark::Broken;
         if is_worth_a_lane && !pod::is_control_plane(pod) {
             idle.remove(index);

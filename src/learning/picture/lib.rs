@@ -3,8 +3,8 @@
 //! In go a [`Cluster`] at some instant and the [`Options`]. Out comes a [`Picture`], a matrix whose
 //! rows are objects and whose lanes are nodes. A Pod sits where they cross.
 //!
-//! **Invariants.** It only reads, and keeps nothing between two calls. It knows no screen, no
-//! language and no lesson: every reason is an enum, and the only words are those of Kubernetes.
+//! **Invariants.** It only reads, and nothing but [`Slots`] is kept between two calls. It knows no
+//! screen, no language and no lesson: every reason is an enum, and the only words are Kubernetes'.
 //! The order of lanes and rows depends on names, not on health, so nothing jumps when something
 //! breaks. Its size is bounded: what is too much is only counted, in a [`Tally`].
 //!
@@ -13,13 +13,16 @@
 //! | [`options`] [`mark`] | what to draw; how things are named, and how they are doing |
 //! | [`lane`] [`control_plane`] | the machines |
 //! | [`band`] | a namespace, and the order of its rows |
-//! | [`workload`] [`pod`] [`placement`] [`attachment`] | what was asked for, its Pods, and what they use |
+//! | [`workload`] [`pod`] [`placement`] [`attachment`] [`slots`] | what was asked for, its Pods, and what they use |
 //! | [`client`] [`entrance`] [`service`] [`flows`] | the way of requests |
+//! | [`gate`] [`obstacle`] | NetworkPolicies; what stops a client |
+//! | [`access`] [`forbidden`] | who may do what; who was refused |
 //! | [`claim`] [`quota`] | disks, and limits |
 //! | [`ruler`] [`news`] | the end of a Pod; the sentence below the picture |
 //! | [`rejection`] | the last command that the API has refused |
 //! | `source` `secrecy` | reading the cluster; leaving out what would give an answer away |
 
+pub mod access;
 pub mod attachment;
 pub mod band;
 pub mod claim;
@@ -27,9 +30,12 @@ pub mod client;
 pub mod control_plane;
 pub mod entrance;
 pub mod flows;
+pub mod forbidden;
+pub mod gate;
 pub mod lane;
 pub mod mark;
 pub mod news;
+pub mod obstacle;
 pub mod options;
 pub mod placement;
 pub mod pod;
@@ -38,6 +44,7 @@ pub mod rejection;
 pub mod ruler;
 mod secrecy;
 pub mod service;
+pub mod slots;
 mod source;
 pub mod workload;
 
@@ -51,7 +58,9 @@ use podlab_model::{Kind, Object};
 
 pub use mark::{Id, Mark, Tally};
 pub use options::{Options, Show};
+pub use slots::Slots;
 
+use access::Access;
 use band::Band;
 use client::Client;
 use control_plane::ControlPlane;
@@ -77,6 +86,7 @@ pub struct Picture {
     /// The clients whose requests lead to no Service, Ingress or route.
     pub stray_clients: Vec<Client>,
     pub bands: Vec<Band>,
+    pub access: Access,
     pub ruler: Option<Ruler>,
     pub news: Option<News>,
 }
@@ -111,10 +121,14 @@ impl Picture {
             lanes: lane::all(&source),
             stray_clients: calls.into_strays(),
             bands,
+            access: Access::default(),
             ruler: None,
             news: None,
         };
         picture.ruler = Ruler::of(&source, &picture);
+        picture.access = Access::of(&source, &picture);
+        picture.show.dns = source.shows_dns;
+        Slots::default().keep(&mut picture);
 
         // What follows reads only the picture, so it cannot tell what has been left out.
         secrecy::apply(&mut picture, options);
@@ -156,5 +170,6 @@ impl Picture {
         self.show.ports |= has_wrong_port;
         self.show.labels |= picks_nothing;
         self.show.zones |= has_zonal_disk;
+        self.show.access |= !self.access.holders.is_empty();
     }
 }

@@ -8,11 +8,14 @@ use podlab_cluster::ComponentName;
 use podlab_engine::SimTime;
 
 use crate::Picture;
+use crate::access::Subject;
 use crate::claim::DiskFault;
 use crate::client::Loss;
 use crate::control_plane::Quorum;
+use crate::forbidden::Forbidden;
 use crate::lane::{NodeState, Power};
 use crate::mark::{Id, Mark};
+use crate::obstacle::Obstacle;
 use crate::pod::PodCard;
 use crate::service::Gap;
 use crate::workload::{Denial, Progress, Workload};
@@ -35,6 +38,11 @@ pub enum Headline {
         lost: u64,
         of: u64,
         loss: Loss,
+        obstacle: Option<Obstacle>,
+    },
+    Forbidden {
+        subject: Subject,
+        forbidden: Forbidden,
     },
     NoDisk {
         pod: Id,
@@ -93,8 +101,18 @@ pub enum Headline {
 
 impl News {
     pub(crate) fn of(picture: &Picture) -> Option<Self> {
-        let sources =
-            [control_plane, loss, disk, node, denial, failing_pod, gap, lack, latest_change];
+        let sources = [
+            control_plane,
+            loss,
+            disk,
+            node,
+            denial,
+            forbidden,
+            failing_pod,
+            gap,
+            lack,
+            latest_change,
+        ];
         sources.into_iter().find_map(|source| source(picture))
     }
 }
@@ -119,7 +137,8 @@ fn loss(picture: &Picture) -> Option<News> {
     // Measured rates flicker around the one that the client was given.
     let of = u64::from(client.rate);
     let lost = (client.traffic.lost * of).div_ceil(client.traffic.total().max(1));
-    let what = Headline::Losing { client: Arc::clone(&client.name), lost, of, loss };
+    let obstacle = client.obstacle.clone();
+    let what = Headline::Losing { client: Arc::clone(&client.name), lost, of, loss, obstacle };
     Some(News { at: client.losing_since, what })
 }
 
@@ -149,6 +168,15 @@ fn node(picture: &Picture) -> Option<News> {
 fn denial(picture: &Picture) -> Option<News> {
     picture.workloads().find_map(|it| {
         Some(undated(Headline::Denied { workload: it.id.clone(), denial: it.denial? }))
+    })
+}
+
+fn forbidden(picture: &Picture) -> Option<News> {
+    picture.access.holders.iter().find_map(|holder| {
+        let forbidden = holder.forbidden.clone()?;
+        // A Pod that tries again and again would make the time run.
+        let at = forbidden.pod.is_none().then_some(forbidden.at);
+        Some(News { at, what: Headline::Forbidden { subject: holder.subject.clone(), forbidden } })
     })
 }
 

@@ -27,6 +27,10 @@ pub struct PodCard {
     pub lane: Option<usize>,
     /// Its index among the [sets](crate::workload::Workload::sets) of its workload.
     pub set: Option<usize>,
+    /// Its place among the Pods of the same lane and set. See [`Slots`](crate::Slots).
+    pub slot: usize,
+    /// When the scheduler chose its node.
+    pub placed_at: Option<SimTime>,
     pub mark: Mark,
     /// The STATUS column of kubectl.
     pub status: String,
@@ -122,6 +126,8 @@ impl PodCard {
             node: pod.node().filter(|node| !node.is_empty()).cloned(),
             lane,
             set: None,
+            slot: 0,
+            placed_at: placed_at(source, pod),
             mark,
             status: summary.status,
             since: since.unwrap_or(meta.created_at()),
@@ -176,6 +182,13 @@ pub(crate) fn sandbox_of<'a>(source: &Source<'a>, pod: &Pod) -> Option<&'a Sandb
     let node = source.cluster.node(pod.node_name()).filter(|node| node.is_on)?;
     let mut sandboxes = node.machine.sandboxes();
     sandboxes.find(|sandbox| sandbox.is_ready && *sandbox.config.uid == *pod.metadata.uid())
+}
+
+/// A Pod that has named its node itself has the same condition, but no decision.
+fn placed_at(source: &Source<'_>, pod: &Pod) -> Option<SimTime> {
+    let condition = pod.condition("PodScheduled").filter(|it| it.status == "True")?;
+    source.cluster.decision(pod.metadata.namespace(), pod.metadata.name())?;
+    Some(time::sim_time(condition.last_transition_time.as_ref()?.0))
 }
 
 fn grace_of(pod: &Pod) -> Option<Grace> {

@@ -2,15 +2,22 @@
 //! this one has to name every field that holds a reason.
 
 use crate::Picture;
+use crate::access::{Access, Subject};
 use crate::band::{Band, Group};
 use crate::claim::Claim;
-use crate::client::{Loss, Traffic};
+use crate::client::{Client, Loss, Traffic};
 use crate::mark::{Id, Mark, Spread};
+use crate::obstacle::Obstacle;
 use crate::options::Options;
 use crate::pod::{Hindrance, PodCard};
 use crate::ruler::Stop;
 use crate::service::{Gap, LinkState, Service};
 use crate::workload::{Progress, Workload};
+
+/// Whether a failure may bring rows into the picture that point to its reason.
+pub(crate) fn tells_reasons(options: &Options) -> bool {
+    !options.symptoms_only
+}
 
 pub(crate) fn apply(picture: &mut Picture, options: &Options) {
     if options.symptoms_only {
@@ -21,10 +28,36 @@ pub(crate) fn apply(picture: &mut Picture, options: &Options) {
     for group in picture.bands.iter_mut().flat_map(|band| &mut band.groups) {
         veil(group, is_veiled);
     }
-    let is_hidden = |id: &Id| picture.pods().any(|pod| pod.id == *id && pod.mark == Mark::Veiled);
-    if picture.ruler.as_ref().is_some_and(|ruler| is_hidden(&ruler.pod)) {
-        picture.ruler = None;
+
+    let hidden = picture.pods().filter(|pod| pod.mark == Mark::Veiled);
+    let hidden: Vec<Id> = hidden.map(|pod| pod.id.clone()).collect();
+    picture.ruler.take_if(|ruler| hidden.contains(&ruler.pod));
+
+    // A client must not tell what is wrong with a veiled Pod, policy or DNS server.
+    let dns = picture.services().find(|service| service.is_dns());
+    let hides_dns = hidden.iter().any(|pod| dns.is_some_and(|it| it.id.namespace == pod.namespace));
+    for client in clients(picture) {
+        let is_secret = match &client.obstacle {
+            Some(Obstacle::Policy(it)) => {
+                hidden.contains(&it.pod) || it.policies.iter().any(is_veiled)
+            }
+            Some(Obstacle::Lookup(_)) => hides_dns,
+            None => false,
+        };
+        if is_secret {
+            client_symptoms(client);
+        }
     }
+    veil_access(&mut picture.access, |id| is_veiled(id) || hidden.contains(id));
+}
+
+fn clients(picture: &mut Picture) -> impl Iterator<Item = &mut Client> {
+    let in_bands = picture.bands.iter_mut().flat_map(|band| {
+        let services = band.groups.iter_mut().flat_map(|group| &mut group.services);
+        let outer = band.entrances.iter_mut().flat_map(|entrance| &mut entrance.clients);
+        services.flat_map(|service| &mut service.clients).chain(outer)
+    });
+    in_bands.chain(&mut picture.stray_clients)
 }
 
 /// What stays is what `kubectl get` prints, and what clients notice.
@@ -33,11 +66,23 @@ fn keep_symptoms(picture: &mut Picture) {
     picture.show.labels = false;
     picture.show.taints = false;
     picture.lanes.iter_mut().for_each(|lane| lane.taints.clear());
-    picture.stray_clients.iter_mut().for_each(|client| as_clients_see(&mut client.traffic));
+    clients(picture).for_each(client_symptoms);
+    access_symptoms(&mut picture.access);
     if let Some(Stop::Sent { is_ignored, .. }) = picture.ruler.as_mut().map(|it| &mut it.stop) {
         *is_ignored = false;
     }
     picture.bands.iter_mut().for_each(band_symptoms);
+}
+
+/// What stays is the error that the learner's own command has printed.
+fn access_symptoms(access: &mut Access) {
+    access.more = 0;
+    access.holders.retain(|holder| holder.forbidden.as_ref().is_some_and(|it| it.pod.is_none()));
+    for holder in &mut access.holders {
+        holder.grants.clear();
+        holder.more_grants = 0;
+        holder.is_unbound = false;
+    }
 }
 
 fn band_symptoms(band: &mut Band) {
@@ -46,7 +91,6 @@ fn band_symptoms(band: &mut Band) {
         meter.next = None;
     }
     for entrance in &mut band.entrances {
-        entrance.clients.iter_mut().for_each(|client| as_clients_see(&mut client.traffic));
         entrance.routes.iter_mut().for_each(|route| as_clients_see(&mut route.traffic));
         entrance.controllers.iter_mut().for_each(pod_symptoms);
     }
@@ -55,6 +99,11 @@ fn band_symptoms(band: &mut Band) {
         group.services.iter_mut().for_each(|service| service_symptoms(service, &group.workloads));
     }
     band.spare_claims.iter_mut().for_each(claim_symptoms);
+}
+
+fn client_symptoms(client: &mut Client) {
+    as_clients_see(&mut client.traffic);
+    client.obstacle = None;
 }
 
 /// A client cannot tell a NetworkPolicy from any other silence.
@@ -67,7 +116,6 @@ fn as_clients_see(traffic: &mut Traffic) {
 fn service_symptoms(service: &mut Service, workloads: &[Workload]) {
     service.selector.clear();
     as_clients_see(&mut service.traffic);
-    service.clients.iter_mut().for_each(|client| as_clients_see(&mut client.traffic));
     service.gap = match service.gap {
         Some(Gap::PicksNoPod | Gap::NoneReady) => Some(Gap::NoEndpoints),
         Some(Gap::NoPort(_)) => None,
@@ -87,6 +135,7 @@ fn workload_symptoms(workload: &mut Workload) {
     workload.labels.clear();
     workload.denial = None;
     workload.attachments.clear();
+    workload.gates.clear();
     workload.pods.iter_mut().for_each(pod_symptoms);
     workload.claims.iter_mut().for_each(claim_symptoms);
 }
@@ -111,6 +160,7 @@ fn claim_symptoms(claim: &mut Claim) {
 
 fn veil(group: &mut Group, is_veiled: impl Fn(&Id) -> bool) {
     for workload in &mut group.workloads {
+        workload.gates.retain(|gate| !gate.policies.iter().any(&is_veiled));
         let is_whole = is_veiled(&workload.id);
         for pod in workload.pods.iter_mut().filter(|pod| is_whole || is_veiled(&pod.id)) {
             veil_pod(pod);
@@ -130,6 +180,7 @@ fn veil(group: &mut Group, is_veiled: impl Fn(&Id) -> bool) {
     let pods = || group.workloads.iter().flat_map(|workload| &workload.pods);
     for service in &mut group.services {
         let is_whole = is_veiled(&service.id);
+        service.clients.iter_mut().filter(|_| is_whole).for_each(client_symptoms);
         for link in &mut service.links {
             if is_whole || pods().any(|pod| pod.id == link.pod && pod.mark == Mark::Veiled) {
                 link.state = LinkState::Veiled;
@@ -140,6 +191,17 @@ fn veil(group: &mut Group, is_veiled: impl Fn(&Id) -> bool) {
             service.selector.clear();
             service.gap = None;
         }
+    }
+}
+
+fn veil_access(access: &mut Access, is_veiled: impl Fn(&Id) -> bool) {
+    access.holders.retain(|holder| {
+        let pod = holder.forbidden.as_ref().and_then(|forbidden| forbidden.pod.as_ref());
+        !pod.is_some_and(&is_veiled)
+            && !matches!(&holder.subject, Subject::Account(id) if is_veiled(id))
+    });
+    for holder in &mut access.holders {
+        holder.grants.retain(|grant| !is_veiled(&grant.binding) && !is_veiled(&grant.role));
     }
 }
 

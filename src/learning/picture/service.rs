@@ -4,13 +4,16 @@ use serde::Serialize;
 
 use podlab_explain::{Backend, PortState, service_backends};
 use podlab_model::selector::Labels;
-use podlab_model::{Object, core};
+use podlab_model::{Kind, Object, core};
 
 use crate::client::{Client, Loss, Traffic};
 use crate::mark::{Id, Mark};
 use crate::pod::PodCard;
 use crate::source::Source;
 use crate::workload::Workload;
+
+/// The name of the Service of the cluster's DNS, and the label `k8s-app` of its Pods.
+pub(crate) const DNS_NAME: &str = "kube-dns";
 
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -91,6 +94,12 @@ impl LinkState {
 }
 
 impl Service {
+    /// Whether Pods look names up through it.
+    #[must_use]
+    pub fn is_dns(&self) -> bool {
+        self.id == dns_id()
+    }
+
     #[must_use]
     pub fn has_wrong_port(&self) -> bool {
         self.links.iter().any(|link| link.state.is_wrong_port())
@@ -212,6 +221,10 @@ pub(crate) fn picks(service: &core::Service, labels: &Labels) -> bool {
     selector.is_some_and(|selector| {
         !selector.is_empty() && selector.iter().all(|(key, value)| labels.get(key) == Some(value))
     })
+}
+
+pub(crate) fn dns_id() -> Id {
+    Id::new(Kind::Service, "kube-system", DNS_NAME)
 }
 
 /// Whether it is the Service through which Pods reach the API server.

@@ -4,10 +4,13 @@ use std::sync::Arc;
 
 use podlab_cluster::Cluster;
 use podlab_model::{Kind, Object, Resource};
+use podlab_network::Outcome;
 
 use crate::flows::Flows;
 use crate::lane::Seating;
+use crate::obstacle::{LookupFault, Obstacle};
 use crate::options::Options;
+use crate::secrecy;
 
 /// The namespaces of podlab's add-ons that are not named like those of the system.
 const ADDON_NAMESPACES: [&str; 7] = [
@@ -27,13 +30,30 @@ pub(crate) struct Source<'a> {
     pub(crate) list: Lister<'a>,
     pub(crate) options: &'a Options,
     pub(crate) flows: Flows,
+    /// In the order of [`Cluster::loads`].
+    pub(crate) obstacles: Vec<Option<Obstacle>>,
+    /// Whether the DNS servers get a row, even while their Pods are well.
+    pub(crate) shows_dns: bool,
     pub(crate) seating: Seating<'a>,
 }
 
 impl<'a> Source<'a> {
     pub(crate) fn new(cluster: &'a Cluster, list: Lister<'a>, options: &'a Options) -> Self {
-        let seating = Seating::new(cluster, list, options);
-        Self { cluster, list, options, flows: Flows::of(cluster), seating }
+        let flows = Flows::of(cluster);
+        let loads = cluster.loads().iter().zip(&flows.by_load);
+        let obstacles: Vec<Option<Obstacle>> =
+            loads.map(|(load, flow)| Obstacle::of(cluster, &load.spec, flow.failure?)).collect();
+
+        // Servers that say that a name does not exist are doing their work.
+        let fails_lookups = obstacles.iter().zip(&flows.by_load).any(|pair| match pair {
+            (Some(Obstacle::Lookup(fault)), _) => *fault != LookupFault::NoSuchName,
+            (Some(Obstacle::Policy(_)), _) => false,
+            (None, flow) => flow.failure == Some(Outcome::NoName) && flow.answered_per_second() > 0,
+        });
+        let shows_dns = options.show.dns || fails_lookups && secrecy::tells_reasons(options);
+
+        let seating = Seating::new(cluster, list, options, shows_dns);
+        Self { cluster, list, options, flows, obstacles, shows_dns, seating }
     }
 
     pub(crate) fn objects(&self, kind: Kind, namespace: &str) -> &'a [Object] {

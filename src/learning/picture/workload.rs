@@ -15,6 +15,7 @@ use podlab_model::{Kind, Meta, Object, Pod, Resource, well_known};
 
 use crate::attachment::{self, Attachment};
 use crate::claim::{self, Claim};
+use crate::gate::{self, Gate};
 use crate::mark::{Id, Mark, Spread};
 use crate::pod::{self, Hindrance, PodCard};
 use crate::source::Source;
@@ -55,6 +56,7 @@ pub struct Workload {
     pub denial: Option<Denial>,
     pub autoscaler: Option<Autoscaler>,
     pub attachments: Vec<Attachment>,
+    pub gates: Vec<Gate>,
     pub claims: Vec<Claim>,
 }
 
@@ -323,6 +325,7 @@ impl Workload {
             missing: family.missing(),
             denial: family.denial_message(source).map(|message| Denial::of(&message)),
             autoscaler: Autoscaler::of(source, &id),
+            gates: gate::all(source, &id.namespace, family.labels()),
             id,
             sets,
             attachments,

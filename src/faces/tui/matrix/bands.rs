@@ -4,6 +4,7 @@ use ratatui::layout::Rect;
 
 use podlab_model::Kind;
 use podlab_picture::band::{Band, Group, Rest};
+use podlab_picture::lane::NodeState;
 
 use super::palette::{Ink, Tint};
 use super::pen::Pen;
@@ -48,7 +49,9 @@ pub(super) fn draw(pen: &mut Pen<'_>, window: u16) {
 
     if own().next().is_none() && picture.stray_clients.is_empty() {
         pen.gap();
-        pen.write_centred(pen.plan.across(pen.y), Ink::Faint.say(pen.look.word("picture-empty")));
+        let is_limited = picture.lanes.iter().any(|lane| lane.state == NodeState::Forbidden);
+        let text = if is_limited { "picture-none-listed" } else { "picture-empty" };
+        pen.write_centred(pen.plan.across(pen.y), Ink::Faint.say(pen.look.word(text)));
         pen.y += 1;
     }
 }

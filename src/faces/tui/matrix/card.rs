@@ -14,6 +14,8 @@ use super::{Look, lanes, words};
 use crate::widget::text;
 
 const CONTAINERS_MAX: usize = 4;
+/// The columns of `● …m2pqg`.
+const NARROW: u16 = 8;
 
 /// What the first line of a card says at its right end, and the others need not repeat.
 #[derive(Clone, Copy, PartialEq)]
@@ -21,6 +23,11 @@ enum Corner {
     Rate,
     Status,
     Other,
+}
+
+/// The rows of the card of a Pod that is well.
+pub(super) fn usual_height(density: Density) -> u16 {
+    1 + u16::from(density.has_details()) + u16::from(density == Density::Airy)
 }
 
 /// `services` are those above it. Returns its area.
@@ -37,6 +44,7 @@ pub(super) fn draw(pen: &mut Pen<'_>, pod: &PodCard, first: Rect, services: &[Se
         Density::Airy => 2,
         Density::Full | Density::Plain => needed.clamp(1, 2),
         Density::Brief => needed.min(2),
+        Density::Lean if pod.mark <= Mark::Terminating && !is_blamed => 0,
         _ => needed.min(1),
     };
 
@@ -90,7 +98,9 @@ fn head(pen: &Pen<'_>, pod: &PodCard, width: u16) -> (Phrase, Corner) {
     if pen.plan.density.has_details() {
         head = named(&pod.id.name).or(head);
     }
-    let head = head.fit(width, look.theme);
+    // Where the margin holds no bracket, a name may take it rather than lose its ellipsis.
+    let spare = u16::from(palette::has_tints(look.theme) && width < NARROW);
+    let head = head.fit(width + spare, look.theme);
 
     let change = look.changes.iter().find(|change| change.pod == *pod.id);
     let (note, corner) = match change {
@@ -106,7 +116,8 @@ fn head(pen: &Pen<'_>, pod: &PodCard, width: u16) -> (Phrase, Corner) {
         None => return (head, Corner::Other),
     };
 
-    let Some(note) = note.whole(width.saturating_sub(head.width() + 1)) else {
+    let room = width.saturating_sub(head.width() + 1);
+    let Some(note) = note.whole(room).filter(|_| room > 0) else {
         return (head, Corner::Other);
     };
     let space = " ".repeat(usize::from(width - head.width() - note.width()));
@@ -124,11 +135,7 @@ fn troubles(pen: &Pen<'_>, pod: &PodCard, width: u16) -> Vec<Phrase> {
         // With room for one fact, the doubt matters more than the stale status.
         Mark::Unknown if pen.plan.density >= Density::Tight => {}
         Mark::Veiled => facts.push(Ink::Muted.say(look.word("picture-veiled"))),
-        // kubectl says `Running` and `0/1`.
-        Mark::Starting if pod.status == "Running" => {
-            facts.push(ink.say(look.word("picture-not-ready")))
-        }
-        _ => facts.push(words::status(&pod.status, ink)),
+        _ => facts.push(look.pod_status(pod, ink)),
     }
     facts.extend(pod.hindrance.map(|hindrance| look.hindrance(hindrance)));
 
@@ -161,9 +168,13 @@ fn details(pen: &Pen<'_>, pod: &PodCard, is_behind_service: bool, corner: Corner
     }
     if show.ports && is_behind_service && pod.mark == Mark::Ready {
         let ports = words::ports(&pod.listens);
+        let long =
+            labelled("picture-listens", ports.clone()).or(labelled("picture-on", ports.clone()));
         facts.push(match pod.listens[..] {
             [] => Ink::Muted.say(look.word("picture-no-ports")),
-            _ => labelled("picture-listens", ports.clone()).or(labelled("picture-on", ports)),
+            _ if palette::has_tints(look.theme) => long,
+            // Brackets take the room of the last word.
+            _ => long.or(Ink::Strong.say(ports)),
         });
     }
     if show.meters && (pod.cpu_request > 0 || pod.memory_request > 0) {

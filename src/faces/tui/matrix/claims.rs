@@ -204,7 +204,9 @@ fn draw_reach(pen: &mut Pen<'_>, claim: &Claim, top: u16, next: &mut [u16]) {
 /// Returns the row below them.
 fn write_lines(pen: &mut Pen<'_>, lane: usize, mut y: u16, lines: Vec<Phrase>) -> u16 {
     for line in lines {
-        pen.write(pen.plan.cell(lane, y), line);
+        // A name may take the margin rather than be cut.
+        let cell = pen.plan.cell(lane, y);
+        pen.write(if line.width() > cell.width { pen.plan.lane(lane, y) } else { cell }, line);
         y += 1;
     }
     y

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use ratatui::layout::Rect;
 
+use podlab_engine::{SimDuration, SimTime};
 use podlab_picture::Mark;
 use podlab_picture::control_plane::{ControlPlane, Duty, Machine, PARTS};
 use podlab_picture::lane::Power;
@@ -16,6 +17,9 @@ use super::plan::{Density, Plan};
 use super::sheet::{Spot, Wire};
 use super::{Look, lanes};
 use crate::topology_item::TopologyItem;
+
+const SHORT_API_NAME: &str = "API";
+const CHOICE_SHOWN_FOR: SimDuration = SimDuration::from_secs(10);
 
 pub(super) fn draw(pen: &mut Pen<'_>) {
     let plane = pen.picture.control_plane.as_ref().filter(|plane| !plane.machines.is_empty());
@@ -31,7 +35,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
         || !plane.is_well() && density <= Density::Marks
         || pen.picture.show.control_plane && density <= Density::Brief;
     match &plane.machines[..] {
-        [only] if !is_open && density == Density::Airy && pen.plan.has_cards => {
+        [only] if !is_open && density == Density::Airy && has_room_for_parts(pen) => {
             draw_single(pen, only)
         }
         _ if is_open => draw_open(pen, plane),
@@ -40,14 +44,34 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
         }
         _ => return,
     }
+    if !is_open && density.gap() > 0 && pen.plan.has_cards {
+        draw_choices(pen);
+    }
     pen.gap();
+}
+
+/// `▼ hello goes here`, in the blank line above each lane that the scheduler has just chosen.
+fn draw_choices(pen: &mut Pen<'_>) {
+    let (picture, look) = (pen.picture, pen.look);
+    let is_new = |at: SimTime| at >= look.zero && picture.now < at + CHOICE_SHOWN_FOR;
+
+    for lane in 0..picture.lanes.len() {
+        let new =
+            picture.pods().filter(|it| it.lane == Some(lane) && it.placed_at.is_some_and(is_new));
+        let Some(pod) = new.max_by_key(|pod| pod.placed_at) else { continue };
+
+        let name = look.short_name(pod);
+        let with = |words| Ink::Link.say(look.theme.pick("↓", "v")).and(Ink::Link.say(words));
+        let long = with(look.with("picture-goes-here", &[("name", &name)]));
+        pen.write(pen.plan.cell(lane, pen.y), long.or(with(name)));
+    }
 }
 
 fn caption(look: &Look<'_>) -> Phrase {
     Ink::Muted.say(look.word("picture-control-plane"))
 }
 
-fn part_name(look: &Look<'_>, part: ComponentName) -> String {
+pub(super) fn part_name(look: &Look<'_>, part: ComponentName) -> String {
     match part {
         ComponentName::KubeApiserver => "API server".to_owned(),
         ComponentName::KubeControllerManager => look.word("picture-controllers"),
@@ -84,6 +108,12 @@ fn behind(area: Rect, columns: u16) -> Rect {
     Rect { x: area.x + columns, width: area.width.saturating_sub(columns), ..area }
 }
 
+fn has_room_for_parts(pen: &Pen<'_>) -> bool {
+    let others = PARTS[1..].iter().map(|part| Ink::Muted.say(part_name(pen.look, *part)));
+    let needed = others.map(|name| name.width() + 2).sum::<u16>() + SHORT_API_NAME.len() as u16;
+    pen.plan.has_cards && needed <= pen.plan.across(0).width
+}
+
 /// One machine that is well, with the names of its parts.
 fn draw_single(pen: &mut Pen<'_>, machine: &Machine) {
     let look = pen.look;
@@ -97,7 +127,7 @@ fn draw_single(pen: &mut Pen<'_>, machine: &Machine) {
     let mut rest = pen.plan.across(pen.y);
     let mut names = PARTS.map(|part| Ink::Muted.say(part_name(look, part)));
     if names.iter().map(|name| name.width() + 2).sum::<u16>() > rest.width + 2 {
-        names[0] = Ink::Muted.say("API");
+        names[0] = Ink::Muted.say(SHORT_API_NAME);
     }
     let has_marks = names.iter().map(|name| name.width() + 4).sum::<u16>() <= rest.width + 2;
     for (part, name) in PARTS.into_iter().zip(names) {
@@ -184,6 +214,7 @@ fn draw_part(pen: &mut Pen<'_>, plan: Plan, plane: &ControlPlane, part: Componen
         pen.line(note, None);
     }
 
+    let mut areas = Vec::new();
     for (index, (machine, duty)) in plane.machines.iter().zip(plane.duties(part)).enumerate() {
         let cell = duty_cell(plan, index, y);
         let line = duty_words(look, duty);
@@ -204,6 +235,42 @@ fn draw_part(pen: &mut Pen<'_>, plan: Plan, plane: &ControlPlane, part: Componen
             _ => pen.write(cell, line),
         };
         pen.place_spot(area, part_spot(machine, part));
+        areas.push(area);
+    }
+    if part == ComponentName::Etcd {
+        draw_replication(pen, plane, &areas);
+    }
+}
+
+/// Links the members of etcd, which are drawn in `areas`: from the leader to those that follow it.
+fn draw_replication(pen: &mut Pen<'_>, plane: &ControlPlane, areas: &[Rect]) {
+    let theme = pen.look.theme;
+    let duties: Vec<Duty> = plane.duties(ComponentName::Etcd).collect();
+    let leader = duties.iter().position(|duty| *duty == Duty::Leader);
+
+    for (right, pair) in (1..).zip(areas.windows(2)) {
+        let (y, from, end) = (pair[0].y, pair[0].right() + 1, pair[1].x.saturating_sub(1));
+        if end < from + 2 {
+            continue;
+        }
+
+        // The link to a follower passes behind a member that is down.
+        let (receiver, beyond, x, head) = match leader {
+            Some(leader) if leader < right => {
+                (right, &duties[right..], end - 1, theme.pick("▸", ">"))
+            }
+            _ => (right - 1, &duties[..right], from, theme.pick("◂", "<")),
+        };
+        let is_linked = leader.is_some() && beyond.contains(&Duty::Follower);
+        pen.sheet.across(
+            y,
+            from,
+            end - 1,
+            if is_linked { Wire::Idle } else { Wire::Dashed(Ink::Bad) },
+        );
+        if is_linked && duties[receiver] == Duty::Follower {
+            pen.write_at(x, y, Ink::Link.say(head));
+        }
     }
 }
 
@@ -246,25 +313,36 @@ fn summary(
     }
 }
 
+pub(super) fn duty_text(duty: Duty) -> &'static str {
+    match duty {
+        Duty::Serves => "picture-duty-serves",
+        Duty::TakenOut => "picture-duty-out",
+        Duty::Leader => "picture-duty-leader",
+        Duty::Follower => "picture-duty-follower",
+        Duty::Leaderless => "picture-duty-leaderless",
+        Duty::HoldsLease | Duty::StaleLease { .. } => "picture-duty-lease",
+        Duty::StandsBy => "picture-duty-standby",
+        Duty::Down => "picture-duty-down",
+    }
+}
+
 fn duty_words(look: &Look<'_>, duty: Duty) -> Phrase {
     let star = look.theme.pick("★", "L");
-    let (mark, ink, text) = match duty {
-        Duty::Serves => (look.mark(Mark::Ready), Ink::Plain, "picture-duty-serves"),
-        Duty::TakenOut => (look.mark(Mark::Broken), Ink::Bad, "picture-duty-out"),
-        Duty::Leader => (Ink::Good.say(star), Ink::Strong, "picture-duty-leader"),
-        Duty::Follower => (look.mark(Mark::Ready), Ink::Plain, "picture-duty-follower"),
-        Duty::Leaderless => (look.mark(Mark::Waiting), Ink::Busy, "picture-duty-leaderless"),
-        Duty::HoldsLease => (Ink::Good.say(star), Ink::Strong, "picture-duty-lease"),
-        Duty::StaleLease { .. } => (Ink::Busy.say(star), Ink::Strong, "picture-duty-lease"),
-        Duty::StandsBy => {
-            (Ink::Muted.say(look.theme.pick("○", "o")), Ink::Muted, "picture-duty-standby")
-        }
-        Duty::Down => (look.mark(Mark::Broken), Ink::Bad, "picture-duty-down"),
+    let (mark, ink) = match duty {
+        Duty::Serves | Duty::Follower => (look.mark(Mark::Ready), Ink::Plain),
+        Duty::TakenOut | Duty::Down => (look.mark(Mark::Broken), Ink::Bad),
+        Duty::Leader | Duty::HoldsLease => (Ink::Good.say(star), Ink::Strong),
+        Duty::Leaderless => (look.mark(Mark::Waiting), Ink::Busy),
+        Duty::StaleLease { .. } => (Ink::Busy.say(star), Ink::Strong),
+        Duty::StandsBy => (Ink::Muted.say(look.theme.pick("○", "o")), Ink::Muted),
     };
 
-    let mut words = mark.clone().and(ink.say(look.word(text)));
+    let mut words = mark.clone().and(ink.say(look.word(duty_text(duty))));
     if matches!(duty, Duty::HoldsLease | Duty::StaleLease { .. }) {
         words = words.or(mark.clone().and(ink.say(look.word("picture-lease"))));
+    }
+    if duty == Duty::StandsBy {
+        words = words.or(mark.clone().and(ink.say(look.word("picture-standby"))));
     }
     words.or(mark)
 }

@@ -4,12 +4,13 @@ use podlab_picture::claim::DiskFault;
 use podlab_picture::client::Loss;
 use podlab_picture::lane::Power;
 use podlab_picture::news::Headline;
+use podlab_picture::obstacle::{LookupFault, Obstacle};
 use podlab_picture::{Id, Picture};
 use podlab_session::ComponentName;
 
-use super::Look;
 use super::palette::Ink;
 use super::phrase::Phrase;
+use super::{Look, gates};
 use crate::locale::minutes_and_seconds;
 
 pub(super) fn of(picture: &Picture, look: &Look<'_>) -> Phrase {
@@ -20,13 +21,43 @@ pub(super) fn of(picture: &Picture, look: &Look<'_>) -> Phrase {
         news.at.filter(|at| *at > look.zero).map(|at| minutes_and_seconds(at.since(look.zero)));
     let time = Ink::Faint.say(at.map_or_else(String::new, |at| format!("{at}  ")));
 
-    let [(long, long_more), (short, short_more)] = [Names::Whole, Names::Short].map(|names| {
-        let (fact, ink, more) = sentence(&news.what, picture, look, names);
-        (ink.say(fact), Ink::Muted.say(more))
-    });
-    let whole = short.clone().and(short_more);
-    let timed = |phrase: &Phrase| time.clone().join(phrase.clone());
-    timed(&long.and(long_more)).or(timed(&whole)).or(whole).or(timed(&short)).or(short)
+    let (long, ink, long_more) = sentence(&news.what, picture, look, Names::Whole);
+    let (short, _, more) = sentence(&news.what, picture, look, Names::Short);
+    let with = |fact: &str, more: &str| ink.say(fact).and(Ink::Muted.say(more));
+    let timed = |phrase| time.clone().join(phrase);
+
+    // The reason matters more than the time, and than a whole sentence.
+    let mut wordings =
+        timed(with(&long, &long_more)).or(timed(with(&short, &more))).or(with(&short, &more));
+    if let Some(terse) = terse(&news.what, picture, look) {
+        wordings = wordings.or(with(&terse, &more));
+    }
+    let alone = ink.say(short.trim_end_matches([':', '：']));
+    wordings.or(timed(alone.clone())).or(alone)
+}
+
+/// A shorter fact, for those that have a reason behind them.
+fn terse(what: &Headline, picture: &Picture, look: &Look<'_>) -> Option<String> {
+    let (text, name) = match what {
+        Headline::Losing { client, lost, of, .. } if lost == of => {
+            ("news-terse-all", client.to_string())
+        }
+        Headline::Losing { client, .. } => ("news-terse-some", client.to_string()),
+        Headline::NoDisk { pod, .. } => {
+            ("news-terse-pod", name_of(pod, picture, look, Names::Short))
+        }
+        Headline::Denied { workload, .. } => ("news-terse-denied", workload.name.to_string()),
+        _ => return None,
+    };
+    Some(look.with(text, &[("name", &name)]))
+}
+
+fn name_of(id: &Id, picture: &Picture, look: &Look<'_>, names: Names) -> String {
+    let mut owned = picture.workloads().flat_map(|it| it.pods.iter().map(move |pod| (it, pod)));
+    match owned.find(|(_, pod)| names == Names::Short && pod.id == *id && pod.suffix.is_some()) {
+        Some((workload, pod)) => format!("{}{}", workload.id.name, look.short_name(pod)),
+        None => id.name.to_string(),
+    }
 }
 
 /// How Pods are named.
@@ -44,14 +75,7 @@ fn sentence(
     look: &Look<'_>,
     names: Names,
 ) -> (String, Ink, String) {
-    let name = |id: &Id| {
-        let mut owned = picture.workloads().flat_map(|it| it.pods.iter().map(move |pod| (it, pod)));
-        match owned.find(|(_, pod)| names == Names::Short && pod.id == *id && pod.suffix.is_some())
-        {
-            Some((workload, pod)) => format!("{}{}", workload.id.name, look.short_name(pod)),
-            None => id.name.to_string(),
-        }
-    };
+    let name = |id: &Id| name_of(id, picture, look, names);
     let about = |text, id: &Id| look.with(text, &[("name", &name(id))]);
     let about_on =
         |text, id: &Id, other: &str| look.with(text, &[("name", &name(id)), ("other", other)]);
@@ -71,11 +95,15 @@ fn sentence(
             };
             (look.word(fact), Ink::Busy, look.word(more))
         }
-        Headline::Losing { client, lost, of, loss } => {
+        Headline::Losing { client, lost, of, loss, obstacle } => {
             let values =
                 [("name", (&**client).into()), ("lost", (*lost).into()), ("of", (*of).into())];
             let text = if lost == of { "news-losing-all" } else { "news-losing" };
-            (look.locale.with(text, &values), Ink::Alarm, look.word(loss_text(*loss)))
+            (look.locale.with(text, &values), Ink::Alarm, reason(look, *loss, obstacle.as_ref()))
+        }
+        Headline::Forbidden { subject, forbidden } => {
+            let values = [("name", subject.name()), ("refusal", &look.may_not(forbidden))];
+            (look.with("news-forbidden", &values), Ink::Alarm, String::new())
         }
         Headline::NoDisk { pod, fault: DiskFault::HeldBy(node) } => {
             (about("news-cannot-start", pod), Ink::Alarm, look.with("news-held", &[("node", node)]))
@@ -122,14 +150,27 @@ fn sentence(
     }
 }
 
-fn loss_text(loss: Loss) -> &'static str {
-    match loss {
-        Loss::ErrorStatus => "news-loss-status",
+/// Why requests are lost.
+fn reason(look: &Look<'_>, loss: Loss, obstacle: Option<&Obstacle>) -> String {
+    match obstacle {
+        Some(Obstacle::Policy(it)) => {
+            let text = if it.is_lookup { "news-lookup-dropped" } else { "news-dropped" };
+            return look.with(text, &[("names", &gates::names(&it.policies).join(","))]);
+        }
+        Some(Obstacle::Lookup(LookupFault::NoSuchName)) | None => {}
+        Some(lookup) => return look.with("news-reason", &[("reason", &look.obstacle(lookup))]),
+    }
+
+    look.word(match loss {
+        Loss::ErrorStatus(Some(status)) => {
+            return look.with("news-loss-code", &[("status", &status.to_string())]);
+        }
+        Loss::ErrorStatus(None) => "news-loss-status",
         Loss::NoName => "news-loss-name",
         Loss::Refused => "news-loss-refused",
         Loss::Reset => "news-loss-reset",
         Loss::TimedOut => "news-loss-timeout",
         Loss::Denied => "news-loss-denied",
         Loss::Untrusted => "news-loss-untrusted",
-    }
+    })
 }

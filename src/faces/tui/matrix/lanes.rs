@@ -129,7 +129,7 @@ fn draw_header(pen: &mut Pen<'_>, index: usize, lane: &Lane, name: &str) -> Vec<
     notes
 }
 
-fn state(look: &Look<'_>, lane: &Lane) -> Option<Phrase> {
+pub(super) fn state(look: &Look<'_>, lane: &Lane) -> Option<Phrase> {
     if lane.nodes.count > 1 {
         let ink = if lane.nodes.is_well() { Ink::Muted } else { Ink::Bad };
         return Some(ink.say(format!("{}/{}", lane.nodes.well, lane.nodes.count)));
@@ -269,6 +269,29 @@ fn draw_gauge(pen: &mut Pen<'_>, gauge: &Gauge) {
         }
     }
     pen.y += 1;
+}
+
+/// Says so in the lanes that have no Pods and nothing else, between the row `top` and the pen.
+pub(super) fn draw_empty(pen: &mut Pen<'_>, top: u16) {
+    let picture = pen.picture;
+    if !pen.plan.has_cards || picture.workloads().next().is_none() {
+        return;
+    }
+
+    for (index, lane) in picture.lanes.iter().enumerate() {
+        let rests = picture.bands.iter().map(|band| &band.rest.spread);
+        let mut spreads = picture.workloads().map(|workload| &workload.spread).chain(rests);
+        let area = Rect { height: pen.y - top, ..pen.plan.cell(index, top) };
+        // Who may not list nodes may not see all Pods either.
+        if lane.state != NodeState::Forbidden
+            && spreads.all(|spread| spread.lanes[index].count == 0)
+            && !area.is_empty()
+            && pen.sheet.is_blank(area)
+        {
+            let row = Rect { y: top + area.height / 2, ..area };
+            pen.write_centred(row, Ink::Faint.say(pen.look.word("picture-no-pods")));
+        }
+    }
 }
 
 /// Tints the lanes from the row `header` down to the pen.

@@ -2,10 +2,12 @@
 
 use ratatui::layout::Rect;
 
+use podlab_engine::Sort;
 use podlab_picture::band::Group;
 use podlab_picture::claim::Claim;
-use podlab_picture::client::Traffic;
+use podlab_picture::client::{Loss, Traffic};
 use podlab_picture::entrance::Entrance;
+use podlab_picture::gate::Direction;
 use podlab_picture::mark::Spread;
 use podlab_picture::pod::PodCard;
 use podlab_picture::service::{Gap, LinkState, Service};
@@ -15,7 +17,7 @@ use podlab_picture::{Id, Mark, Tally};
 use super::palette::{self, Ink};
 use super::pen::Pen;
 use super::phrase::Phrase;
-use super::{Look, claims, requests, words};
+use super::{Look, claims, gates, requests, words};
 
 /// From this width on, a cell is read from the left and may hold words.
 const WORDS_WIDTH_MIN: u16 = 7;
@@ -86,7 +88,10 @@ pub(super) fn draw_count(pen: &mut Pen<'_>, label: Phrase, spread: &Spread, id: 
 pub(super) fn draw_cell(pen: &mut Pen<'_>, workload: &Workload, lane: usize, cell: Rect) {
     let look = pen.look;
     let tally = workload.spread.lanes[lane];
-    let pods: Vec<&PodCard> = workload.pods.iter().filter(|pod| pod.lane == Some(lane)).collect();
+    let mut pods: Vec<&PodCard> =
+        workload.pods.iter().filter(|pod| pod.lane == Some(lane)).collect();
+    // Each ReplicaSet has slots of its own, and the newer ones come behind the older.
+    pods.stable_sort_by_key(|pod| (std::cmp::Reverse(pod.set), pod.slot));
     let worst = pods.iter().max_by_key(|pod| pod.mark).filter(|pod| !pod.mark.is_well());
 
     if pods.len() < tally.count as usize || pods.len() > usize::from(cell.width) {
@@ -95,14 +100,24 @@ pub(super) fn draw_cell(pen: &mut Pen<'_>, workload: &Workload, lane: usize, cel
         return;
     }
 
-    let marks = pods.iter().fold(Phrase::default(), |all, pod| all.join(look.mark(pod.mark)));
+    // An empty slot stays blank while the cell has room for it.
+    let keeps_slots =
+        workload.sets.is_empty() && pods.iter().all(|pod| pod.slot < cell.width.into());
+    let mut marks = Phrase::default();
+    let mut columns = Vec::new();
+    for pod in &pods {
+        let holes = if keeps_slots { pod.slot.saturating_sub(marks.width().into()) } else { 0 };
+        marks = marks.join(Ink::Plain.say(" ".repeat(holes)));
+        columns.push(marks.width());
+        marks = marks.join(look.mark(pod.mark));
+    }
     let room = cell.width.saturating_sub(marks.width() + 1);
-    let status = worst.and_then(|pod| words::status(&pod.status, Ink::of(pod.mark)).whole(room));
+    let status = worst.and_then(|pod| look.pod_status(pod, Ink::of(pod.mark)).whole(room));
     let used = write_cell(pen, cell, marks.and(status.unwrap_or_default()));
 
     for (index, pod) in pods.iter().enumerate() {
         // The status belongs to the last mark.
-        let x = used.x + index as u16;
+        let x = used.x + columns[index];
         let width = if index + 1 == pods.len() { used.right().saturating_sub(x) } else { 1 };
         pen.place(Rect { x, width, ..used }, &pod.id);
     }
@@ -110,6 +125,9 @@ pub(super) fn draw_cell(pen: &mut Pen<'_>, workload: &Workload, lane: usize, cel
 
 fn rate(look: &Look<'_>, traffic: Traffic) -> Phrase {
     match traffic {
+        Traffic { loss: Some(Loss::ErrorStatus(Some(status))), .. } => {
+            look.broken(status.to_string()).or(look.mark(Mark::Broken))
+        }
         Traffic { lost: lost @ 1.., .. } => {
             look.broken(words::per_second(lost)).or(look.mark(Mark::Broken))
         }
@@ -141,7 +159,9 @@ pub(super) fn draw_group(pen: &mut Pen<'_>, group: &Group) {
         draw_service(pen, service);
     }
     for workload in &group.workloads {
+        gates::draw(pen, workload, Direction::In);
         draw_workload(pen, workload);
+        gates::draw(pen, workload, Direction::Out);
         if !workload.claims.is_empty() {
             draw_claims(pen, &workload.claims);
         }
@@ -157,6 +177,10 @@ fn draw_service(pen: &mut Pen<'_>, service: &Service) {
 
     if let Some(gap) = service.gap {
         pen.write(pen.plan.across(y), look.broken(look.gap(gap)));
+        return;
+    }
+    if let Some(obstacle) = requests::failed_lookup(pen).filter(|_| service.is_dns()) {
+        pen.write(pen.plan.across(y), look.broken(look.obstacle(obstacle)));
         return;
     }
 

@@ -9,14 +9,18 @@
 //! | [`palette`] [`phrase`] [`words`] [`headline`] [`legend`] | colours, marks and words |
 //! | [`plan`] [`sheet`] [`pen`] | where the lanes are; what has been drawn; where the next row goes |
 //! | [`bands`] | the order of the rows, and which of them fold |
-//! | [`lanes`] [`control_plane`] [`quota`] [`ruler`] | what lies across the lanes |
+//! | [`lanes`] [`control_plane`] [`quota`] [`gates`] | what lies across the lanes |
+//! | [`access`] [`ruler`] | what lies below them |
 //! | [`requests`] [`workload`] [`card`] [`claims`] | the rows, where a Pod has room for a card |
 //! | [`marks`] | the rows, where it has not |
+//! | [`reading`] | the same picture as sentences |
 
+mod access;
 mod bands;
 mod card;
 mod claims;
 mod control_plane;
+mod gates;
 mod headline;
 mod lanes;
 pub(crate) mod legend;
@@ -26,6 +30,7 @@ mod pen;
 pub(crate) mod phrase;
 mod plan;
 mod quota;
+mod reading;
 mod requests;
 mod ruler;
 mod sheet;
@@ -49,6 +54,7 @@ use pen::Pen;
 use phrase::Phrase;
 pub(crate) use plan::Density;
 use plan::Plan;
+pub(crate) use reading::paragraphs;
 use sheet::{Brush, Sheet};
 pub(crate) use sheet::{Place, Spot};
 
@@ -163,13 +169,16 @@ impl Drawing {
 fn draw_all(pen: &mut Pen<'_>, window: u16) -> u16 {
     control_plane::draw(pen);
     let header = lanes::draw_headers(pen);
+    let rows = pen.y;
     bands::draw(pen, window);
+    lanes::draw_empty(pen, rows);
 
-    let below = ruler::height(pen) + pen.plan.density.gap();
+    let below = access::height(pen) + ruler::height(pen) + pen.plan.density.gap();
     pen.y = pen.y.max(window.saturating_sub(below));
     lanes::draw_grounds(pen, header);
 
     let end = pen.y + below;
+    access::draw(pen);
     ruler::draw(pen);
     pen.sheet.height = end;
     header

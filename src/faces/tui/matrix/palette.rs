@@ -75,7 +75,8 @@ impl Ink {
             Self::Muted => (0x9aa2b6, 248, None),
             Self::Faint => (0x5f6780, 242, Some(Color::DarkGray)),
             Self::Good => (0x6fd49a, 114, Some(Color::Green)),
-            Self::Busy => (0xf2bd62, 221, Some(Color::Yellow)),
+            // The yellow of sixteen colours cannot be read on white.
+            Self::Busy => (0xf2bd62, 221, None),
             Self::Bad | Self::Alarm => (0xff7a85, 210, Some(Color::Red)),
             Self::Link => (0x6cb6ff, 75, Some(Color::Blue)),
             Self::Yours => (0xc3a6ff, 183, Some(Color::Magenta)),

@@ -90,4 +90,21 @@ impl Phrase {
         }
         columns.zip(tints).for_each(|(x, tint)| buffer[(x, y)].bg = tint);
     }
+
+    /// Changes each of its wordings.
+    pub(super) fn each(mut self, change: impl Fn(Self) -> Self) -> Self {
+        let shorter = self.shorter.take();
+        let changed = change(self);
+        match shorter {
+            Some(shorter) => changed.or(shorter.each(change)),
+            None => changed,
+        }
+    }
+}
+
+/// Its first wording, without colours.
+impl std::fmt::Display for Phrase {
+    fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        self.pieces.iter().try_for_each(|(words, _)| out.write_str(words))
+    }
 }

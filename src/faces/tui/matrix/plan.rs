@@ -27,6 +27,8 @@ pub(crate) enum Density {
     Brief,
     /// There are no blank lines.
     Tight,
+    /// Only a Pod in trouble has a second line, and the meters of nodes are left out.
+    Lean,
     /// A workload has one line, and a Pod is a mark.
     Marks,
     /// The workloads that are well share a line.
@@ -36,12 +38,13 @@ pub(crate) enum Density {
 }
 
 impl Density {
-    pub(super) const ALL: [Self; 8] = [
+    pub(super) const ALL: [Self; 9] = [
         Self::Airy,
         Self::Full,
         Self::Plain,
         Self::Brief,
         Self::Tight,
+        Self::Lean,
         Self::Marks,
         Self::Folded,
         Self::Squeezed,

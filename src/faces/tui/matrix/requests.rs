@@ -6,6 +6,7 @@ use podlab_picture::Mark;
 use podlab_picture::band::{Band, Group};
 use podlab_picture::client::{Client, Loss, Traffic};
 use podlab_picture::entrance::{Entrance, Route};
+use podlab_picture::obstacle::{LookupFault, Obstacle};
 use podlab_picture::service::{Exposure, Gap, Link, LinkState, Service};
 
 use super::palette::{Ink, Tint};
@@ -28,7 +29,7 @@ pub(super) fn wire_for(traffic: Traffic) -> Wire {
     }
 }
 
-fn arrow(look: &Look<'_>) -> Phrase {
+pub(super) fn arrow(look: &Look<'_>) -> Phrase {
     Ink::Link.say(look.theme.pick("▸", ">"))
 }
 
@@ -41,8 +42,9 @@ pub(super) fn draw_stray(pen: &mut Pen<'_>, client: &Client) {
     pen.place_spot(pen.label(y), Spot::Client);
 
     let address = arrow(look).and(Ink::Muted.say(format!("{}:{}", client.host, client.port)));
-    let fate = match client.traffic.total_loss() {
-        Some(loss) => look.broken(look.loss(loss)),
+    let obstacle = client.obstacle.as_ref().map(|it| look.obstacle(it));
+    let fate = match obstacle.or(client.traffic.total_loss().map(|loss| look.loss(loss))) {
+        Some(reason) => look.broken(reason),
         None => look.traffic(client.traffic, client.rate.into()),
     };
     pen.write(pen.plan.across(y), address.and(fate.clone()).or(fate));
@@ -61,6 +63,11 @@ fn draw_clients(pen: &mut Pen<'_>, clients: &[Client], names_host: bool) {
         let room = pen.label(top).width.saturating_sub(3);
         let traffic = look.traffic(client.traffic, client.rate.into());
         let port = Ink::Link.say(format!(":{}", client.port));
+
+        // Of a name that does not exist, the row of its Service says so.
+        let obstacle = client.obstacle.as_ref();
+        let obstacle = obstacle.filter(|it| **it != Obstacle::Lookup(LookupFault::NoSuchName));
+        let mut beside = obstacle.map(|it| look.broken(look.obstacle(it)));
 
         if is_roomy {
             let kind = Ink::Muted.say(look.word("picture-client"));
@@ -88,10 +95,17 @@ fn draw_clients(pen: &mut Pen<'_>, clients: &[Client], names_host: bool) {
             }
         } else {
             let head = down.clone().and(name);
-            let traffic = traffic.whole(pen.label(top).width.saturating_sub(head.width() + 1));
-            let cross = Some(look.mark(Mark::Broken)).filter(|_| client.traffic.lost > 0);
-            pen.line(head.and(traffic.or(cross).unwrap_or_default()), None);
+            let room = pen.label(top).width.saturating_sub(head.width() + 1);
+            // Whether requests are lost matters enough to reach into the lanes.
+            if traffic.width() > room && beside.is_none() {
+                beside = Some(traffic);
+                pen.line(head, None);
+            } else {
+                let cross = Some(look.mark(Mark::Broken)).filter(|_| client.traffic.lost > 0);
+                pen.line(head.and(traffic.whole(room).or(cross).unwrap_or_default()), None);
+            }
         }
+        pen.write(pen.plan.across(pen.y - 1), beside.unwrap_or_default());
         pen.place_spot(Rect { height: pen.y - top, ..pen.label(top) }, Spot::Client);
     }
 }
@@ -140,6 +154,9 @@ pub(super) fn draw_group(pen: &mut Pen<'_>, band: &Band, group: &Group, trunk: O
         let routes: Vec<&Route> = routes.filter(|route| route.service == service.id).collect();
         draw_clients(pen, &service.clients, false);
         draw_routes(pen, &routes);
+        if service.is_dns() && pen.plan.density <= Density::Brief {
+            draw_lookups(pen);
+        }
 
         if let Some(top) = trunk.filter(|_| !routes.is_empty()) {
             let wire = wire_for(service.traffic);
@@ -165,6 +182,23 @@ pub(super) fn draw_group(pen: &mut Pen<'_>, band: &Band, group: &Group, trunk: O
         }
     }
     pen.indent = 0;
+}
+
+/// Above the Service of the DNS servers, in the place of a client.
+fn draw_lookups(pen: &mut Pen<'_>) {
+    let look = pen.look;
+    if let Some(obstacle) = failed_lookup(pen) {
+        pen.write(pen.plan.across(pen.y), look.broken(look.obstacle(obstacle)));
+    }
+    let down = Ink::Link.say(look.theme.pick(" ▼", " v"));
+    let long = down.clone().and(Ink::Muted.say(look.word("picture-lookups")));
+    pen.line(long.or(down.and(Ink::Muted.say("DNS"))), None);
+}
+
+/// What is wrong with the DNS servers, as a client has found.
+pub(super) fn failed_lookup<'a>(pen: &Pen<'a>) -> Option<&'a Obstacle> {
+    let mut obstacles = pen.picture.clients().filter_map(|client| client.obstacle.as_ref());
+    obstacles.find(|it| matches!(it, Obstacle::Lookup(fault) if *fault != LookupFault::NoSuchName))
 }
 
 /// `/cart 5/s 0 lost`, above the Service to which the path leads.
@@ -227,7 +261,7 @@ fn draw_service(pen: &mut Pen<'_>, service: &Service) {
     let said = u16::from(shows_port(pen, service)) + u16::from(has_stub);
     let below = match density {
         Density::Airy => said.max(1) + 1,
-        Density::Tight => said,
+        Density::Tight | Density::Lean => said,
         _ => said.max(1),
     };
     pen.y = (y + 1 + below).max(area.bottom() + u16::from(density == Density::Airy));
@@ -238,7 +272,7 @@ fn shows_port(pen: &Pen<'_>, service: &Service) -> bool {
     pen.picture.show.ports && has_room && service.links.iter().any(|link| link.port.is_some())
 }
 
-fn exposure(look: &Look<'_>, exposure: &Exposure) -> Option<Phrase> {
+pub(super) fn exposure(look: &Look<'_>, exposure: &Exposure) -> Option<Phrase> {
     let typed = |type_: &str, value: Phrase| Ink::Muted.say(type_).and(value.clone()).or(value);
     Some(match exposure {
         Exposure::ClusterIp => return None,

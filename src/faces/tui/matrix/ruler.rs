@@ -11,7 +11,6 @@ use super::pen::Pen;
 use super::phrase::Phrase;
 use super::plan::Density;
 
-const ROWS: u16 = 3;
 const SCALE_WIDTH_MIN: u16 = 24;
 
 fn shown<'a>(pen: &Pen<'a>) -> Option<&'a Ruler> {
@@ -20,8 +19,13 @@ fn shown<'a>(pen: &Pen<'a>) -> Option<&'a Ruler> {
     pen.picture.ruler.as_ref().filter(|_| has_room)
 }
 
+/// The third row names the phases.
+fn rows(pen: &Pen<'_>) -> u16 {
+    if pen.plan.density == Density::Lean { 2 } else { 3 }
+}
+
 pub(super) fn height(pen: &Pen<'_>) -> u16 {
-    shown(pen).map_or(0, |_| ROWS + pen.plan.density.gap())
+    shown(pen).map_or(0, |_| rows(pen) + pen.plan.density.gap())
 }
 
 pub(super) fn draw(pen: &mut Pen<'_>) {
@@ -29,7 +33,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     let look = pen.look;
     pen.gap();
     let y = pen.y;
-    let area = Rect::new(0, y, pen.plan.width, ROWS);
+    let area = Rect::new(0, y, pen.plan.width, rows(pen));
     pen.sheet.fills.push((area, Tint::Band));
 
     let card = pen.picture.pods().find(|pod| pod.id == ruler.pod);
@@ -50,7 +54,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     draw_scale(pen, ruler, Rect { width: across.width - 1, ..across });
 }
 
-/// `scale` is the first of its three rows.
+/// `scale` is the first of its rows.
 fn draw_scale(pen: &mut Pen<'_>, ruler: &Ruler, scale: Rect) {
     let look = pen.look;
     let theme = look.theme;
@@ -111,6 +115,9 @@ fn draw_scale(pen: &mut Pen<'_>, ruler: &Ruler, scale: Rect) {
     }
     pen.write(Rect { x, width: end.saturating_sub(x), ..scale }, signal);
 
+    if rows(pen) < 3 {
+        return;
+    }
     let below = Rect { y: scale.y + 2, ..scale };
     if ruler.has_pre_stop {
         x = x.max(pen.write(below, Ink::Busy.say("preStop")).right() + 2);

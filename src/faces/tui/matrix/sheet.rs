@@ -84,6 +84,14 @@ impl Sheet {
         }
     }
 
+    /// Whether nothing but the tint of a lane has been drawn in an area.
+    pub(super) fn is_blank(&self, area: Rect) -> bool {
+        let mut texts = self.texts.iter().map(|(at, it)| Rect::new(at.x, at.y, it.width(), 1));
+        !texts.any(|text| text.intersects(area))
+            && !self.fills.iter().any(|(fill, _)| fill.intersects(area))
+            && !self.wires.iter().any(|(&(x, y), _)| area.contains(Position { x, y }))
+    }
+
     fn join(&mut self, x: u16, y: u16, direction: u8, wire: Wire) {
         let (directions, kind) = self.wires.entry((x, y)).or_insert((0, wire));
         // A dashed wire passes behind any other.

@@ -68,29 +68,47 @@ impl Look<'_> {
         }
     }
 
+    pub(super) fn pod_status(&self, pod: &PodCard, ink: Ink) -> Phrase {
+        // kubectl says `Running` and `0/1`.
+        if pod.mark == Mark::Starting && pod.status == "Running" {
+            return ink
+                .say(self.word("picture-not-ready"))
+                .or(ink.say(self.word("picture-unready")));
+        }
+        status(&pod.status, ink)
+    }
+
     /// `20/s 0 lost`, for a client that sends `rate` requests a second.
     pub(super) fn traffic(&self, traffic: Traffic, rate: u64) -> Phrase {
         let sent = Ink::Muted.say(per_second(rate));
-        if traffic.total() == 0 {
-            return sent;
-        }
+        let Some(words) = self.lost(traffic, rate) else { return sent };
         if traffic.lost == 0 {
-            return sent.clone().and(Ink::Good.say(self.counted("picture-lost", 0))).or(sent);
+            return sent.clone().and(Ink::Good.say(words)).or(sent);
         }
 
+        if let Some(Loss::ErrorStatus(Some(status))) = traffic.total_loss() {
+            let status = self.broken(status.to_string());
+            return sent.and(status.clone()).or(status);
+        }
         let lost = (traffic.lost * rate).div_ceil(traffic.total());
-        let words = match traffic.answered {
-            0 => self.word("picture-all-lost"),
-            _ => self.counted("picture-lost", lost),
-        };
         sent.and(Ink::Bad.say(words.clone()))
             .or(Ink::Bad.say(words))
             .or(self.broken(per_second(lost)))
     }
 
+    /// `3 lost` or `all lost`; `None` until a request has ended.
+    pub(super) fn lost(&self, traffic: Traffic, rate: u64) -> Option<String> {
+        Some(match (traffic.answered, traffic.lost) {
+            (0, 0) => return None,
+            (0, _) => self.word("picture-all-lost"),
+            (_, lost) => self.counted("picture-lost", (lost * rate).div_ceil(traffic.total())),
+        })
+    }
+
     pub(super) fn loss(&self, loss: Loss) -> String {
         self.word(match loss {
-            Loss::ErrorStatus => "picture-loss-status",
+            Loss::ErrorStatus(Some(status)) => return format!("HTTP {status}"),
+            Loss::ErrorStatus(None) => "picture-loss-status",
             Loss::NoName => "picture-loss-name",
             Loss::Refused => "picture-loss-refused",
             Loss::Reset => "picture-loss-reset",
@@ -207,7 +225,7 @@ pub(super) fn short_kind(kind: Kind) -> &'static str {
     }
 }
 
-pub(super) fn status(status: &str, ink: Ink) -> Phrase {
+fn status(status: &str, ink: Ink) -> Phrase {
     let short = SHORT_STATUSES.iter().find(|(long, _)| status.ends_with(long));
     match short {
         Some((long, short)) => ink.say(status).or(ink.say(status.replace(long, short))),
@@ -240,6 +258,14 @@ pub(super) fn memory(bytes: i64) -> String {
     let mebibytes = bytes >> 20;
     let is_large = mebibytes >= 10_000 || mebibytes > 0 && mebibytes % 1_024 == 0;
     if is_large { format!("{}Gi", mebibytes >> 10) } else { format!("{mebibytes}Mi") }
+}
+
+/// `pods+2`, for a list that has no room.
+pub(super) fn first_of(items: &[String]) -> String {
+    match items {
+        [first, rest @ ..] if !rest.is_empty() => format!("{first}+{}", rest.len()),
+        _ => items.concat(),
+    }
 }
 
 /// `:80,443`.

@@ -2,10 +2,12 @@
 
 use ratatui::layout::Rect;
 
+use podlab_engine::Sort;
 use podlab_model::Kind;
 use podlab_picture::Mark;
 use podlab_picture::attachment::Attachment;
 use podlab_picture::band::Group;
+use podlab_picture::gate::Direction;
 use podlab_picture::placement::Misfit;
 use podlab_picture::pod::PodCard;
 use podlab_picture::service::Gap;
@@ -16,7 +18,7 @@ use super::pen::Pen;
 use super::phrase::Phrase;
 use super::plan::Density;
 use super::sheet::Wire;
-use super::{Look, card, claims, marks, words};
+use super::{Look, card, claims, gates, marks, words};
 
 /// Where room is tight, a workload with more Pods in one lane draws them as marks.
 const STACK_MAX: u32 = 3;
@@ -39,6 +41,7 @@ pub(super) fn draw<'p>(
     workload: &'p Workload,
     group: &Group,
 ) -> Vec<Socket<'p>> {
+    gates::draw(pen, workload, Direction::In);
     let top = pen.y;
     let is_low = workload.spread.lanes.iter().all(|tally| tally.count <= STACK_MAX);
     let has_cards = workload.has_all_cards() && (is_low || pen.plan.density < Density::Tight);
@@ -65,6 +68,7 @@ pub(super) fn draw<'p>(
 
     draw_denial(pen, workload);
     claims::draw(pen, &workload.claims, &sockets);
+    gates::draw(pen, workload, Direction::Out);
     sockets
 }
 
@@ -78,9 +82,16 @@ fn draw_stacks<'p>(
     let gap = u16::from(pen.plan.density.has_details());
     let mut next = vec![pen.y; pen.picture.lanes.len()];
     let mut bottom = pen.y;
+    let mut slots = vec![0; pen.picture.lanes.len()];
+    let mut pods: Vec<&PodCard> = pods.collect();
+    pods.stable_sort_by_key(|pod| pod.slot);
 
     for pod in pods {
         let Some(lane) = pod.lane else { continue };
+        let holes = pod.slot.saturating_sub(slots[lane]) as u16;
+        next[lane] += holes * (card::usual_height(pen.plan.density) + gap);
+        slots[lane] = pod.slot + 1;
+
         let area = card::draw(pen, pod, pen.lane_card(lane, next[lane]), &group.services);
         sockets.push(Socket { pod: Some(pod), lane, y: area.y, bottom: area.bottom() });
         next[lane] = area.bottom() + gap;
@@ -132,18 +143,31 @@ fn draw_labels(pen: &mut Pen<'_>, workload: &Workload) {
     }
 }
 
-/// `●●◌ 2 of 3 ready`.
-fn progress(look: &Look<'_>, workload: &Workload, width: u16) -> Option<Phrase> {
+/// `2 of 3 ready`.
+pub(super) fn progress_text(look: &Look<'_>, workload: &Workload) -> Option<String> {
     let (text, some, all) = match &workload.progress {
         Progress::Ready { ready, wanted } => ("picture-ready-of", *ready, *wanted),
         Progress::Done { done, wanted, has_failed: false } => ("picture-done-of", *done, *wanted),
-        Progress::Done { .. } => return Some(look.broken("Failed".to_owned())),
-        Progress::Schedule(schedule) => return Some(Ink::Muted.say(schedule)),
+        Progress::Done { .. } => return Some("Failed".to_owned()),
+        Progress::Schedule(schedule) => return Some(schedule.clone()),
         Progress::Single | Progress::Veiled => return None,
+    };
+    Some(look.locale.with(text, &[("some", some.into()), ("all", all.into())]))
+}
+
+/// `●●◌ 2 of 3 ready`.
+fn progress(look: &Look<'_>, workload: &Workload, width: u16) -> Option<Phrase> {
+    let text = progress_text(look, workload)?;
+    let (some, all) = match workload.progress {
+        Progress::Done { has_failed: true, .. } => return Some(look.broken(text)),
+        Progress::Ready { ready: some, wanted } | Progress::Done { done: some, wanted, .. } => {
+            (some, wanted)
+        }
+        _ => return Some(Ink::Muted.say(text)),
     };
 
     let ink = if some >= all { Ink::Muted } else { Ink::of(workload.mark.max(Mark::Starting)) };
-    let long = ink.say(look.locale.with(text, &[("some", some.into()), ("all", all.into())]));
+    let long = ink.say(text);
     let short = ink.say(format!("{some}/{all}"));
 
     let mut marks = Phrase::default();

@@ -2,11 +2,16 @@
 
 use podlab_picture::lane::{LANES_MAX, LaneUnit};
 use podlab_picture::service::Gap;
-use podlab_picture::{Mark, Options, Picture};
+use podlab_picture::{Mark, Options, Picture, Slots};
+use podlab_scenario::Language;
 use podlab_scenario::run::Run;
 
 use super::lessons::PORTS;
-use super::{LARGE, lesson, play, seen};
+use super::{LARGE, PLAIN, lesson, look, painted, play, seen};
+use crate::capture::picture::text;
+use crate::locale::Locale;
+use crate::matrix::{Density, Drawing};
+use crate::topology_item::TopologyItem;
 
 fn picture(run: &Run) -> Picture {
     Picture::of(run.cluster(), &Options::default())
@@ -124,4 +129,36 @@ fn the_picture_can_be_sent_as_json() {
     let web = &json["bands"][0]["groups"][1]["workloads"][0];
     assert_eq!(web["id"], "deployments/team/web");
     assert_eq!(web["denial"], "quota");
+}
+
+#[test]
+fn a_pod_keeps_its_slot_when_a_neighbour_goes() {
+    let run =
+        lesson("forbidden", &["kubectl scale deployment web -n shop --replicas=3", "wait 15s"]);
+    let locale = Locale::new(Language::English);
+    let look = look(&run, PLAIN, &locale);
+    let mut before = picture(&run);
+    let mut after = before.clone();
+    let web = &mut after.bands[0].groups[0].workloads[0];
+    let mut gone = web.pods.remove(0);
+    web.spread.all.count -= 1;
+    web.spread.lanes[0].count -= 1;
+
+    let mut slots = Slots::default();
+    slots.keep(&mut before);
+    slots.keep(&mut after);
+    for density in [Density::Airy, Density::Full, Density::Tight, Density::Marks] {
+        let [before, drawn] = [&before, &after].map(|it| Drawing::fit(it, &look, LARGE, density));
+        for pod in after.pods().map(|pod| TopologyItem::Pod(pod.id.0.clone())) {
+            assert_eq!(drawn.area_of(&pod), before.area_of(&pod), "{density:?}");
+        }
+    }
+    let drawing = Drawing::fit(&after, &look, LARGE, Density::Full);
+    insta::assert_snapshot!("empty-slot", text(&painted(&drawing, PLAIN, LARGE)));
+
+    // The next Pod takes the slot that is free.
+    gone.id.0.name = "next".into();
+    after.bands[0].groups[0].workloads[0].pods.push(gone);
+    slots.keep(&mut after);
+    assert_eq!(after.pods().map(|pod| pod.slot).collect::<Vec<_>>(), [1, 2, 0]);
 }

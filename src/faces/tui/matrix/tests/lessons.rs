@@ -5,7 +5,9 @@ use insta::assert_snapshot;
 use podlab_model::{Kind, ObjectKey};
 use podlab_picture::{Options, Show};
 
-use super::{ASCII, LARGE, SMALL, crowded, lesson, play, seen, seen_in, showing};
+use super::{
+    ASCII, LARGE, SMALL, TINTED, crowded, in_all_panes, lesson, play, seen, seen_in, showing,
+};
 
 pub(super) const PORTS: Show = Show {
     ports: true,
@@ -25,7 +27,7 @@ fn a_first_pod_is_drawn_on_its_node() {
         ["kubectl delete pod greeter", "kubectl run hello --image=nginx:1.27", "wait 8s"];
     assert_snapshot!(
         "first-pod",
-        seen(&lesson("hello-pod", &commands), &Options::default(), LARGE)
+        in_all_panes(&lesson("hello-pod", &commands), &Options::default())
     );
 }
 
@@ -36,8 +38,8 @@ fn a_service_with_the_wrong_port_stops_short_of_its_pods() {
     assert_snapshot!("no-service", seen(&run, &options, LARGE));
 
     play(&mut run, &["kubectl expose deployment web --port 80", "wait 5s"]);
-    assert_snapshot!("wrong-port", seen(&run, &options, LARGE));
-    assert_snapshot!("wrong-port-small", seen(&run, &options, SMALL));
+    assert_snapshot!("wrong-port", in_all_panes(&run, &options));
+    assert_snapshot!("wrong-port-tinted", seen_in(TINTED, &run, &options, SMALL));
     assert_snapshot!("wrong-port-ascii", seen_in(ASCII, &run, &options, LARGE));
 }
 
@@ -48,7 +50,7 @@ fn a_rollout_has_two_replica_sets_and_a_ruler() {
         "zero-lost",
         &[fixes, "wait 30s", "kubectl rollout restart deployment checkout", "wait 4s"],
     );
-    assert_snapshot!("rollout", seen(&run, &showing(Show { ruler: true, ..PORTS }), LARGE));
+    assert_snapshot!("rollout", in_all_panes(&run, &showing(Show { ruler: true, ..PORTS })));
 }
 
 #[test]
@@ -62,12 +64,12 @@ fn a_disk_stays_in_the_lane_of_its_dead_node() {
             "wait 380s",
         ],
     );
-    assert_snapshot!("disk-on-dead-node", seen(&run, &Options::default(), LARGE));
+    assert_snapshot!("disk-on-dead-node", in_all_panes(&run, &Options::default()));
 }
 
 #[test]
 fn a_quota_shows_who_fills_it() {
-    assert_snapshot!("quota", seen(&lesson("quota", &["wait 12s"]), &Options::default(), LARGE));
+    assert_snapshot!("quota", in_all_panes(&lesson("quota", &["wait 12s"]), &Options::default()));
 }
 
 #[test]
@@ -84,7 +86,7 @@ fn the_control_plane_opens_when_a_machine_fails() {
             "wait 2s",
         ],
     );
-    assert_snapshot!("control-plane", seen(&run, &Options::default(), LARGE));
+    assert_snapshot!("control-plane", in_all_panes(&run, &Options::default()));
 }
 
 #[test]

@@ -1,7 +1,9 @@
 //! Tests of the picture, from a cluster to its cells. They cover `podlab-picture` too.
 
+mod access;
 mod data;
 mod lessons;
+mod network;
 mod sizes;
 
 use ratatui::buffer::Buffer;
@@ -19,9 +21,12 @@ use crate::theme::{Colours, Glyphs, Theme};
 
 /// The pane beside a story on a terminal of 120×36, and on one of 80×24, with a shell below.
 const LARGE: Size = Size::new(80, 22);
-const SMALL: Size = Size::new(52, 13);
+const SMALL: Size = Size::new(51, 13);
+/// The same beside a task of several lines.
+const LOW: Size = Size::new(51, 11);
 
 const PLAIN: Theme = Theme { colours: Colours::None, glyphs: Glyphs::Unicode };
+const TINTED: Theme = Theme { colours: Colours::True, glyphs: Glyphs::Unicode };
 const ASCII: Theme = Theme { colours: Colours::None, glyphs: Glyphs::Ascii };
 
 fn lesson(name: &str, commands: &[&str]) -> Run {
@@ -60,6 +65,16 @@ fn seen_in(theme: Theme, run: &Run, options: &Options, size: Size) -> String {
 
 fn seen(run: &Run, options: &Options, size: Size) -> String {
     seen_in(PLAIN, run, options, size)
+}
+
+/// The picture in each of the panes that lessons have.
+fn in_all_panes(run: &Run, options: &Options) -> String {
+    [LARGE, SMALL, LOW].map(|size| format!("== {size}\n{}", seen(run, options, size))).concat()
+}
+
+fn read(run: &Run, options: &Options, language: Language) -> String {
+    let picture = Picture::of(run.cluster(), options);
+    super::paragraphs(&picture, &look(run, PLAIN, &Locale::new(language))).join("\n")
 }
 
 /// Twelve nodes and forty workloads in three namespaces, with one node down and one Pod crashing.

@@ -8,13 +8,16 @@ use podlab_picture::{Options, Picture, Show};
 use podlab_scenario::Language;
 use podlab_scenario::run::Run;
 
-use super::{ASCII, PLAIN, lesson, look, painted, play};
+use super::{ASCII, PLAIN, TINTED, lesson, look, painted, play};
 use crate::capture::picture::text;
 use crate::locale::Locale;
 use crate::matrix::{Density, Drawing};
 use crate::theme::{Colours, Glyphs, Theme};
 
-const LESSONS: [&str; 12] = [
+const LESSONS: [&str; 15] = [
+    "forbidden",
+    "dns-outage",
+    "who-may-what",
     "service",
     "statefulset",
     "quota",
@@ -28,12 +31,8 @@ const LESSONS: [&str; 12] = [
     "tls",
     "greedy-agent",
 ];
-const THEMES: [Theme; 4] = [
-    PLAIN,
-    ASCII,
-    Theme { colours: Colours::True, glyphs: Glyphs::Unicode },
-    Theme { colours: Colours::Sixteen, glyphs: Glyphs::Unicode },
-];
+const THEMES: [Theme; 4] =
+    [PLAIN, ASCII, TINTED, Theme { colours: Colours::Sixteen, glyphs: Glyphs::Unicode }];
 
 fn one_of<'a, T>(random: &mut Stream, all: &'a [T]) -> &'a T {
     &all[random.below(all.len() as u64) as usize]
@@ -44,7 +43,7 @@ fn change(random: &mut Stream, run: &Run) -> String {
     let image = one_of(random, &["podlab/web:1", "nginx:none", "busybox:1.36"]);
     let node = &one_of(random, run.cluster().nodes()).name;
     let count = random.below(9);
-    match random.below(12) {
+    match random.below(16) {
         0 | 1 => format!("kubectl create deployment {name} --image={image} --replicas={count}"),
         2 => {
             format!("kubectl expose deployment {name} --name=s{count} --port=80 --target-port=8080")
@@ -57,6 +56,12 @@ fn change(random: &mut Stream, run: &Run) -> String {
         8 => "kubectl delete pod --all --wait=false".to_owned(),
         9 => "kubectl rollout restart deployment".to_owned(),
         10 => format!("fault NodeDown {node}"),
+        11 => format!("kubectl create rolebinding b{count} --role={name} --user={name} --group=g"),
+        12 => format!("kubectl create role {name} --verb=get,list,watch --resource=pods,services"),
+        13 => format!("kubectl get secrets --as={name}"),
+        14 => format!(
+            r#"echo '{{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{{"name":"{name}"}},"spec":{{"podSelector":{{}},"policyTypes":["Ingress","Egress"]}}}}' | kubectl apply -f -"#
+        ),
         _ => format!("kubectl cordon {node}"),
     }
 }
@@ -77,7 +82,8 @@ fn options(random: &mut Stream, run: &Run) -> Options {
         taints: flag(),
         control_plane: flag(),
         ruler: flag(),
-        ..Show::default()
+        dns: flag(),
+        access: flag(),
     };
     Options { subject, show, veil, symptoms_only: flag() }
 }
@@ -107,6 +113,9 @@ pub(super) fn overlap(drawing: &Drawing, width: u16) -> Option<String> {
 
 fn check(random: &mut Stream, run: &Run, locales: &[Locale]) {
     let picture = Picture::of(run.cluster(), &options(random, run));
+    let sentences = crate::matrix::paragraphs(&picture, &look(run, PLAIN, one_of(random, locales)));
+    assert!(!sentences.concat().contains("picture-"), "{sentences:?}");
+
     for _ in 0..6 {
         let size = Size::new(random.below(150) as u16, random.below(50) as u16);
         let (theme, locale) = (*one_of(random, &THEMES), one_of(random, locales));

@@ -6,7 +6,7 @@ use ratatui::layout::Size;
 
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::{Kind, Object, ObjectKey, Pod, Resource};
-use podlab_picture::{Mark, Options, Picture, Show};
+use podlab_picture::{Mark, Options, Picture, Show, Slots};
 use podlab_scenario::Lesson;
 use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::staging::{Detail, ObjectName, Staging};
@@ -30,9 +30,15 @@ pub(crate) struct Scene {
     named: Vec<TopologyItem>,
 }
 
-/// Keeps a picture from changing its density back and forth while Pods come and go.
+/// Keeps the density of a picture, and the places of its Pods, while Pods come and go.
 #[derive(Default)]
-pub(crate) struct Steadiness(Mutex<Option<Need>>);
+pub(crate) struct Steadiness(Mutex<Memory>);
+
+#[derive(Default)]
+struct Memory {
+    need: Option<Need>,
+    slots: Slots,
+}
 
 /// When a pane last needed a density.
 #[derive(Clone, Copy)]
@@ -59,22 +65,16 @@ impl Scene {
             options.subject.insert(0, key.clone());
             options.show.ruler |= key.kind == Kind::Pod;
         }
-        let picture = Picture::of_lists(session.cluster(), &|kind| context.objects(kind), &options);
+        let mut picture =
+            Picture::of_lists(session.cluster(), &|kind| context.objects(kind), &options);
 
         let changes = active.pod_changes.all().map(|mark| RecentChange {
             pod: Object::from(mark.pod.clone()).key(),
             word: activity::change_word(context, mark),
             sign: mark.change.sign(context.theme),
         });
-        let look = Look {
-            theme: context.theme,
-            locale: context.locale,
-            motion: context.preferences().motion,
-            zero: session.cluster_arrived_at(),
-            chosen,
-            changes: changes.collect(),
-        };
-        let drawing = steadiness.fit(&picture, &look, size);
+        let look = Look { chosen, changes: changes.collect(), ..look(context, session) };
+        let drawing = steadiness.fit(&mut picture, &look, size);
         Some(Self { picture, drawing, named })
     }
 
@@ -100,7 +100,19 @@ impl Scene {
     }
 }
 
-fn options(context: &ScreenContext<'_>, session: &Session) -> Options {
+/// Nothing is selected in it, and nothing has just changed.
+pub(crate) fn look<'a>(context: &ScreenContext<'a>, session: &Session) -> Look<'a> {
+    Look {
+        theme: context.theme,
+        locale: context.locale,
+        motion: context.preferences().motion,
+        zero: session.cluster_arrived_at(),
+        chosen: None,
+        changes: Vec::new(),
+    }
+}
+
+pub(crate) fn options(context: &ScreenContext<'_>, session: &Session) -> Options {
     let lesson = session.lesson();
     let unstaged = Staging::default();
     let staging = Staging::of(session.scenario(), lesson.shown()).unwrap_or(&unstaged);
@@ -159,11 +171,12 @@ pub(crate) fn show_for(track: &str) -> Show {
 }
 
 impl Steadiness {
-    fn fit(&self, picture: &Picture, look: &Look<'_>, size: Size) -> Drawing {
+    fn fit(&self, picture: &mut Picture, look: &Look<'_>, size: Size) -> Drawing {
+        let Memory { need, slots } = &mut *self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        slots.keep(picture);
         let drawing = Drawing::fit(picture, look, size, Density::Airy);
         let now = picture.now;
 
-        let mut need = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let held = need.filter(|it| it.size == size && it.at < now && now < it.at + HOLD);
         match held {
             Some(held) if held.density > drawing.density => {
