@@ -127,6 +127,9 @@ impl PlainMode {
             _ if let Some(text) = Word::from_name(word).and_then(|word| refusal(app, word)) => {
                 blocks.push(Block::Text(text))
             }
+            ("picture", "") => {
+                blocks = super::picture::read_out(&app.ui.context(ScreenName::Lesson))
+            }
             ("story", "") => {
                 self.printed_parts.clear();
                 self.printed_unmet.clear();

@@ -10,6 +10,7 @@ mod editor;
 mod exam;
 pub mod page;
 mod pages;
+mod picture;
 mod programme;
 mod shell;
 mod story;

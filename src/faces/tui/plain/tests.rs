@@ -143,3 +143,14 @@ fn a_here_document_is_one_command() {
     let blocks = block::from_markdown("```sh\ncat > a <<EOF\nkubectl: b\nEOF\ncat a\n```");
     assert_eq!(blocks, ["cat > a <<EOF\nkubectl: b\nEOF", "cat a"].map(Block::command));
 }
+
+#[test]
+fn the_picture_is_read_out_without_the_answer_to_a_question() {
+    let mut learner = Learner::new();
+    learner.types(&["pending-cpu"]);
+    let before = learner.types(&["picture"]);
+    assert!(before.contains("Pending") && !before.contains("no room"), "{before}");
+
+    learner.types(&["1"]);
+    insta::assert_snapshot!(learner.types(&["picture"]));
+}
