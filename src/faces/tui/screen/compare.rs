@@ -1,20 +1,24 @@
-//! Compares the two copies of a session after a fork, object by object.
+//! Compares the two copies of a session after a fork: their pictures, and the objects that differ.
 
 use ratatui::buffer::Buffer;
-use ratatui::layout::Rect;
+use ratatui::layout::Constraint::{Fill, Length};
+use ratatui::layout::{Layout, Rect};
 
 use podlab_engine::{Sort, SortedMap};
 use podlab_model::core::Node;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
+use podlab_picture::Picture;
 use podlab_printers::{cells, columns};
-use podlab_session::Cluster;
+use podlab_session::{Cluster, Session};
 
+use super::topology::scene;
 use super::ui_command::{TimeCommand, UiCommand};
 use super::{Screen, ScreenName};
 use crate::action::Action;
+use crate::matrix::{Density, Drawing};
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use crate::widget::{pane, scroll, text};
+use crate::widget::{scroll, text};
 use crate::wording::status;
 
 #[derive(Default)]
@@ -25,9 +29,26 @@ pub struct Compare {
 /// What each row says in one branch, by its name.
 type States = SortedMap<String, (String, Meaning)>;
 
-struct Row {
-    name: String,
-    differs: bool,
+/// Two pictures side by side need so many columns, and one above the other so many rows.
+const BESIDE_WIDTH_MIN: u16 = 76;
+const STACKED_HEIGHT_MIN: u16 = 28;
+/// A lower pane has only the rows.
+const PICTURE_HEIGHT_MIN: u16 = 10;
+
+/// A copy of the session.
+struct Branch<'a> {
+    caption: String,
+    session: &'a Session,
+    is_in_front: bool,
+    states: States,
+}
+
+/// The parts of the screen, with A before B.
+struct Areas {
+    /// Empty for a picture that has no room. The first row has its caption.
+    pictures: [Rect; 2],
+    count: Rect,
+    rows: [Rect; 2],
 }
 
 /// Kinds that change all the time, or whose state is shown by another row.
@@ -100,54 +121,109 @@ fn states(cluster: &Cluster) -> States {
     states
 }
 
-/// The rows of both branches, those that differ first.
-fn rows(here: &States, there: &States) -> Vec<Row> {
-    let mut names: Vec<&String> = here.keys().chain(there.keys()).collect();
+/// A and B; `None` without a fork.
+fn branches<'a>(context: &ScreenContext<'a>) -> Option<[Branch<'a>; 2]> {
+    let active = context.active?;
+    let other: &Session = active.other.as_ref()?;
+    Some([("A", !active.is_fork), ("B", active.is_fork)].map(|(name, is_in_front)| {
+        let session = if is_in_front { &active.session } else { other };
+        let caption = format!("{name}  {}", context.session_clock(session.now()));
+        Branch { caption, session, is_in_front, states: states(session.cluster()) }
+    }))
+}
+
+/// The names of the rows that differ.
+fn differences<'b>([a, b]: &'b [Branch<'_>; 2]) -> Vec<&'b String> {
+    let mut names: Vec<&String> = a.states.keys().chain(b.states.keys()).collect();
     names.stable_sort();
     names.dedup();
+    names.retain(|name| a.states.get(*name).map(|it| &it.0) != b.states.get(*name).map(|it| &it.0));
+    names
+}
 
-    let mut rows = Vec::new();
-    for name in names {
-        let own = here.get(name);
-        let other = there.get(name);
-        let differs = own.map(|(state, _)| state) != other.map(|(state, _)| state);
+impl Areas {
+    /// They do not depend on the number of rows, so that the pictures keep their size.
+    fn new(area: Rect, branches: &[Branch<'_>; 2]) -> Self {
+        let below = match area.height {
+            ..PICTURE_HEIGHT_MIN => area.height,
+            height => (height / 4).clamp(3, 9),
+        };
+        let [above, count, rows] =
+            Layout::vertical([Fill(1), Length(1), Length(below.saturating_sub(1))]).areas(area);
+        let halves = |area| Layout::horizontal([Fill(1); 2]).spacing(2).areas(area);
 
-        // Equal rows are left out, except those of Pods, nodes and clients.
-        let has_status = own.or(other).is_some_and(|(_, meaning)| *meaning != Meaning::Text);
-        if differs || has_status {
-            rows.push(Row { name: name.clone(), differs });
-        }
+        let pictures = if area.width >= BESIDE_WIDTH_MIN {
+            halves(above)
+        } else if area.height >= STACKED_HEIGHT_MIN {
+            Layout::vertical([Fill(1); 2]).areas(above)
+        } else {
+            branches.each_ref().map(|it| if it.is_in_front { above } else { Rect::ZERO })
+        };
+        Self { pictures, count, rows: halves(rows) }
     }
-    rows.stable_sort_by_key(|row| !row.differs);
-    rows
+}
+
+/// Both have the same density, so that they differ only where the clusters do.
+fn draw_pictures(
+    context: &ScreenContext<'_>,
+    branches: &[Branch<'_>; 2],
+    areas: [Rect; 2],
+    buffer: &mut Buffer,
+) {
+    let shown = branches.iter().zip(areas).filter(|(_, area)| !area.is_empty());
+    let mut panes = Vec::new();
+    for (branch, area) in shown {
+        let meaning = if branch.is_in_front { Meaning::Accent } else { Meaning::Muted };
+        let rule = context.theme.pick("─", "-").repeat(area.width.into());
+        let caption = format!("{} {} ", context.theme.pointer(branch.is_in_front), branch.caption);
+        text::put(
+            buffer,
+            area,
+            0,
+            &context.spans(vec![(caption, meaning), (rule, Meaning::Frame)]),
+        );
+
+        let session = branch.session;
+        let picture = Picture::of(session.cluster(), &scene::options(context, session));
+        let inside = Rect { y: area.y + 1, height: area.height - 1, ..area };
+        panes.push((picture, scene::look(context, session), inside));
+    }
+
+    let needs = panes.iter().map(|(picture, look, area)| {
+        Drawing::fit(picture, look, area.as_size(), Density::Airy).density
+    });
+    let Some(density) = needs.max() else { return };
+    for (picture, look, area) in &panes {
+        let drawing = Drawing::fit(picture, look, area.as_size(), density);
+        drawing.paint(context.theme, None, 0, *area, buffer);
+    }
 }
 
 /// Draws the states of one branch.
 fn draw_rows(
     context: &ScreenContext<'_>,
-    rows: &[Row],
+    names: &[&String],
     own: &States,
     inside: Rect,
     buffer: &mut Buffer,
 ) {
     let ellipsis = context.theme.ellipsis();
-    for (row, Row { name, differs }) in (0..inside.height).zip(rows) {
+    for (row, name) in (0..inside.height).zip(names) {
         let (state, meaning) = own
-            .get(name)
+            .get(*name)
             .cloned()
             .unwrap_or_else(|| (context.text("compare-absent"), Meaning::Gone));
-        let mark = if *differs { context.theme.pick("≠", "!") } else { " " };
         let symbol = if meaning == Meaning::Text { " " } else { context.theme.symbol(meaning) };
 
         // The name gets at least half of the line.
         let state = text::cut(&state, usize::from(inside.width / 2).max(10), ellipsis);
         let state_width = text::width(&state) + 2;
-        let available = usize::from(inside.width).saturating_sub(state_width + 4);
+        let available = usize::from(inside.width).saturating_sub(state_width + 3);
         let name = text::fit(&text::squeeze(name, available, ellipsis), available, "");
 
         let line = context.spans(vec![
-            (format!("{mark} "), Meaning::Warning),
-            (name, if *differs { Meaning::Text } else { Meaning::Muted }),
+            (context.theme.pick("≠ ", "! ").to_owned(), Meaning::Warning),
+            (name, Meaning::Text),
             (format!(" {symbol} {state}"), meaning),
         ]);
         text::put(buffer, inside, row, &line);
@@ -164,20 +240,10 @@ impl Screen for Compare {
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
-        let count = match context
-            .active
-            .and_then(|active| Some((active.session.cluster(), active.other.as_ref()?.cluster())))
-        {
-            Some((here, there)) => rows(&states(here), &states(there)).len(),
-            None => 0,
-        };
-
-        if let Some(top) = scroll::scrolled(
-            self.top,
-            action,
-            count,
-            usize::from(context.body.height).saturating_sub(4),
-        ) {
+        let (count, page) = branches(context).map_or((0, 0), |branches| {
+            (differences(&branches).len(), Areas::new(context.body, &branches).rows[0].height)
+        });
+        if let Some(top) = scroll::scrolled(self.top, action, count, page.into()) {
             self.top = top;
             return vec![UiCommand::Handled];
         }
@@ -190,32 +256,19 @@ impl Screen for Compare {
     }
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
-        let Some(active) = context.active else { return };
-        let Some(other) = &active.other else { return };
+        let Some(branches) = branches(context) else { return };
+        let areas = Areas::new(area, &branches);
+        draw_pictures(context, &branches, areas.pictures, buffer);
 
-        let here = states(active.session.cluster());
-        let there = states(other.cluster());
-        let rows = rows(&here, &there);
-        let differs = rows.iter().filter(|row| row.differs).count();
-        let text = context.locale.with("compare-count", &[("count", differs.into())]);
-        text::put_at(buffer, area, (1, 0), &text, context.style(Meaning::Accent));
+        let names = differences(&branches);
+        let count = context.locale.with("compare-count", &[("count", names.len().into())]);
+        let sides = format!(" {}", context.text("compare-sides"));
+        let line = context.spans(vec![(count, Meaning::Accent), (sides, Meaning::Muted)]);
+        text::put(buffer, areas.count, 0, &line);
 
-        let area = Rect { y: area.y + 1, height: area.height.saturating_sub(1), ..area };
-        let top =
-            self.top.min(rows.len().saturating_sub(usize::from(area.height).saturating_sub(2)));
-        let left = Rect { width: area.width / 2, ..area };
-        let right = Rect { x: left.right(), width: area.width - left.width, ..area };
-
-        // A stays on the left; the focus shows which branch gets the keys.
-        for (name, half, is_in_front) in
-            [("A", left, !active.is_fork), ("B", right, active.is_fork)]
-        {
-            let (session, states) =
-                if is_in_front { (&active.session, &here) } else { (other, &there) };
-            let caption = format!("{name}  {}", context.session_clock(session.now()));
-            let focus = pane::Focus::here_if(is_in_front);
-            let inside = pane::frame(buffer, half, context.theme, &caption, focus);
-            draw_rows(context, &rows[top..], states, inside, buffer);
+        let top = self.top.min(names.len().saturating_sub(areas.rows[0].height.into()));
+        for (branch, area) in branches.iter().zip(areas.rows) {
+            draw_rows(context, &names[top..], &branch.states, area, buffer);
         }
     }
 }

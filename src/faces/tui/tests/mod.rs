@@ -284,6 +284,7 @@ fn two_futures_are_compared_where_they_differ() {
         LARGE,
     ));
     assert!(shown.contains("≠"), "{shown}");
+    assert!(shown.contains("1 of 1 ready") && shown.matches("nodes").count() == 2, "{shown}");
 }
 
 #[test]
