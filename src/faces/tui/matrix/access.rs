@@ -52,7 +52,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
 
     let width = pen.plan.width;
     pen.gap();
-    if pen.plan.density.has_details() {
+    if pen.plan.density.has_details() && access.holders.iter().any(|it| !it.grants.is_empty()) {
         let Columns { subject, binding, role } = Columns::new(width, pen.y);
         for (area, text) in
             [(subject, "picture-who"), (binding, "picture-binding"), (role, "picture-role")]
