@@ -47,22 +47,23 @@ spec:
 
             kubectl scale deployment shop --replicas=5
 
-        Try it in slow motion. Press `space` to pause, and enter the command (`;` opens the prompt, `esc` leaves it). Open the
-        **trace** (`5`) and press `.` again and again to step through the events. Press `space` to resume.
+        Try it in slow motion. Press `esc space` to pause, and enter the command. Then press `esc .`, and `.` again and again,
+        to step through the events in **Messages**. After that, `space` resumes and `tab` goes to the picture.
       zh-Hant: |
         `shop` 有兩個 Pod，你想要五個。你不用去*啟動*另外三個，只要改一個數字：
 
             kubectl scale deployment shop --replicas=5
 
-        慢慢做一次：先按 `space` 停住時鐘，再下指令（`;` 打開命令列，`esc` 離開）。打開**訊息畫面**（`5`），
-        一直按 `.`，一次走一個事件。再按 `space`，時間就繼續走。
+        慢慢做一次：先按 `esc space` 停住時鐘，再下指令。接著按 `esc .`，然後一直按 `.`，在**訊息**畫面裡一次走一個事件。
+        最後按 `space` 讓時間繼續走，按 `tab` 切換到叢集的圖。
       zh-Hans: |
         `shop` 有两个 Pod，你想要五个。你不用去*启动*另外三个，只要改一个数字：
 
             kubectl scale deployment shop --replicas=5
 
-        慢慢做一次：先按 `space` 停住时钟，再下命令（`;` 打开命令行，`esc` 离开）。打开**消息画面**（`5`），
-        一直按 `.`，一次走一个事件。再按 `space`，时间就继续走。
+        慢慢做一次：先按 `esc space` 停住时钟，再下命令。接着按 `esc .`，然后一直按 `.`，在**消息**视图里一次走一个事件。
+        最后按 `space` 让时间继续走，按 `tab` 切换到集群的图。
+    picture: {view: messages}
     predict:
       ask:
         en: What does `kubectl scale` itself do?
@@ -86,6 +87,7 @@ spec:
       title: {en: "five Pods of shop are ready", zh-Hant: "shop 有五個 Pod ready", zh-Hans: "shop 有五个 Pod 就绪"}
       parts:
       - expr: get('Deployment', 'default', 'shop').replicas == 5
+        met: {en: shop wants five, zh-Hant: shop 要求五個, zh-Hans: shop 要求五个}
         unmet:
           en: The replica count of `shop` isn't five.
           zh-Hant: "`shop` 的副本數不是五。"
@@ -96,32 +98,32 @@ spec:
           zh-Hant: 五個 Pod 還沒有全部就緒。
           zh-Hans: 五个 Pod 还没有全部就绪。
     hints:
-    - en: Press `;` to open the prompt. A Deployment's Pod count is called `replicas`.
-      zh-Hant: 按 `;` 打開命令列。Deployment 的 Pod 數量叫做 `replicas`。
-      zh-Hans: 按 `;` 打开命令行。Deployment 的 Pod 数量叫做 `replicas`。
-    - en: If nothing moves, time is paused. Press `space`.
-      zh-Hant: 如果什麼都不動，是時鐘停著：按 `space`。
-      zh-Hans: 如果什么都不动，是时钟停着：按 `space`。
+    - en: A Deployment's Pod count is called `replicas`.
+      zh-Hant: Deployment 的 Pod 數量叫做 `replicas`。
+      zh-Hans: Deployment 的 Pod 数量叫做 `replicas`。
+    - en: If nothing moves, time is paused. Press `esc space`.
+      zh-Hant: 如果什麼都不動，是時鐘停著：按 `esc space`。
+      zh-Hans: 如果什么都不动，是时钟停着：按 `esc space`。
     - en: "Type: `kubectl scale deployment shop --replicas=5`"
       zh-Hant: 輸入：`kubectl scale deployment shop --replicas=5`
       zh-Hans: 输入：`kubectl scale deployment shop --replicas=5`
   - say:
       en: |
-        Now switch off the controller manager: press `x` and choose **stop component**, *kube-controller-manager*. Then delete one
+        Now switch off the controller manager: press `esc x` and choose **stop component**, *kube-controller-manager*. Then delete one
         shop Pod (`tab` lists the names and completes them):
 
             kubectl delete pod shop-…
 
         Leave the replica count at five. Wait 15 seconds and count the Pods again.
       zh-Hant: |
-        現在讓 controller manager 停擺。按 `x`，選**停止元件** *kube-controller-manager*。
+        現在讓 controller manager 停擺。按 `esc x`，選**停止元件** *kube-controller-manager*。
         然後刪掉 shop 的一個 Pod（按 `tab` 會列出名字，多打幾個字母再按一次就補完）：
 
             kubectl delete pod shop-…
 
         副本數維持五。等十幾秒，再數一次。
       zh-Hans: |
-        现在让 controller manager 停摆。按 `x`，选**停止组件** *kube-controller-manager*。
+        现在让 controller manager 停摆。按 `esc x`，选**停止组件** *kube-controller-manager*。
         然后删掉 shop 的一个 Pod（按 `tab` 会列出名字，多打几个字母再按一次就补全）：
 
             kubectl delete pod shop-…
@@ -153,25 +155,28 @@ spec:
       parts:
       - expr: >-
           !components('kube-controller-manager').exists(c, c.up)
+        met: {en: controller manager is off, zh-Hant: controller manager 已停止, zh-Hans: controller manager 已停止}
         unmet:
           en: The controller manager is running.
           zh-Hant: controller manager 還在執行。
           zh-Hans: controller manager 还在运行。
       - expr: get('Deployment', 'default', 'shop').replicas == 5
+        met: {en: shop wants five, zh-Hant: shop 要求五個, zh-Hans: shop 要求五个}
         unmet:
           en: The replica count of `shop` isn't five.
           zh-Hant: "`shop` 的副本數不是五。"
           zh-Hans: "`shop` 的副本数不是五。"
       - expr: pods('default', 'app=shop').filter(p, !p.deleting).size() < 5
+        met: {en: a Pod is missing, zh-Hant: 少了 Pod, zh-Hans: 少了 Pod}
         unmet:
           en: No Pod of `shop` is missing yet.
           zh-Hant: "`shop` 的 Pod 還沒有少。"
           zh-Hans: "`shop` 的 Pod 还没有少。"
       hold: 15s
     hints:
-    - en: Press `x` for the fault menu and find the control plane components.
-      zh-Hant: 按 `x` 打開故障選單，找到控制平面的元件。
-      zh-Hans: 按 `x` 打开故障菜单，找到控制平面的组件。
+    - en: Press `esc x` for the fault menu and find the control plane components.
+      zh-Hant: 按 `esc x` 打開故障選單，找到控制平面的元件。
+      zh-Hans: 按 `esc x` 打开故障菜单，找到控制平面的组件。
     - when: "!components('kube-controller-manager').exists(c, c.up)"
       say:
         en: The controller manager is off. Delete just one Pod and wait.
@@ -182,28 +187,28 @@ spec:
         zh-Hant: controller manager 還在工作，現在刪 Pod，一秒內就補上了。先停掉它。
         zh-Hans: controller manager 还在工作，现在删 Pod，一秒内就补上了。先停掉它。
     - en: >-
-        Press `x` and choose *stop component kube-controller-manager*. Then take a name from `kubectl get pods`, delete that Pod,
+        Press `esc x` and choose *stop component kube-controller-manager*. Then take a name from `kubectl get pods`, delete that Pod,
         and wait 20 seconds.
-      zh-Hant: 按 `x`，選*停止元件 kube-controller-manager*。再從 `kubectl get pods` 挑一個名字，刪掉那個 Pod，然後等 20 秒。
-      zh-Hans: 按 `x`，选*停止组件 kube-controller-manager*。再从 `kubectl get pods` 挑一个名字，删掉那个 Pod，然后等 20 秒。
+      zh-Hant: 按 `esc x`，選*停止元件 kube-controller-manager*。再從 `kubectl get pods` 挑一個名字，刪掉那個 Pod，然後等 20 秒。
+      zh-Hans: 按 `esc x`，选*停止组件 kube-controller-manager*。再从 `kubectl get pods` 挑一个名字，删掉那个 Pod，然后等 20 秒。
   - say:
       en: |
-        Look at the load (`9`): some requests keep failing. A controller also maintains the list of addresses behind a Service,
-        and the deleted Pod is still on it:
+        Look at `customers` in the picture: some requests keep failing. A controller also maintains the list of addresses behind
+        a Service, and the deleted Pod is still on it:
 
             kubectl get pods -o wide
             kubectl get endpointslices
 
         **Your task:** get back to five ready Pods and no failed requests. Don't create any Pods by hand.
       zh-Hant: |
-        看看流量（`9`）：一部分請求一直失敗。Service 後面的位址清單也是某個控制器寫的，而死掉的 Pod 還在上面：
+        看看圖中的 `customers`：一部分請求一直失敗。Service 後面的位址清單也是某個控制器寫的，而死掉的 Pod 還在上面：
 
             kubectl get pods -o wide
             kubectl get endpointslices
 
         **任務**：五個 Pod 都 ready，不要手動建立，而且不再有請求失敗。
       zh-Hans: |
-        看看流量（`9`）：一部分请求一直失败。Service 后面的地址列表也是某个控制器写的，而死掉的 Pod 还在上面：
+        看看图中的 `customers`：一部分请求一直失败。Service 后面的地址列表也是某个控制器写的，而死掉的 Pod 还在上面：
 
             kubectl get pods -o wide
             kubectl get endpointslices
@@ -216,16 +221,19 @@ spec:
         zh-Hans: ReplicaSet 又有五个 Pod，10 秒没有丢请求
       parts:
       - expr: pods('default', 'app=shop').all(p, has(p.metadata.ownerReferences))
+        met: {en: no hand-made Pod, zh-Hant: 沒有手動建立的 Pod, zh-Hans: 没有手动创建的 Pod}
         unmet:
           en: A Pod of `shop` was created by hand.
           zh-Hant: "`shop` 有一個 Pod 是手動建立的。"
           zh-Hans: "`shop` 有一个 Pod 是手动创建的。"
       - expr: components('kube-controller-manager').exists(c, c.up)
+        met: {en: controller manager runs, zh-Hant: controller manager 運行中, zh-Hans: controller manager 运行中}
         unmet:
           en: Nothing is running that would replace the missing Pod.
           zh-Hant: 負責補上 Pod 的元件沒有在執行。
           zh-Hans: 负责补上 Pod 的组件没有在运行。
       - expr: get('Deployment', 'default', 'shop').replicas == 5
+        met: {en: shop wants five, zh-Hant: shop 要求五個, zh-Hans: shop 要求五个}
         unmet:
           en: The replica count of `shop` isn't five.
           zh-Hant: "`shop` 的副本數不是五。"
@@ -233,11 +241,13 @@ spec:
       - expr: >-
           get('Deployment', 'default', 'shop').readyReplicas == 5 &&
           pods('default', 'app=shop').filter(p, p.ready).size() == 5
+        met: {en: five are ready, zh-Hant: 五個已就緒, zh-Hans: 五个已就绪}
         unmet:
           en: Five Pods aren't ready yet. A controller manager only acts once it is the leader.
           zh-Hant: 還沒有五個就緒的 Pod。controller manager 要先當上 leader 才會動手。
           zh-Hans: 还没有五个就绪的 Pod。controller manager 要先当上 leader 才会动手。
       - expr: load('customers').totalSince(10) > 50 && load('customers').lostSince(10) == 0
+        met: {en: no recent losses, zh-Hant: 最近沒有請求失敗, zh-Hans: 最近没有请求失败}
         unmet:
           en: Requests failed in the last ten seconds.
           zh-Hant: 最近十秒內有請求失敗。
@@ -247,12 +257,12 @@ spec:
     - en: The desired state is fine. Which component compares it with the actual state?
       zh-Hant: 期望狀態沒有問題。是哪個元件拿它和實際狀態比較？
       zh-Hans: 期望状态没有问题。是哪个组件拿它和实际状态比较？
-    - en: "`x` can also start a component. It then has to become leader again, and its old lease takes 15 seconds to expire."
-      zh-Hant: "`x` 停掉的，`x` 也能啟動。它要先重新當上 leader：舊的 lease 15 秒後才過期。"
-      zh-Hans: "`x` 停掉的，`x` 也能启动。它要先重新当上 leader：旧的 lease 15 秒后才过期。"
-    - en: Press `x` and choose *start component kube-controller-manager*. Then wait 30 seconds.
-      zh-Hant: 按 `x`，選*啟動元件 kube-controller-manager*，然後等半分鐘。
-      zh-Hans: 按 `x`，选*启动组件 kube-controller-manager*，然后等半分钟。
+    - en: "`esc x` can also start a component. It then has to become leader again, and its old lease takes 15 seconds to expire."
+      zh-Hant: "`esc x` 停掉的，`esc x` 也能啟動。它要先重新當上 leader：舊的 lease 15 秒後才過期。"
+      zh-Hans: "`esc x` 停掉的，`esc x` 也能启动。它要先重新当上 leader：旧的 lease 15 秒后才过期。"
+    - en: Press `esc x` and choose *start component kube-controller-manager*. Then wait 30 seconds.
+      zh-Hant: 按 `esc x`，選*啟動元件 kube-controller-manager*，然後等半分鐘。
+      zh-Hans: 按 `esc x`，选*启动组件 kube-controller-manager*，然后等半分钟。
   solutions:
   - name: let-it-work-again
     run:
@@ -306,7 +316,7 @@ spec:
       Real clusters run two or three copies, and one holds the lease `kube-controller-manager`. You spot a failure by what
       *doesn't* happen: `kubectl scale` says `scaled`, but `kubectl get deployment` stays at 4/5.
 
-      Look again: rewind and step through the restart with **.** to find the lease, then the first new Pod.
+      Look again: rewind and step through the restart with `esc .` and then `.` to find the lease, then the first new Pod.
     zh-Hant: |
       **看、比較、走一步、再看**。這就是控制迴路，也叫*調和*（reconciliation）。
       每個控制器盯著一種物件：Deployment → ReplicaSet、ReplicaSet → Pod、Service → EndpointSlice，還有三十幾種，全在同一個程式裡，
@@ -319,7 +329,7 @@ spec:
       實務上會跑兩三份，其中一份握有 `kube-controller-manager` 這個 lease。
       它故障的徵兆是什麼事都*沒發生*：`kubectl scale` 說 `scaled`，`kubectl get deployment` 卻停在 4/5。
 
-      再看一次：倒轉到停掉的那一刻，用 **.** 一步步走過它重新啟動：先找到 lease，再找第一個被做出來的 Pod。
+      再看一次：倒轉到停掉的那一刻，按 `esc .` 再一直按 `.`，一步步走過它重新啟動：先找到 lease，再找第一個被做出來的 Pod。
     zh-Hans: |
       **看、比较、走一步、再看**。这就是控制循环，也叫*调谐*（reconciliation）。
       每个控制器盯着一种对象：Deployment → ReplicaSet、ReplicaSet → Pod、Service → EndpointSlice，还有三十几种，全在同一个程序里，
@@ -332,4 +342,4 @@ spec:
       实践中会跑两三份，其中一份握有 `kube-controller-manager` 这个 lease。
       它故障的征兆是什么事都*没发生*：`kubectl scale` 说 `scaled`，`kubectl get deployment` 却停在 4/5。
 
-      再看一次：倒回到停掉的那一刻，用 **.** 一步步走过它重新启动：先找到 lease，再找第一个被做出来的 Pod。
+      再看一次：倒回到停掉的那一刻，按 `esc .` 再一直按 `.`，一步步走过它重新启动：先找到 lease，再找第一个被做出来的 Pod。

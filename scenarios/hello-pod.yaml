@@ -38,22 +38,27 @@ spec:
         - The **control plane** manages the nodes. It keeps track of what you asked for and decides where it runs. Here it has
           a machine of its own, `master-1`.
         - A **Pod** is what you ask for: one container, or a few that belong together, running on one node.
+
+        The **task**, below this text, always says what to do next.
       zh-Hant: |
         Docker 在一台機器上運行容器。Kubernetes 則在一組機器上運行容器，這組機器叫做**叢集**。你的叢集是模擬的，不用擔心弄壞。
 
         - **節點**（node）是運行容器的機器。你有兩個：`node-1` 和 `node-2`。
         - **控制平面**（control plane）管理這些節點：記下你的要求，並決定在哪裡運行。在這裡它有自己的機器 `master-1`。
         - **Pod** 就是你要求的東西：一個容器，或幾個密切相關的容器，一起在同一個節點上運行。
+
+        這段文字下方的**任務**會隨時告訴你下一步該做什麼。
       zh-Hans: |
         Docker 在一台机器上运行容器。Kubernetes 则在一组机器上运行容器，这组机器叫做**集群**。你的集群是模拟的，不用担心弄坏。
 
         - **节点**（node）是运行容器的机器。你有两个：`node-1` 和 `node-2`。
         - **控制平面**（control plane）管理这些节点：记下你的要求，并决定在哪里运行。在这里它有自己的机器 `master-1`。
         - **Pod** 就是你要求的东西：一个容器，或几个密切相关的容器，一起在同一个节点上运行。
+
+        这段文字下方的**任务**会随时告诉你下一步该做什么。
   - say:
       en: |
-        The **Topology** view is a live picture of the cluster (if it isn't on the right, press `tab` to see it, and `tab`
-        again to come back).
+        The **picture** on the right shows the cluster as it is now.
 
         Each column is a node with its Pods. On every node, an agent called the **kubelet** looks after them. `greeter` is
         in trouble; we'll get to that.
@@ -65,7 +70,7 @@ spec:
         - the **scheduler** picks a node for each Pod
         - the **controllers** replace what is missing
       zh-Hant: |
-        **拓撲**畫面顯示叢集現在的樣子（如果它不在右邊，按 `tab` 切過去，再按一次 `tab` 回來）。
+        右邊的**圖**顯示叢集現在的樣子。
 
         每一欄是一個節點，裡面是它的 Pod。每個節點上都有一個叫 **kubelet** 的程式負責照顧這些 Pod。`greeter` 這個 Pod 有點問題，我們稍後處理。
 
@@ -76,7 +81,7 @@ spec:
         - **排程器**（scheduler）為 Pod 選擇節點
         - **控制器**（controller）補上缺少的東西
       zh-Hans: |
-        **拓扑**视图显示集群现在的样子（如果它不在右边，按 `tab` 切过去，再按一次 `tab` 回来）。
+        右边的**图**显示集群现在的样子。
 
         每一列是一个节点，里面是它的 Pod。每个节点上都有一个叫 **kubelet** 的程序负责照顾这些 Pod。`greeter` 这个 Pod 有点问题，我们稍后处理。
 
@@ -88,21 +93,27 @@ spec:
         - **控制器**（controller）补上缺少的东西
   - say:
       en: |
-        You talk to the cluster with **kubectl**. Start a Pod called `hello` that runs the nginx web server, then see which node
-        it is on (click a command or just start typing; `esc` closes the prompt).
+        You talk to the cluster with **kubectl**, in the **shell** at the bottom. Start a Pod called `hello` that runs the
+        nginx web server, then see which node it is on. Type a command, or click it:
 
             kubectl run hello --image=nginx:1.27
             kubectl get pods -o wide
+
+        For podlab's own keys, press `esc` first: `esc h` gives a hint.
       zh-Hant: |
-        你用 **kubectl** 和叢集溝通。啟動一個名叫 `hello` 的 Pod 來運行 nginx，再看看它在哪個節點上（點一下指令或直接打字；按 `esc` 關閉命令列）。
+        你在最下方的 **shell** 裡用 **kubectl** 和叢集溝通。啟動一個名叫 `hello` 的 Pod 來運行 nginx，再看看它在哪個節點上。指令可以自己打，也可以點一下：
 
             kubectl run hello --image=nginx:1.27
             kubectl get pods -o wide
+
+        要用 podlab 自己的按鍵，先按 `esc`：`esc h` 會給你提示。
       zh-Hans: |
-        你用 **kubectl** 和集群沟通。启动一个名叫 `hello` 的 Pod 来运行 nginx，再看看它在哪个节点上（点一下命令或直接打字；按 `esc` 关闭命令行）。
+        你在最下方的 **shell** 里用 **kubectl** 和集群沟通。启动一个名叫 `hello` 的 Pod 来运行 nginx，再看看它在哪个节点上。命令可以自己输入，也可以点一下：
 
             kubectl run hello --image=nginx:1.27
             kubectl get pods -o wide
+
+        要用 podlab 自己的按键，先按 `esc`：`esc h` 会给你提示。
     predict:
       ask:
         en: "Which part actually starts the container?"
@@ -130,16 +141,19 @@ spec:
         zh-Hans: "hello 正在运行 nginx"
       parts:
       - expr: exists('Pod', 'default', 'hello')
+        met: {en: hello exists, zh-Hant: hello 已存在, zh-Hans: hello 已存在}
         unmet:
           en: There is no Pod `hello` yet.
           zh-Hant: 還沒有叫 `hello` 的 Pod。
           zh-Hans: 还没有叫 `hello` 的 Pod。
       - expr: get('Pod', 'default', 'hello').spec.containers.exists(c, c.image.contains('nginx'))
+        met: {en: it uses nginx, zh-Hant: 它使用 nginx, zh-Hans: 它使用 nginx}
         unmet:
           en: "`hello` doesn't use the nginx image."
           zh-Hant: "`hello` 用的不是 nginx 的映像檔。"
           zh-Hans: "`hello` 用的不是 nginx 的镜像。"
       - expr: get('Pod', 'default', 'hello').ready
+        met: {en: it is running, zh-Hant: 它正在運行, zh-Hans: 它正在运行}
         unmet:
           en: "`hello` isn't running yet. `kubectl get pods` shows its status."
           zh-Hant: "`hello` 還沒跑起來。`kubectl get pods` 會顯示它的狀態。"
@@ -152,9 +166,9 @@ spec:
           zh-Hant: "`hello` 跑的是別的指令，不是網頁伺服器。"
           zh-Hans: "`hello` 跑的是别的命令，不是网页服务器。"
     hints:
-    - en: "Run the first command above (`;` opens the prompt, and the right arrow key accepts the command that it suggests)."
-      zh-Hant: "執行上面的第一個指令（按 `;` 打開命令列，再按右方向鍵採用它建議的指令）。"
-      zh-Hans: "执行上面的第一个命令（按 `;` 打开命令行，再按右方向键采用它建议的命令）。"
+    - en: "Run the first command above. The right arrow key accepts the command that the shell suggests, and enter runs it."
+      zh-Hant: "執行上面的第一個指令。按右方向鍵採用 shell 建議的指令，再按 enter 執行。"
+      zh-Hans: "执行上面的第一个命令。按右方向键采用 shell 建议的命令，再按 enter 执行。"
     - when: exists('Pod', 'default', 'hello')
       say:
         en: "The Pod exists, and pulling its image takes a few seconds. If you mistyped the image, run `kubectl delete pod hello` and try again."
@@ -242,27 +256,32 @@ spec:
         zh-Hans: "greeter 打印 Good morning 后结束"
       parts:
       - expr: exists('Pod', 'default', 'greeter')
+        met: {en: greeter exists, zh-Hant: greeter 已存在, zh-Hans: greeter 已存在}
         unmet:
           en: There is no Pod `greeter` now.
           zh-Hant: 現在沒有叫 `greeter` 的 Pod。
           zh-Hans: 现在没有叫 `greeter` 的 Pod。
       - expr: get('Pod', 'default', 'greeter').spec.restartPolicy != 'Always'
+        met: {en: it may finish, zh-Hant: 它可以結束, zh-Hans: 它可以结束}
         unmet:
           en: "`greeter` still has the restart policy `Always`."
           zh-Hant: "`greeter` 的重啟策略還是 `Always`。"
           zh-Hans: "`greeter` 的重启策略还是 `Always`。"
       - expr: get('Pod', 'default', 'greeter').phase == 'Succeeded'
+        met: {en: it has completed, zh-Hant: 它已成功結束, zh-Hans: 它已成功结束}
         unmet:
           en: "`greeter` hasn't completed. `kubectl get pods` shows its status."
           zh-Hant: "`greeter` 還沒有成功結束。`kubectl get pods` 會顯示它的狀態。"
           zh-Hans: "`greeter` 还没有成功结束。`kubectl get pods` 会显示它的状态。"
       - expr: >-
           ['Good morning', 'good morning', 'Good Morning'].exists(words, logs('default', 'greeter').contains(words))
+        met: {en: it has greeted, zh-Hant: 它已印出問候, zh-Hans: 它已打印问候}
         unmet:
           en: "`greeter` didn't print Good morning."
           zh-Hant: "`greeter` 沒有印出 Good morning。"
           zh-Hans: "`greeter` 没有打印 Good morning。"
       - expr: get('Pod', 'default', 'hello').ready
+        met: {en: hello is running, zh-Hant: hello 正在運行, zh-Hans: hello 正在运行}
         unmet:
           en: "`hello` has to be running too."
           zh-Hant: "`hello` 也必須在跑。"
@@ -380,16 +399,16 @@ spec:
       - `CrashLoopBackOff` is a symptom, not a cause: the kubelet waits 10 s, 20 s, 40 s and so on, up to 5 minutes, between
         restarts. Find the cause with `get`, `describe` and `logs`.
 
-      Press `4` to see the events of everything you just did (`esc` brings you back).
+      Press `esc`, type `:timeline` and press enter to see the events of everything you just did (`esc` brings you back).
     zh-Hant: |
       - 你向控制平面要求一個 Pod，排程器選出節點，那裡的 kubelet 啟動容器。
       - 容器結束後怎麼辦，由**重啟策略**決定。伺服器用 `Always`，會結束的工作用 `Never` 或 `OnFailure`。
       - `CrashLoopBackOff` 是症狀，不是原因：kubelet 在兩次重啟之間等待 10 秒、20 秒、40 秒，最多 5 分鐘。原因要用 `get`、`describe` 和 `logs` 去找。
 
-      按 `4` 可以看到剛才所有操作的事件（按 `esc` 回來）。
+      按 `esc`，輸入 `:timeline` 再按 enter，可以看到剛才所有操作的事件（按 `esc` 回來）。
     zh-Hans: |
       - 你向控制平面要求一个 Pod，调度器选出节点，那里的 kubelet 启动容器。
       - 容器结束后怎么办，由**重启策略**决定。服务器用 `Always`，会结束的工作用 `Never` 或 `OnFailure`。
       - `CrashLoopBackOff` 是症状，不是原因：kubelet 在两次重启之间等待 10 秒、20 秒、40 秒，最多 5 分钟。原因要用 `get`、`describe` 和 `logs` 去找。
 
-      按 `4` 可以看到刚才所有操作的事件（按 `esc` 回来）。
+      按 `esc`，输入 `:timeline` 再按 enter，可以看到刚才所有操作的事件（按 `esc` 回来）。

@@ -63,6 +63,7 @@ spec:
   timeline:
   - {at: 1s, fault: {kind: StopComponent, component: kube-controller-manager}}
   - {at: 1s, fault: {kind: StopComponent, component: kube-scheduler}}
+  picture: {view: messages}
   steps:
   - say:
       en: |
@@ -71,21 +72,21 @@ spec:
             kubectl apply -f news.yaml
             kubectl get deployment news
 
-        Then open the **trace** (`5`) to see who wrote what, and why.
+        **Messages**, on the right, then shows who wrote what, and why.
       zh-Hant: |
         有人停掉了這個叢集的兩個元件。建立一個 Deployment，看它停在哪裡，就知道是哪兩個：
 
             kubectl apply -f news.yaml
             kubectl get deployment news
 
-        然後打開**訊息畫面**（`5`）：誰寫了什麼，又是因為什麼。
+        右邊的**訊息**畫面會顯示誰寫了什麼，又是因為什麼。
       zh-Hans: |
         有人停掉了这个集群的两个组件。创建一个 Deployment，看它停在哪里，就知道是哪两个：
 
             kubectl apply -f news.yaml
             kubectl get deployment news
 
-        然后打开**消息画面**（`5`）：谁写了什么，又是因为什么。
+        右边的**消息**视图会显示谁写了什么，又是因为什么。
     predict:
       ask:
         en: Which components talk to etcd, the database?
@@ -106,9 +107,9 @@ spec:
       title: {en: "the Deployment news exists", zh-Hant: "Deployment news 已建立", zh-Hans: "Deployment news 已创建"}
       expr: exists('Deployment', 'default', 'news')
     hints:
-    - en: Press `;` for the prompt. The file is in your folder.
-      zh-Hant: 按 `;` 打開命令列；檔案就在你的資料夾裡。
-      zh-Hans: 按 `;` 打开命令行；文件就在你的目录里。
+    - en: The file is in your folder.
+      zh-Hant: 檔案就在你的資料夾裡。
+      zh-Hans: 文件就在你的目录里。
     - en: Use `kubectl apply -f` with the file name.
       zh-Hant: "`kubectl apply -f` 加檔名。"
       zh-Hans: "`kubectl apply -f` 加文件名。"
@@ -121,22 +122,22 @@ spec:
 
             kubectl get deployments,replicasets,pods
 
-        The Deployment has no ReplicaSet and no Pods. **Your task:** work out which component should act next, and start it: `x`,
-        **start component**. The topology (`2`) shows which ones are down.
+        The Deployment has no ReplicaSet and no Pods. **Your task:** work out which component should act next, and start it:
+        `esc x`, **start component**. The **Cluster** view (`esc tab`) shows which ones are down.
       zh-Hant: |
         `kubectl` 說 *created*，卻是 0/2。看看走到哪裡了：
 
             kubectl get deployments,replicasets,pods
 
-        有 Deployment `news`，底下什麼都沒有。**任務**：找出現在輪到誰，把那個元件救回來：按 `x`，選**啟動元件**。
-        拓撲（`2`）看得出哪些沒在跑。
+        有 Deployment `news`，底下什麼都沒有。**任務**：找出現在輪到誰，把那個元件救回來：按 `esc x`，選**啟動元件**。
+        **叢集**畫面（`esc tab`）看得出哪些沒在跑。
       zh-Hans: |
         `kubectl` 说 *created*，却是 0/2。看看走到哪里了：
 
             kubectl get deployments,replicasets,pods
 
-        有 Deployment `news`，底下什么都没有。**任务**：找出现在轮到谁，把那个组件救回来：按 `x`，选**启动组件**。
-        拓扑（`2`）看得出哪些没在跑。
+        有 Deployment `news`，底下什么都没有。**任务**：找出现在轮到谁，把那个组件救回来：按 `esc x`，选**启动组件**。
+        **集群**视图（`esc tab`）看得出哪些没在跑。
     predict:
       ask:
         en: What turns a Deployment into a ReplicaSet, and a ReplicaSet into Pods?
@@ -162,11 +163,13 @@ spec:
         zh-Hans: news 有 Pod 了，由控制器写的
       parts:
       - expr: components('kube-controller-manager').exists(c, c.up)
+        met: {en: controller manager runs, zh-Hant: controller manager 運行中, zh-Hans: controller manager 运行中}
         unmet:
           en: The component that should act next is still stopped.
           zh-Hant: 下一個該動手的元件還是停著。
           zh-Hans: 下一个该动手的组件还是停着。
       - expr: get('Deployment', 'default', 'news').replicas >= 2
+        met: {en: news wants enough Pods, zh-Hant: news 要求的 Pod 夠多, zh-Hans: news 要求的 Pod 够多}
         unmet:
           en: The Deployment `news` has to ask for two Pods, as in `news.yaml`.
           zh-Hant: Deployment `news` 必須像 `news.yaml` 那樣要求兩個 Pod。
@@ -183,9 +186,9 @@ spec:
     - en: Two components are down. You need the one that creates Pods. Give it up to 30 seconds to become leader.
       zh-Hant: 有兩個元件沒在跑。輪到的那個負責建立 Pod；給它最多半分鐘當上 leader。
       zh-Hans: 有两个组件没在跑。轮到的那个负责创建 Pod；给它最多半分钟当上 leader。
-    - en: "`x`, *start component kube-controller-manager*, enter; then wait 30 seconds."
-      zh-Hant: 按 `x`，選*啟動元件 kube-controller-manager*，enter；然後等半分鐘。
-      zh-Hans: 按 `x`，选*启动组件 kube-controller-manager*，enter；然后等半分钟。
+    - en: "`esc x`, *start component kube-controller-manager*, enter; then wait 30 seconds."
+      zh-Hant: 按 `esc x`，選*啟動元件 kube-controller-manager*，enter；然後等半分鐘。
+      zh-Hans: 按 `esc x`，选*启动组件 kube-controller-manager*，enter；然后等半分钟。
   - say:
       en: |
         Now there are two Pods. But they have no node, and no events either:
@@ -196,6 +199,8 @@ spec:
         (For several Pods, `describe` needs that flag to show events.) *Pending* with a `FailedScheduling` event means that no
         node fits. *Pending* with no events means that nothing has tried to place the Pod. **Your task:** start the other
         stopped component, so that they run.
+
+        To see how far your `apply` has got, go back to it in **Messages** with `esc` and the left arrow.
       zh-Hant: |
         現在有兩個 Pod。可是沒有節點，也沒有任何事件：
 
@@ -204,6 +209,8 @@ spec:
 
         （一次看好幾個 Pod 時，要加上這個旗標，`describe` 才會列出事件。）*Pending* 而且有 `FailedScheduling` 事件，代表有人看過，
         但沒有位子。*Pending* 卻什麼事件都沒有，代表根本沒有人看。**任務**：啟動另一個停掉的元件，讓它們有節點、跑起來。
+
+        在**訊息**畫面按 `esc` 和左方向鍵回到你的 `apply`，就能看到它走到哪裡了。
       zh-Hans: |
         现在有两个 Pod。可是没有节点，也没有任何事件：
 
@@ -212,6 +219,8 @@ spec:
 
         （一次看好几个 Pod 时，要加上这个参数，`describe` 才会列出事件。）*Pending* 而且有 `FailedScheduling` 事件，代表有人看过，
         但没有位置。*Pending* 却什么事件都没有，代表根本没有人看。**任务**：启动另一个停掉的组件，让它们有节点、跑起来。
+
+        在**消息**视图按 `esc` 和左方向键回到你的 `apply`，就能看到它走到哪里了。
     predict:
       ask:
         en: A Pod has been assigned to a node. What starts its containers?
@@ -237,11 +246,13 @@ spec:
         zh-Hans: news 的两个 Pod 在跑，由调度器安排
       parts:
       - expr: components('kube-scheduler').exists(c, c.up)
+        met: {en: the scheduler runs, zh-Hant: 排程器運行中, zh-Hans: 调度器运行中}
         unmet:
           en: The component that places Pods is still stopped.
           zh-Hant: 負責安排 Pod 的元件還是停著。
           zh-Hans: 负责安排 Pod 的组件还是停着。
       - expr: pods('default', 'app=news').filter(p, p.node != '' && has(p.metadata.ownerReferences)).size() >= 2
+        met: {en: both have a node, zh-Hant: 兩個都有節點, zh-Hans: 两个都有节点}
         unmet:
           en: The two Pods don't have a node yet. The component has to become leader first.
           zh-Hant: 兩個 Pod 還沒有節點。這個元件要先當上 leader。
@@ -256,28 +267,28 @@ spec:
     - en: It's the other stopped component. Its name says what it does.
       zh-Hant: 就是另一個沒在跑的元件。它的名字就說明了它做什麼。
       zh-Hans: 就是另一个没在跑的组件。它的名字就说明了它做什么。
-    - en: "`x`, *start component kube-scheduler*, enter; then wait 30 seconds."
-      zh-Hant: 按 `x`，選*啟動元件 kube-scheduler*，enter；然後等半分鐘。
-      zh-Hans: 按 `x`，选*启动组件 kube-scheduler*，enter；然后等半分钟。
+    - en: "`esc x`, *start component kube-scheduler*, enter; then wait 30 seconds."
+      zh-Hant: 按 `esc x`，選*啟動元件 kube-scheduler*，enter；然後等半分鐘。
+      zh-Hans: 按 `esc x`，选*启动组件 kube-scheduler*，enter；然后等半分钟。
   - say:
       en: |
-        All these messages go through one component. Stop it: `x`, **stop component**, *kube-apiserver*. Try
+        All these messages go through one component. Stop it: `esc x`, **stop component**, *kube-apiserver*. Try
 
             kubectl get pods
 
-        and watch the requests to `shop` in the load view (`9`) for ten seconds.
+        and watch the requests to `shop` in the **Requests** view (`esc tab`, then `tab` again) for ten seconds.
       zh-Hant: |
-        這些對話的正中間只有一個元件。拿掉它：按 `x`，選**停止元件** *kube-apiserver*。試試
+        這些對話的正中間只有一個元件。拿掉它：按 `esc x`，選**停止元件** *kube-apiserver*。試試
 
             kubectl get pods
 
-        然後在流量（`9`）看 `shop` 的顧客十秒鐘。
+        然後在**請求**畫面（`esc tab`，再按一次 `tab`）看 `shop` 的顧客十秒鐘。
       zh-Hans: |
-        这些对话的正中间只有一个组件。拿掉它：按 `x`，选**停止组件** *kube-apiserver*。试试
+        这些对话的正中间只有一个组件。拿掉它：按 `esc x`，选**停止组件** *kube-apiserver*。试试
 
             kubectl get pods
 
-        然后在流量（`9`）看 `shop` 的顾客十秒钟。
+        然后在**请求**视图（`esc tab`，再按一次 `tab`）看 `shop` 的顾客十秒钟。
     predict:
       ask:
         en: What do the customers notice?
@@ -302,26 +313,28 @@ spec:
       parts:
       - expr: >-
           !components('kube-apiserver').exists(c, c.up)
+        met: {en: API server is off, zh-Hant: API server 已停止, zh-Hans: API server 已停止}
         unmet:
           en: The API server is still running.
           zh-Hant: API server 還在執行。
           zh-Hans: API server 还在运行。
       - expr: load('customers').totalSince(10) > 50 && load('customers').lostSince(10) == 0
+        met: {en: no recent losses, zh-Hant: 最近沒有請求失敗, zh-Hans: 最近没有请求失败}
         unmet:
           en: Requests to `shop` failed in the last ten seconds.
           zh-Hant: 最近十秒內有送往 `shop` 的請求失敗。
           zh-Hans: 最近十秒内有送往 `shop` 的请求失败。
       hold: 10s
     hints:
-    - en: The `x` menu also stops components. They are further down.
-      zh-Hant: "`x` 的選單也能停止元件；往下找。"
-      zh-Hans: "`x` 的菜单也能停止组件；往下找。"
+    - en: The `esc x` menu also stops components. They are further down.
+      zh-Hant: "`esc x` 的選單也能停止元件；往下找。"
+      zh-Hans: "`esc x` 的菜单也能停止组件；往下找。"
     - en: kubectl will say that the connection was refused. That's expected.
       zh-Hant: kubectl 會說連線被拒絕。這是正常的。
       zh-Hans: kubectl 会说连接被拒绝。这是正常的。
-    - en: "`x`, *stop component kube-apiserver*, enter; then wait ten seconds."
-      zh-Hant: 按 `x`，選*停止元件 kube-apiserver*，enter；然後等十秒。
-      zh-Hans: 按 `x`，选*停止组件 kube-apiserver*，enter；然后等十秒。
+    - en: "`esc x`, *stop component kube-apiserver*, enter; then wait ten seconds."
+      zh-Hant: 按 `esc x`，選*停止元件 kube-apiserver*，enter；然後等十秒。
+      zh-Hans: 按 `esc x`，选*停止组件 kube-apiserver*，enter；然后等十秒。
   solutions:
   - name: relay
     run:
@@ -393,8 +406,8 @@ spec:
       In real clusters, the control plane runs as static Pods. Use `kubectl get pods -n kube-system`, or `crictl ps` on a control
       plane node if the API server is down.
 
-      Look again: find your `apply` in the trace (`5`) and follow it to *started container*. **why** (`w`) on a `news` Pod follows
-      the same chain backwards.
+      Look again: in **Messages**, press `esc` and the left arrow until you reach your `apply`, and follow it to
+      *starts the container*. **why** (`esc w`) on a `news` Pod follows the same chain backwards.
     zh-Hant: |
       **一切都經過 API server**。`kubectl apply` → API server（認證、授權、admission、驗證）→ etcd。
       接下來各自靠自己的 *watch*：Deployment 控制器 → ReplicaSet → ReplicaSet 控制器 → Pod → 排程器 → binding → kubelet → 容器 → 狀態。
@@ -412,7 +425,7 @@ spec:
       實務上這些元件是 `kube-system` 裡的 static Pod：用 `kubectl get pods -n kube-system` 看；連 API server 都不在時，
       就到控制平面節點上用 `crictl ps`。
 
-      再看一次：在訊息畫面（`5`）找到你的 `apply`，一路跟到 *started container*。在 `news` 的 Pod 上問**為什麼**（`w`），
+      再看一次：在**訊息**畫面按 `esc` 和左方向鍵，回到你的 `apply`，一路跟到*啟動容器*。在 `news` 的 Pod 上問**為什麼**（`esc w`），
       同一條路會反過來走一遍。
     zh-Hans: |
       **一切都经过 API server**。`kubectl apply` → API server（认证、授权、admission、验证）→ etcd。
@@ -431,5 +444,5 @@ spec:
       实践中这些组件是 `kube-system` 里的 static Pod：用 `kubectl get pods -n kube-system` 看；连 API server 都不在时，
       就到控制平面节点上用 `crictl ps`。
 
-      再看一次：在消息画面（`5`）找到你的 `apply`，一路跟到 *started container*。在 `news` 的 Pod 上问**为什么**（`w`），
+      再看一次：在**消息**视图按 `esc` 和左方向键，回到你的 `apply`，一路跟到*启动容器*。在 `news` 的 Pod 上问**为什么**（`esc w`），
       同一条路会反过来走一遍。

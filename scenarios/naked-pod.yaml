@@ -89,25 +89,28 @@ spec:
       parts:
       - expr: >-
           !exists('Pod', 'default', 'lonely')
+        met: {en: lonely is gone, zh-Hant: lonely 已消失, zh-Hans: lonely 已消失}
         unmet:
           en: "`lonely` is still there."
           zh-Hant: "`lonely` 還在。"
           zh-Hans: "`lonely` 还在。"
       - expr: pods('default', 'app=looked-after').all(p, p.created >= step_began())
+        met: {en: old Pods are gone, zh-Hant: 舊的 Pod 已消失, zh-Hans: 旧的 Pod 已消失}
         unmet:
           en: An old Pod of `looked-after` is still there.
           zh-Hant: "`looked-after` 還有舊的 Pod。"
           zh-Hans: "`looked-after` 还有旧的 Pod。"
       - expr: get('Deployment', 'default', 'looked-after').readyReplicas == 2
+        met: {en: two are ready, zh-Hant: 兩個已就緒, zh-Hans: 两个已就绪}
         unmet:
           en: "`looked-after` doesn't have two ready Pods."
           zh-Hant: "`looked-after` 就緒的 Pod 不是兩個。"
           zh-Hans: "`looked-after` 就绪的 Pod 不是两个。"
       hold: 2s
     hints:
-    - en: Both commands are shown above. Press `;` to open the prompt.
-      zh-Hant: 兩個指令都在上面。按 `;` 打開命令列。
-      zh-Hans: 两个命令都在上面。按 `;` 打开命令行。
+    - en: Both commands are shown above. Type them in the shell, or click them.
+      zh-Hant: 兩個指令都在上面。在 shell 裡輸入，或是點一下。
+      zh-Hans: 两个命令都在上面。在 shell 里输入，或者点一下。
     - when: exists('Pod', 'default', 'lonely')
       say: {en: "`lonely` is still there.", zh-Hant: "`lonely` 還在。", zh-Hans: "`lonely` 还在。"}
       otherwise:
@@ -148,6 +151,7 @@ spec:
             kubectl label pod looked-after-… app-
 
         **任务**：多出一个不属于任何人的 Pod，`looked-after` 仍然有两个。不要 scale 任何东西。
+    picture: {show: [labels]}
     predict:
       ask:
         en: What does the ReplicaSet do when one of its Pods loses the label?
@@ -171,6 +175,7 @@ spec:
         zh-Hans: 有孤儿，还有两个 looked-after 的 Pod
       parts:
       - expr: get('Deployment', 'default', 'looked-after').replicas == 2
+        met: {en: looked-after wants two, zh-Hant: looked-after 要求兩個, zh-Hans: looked-after 要求两个}
         unmet:
           en: "`looked-after` has to stay at two replicas."
           zh-Hant: "`looked-after` 的副本數必須維持兩個。"
@@ -178,11 +183,13 @@ spec:
       - expr: >-
           pods('default').exists(p, p.name.startsWith('looked-after') && has(p.metadata.generateName) &&
           !has(p.metadata.ownerReferences) && p.ready && !p.deleting)
+        met: {en: an orphan runs, zh-Hant: 孤兒 Pod 正在運行, zh-Hans: 孤儿 Pod 正在运行}
         unmet:
           en: No running Pod from `looked-after` has lost its owner yet.
           zh-Hant: "`looked-after` 執行中的 Pod 還沒有一個失去擁有者。"
           zh-Hans: "`looked-after` 运行中的 Pod 还没有一个失去所有者。"
       - expr: get('Deployment', 'default', 'looked-after').readyReplicas == 2
+        met: {en: two are ready, zh-Hant: 兩個已就緒, zh-Hans: 两个已就绪}
         unmet:
           en: "`looked-after` doesn't have two ready Pods again yet."
           zh-Hant: "`looked-after` 還沒有回到兩個就緒的 Pod。"
@@ -226,7 +233,7 @@ spec:
       So don't run anything important as a bare Pod. And before you delete a misbehaving Pod, consider removing its label instead.
       The Service stops sending it traffic, a new Pod takes over, and you can debug it while it still runs.
 
-      Look again: rewind to the deletion and ask **why** (`w`) on a new Pod. The chain leads back to your own command.
+      Look again: rewind to the deletion and ask **why** (`esc w`) on a new Pod. The chain leads back to your own command.
     zh-Hant: |
       **期望狀態與實際狀態**。你不是告訴 Kubernetes 該做什麼，而是告訴它該有什麼。控制器拿實際的和想要的比較，走一步，再比較，
       再走一步。它認自己的 Pod 只看兩件事：標籤符合 selector，還有 owner reference 指向自己。
@@ -234,7 +241,7 @@ spec:
       所以：重要的東西不要用沒有控制器管理的 Pod 來跑。想刪掉一個怪怪的 Pod 之前，也可以改成拿掉它的標籤：Service 會放開它，
       新的會補上，而你可以趁它還在執行時慢慢除錯。
 
-      再看一次：倒轉到刪除的那一刻，在新的 Pod 上問**為什麼**（`w`），因果鏈會一路回到你自己的指令。
+      再看一次：倒轉到刪除的那一刻，在新的 Pod 上問**為什麼**（`esc w`），因果鏈會一路回到你自己的指令。
     zh-Hans: |
       **期望状态与实际状态**。你不是告诉 Kubernetes 该做什么，而是告诉它该有什么。控制器拿实际的和想要的比较，走一步，再比较，
       再走一步。它认自己的 Pod 只看两件事：标签符合选择器，还有 owner reference 指向自己。
@@ -242,4 +249,4 @@ spec:
       所以：重要的东西不要用没有控制器管理的 Pod 来跑。想删掉一个怪怪的 Pod 之前，也可以改成拿掉它的标签：Service 会放开它，
       新的会补上，而你可以趁它还在运行时慢慢调试。
 
-      再看一次：倒回到删除的那一刻，在新的 Pod 上问**为什么**（`w`），因果链会一路回到你自己的命令。
+      再看一次：倒回到删除的那一刻，在新的 Pod 上问**为什么**（`esc w`），因果链会一路回到你自己的命令。

@@ -144,6 +144,7 @@ spec:
         zh-Hans: writer 经由 localhost 问过 web
       parts:
       - expr: logs('default', 'board', 'web').contains('127.0.0.1 - - "GET /')
+        met: {en: web got a request, zh-Hant: web 收到了請求, zh-Hans: web 收到了请求}
         unmet:
           en: "`web` hasn't had a request on `localhost` yet."
           zh-Hant: "`web` 還沒有從 `localhost` 收到請求。"
@@ -212,6 +213,7 @@ spec:
       parts:
       - expr: >-
           !get('Pod', 'default', 'board').deleting
+        met: {en: board exists, zh-Hant: board 已存在, zh-Hans: board 已存在}
         unmet:
           en: The Pod `board` hasn't been created again yet.
           zh-Hant: Pod `board` 還沒有重新建立。
@@ -221,11 +223,13 @@ spec:
           get('Pod', 'default', 'board').spec.containers.exists(writer, writer.name == 'writer' &&
           web.volumeMounts.exists(m, m.mountPath.startsWith('/usr/share/nginx') &&
           writer.volumeMounts.exists(n, n.name == m.name))))
+        met: {en: the volume is shared, zh-Hant: volume 已共用, zh-Hans: 卷已共享}
         unmet:
           en: In the Pod `board`, `web` doesn't mount the volume of `writer` where nginx looks for files.
           zh-Hant: 在 Pod `board` 裡，`web` 沒有把 `writer` 的 volume 掛載到 nginx 找檔案的地方。
           zh-Hans: 在 Pod `board` 里，`web` 没有把 `writer` 的 volume 挂载到 nginx 找文件的地方。
       - expr: get('Pod', 'default', 'board').ready
+        met: {en: both containers run, zh-Hant: 兩個容器都在運行, zh-Hans: 两个容器都在运行}
         unmet:
           en: The containers of `board` aren't both running yet.
           zh-Hant: "`board` 的兩個容器還沒有都跑起來。"
@@ -276,6 +280,7 @@ spec:
             kubectl logs market -c till --previous
 
         它的两个程序各自都没问题，只是都要 80 端口。
+    picture: {veil: [pod/market]}
     predict:
       ask:
         en: Which of the two gets the port?
@@ -327,6 +332,7 @@ spec:
       - expr: >-
           pods('default').all(p, p.name == 'board' || p.restarts == 0 ||
           !p.spec.containers.exists(c, c.image.contains('nginx') || c.image.contains('podlab/web')))
+        met: {en: neither has restarts, zh-Hant: 兩者都沒有重啟, zh-Hans: 两者都没有重启}
         unmet:
           en: A Pod still has restarts. `kubectl get pods` shows which.
           zh-Hant: 還有 Pod 重啟過。`kubectl get pods` 會顯示是哪一個。
@@ -334,6 +340,7 @@ spec:
       - expr: >-
           pods('default').exists(p, p.name != 'board' && p.ready && !p.deleting &&
           p.spec.containers.exists(c, c.image.contains('nginx') && !has(c.command) && !has(c.args)))
+        met: {en: front is ready, zh-Hant: front 已就緒, zh-Hans: front 已就绪}
         unmet:
           en: "`front` isn't serving: no ready Pod besides `board` runs nginx."
           zh-Hant: "`front` 沒有在服務：除了 `board`，沒有就緒的 Pod 在跑 nginx。"
@@ -341,6 +348,7 @@ spec:
       - expr: >-
           pods('default').exists(p, p.ready && !p.deleting && p.spec.containers.exists(c, c.image.contains('podlab/web') &&
           !has(c.command) && !has(c.args)))
+        met: {en: till is ready, zh-Hant: till 已就緒, zh-Hans: till 已就绪}
         unmet:
           en: "`till` isn't serving: no ready Pod runs the program of `podlab/web:1`."
           zh-Hant: "`till` 沒有在服務：沒有就緒的 Pod 在跑 `podlab/web:1` 的程式。"
@@ -453,8 +461,8 @@ spec:
       In practice, a sidecar is an init container with `restartPolicy: Always`. It starts before the application and stops after
       it.
 
-      Look again: find the single IP of `board` in the **topology** (`2`). Press `{` to go back to before your change: it showed
-      `2/2` even without the page.
+      Look again: find the single IP of `board` in the picture. Press `esc {` to go back to before your change: both
+      containers were ready even without the page.
     zh-Hant: |
       **同一個 Pod 的容器共用**：IP、埠和 `localhost`；各自掛上的 volume；所在的節點，刪除時也一起刪除。各自的：image 和檔案、
       行程、CPU 和記憶體上限、重啟次數。
@@ -464,7 +472,7 @@ spec:
 
       實務上，sidecar 會寫成帶 `restartPolicy: Always` 的 init container：比主程式早啟動，比主程式晚結束。
 
-      再看一次：在**拓撲**（`2`）找出 `board` 唯一的那個位址。按 `{` 回頭看你改之前：一樣是 `2/2`，卻沒有那一頁。
+      再看一次：在圖中找出 `board` 唯一的那個位址。按 `esc {` 回頭看你改之前：兩個容器一樣都就緒，卻沒有那一頁。
     zh-Hans: |
       **同一个 Pod 的容器共用**：IP、端口和 `localhost`；各自挂上的卷；所在的节点，删除时也一起删除。各自的：镜像和文件、
       进程、CPU 和内存上限、重启次数。
@@ -474,4 +482,4 @@ spec:
 
       实践中，sidecar 会写成带 `restartPolicy: Always` 的 Init 容器：比主程序早启动，比主程序晚结束。
 
-      再看一次：在**拓扑**（`2`）找出 `board` 唯一的那个地址。按 `{` 回头看你改之前：一样是 `2/2`，却没有那一页。
+      再看一次：在图中找出 `board` 唯一的那个地址。按 `esc {` 回头看你改之前：两个容器一样都就绪，却没有那一页。

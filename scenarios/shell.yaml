@@ -98,6 +98,7 @@ spec:
       title: {en: "depot is the default namespace", zh-Hant: "depot 是預設的 namespace", zh-Hans: "depot 是默认的命名空间"}
       parts:
       - expr: file('.kube/config').contains('depot')
+        met: {en: the kubeconfig names depot, zh-Hant: kubeconfig 裡有 depot, zh-Hans: kubeconfig 里有 depot}
         unmet:
           en: No context in `~/.kube/config` has the namespace `depot`.
           zh-Hant: "`~/.kube/config` 裡沒有任何 context 的 namespace 是 `depot`。"
@@ -157,16 +158,19 @@ spec:
         zh-Hans: web 按照 web.yaml 运行，带着新字段
       parts:
       - expr: file('web.yaml').contains('Deployment')
+        met: {en: web.yaml has a Deployment, zh-Hant: web.yaml 裡有 Deployment, zh-Hans: web.yaml 里有 Deployment}
         unmet:
           en: There is no `web.yaml` with a Deployment in your home folder. Is `$do` set?
           zh-Hant: 家目錄裡沒有寫著 Deployment 的 `web.yaml`。`$do` 設定了嗎？
           zh-Hans: 主目录里没有写着 Deployment 的 `web.yaml`。`$do` 设置了吗？
       - expr: file('web.yaml').contains('minReadySeconds')
+        met: {en: it has the field, zh-Hant: 它有那個欄位, zh-Hans: 它有那个字段}
         unmet:
           en: "`web.yaml` doesn't set the field for the 5 seconds."
           zh-Hant: "`web.yaml` 還沒有設定那個 5 秒的欄位。"
           zh-Hans: "`web.yaml` 还没有设置那个 5 秒的字段。"
       - expr: get('Deployment', 'depot', 'web').spec.minReadySeconds == 5
+        met: {en: it is applied, zh-Hant: 已經套用, zh-Hans: 已经应用}
         unmet:
           en: "`depot` has no Deployment `web` with that field. Apply the file."
           zh-Hant: "`depot` 裡沒有帶著那個欄位的 Deployment `web`。請套用檔案。"
@@ -234,11 +238,13 @@ spec:
         zh-Hans: nap 在睡觉，nap.yaml 是它的清单
       parts:
       - expr: "['Pod', 'nap', 'sleep', '3600'].all(word, file('nap.yaml').contains(word))"
+        met: {en: nap.yaml describes nap, zh-Hant: nap.yaml 描述了 nap, zh-Hans: nap.yaml 描述了 nap}
         unmet:
           en: "`nap.yaml` doesn't hold the manifest of a Pod `nap` that runs `sleep 3600`."
           zh-Hant: "`nap.yaml` 裡不是執行 `sleep 3600` 的 Pod `nap` 的 manifest。"
           zh-Hans: "`nap.yaml` 里不是运行 `sleep 3600` 的 Pod `nap` 的清单。"
       - expr: "!file('nap.yaml').contains('--dry-run')"
+        met: {en: no stray flags, zh-Hant: 沒有多餘的選項, zh-Hans: 没有多余的选项}
         unmet:
           en: The manifest in `nap.yaml` passes kubectl's flags to the container.
           zh-Hant: "`nap.yaml` 裡的 manifest 把 kubectl 的旗標交給了容器。"
@@ -247,6 +253,7 @@ spec:
           pods('depot').exists(p, p.name == 'nap' && !p.deleting && p.spec.containers.exists(c,
           [['sleep', '3600'], ['/bin/sleep', '3600'], ['sh', '-c', 'sleep 3600'], ['/bin/sh', '-c', 'sleep 3600']].exists(words,
           (has(c.command) ? c.command : []) + (has(c.args) ? c.args : []) == words)))
+        met: {en: the command is right, zh-Hant: 指令正確, zh-Hans: 命令正确}
         unmet:
           en: "`depot` has no Pod `nap` whose command is just `sleep 3600`."
           zh-Hant: "`depot` 裡沒有指令只有 `sleep 3600` 的 Pod `nap`。"
@@ -299,11 +306,13 @@ spec:
         zh-Hans: biggest.txt 写着 request 最大的 Pod
       parts:
       - expr: file_exists('/opt/answers/biggest.txt')
+        met: {en: the file exists, zh-Hant: 檔案已存在, zh-Hans: 文件已存在}
         unmet:
           en: There is no file `/opt/answers/biggest.txt`.
           zh-Hant: 還沒有 `/opt/answers/biggest.txt` 這個檔案。
           zh-Hans: 还没有 `/opt/answers/biggest.txt` 这个文件。
       - expr: pods('depot').exists(p, p.name == trim(file('/opt/answers/biggest.txt')))
+        met: {en: it names a Pod, zh-Hant: 它寫著一個 Pod, zh-Hans: 它写着一个 Pod}
         unmet:
           en: The file must hold the name of one Pod in `depot`, without quotes, a header or `pod/`.
           zh-Hant: 檔案裡只能有 `depot` 裡一個 Pod 的名字，不要引號、表頭或 `pod/`。
@@ -332,6 +341,7 @@ spec:
         **任務**：image `busybox:1.35` 要淘汰了。找出叢集裡每一個用到它的 Pod，寫進 `/opt/answers/old.txt`，一行一個，格式是 `NAMESPACE/NAME`。
       zh-Hans: |
         **任务**：镜像 `busybox:1.35` 要淘汰了。找出集群里每一个用到它的 Pod，写进 `/opt/answers/old.txt`，一行一个，格式是 `NAMESPACE/NAME`。
+    picture: {puzzle: true}
     goal:
       title:
         en: old.txt lists the Pods that use busybox:1.35
@@ -339,11 +349,13 @@ spec:
         zh-Hans: old.txt 列出用到 busybox:1.35 的 Pod
       parts:
       - expr: file_exists('/opt/answers/old.txt')
+        met: {en: the file exists, zh-Hant: 檔案已存在, zh-Hans: 文件已存在}
         unmet:
           en: There is no file `/opt/answers/old.txt`.
           zh-Hant: 還沒有 `/opt/answers/old.txt` 這個檔案。
           zh-Hans: 还没有 `/opt/answers/old.txt` 这个文件。
       - expr: "['depot/sorter', 'billing/backup', 'billing/ledger'].all(pod, file('/opt/answers/old.txt').contains(pod))"
+        met: {en: no Pod is missing, zh-Hant: 沒有漏掉 Pod, zh-Hans: 没有漏掉 Pod}
         unmet:
           en: At least one Pod is missing from the file, or isn't written as `NAMESPACE/NAME`.
           zh-Hant: 檔案裡至少還少一個 Pod，或是沒有寫成 `NAMESPACE/NAME`。

@@ -80,6 +80,7 @@ spec:
         zh-Hans: web 的两个 Pod 都跑 nginx:1.27
       parts:
       - expr: get('Deployment', 'default', 'web').spec.template.spec.containers[0].image.contains('nginx:1.27')
+        met: {en: "web asks for nginx:1.27", zh-Hant: "web 要求 nginx:1.27", zh-Hans: "web 要求 nginx:1.27"}
         unmet:
           en: The Deployment `web` doesn't ask for nginx 1.27.
           zh-Hant: Deployment `web` 要的不是 nginx 1.27。
@@ -111,6 +112,8 @@ spec:
 
             kubectl explain deployment.spec.replicas
             kubectl explain pod.spec.containers.env.value
+
+        **Messages**, on the right, shows how far a command got. `esc tab` goes back to the picture.
       zh-Hant: |
         第二種錯字根本走不到那一步。這裡有個檔案 `api.yaml`：
 
@@ -120,6 +123,8 @@ spec:
 
             kubectl explain deployment.spec.replicas
             kubectl explain pod.spec.containers.env.value
+
+        右邊的**訊息**畫面顯示指令走到了哪裡。按 `esc tab` 回到叢集的圖。
       zh-Hans: |
         第二种错字根本走不到那一步。这里有个文件 `api.yaml`：
 
@@ -129,6 +134,9 @@ spec:
 
             kubectl explain deployment.spec.replicas
             kubectl explain pod.spec.containers.env.value
+
+        右边的**消息**视图显示命令走到了哪里。按 `esc tab` 回到集群的图。
+    picture: {view: messages}
     predict:
       ask:
         en: "The file says `value: 8080` and `replica: 1`. Which does the API server reject?"
@@ -181,10 +189,12 @@ spec:
 
             kubectl create deployment api --image=podlab/web:1
             kubectl set env deployment/api PORT=8080
+    picture: {view: messages}
     goal:
       title: {en: "api is running with PORT set", zh-Hant: "api 在跑，也知道 PORT", zh-Hans: "api 在跑，也知道 PORT"}
       parts:
       - expr: exists('Deployment', 'default', 'api')
+        met: {en: api exists, zh-Hant: api 已存在, zh-Hans: api 已存在}
         unmet:
           en: There is no Deployment `api` yet.
           zh-Hant: 還沒有叫 `api` 的 Deployment。
@@ -192,6 +202,7 @@ spec:
       - expr: >-
           get('Deployment', 'default', 'api').spec.template.spec.containers[0].env.exists(e, e.name == 'PORT' &&
           (has(e.valueFrom) || e.value == '8080'))
+        met: {en: it sets PORT, zh-Hant: 它設定了 PORT, zh-Hans: 它设置了 PORT}
         unmet:
           en: "`api` doesn't set the variable `PORT` to 8080."
           zh-Hant: "`api` 沒有把變數 `PORT` 設成 8080。"
@@ -242,7 +253,8 @@ spec:
       Read the path in an error first. Check manifests with `--dry-run=server`. For problems at run time, use
       `kubectl describe pod`.
 
-      Look again: compare the two requests in the **trace** (`5`). One gets a 400. The other gets a 201 and fails later.
+      Look again: in **Messages**, press `esc` and the left arrow to go back through your commands. The last one that was
+      refused ends at the API server, with the code 400. Those that were accepted go on to a kubelet.
     zh-Hant: |
       **每一層只檢查自己能知道的**。kubectl 和 API server 知道欄位和型別，會立刻報錯，
       而且附上路徑：`spec.template.spec.containers[0].env[0].value`。image 存不存在只有 registry 知道，
@@ -250,7 +262,7 @@ spec:
 
       所以：先讀錯誤的路徑再讀文字，讓 `--dry-run=server` 先看一遍，執行期的事就看 `kubectl describe pod`。
 
-      再看一次：在**訊息畫面**（`5`）比較兩者：一個請求帶著 400 回來，另一個是 201，麻煩在後頭。
+      再看一次：在**訊息**畫面按 `esc` 和左方向鍵，回顧你的指令。最後一個被拒絕的停在 API server，代碼是 400；被接受的則一路走到 kubelet。
     zh-Hans: |
       **每一层只检查自己能知道的**。kubectl 和 API server 知道字段和类型，会立刻报错，
       而且附上路径：`spec.template.spec.containers[0].env[0].value`。镜像存不存在只有镜像仓库知道，所以那个错误要过一会儿才出现，
@@ -258,4 +270,4 @@ spec:
 
       所以：先读错误的路径再读文字，让 `--dry-run=server` 先看一遍，运行时的事就看 `kubectl describe pod`。
 
-      再看一次：在**消息画面**（`5`）比较两者：一个请求带着 400 回来，另一个是 201，麻烦在后头。
+      再看一次：在**消息**视图按 `esc` 和左方向键，回顾你的命令。最后一个被拒绝的停在 API server，状态码是 400；被接受的则一路走到 kubelet。
