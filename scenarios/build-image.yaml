@@ -96,6 +96,7 @@ spec:
         zh-Hans: 你的镜像在 8080 端口提供网页
       parts:
       - script: docker image inspect site:1 || podman image inspect site:1
+        met: {en: "site:1 is built", zh-Hant: "site:1 已建置", zh-Hans: "site:1 已构建"}
         unmet:
           en: The workstation has no image `site:1`.
           zh-Hant: 工作站上沒有映像檔 `site:1`。
@@ -147,6 +148,7 @@ spec:
       parts:
       - &deployed
         expr: exists('Deployment', 'default', 'site')
+        met: {en: site exists, zh-Hant: site 已存在, zh-Hans: site 已存在}
         unmet:
           en: There is no Deployment `site`.
           zh-Hant: 沒有 Deployment `site`。
@@ -197,6 +199,7 @@ spec:
         expr: >-
           [get('Deployment', 'default', 'site').spec.template.spec].all(s,
           s.containers[0].image.startsWith('registry.lab.example/') && !has(s.volumes))
+        met: {en: it names your registry, zh-Hant: 它指向你的倉庫, zh-Hans: 它指向你的仓库}
         unmet:
           en: "`site` doesn't take its page from an image in `registry.lab.example`."
           zh-Hant: "`site` 的網頁不是來自 `registry.lab.example` 裡的映像檔。"
@@ -205,6 +208,7 @@ spec:
         expr: >-
           [get('Deployment', 'default', 'site')].all(d, d.status.observedGeneration == d.metadata.generation &&
           d.updatedReplicas == d.status.replicas && d.availableReplicas == d.status.replicas && d.availableReplicas > 0)
+        met: {en: it is rolled out, zh-Hant: 更新已完成, zh-Hans: 更新已完成}
         unmet:
           en: Not every Pod of `site` is up to date and ready.
           zh-Hant: "`site` 的 Pod 還沒有全部更新並就緒。"
@@ -273,6 +277,7 @@ spec:
       - expr: >-
           pods('default', 'app=site').all(p, p.deleting ||
           file('default', p.name, p.spec.containers[0].name, '/usr/share/nginx/html/index.html').contains('Open now'))
+        met: {en: the page is new, zh-Hant: 頁面是新的, zh-Hans: 页面是新的}
         unmet:
           en: A Pod of `site` doesn't have the page *Open now*.
           zh-Hant: "`site` 有 Pod 的網頁不是 *Open now*。"
@@ -320,6 +325,7 @@ spec:
             docker build -t worker worker
 
         **任务**：修正 Dockerfile，并发布新的镜像。然后删掉新的 Pod：它应该以 0 结束。不要给 Pod 加上 `command`。
+    picture: {subject: [deployment/worker], show: [ruler]}
     goal:
       title:
         en: a deleted worker says bye and exits with 0
@@ -329,6 +335,7 @@ spec:
       - expr: >-
           [get('Deployment', 'default', 'worker').spec.template.spec.containers[0]].all(c,
           c.image.startsWith('registry.lab.example/') && !has(c.command) && !has(c.lifecycle))
+        met: {en: worker has no override, zh-Hant: worker 沒有覆寫映像檔的設定, zh-Hans: worker 没有覆盖镜像的设置}
         unmet:
           en: "`worker` has to run an image of `registry.lab.example` as it is, without a `command` or a hook."
           zh-Hant: "`worker` 必須原樣執行 `registry.lab.example` 裡的映像檔，不加 `command` 或 hook。"

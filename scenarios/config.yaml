@@ -104,6 +104,7 @@ spec:
         zh-Hans: shop 带着 Secret 里的密码跑起来了
       parts:
       - expr: has(get('Secret', 'default', 'bank').data.password)
+        met: {en: bank has the key, zh-Hant: bank 有那個 key, zh-Hans: bank 有那个键}
         unmet:
           en: The Secret `bank` doesn't have the key that the warning names.
           zh-Hant: Secret `bank` 沒有警告裡說的那個 key。
@@ -111,6 +112,7 @@ spec:
       - expr: >-
           get('Deployment', 'default', 'shop').spec.template.spec.containers[0].env.exists(e, e.name == 'BANK_PASSWORD' &&
           has(e.valueFrom))
+        met: {en: shop refers to it, zh-Hant: shop 引用了它, zh-Hans: shop 引用了它}
         unmet:
           en: "`shop` no longer takes `BANK_PASSWORD` from the Secret."
           zh-Hant: "`shop` 的 `BANK_PASSWORD` 不再來自 Secret。"
@@ -139,19 +141,19 @@ spec:
 
             kubectl patch configmap shop -p '{"data":{"GREETING":"good evening","opening.txt":"9 to 22\n"}}'
 
-        Follow the log for a minute or two (`+`). Don't touch the Pod.
+        Follow the log for a minute or two (`esc +`). Don't touch the Pod.
       zh-Hant: |
         `shop` 每五秒打一次招呼（`kubectl logs -l app=shop -f`）。兩個設定在同一個 ConfigMap 裡，一起改：
 
             kubectl patch configmap shop -p '{"data":{"GREETING":"good evening","opening.txt":"9 to 22\n"}}'
 
-        看一兩分鐘的 log（按 `+`），不要動 Pod。
+        看一兩分鐘的 log（按 `esc +`），不要動 Pod。
       zh-Hans: |
         `shop` 每五秒打一次招呼（`kubectl logs -l app=shop -f`）。两个配置在同一个 ConfigMap 里，一起改：
 
             kubectl patch configmap shop -p '{"data":{"GREETING":"good evening","opening.txt":"9 to 22\n"}}'
 
-        看一两分钟的日志（按 `+`），不要动 Pod。
+        看一两分钟的日志（按 `esc +`），不要动 Pod。
     predict:
       ask:
         en: What will the running container say after two minutes?
@@ -175,16 +177,19 @@ spec:
         zh-Hans: 同一个容器说了新的时间、旧的招呼
       parts:
       - expr: get('ConfigMap', 'default', 'shop').data.GREETING == 'good evening'
+        met: {en: GREETING is changed, zh-Hant: GREETING 已修改, zh-Hans: GREETING 已修改}
         unmet:
           en: "`GREETING` in the ConfigMap isn't `good evening`."
           zh-Hant: ConfigMap 裡的 `GREETING` 不是 `good evening`。
           zh-Hans: ConfigMap 里的 `GREETING` 不是 `good evening`。
       - expr: get('ConfigMap', 'default', 'shop').data['opening.txt'].contains('9 to 22')
+        met: {en: opening.txt is changed, zh-Hant: opening.txt 已修改, zh-Hans: opening.txt 已修改}
         unmet:
           en: "`opening.txt` in the ConfigMap doesn't say `9 to 22`."
           zh-Hant: ConfigMap 裡的 `opening.txt` 不是 `9 to 22`。
           zh-Hans: ConfigMap 里的 `opening.txt` 不是 `9 to 22`。
       - expr: pods('default', 'app=shop').exists(p, !p.deleting && logs('default', p.name).contains('good morning'))
+        met: {en: the old greeting remains, zh-Hant: 舊的問候還在, zh-Hans: 旧的问候还在}
         unmet:
           en: No Pod has the old greeting. Rewind to before the Pod was replaced.
           zh-Hant: 沒有 Pod 還留著舊的招呼。請倒轉到 Pod 被換掉之前。
@@ -200,9 +205,9 @@ spec:
     - en: Patch the ConfigMap and wait. Leave the Pod alone.
       zh-Hant: 改 ConfigMap，讓時間過去。Pod 要保持原樣。
       zh-Hans: 改 ConfigMap，让时间过去。Pod 要保持原样。
-    - en: It may take a minute and a half. `+` speeds up time.
-      zh-Hant: 可能要一分半鐘。按 `+` 可以加快時間。
-      zh-Hans: 可能要一分半钟。按 `+` 可以加快时间。
+    - en: It may take a minute and a half. `esc +` speeds up time.
+      zh-Hant: 可能要一分半鐘。按 `esc +` 可以加快時間。
+      zh-Hans: 可能要一分半钟。按 `esc +` 可以加快时间。
     - en: >-
         Type: `kubectl patch configmap shop -p '{"data":{"GREETING":"good evening","opening.txt":"9 to 22\n"}}'`
       zh-Hant: 輸入：`kubectl patch configmap shop -p '{"data":{"GREETING":"good evening","opening.txt":"9 to 22\n"}}'`
@@ -222,6 +227,7 @@ spec:
           !has(get('Deployment', 'default', 'shop').spec.template.spec.containers[0].env) ||
           !get('Deployment', 'default', 'shop').spec.template.spec.containers[0].env.exists(e, e.name == 'GREETING' &&
           has(e.value))
+        met: {en: GREETING is not hard-coded, zh-Hant: GREETING 沒有寫死, zh-Hans: GREETING 没有写死}
         unmet:
           en: "`GREETING` is now written in the Deployment. It has to come from the ConfigMap."
           zh-Hant: "`GREETING` 現在直接寫在 Deployment 裡。它必須來自 ConfigMap。"
@@ -229,6 +235,7 @@ spec:
       - expr: >-
           pods('default', 'app=shop').exists(p, p.ready && !p.deleting &&
           logs('default', p.name).contains('good evening, open 9 to 22'))
+        met: {en: the greeting is new, zh-Hant: 已有新的問候, zh-Hans: 已有新的问候}
         unmet:
           en: No Pod of `shop` logs `good evening, open 9 to 22` yet.
           zh-Hant: "`shop` 還沒有 Pod 印出 `good evening, open 9 to 22`。"
@@ -323,7 +330,7 @@ spec:
       A missing key causes `CreateContainerConfigError` for a variable and `FailedMount` for a file. With `optional: true`,
       neither is an error.
 
-      Look again: ask **why** (`w`) on the Pod. Which component took a minute to update the file?
+      Look again: ask **why** (`esc w`) on the Pod. Which component took a minute to update the file?
     zh-Hant: |
       | 方式 | 什麼時候變 | 適合 |
       |---|---|---|
@@ -336,7 +343,7 @@ spec:
 
       缺 key 會讓容器停在 `CreateContainerConfigError`；掛成檔案時則是 `FailedMount`。有 `optional: true` 的話，兩種都不算錯。
 
-      再看一次：在 Pod 上對變了的檔案問**為什麼**（`w`）。是哪個元件花了一分鐘？
+      再看一次：在 Pod 上對變了的檔案問**為什麼**（`esc w`）。是哪個元件花了一分鐘？
     zh-Hans: |
       | 方式 | 什么时候变 | 适合 |
       |---|---|---|
@@ -349,4 +356,4 @@ spec:
 
       缺 key 会让容器停在 `CreateContainerConfigError`；挂成文件时则是 `FailedMount`。有 `optional: true` 的话，两种都不算错。
 
-      再看一次：在 Pod 上对变了的文件问**为什么**（`w`）。是哪个组件花了一分钟？
+      再看一次：在 Pod 上对变了的文件问**为什么**（`esc w`）。是哪个组件花了一分钟？

@@ -140,6 +140,7 @@ spec:
       - expr: >-
           pods('default', 'app=api').exists(p, !p.deleting && has(p.metadata.ownerReferences) &&
           logs('default', p.name).contains('connected to'))
+        met: {en: api has connected, zh-Hant: api 連線過了, zh-Hans: api 连接过了}
         unmet:
           en: "`api` hasn't connected yet. A container reads its variables only when it starts."
           zh-Hant: "`api` 還沒連上。容器只在啟動時讀取變數。"
@@ -147,6 +148,7 @@ spec:
       - expr: >-
           pods('default', 'app=api').exists(p, p.ready && !p.deleting && has(p.metadata.ownerReferences) &&
           logs('default', p.name).contains('connected to db:'))
+        met: {en: it runs with db, zh-Hant: 它連著 db 運行, zh-Hans: 它连着 db 运行}
         unmet:
           en: No running Pod of `api` is connected to the host `db`.
           zh-Hant: "`api` 沒有執行中的 Pod 連到主機 `db`。"
@@ -161,9 +163,9 @@ spec:
         `kubectl rollout restart`.
       zh-Hant: "`kubectl set env` 會把變數寫進範本，Deployment 就會換 Pod。只改 ConfigMap 不會換任何東西：還要 `kubectl rollout restart`。"
       zh-Hans: "`kubectl set env` 会把变量写进模板，Deployment 就会换 Pod。只改 ConfigMap 不会换任何东西：还要 `kubectl rollout restart`。"
-    - en: "Type: `kubectl set env deployment/api DB_HOST=db`, then wait 30 seconds (`+` speeds up time)."
-      zh-Hant: 輸入：`kubectl set env deployment/api DB_HOST=db`，再等半分鐘（`+` 可以加快時間）。
-      zh-Hans: 输入：`kubectl set env deployment/api DB_HOST=db`，再等半分钟（`+` 可以加快时间）。
+    - en: "Type: `kubectl set env deployment/api DB_HOST=db`, then wait 30 seconds (`esc +` speeds up time)."
+      zh-Hant: 輸入：`kubectl set env deployment/api DB_HOST=db`，再等半分鐘（`esc +` 可以加快時間）。
+      zh-Hans: 输入：`kubectl set env deployment/api DB_HOST=db`，再等半分钟（`esc +` 可以加快时间）。
   - say:
       en: |
         Now `report`. It has a different exit code:
@@ -227,6 +229,7 @@ spec:
           get('Deployment', 'default', 'report').spec.template.spec.containers.exists(c, c.command.exists(word,
           word.contains('date')) ||
           c.args.exists(word, word.contains('date')))
+        met: {en: the command has date, zh-Hant: 指令裡有 date, zh-Hans: 命令里有 date}
         unmet:
           en: The command of `report` doesn't run `date`.
           zh-Hant: "`report` 的指令沒有執行 `date`。"
@@ -234,11 +237,13 @@ spec:
       - expr: >-
           pods('default', 'app=report').exists(p, p.ready && !p.deleting && has(p.metadata.ownerReferences) &&
           p.restarts == 0)
+        met: {en: it runs without restarts, zh-Hant: 運行中且沒有重啟, zh-Hans: 运行中且没有重启}
         unmet:
           en: "`report` has no Pod that runs without restarts."
           zh-Hant: "`report` 沒有不重啟、持續在跑的 Pod。"
           zh-Hans: "`report` 没有不重启、持续在跑的 Pod。"
       - expr: pods('default', 'app=report').exists(p, p.ready && !p.deleting && p.restarts == 0 && now() - p.created > 15)
+        met: {en: up for 15 s, zh-Hant: 已運行 15 秒, zh-Hans: 已运行 15 秒}
         unmet:
           en: The new Pod hasn't been up for 15 seconds yet.
           zh-Hant: 新的 Pod 還沒有跑滿 15 秒。
@@ -321,7 +326,7 @@ spec:
       | 137 | signal 9 | memory limit (`OOMKilled`), or the grace period ran out |
       | 139, 143 | signal 11, 15 | a crash; asked to stop |
 
-      Look again: rewind and follow the delays of `report` in the events (`4`): 10, 20, 40 seconds. Then press `w` on the Pod.
+      Look again: rewind and follow the delays of `report` in the events (`esc :timeline`): 10, 20, 40 seconds. Then press `esc w` on the Pod.
     zh-Hant: |
       **狀態、原因、exit code、日誌**，
       照這個順序看。`CrashLoopBackOff` 是等待的狀態；*Last State* 說它怎麼結束的，`logs --previous` 說它講了什麼。
@@ -334,7 +339,7 @@ spec:
       | 137 | 訊號 9 | 記憶體 limit（`OOMKilled`），或寬限期用完 |
       | 139、143 | 訊號 11、15 | 當掉；被要求結束 |
 
-      再看一次：倒轉，在事件（`4`）裡看 `report` 的等待：10、20、40 秒。再到 Pod 上按 `w`。
+      再看一次：倒轉，在事件（`esc :timeline`）裡看 `report` 的等待：10、20、40 秒。再到 Pod 上按 `esc w`。
     zh-Hans: |
       **状态、原因、退出码、日志**，
       照这个顺序看。`CrashLoopBackOff` 是等待的状态；*Last State* 说它怎么结束的，`logs --previous` 说它讲了什么。
@@ -347,4 +352,4 @@ spec:
       | 137 | 信号 9 | 内存 limit（`OOMKilled`），或宽限期用完 |
       | 139、143 | 信号 11、15 | 崩溃；被要求结束 |
 
-      再看一次：倒回，在事件（`4`）里看 `report` 的等待：10、20、40 秒。再到 Pod 上按 `w`。
+      再看一次：倒回，在事件（`esc :timeline`）里看 `report` 的等待：10、20、40 秒。再到 Pod 上按 `esc w`。

@@ -80,8 +80,8 @@ spec:
 
             wget -q -O /dev/null -T 1 http://db:5432/ready
 
-        In a few seconds, the database goes down for a minute of maintenance. Change nothing yet. Watch the Pods and the load
-        (`9`) until it is back:
+        In a few seconds, the database goes down for a minute of maintenance. Change nothing yet. Watch the Pods and the
+        requests of `customers` in the picture until it is back:
 
             kubectl get pods -w
             kubectl events --types=Warning
@@ -90,7 +90,7 @@ spec:
 
             wget -q -O /dev/null -T 1 http://db:5432/ready
 
-        再過幾秒，資料庫要停機維護一分鐘。先不要改任何東西，看著 Pod 和流量（`9`），直到它恢復：
+        再過幾秒，資料庫要停機維護一分鐘。先不要改任何東西，看著圖中的 Pod 和 `customers` 的請求，直到它恢復：
 
             kubectl get pods -w
             kubectl events --types=Warning
@@ -99,7 +99,7 @@ spec:
 
             wget -q -O /dev/null -T 1 http://db:5432/ready
 
-        再过几秒，数据库要停机维护一分钟。先不要改任何东西，看着 Pod 和流量（`9`），直到它恢复：
+        再过几秒，数据库要停机维护一分钟。先不要改任何东西，看着图中的 Pod 和 `customers` 的请求，直到它恢复：
 
             kubectl get pods -w
             kubectl events --types=Warning
@@ -132,6 +132,7 @@ spec:
         zh-Hans: 商店每个 Pod 都重启过，也丢了请求
       parts:
       - expr: exits('default', 'app=shop').filter(e, !e.deleted).size() >= 4 && load('customers').lost > 0
+        met: {en: the shop went down, zh-Hant: 商店中斷過, zh-Hans: 商店中断过}
         unmet:
           en: The shop hasn't gone down yet. If you have already changed its probe, rewind to before that.
           zh-Hant: 商店還沒有倒下。如果你已經改了它的探測，請倒轉到那之前。
@@ -142,9 +143,9 @@ spec:
           zh-Hant: 資料庫還沒有恢復。
           zh-Hans: 数据库还没有恢复。
     hints:
-    - en: There is nothing to fix yet. Wait 90 seconds (`+` speeds up time).
-      zh-Hant: 還不用修。等一分半（`+` 可以加快時間）。
-      zh-Hans: 还不用修。等一分半（`+` 可以加快时间）。
+    - en: There is nothing to fix yet. Wait 90 seconds (`esc +` speeds up time).
+      zh-Hant: 還不用修。等一分半（`esc +` 可以加快時間）。
+      zh-Hans: 还不用修。等一分半（`esc +` 可以加快时间）。
     - en: Look for `Unhealthy` and `Killing` in `kubectl get events`.
       zh-Hant: "`kubectl get events` 會說誰 `Unhealthy`、誰在 `Killing`。"
       zh-Hans: "`kubectl get events` 会说谁 `Unhealthy`、谁在 `Killing`。"
@@ -188,6 +189,7 @@ spec:
         zh-Hans: 一分钟没有数据库，一个请求都没丢
       parts:
       - expr: has(get('Deployment', 'default', 'shop').spec.template.spec.containers[0].livenessProbe)
+        met: {en: liveness is probed, zh-Hant: 有 liveness probe, zh-Hans: 有存活探针}
         unmet:
           en: "`shop` has no liveness probe."
           zh-Hant: "`shop` 沒有 liveness probe。"
@@ -196,6 +198,7 @@ spec:
           get('Deployment', 'default', 'shop').spec.template.spec.containers.all(c, has(c.livenessProbe) &&
           (!has(c.livenessProbe.exec) ||
           c.livenessProbe.exec.command.exists(word, ['localhost', '127.0.0.1', ':8080'].exists(own, word.contains(own)))))
+        met: {en: it asks the shop, zh-Hant: 它問的是商店, zh-Hans: 它问的是商店}
         unmet:
           en: The liveness probe doesn't ask the shop in its own Pod.
           zh-Hant: liveness probe 問的不是同一個 Pod 裡的商店。
@@ -204,16 +207,19 @@ spec:
           pods('default', 'app=shop').size() > 0 && pods('default', 'app=shop').all(p, p.ready && !p.deleting &&
           p.spec.containers.all(c, has(c.livenessProbe) && (!has(c.livenessProbe.exec) ||
           c.livenessProbe.exec.command.exists(word, ['localhost', '127.0.0.1', ':8080'].exists(own, word.contains(own))))))
+        met: {en: all Pods have it, zh-Hant: 每個 Pod 都有了, zh-Hans: 每个 Pod 都有了}
         unmet:
           en: Not every Pod of `shop` is ready and has the new probe.
           zh-Hant: "`shop` 還有 Pod 沒有就緒，或沒有新的探測。"
           zh-Hans: "`shop` 还有 Pod 没有就绪，或没有新的探测。"
       - expr: pods('default', 'app=db').size() == 0
+        met: {en: db is off, zh-Hant: db 已停止, zh-Hans: db 已停止}
         unmet:
           en: The database is still running.
           zh-Hant: 資料庫還在跑。
           zh-Hans: 数据库还在跑。
       - expr: load('customers').totalSince(5) >= 15 && load('customers').lostSince(5) == 0
+        met: {en: no recent losses, zh-Hant: 最近沒有請求失敗, zh-Hans: 最近没有请求失败}
         unmet:
           en: Requests failed in the last five seconds.
           zh-Hant: 最近五秒內有請求失敗。
@@ -327,7 +333,7 @@ spec:
       herd: they all start and connect at once, and bring the database down again. Handle outages in the application instead, with
       timeouts, retries with jitter and a reduced page.
 
-      Look again: compare the restart times in the events (`4`). Then rewind and try `failureThreshold: 30`. How long an outage
+      Look again: compare the restart times in the events (`esc :timeline`). Then rewind and try `failureThreshold: 30`. How long an outage
       can the shop survive now?
     zh-Hant: |
       **探測失敗是有後果的**。*liveness* 會重啟容器，*readiness* 會停止送流量，*startup* 會延後另外兩種。
@@ -340,7 +346,7 @@ spec:
       檢查共用的東西，所有副本會在**同一瞬間**一起失敗：這叫相關性失效（correlated failure）。接著就是驚群（thundering herd）：
       一起啟動、一起連線，剛爬起來的資料庫又被壓垮。依賴不在的時候，該由應用程式處理：逾時、帶 jitter 的重試、少顯示一點的頁面。
 
-      再看一次：在事件（`4`）裡比較各個 Pod 的重啟：是不是同時？倒轉，改設 `failureThreshold: 30`，能換到多長的停機？
+      再看一次：在事件（`esc :timeline`）裡比較各個 Pod 的重啟：是不是同時？倒轉，改設 `failureThreshold: 30`，能換到多長的停機？
     zh-Hans: |
       **探测失败是有后果的**。*liveness* 会重启容器，*readiness* 会停止送流量，*startup* 会延后另外两种。
 
@@ -352,4 +358,4 @@ spec:
       检查共用的东西，所有副本会在**同一瞬间**一起失败：这叫相关性失效（correlated failure）。接着就是惊群（thundering herd）：
       一起启动、一起连接，刚爬起来的数据库又被压垮。依赖不在的时候，该由应用程序处理：超时、带 jitter 的重试、少显示一点的页面。
 
-      再看一次：在事件（`4`）里比较各个 Pod 的重启：是不是同时？倒回，改设 `failureThreshold: 30`，能换到多长的停机？
+      再看一次：在事件（`esc :timeline`）里比较各个 Pod 的重启：是不是同时？倒回，改设 `failureThreshold: 30`，能换到多长的停机？

@@ -87,16 +87,19 @@ spec:
       title: {en: "vault runs its private image", zh-Hant: "vault 用私有 image 跑起來了", zh-Hans: "vault 用私有镜像跑起来了"}
       parts:
       - expr: get('Deployment', 'default', 'vault').spec.template.spec.containers[0].image.contains('podlab/private')
+        met: {en: the image is kept, zh-Hant: 映像檔沒變, zh-Hans: 镜像没变}
         unmet:
           en: "`vault` has to keep its private image."
           zh-Hant: "`vault` 必須繼續用私有的映像檔。"
           zh-Hans: "`vault` 必须继续用私有的镜像。"
       - expr: list('Secret', 'default').exists(s, s.type.startsWith('kubernetes.io/docker'))
+        met: {en: the Secret exists, zh-Hant: Secret 已存在, zh-Hans: Secret 已存在}
         unmet:
           en: There is no *docker-registry* Secret yet.
           zh-Hant: 還沒有 *docker-registry* 型的 Secret。
           zh-Hans: 还没有 *docker-registry* 型的 Secret。
       - expr: pods('default', 'app=vault').exists(p, !p.deleting && has(p.spec.imagePullSecrets))
+        met: {en: a Pod has imagePullSecrets, zh-Hant: Pod 有 imagePullSecrets, zh-Hans: Pod 有 imagePullSecrets}
         unmet:
           en: No Pod of `vault` has `imagePullSecrets`. A Pod only gets them when it is created.
           zh-Hant: "`vault` 沒有 Pod 帶著 `imagePullSecrets`。Pod 只在建立時取得它。"
@@ -126,16 +129,16 @@ spec:
         再 `kubectl patch deployment vault -p '{"spec":{"template":{"spec":{"imagePullSecrets":[{"name":"regcred"}]}}}}'`
   - say:
       en: |
-        Now cause a registry outage: `x`, **image registries down**. `web` keeps running, of course. Its pull policy is `Always`.
+        Now cause a registry outage: `esc x`, **image registries down**. `web` keeps running, of course. Its pull policy is `Always`.
         Replace its Pod:
 
             kubectl delete pod -l app=web
       zh-Hant: |
-        現在倉庫出事了：按 `x` 選**映像倉庫中斷**。`web` 當然繼續跑。它的 imagePullPolicy 是 `Always`。把它的 Pod 換掉：
+        現在倉庫出事了：按 `esc x` 選**映像倉庫中斷**。`web` 當然繼續跑。它的 imagePullPolicy 是 `Always`。把它的 Pod 換掉：
 
             kubectl delete pod -l app=web
       zh-Hans: |
-        现在仓库出事了：按 `x` 选**镜像仓库中断**。`web` 当然继续跑。它的 imagePullPolicy 是 `Always`。把它的 Pod 换掉：
+        现在仓库出事了：按 `esc x` 选**镜像仓库中断**。`web` 当然继续跑。它的 imagePullPolicy 是 `Always`。把它的 Pod 换掉：
 
             kubectl delete pod -l app=web
     predict:
@@ -161,6 +164,7 @@ spec:
         zh-Hans: 仓库中断，web 的新 Pod 在等镜像
       parts:
       - expr: pods('default', 'app=web').all(p, p.spec.containers[0].image == 'podlab/web:1')
+        met: {en: web keeps its image, zh-Hant: web 的映像檔沒變, zh-Hans: web 的镜像没变}
         unmet:
           en: "`web` has to keep its image, `podlab/web:1`."
           zh-Hant: "`web` 必須繼續用 `podlab/web:1`。"
@@ -174,12 +178,12 @@ spec:
           zh-Hans: "`web` 还没有 Pod 拉取失败。这需要在中断期间，有一个用 `Always` 的新 Pod。"
     hints:
     - {en: "Cause the outage first, then delete the Pod.", zh-Hant: "先弄壞，再刪除。", zh-Hans: "先弄坏，再删除。"}
-    - en: Press `x` for the fault menu and look for the registries.
-      zh-Hant: 按 `x` 打開故障選單，找到映像倉庫。
-      zh-Hans: 按 `x` 打开故障菜单，找到镜像仓库。
-    - en: "`x`, image registries down, enter; then `kubectl delete pod -l app=web`"
-      zh-Hant: 按 `x`，選映像倉庫中斷，enter；然後 `kubectl delete pod -l app=web`
-      zh-Hans: 按 `x`，选镜像仓库中断，enter；然后 `kubectl delete pod -l app=web`
+    - en: Press `esc x` for the fault menu and look for the registries.
+      zh-Hant: 按 `esc x` 打開故障選單，找到映像倉庫。
+      zh-Hans: 按 `esc x` 打开故障菜单，找到镜像仓库。
+    - en: "`esc x`, image registries down, enter; then `kubectl delete pod -l app=web`"
+      zh-Hant: 按 `esc x`，選映像倉庫中斷，enter；然後 `kubectl delete pod -l app=web`
+      zh-Hans: 按 `esc x`，选镜像仓库中断，enter；然后 `kubectl delete pod -l app=web`
   - say:
       en: |
         **Your task:** get `web` running **while the registries are down**. The node has what it needs.
@@ -191,6 +195,7 @@ spec:
       title: {en: "web runs without the registry", zh-Hant: "沒有倉庫，web 也跑起來了", zh-Hans: "没有仓库，web 也跑起来了"}
       parts:
       - expr: get('Deployment', 'default', 'web').spec.template.spec.containers[0].imagePullPolicy != 'Always'
+        met: {en: web needs no registry, zh-Hant: web 不必問倉庫, zh-Hans: web 不必问仓库}
         unmet:
           en: "`web` still asks the registry on every start."
           zh-Hant: "`web` 每次啟動還是會去問倉庫。"
@@ -198,6 +203,7 @@ spec:
       - expr: >-
           pods('default', 'app=web').exists(p, p.ready && !p.deleting && p.spec.containers[0].imagePullPolicy != 'Always') &&
           pods('default', 'app=web').all(p, p.deleting || p.ready)
+        met: {en: its Pod runs, zh-Hant: 它的 Pod 正在運行, zh-Hans: 它的 Pod 正在运行}
         unmet:
           en: The new Pod of `web` isn't running yet.
           zh-Hant: "`web` 的新 Pod 還沒跑起來。"
@@ -206,6 +212,7 @@ spec:
           # A new Pod that has to ask the registry must not start.
           kubectl run pull-check --image=podlab/web:1 --image-pull-policy=Always
           ! kubectl wait --for=condition=Ready pod/pull-check --timeout=3s
+        met: {en: the registries are down, zh-Hant: 倉庫仍然中斷, zh-Hans: 仓库仍然中断}
         unmet:
           en: The registries are up again. `web` has to run while they are down.
           zh-Hant: 倉庫已經恢復了。`web` 必須在倉庫中斷時跑起來。

@@ -117,11 +117,13 @@ spec:
         zh-Hans: migrate 带着 DATABASE 完成了
       parts:
       - expr: exists('Job', 'default', 'migrate')
+        met: {en: migrate exists, zh-Hant: migrate 已存在, zh-Hans: migrate 已存在}
         unmet:
           en: There is no Job `migrate` now.
           zh-Hant: 現在沒有叫 `migrate` 的 Job。
           zh-Hans: 现在没有叫 `migrate` 的 Job。
       - expr: get('Job', 'default', 'migrate').status.conditions.exists(c, c.type == 'Complete' && c.status == 'True')
+        met: {en: it is Complete, zh-Hant: 它已完成, zh-Hans: 它已完成}
         unmet:
           en: The Job `migrate` isn't Complete.
           zh-Hant: Job `migrate` 不是 Complete。
@@ -188,11 +190,13 @@ spec:
           (!has(get('CronJob', 'default', 'report').spec.suspend) || !get('CronJob', 'default', 'report').spec.suspend) &&
           (get('CronJob', 'default', 'report').spec.schedule.endsWith(' * * * *') ||
           get('CronJob', 'default', 'report').spec.schedule == '@hourly')
+        met: {en: at least hourly, zh-Hant: 至少每小時一次, zh-Hans: 至少每小时一次}
         unmet:
           en: The CronJob `report` doesn't run at least once an hour.
           zh-Hant: CronJob `report` 沒有至少每小時跑一次。
           zh-Hans: CronJob `report` 没有至少每小时跑一次。
       - expr: get('CronJob', 'default', 'report').spec.concurrencyPolicy != 'Allow'
+        met: {en: no new overlaps, zh-Hant: 不會再重疊, zh-Hans: 不会再重叠}
         unmet:
           en: The CronJob still allows a report to start while another is running.
           zh-Hant: CronJob 還是允許前一個沒跑完就開始下一個。
@@ -200,16 +204,19 @@ spec:
       - expr: >-
           get('CronJob', 'default', 'report').spec.concurrencyPolicy == 'Forbid' ||
           !['* ', '*/1 ', '*/2 '].exists(minutes, get('CronJob', 'default', 'report').spec.schedule.startsWith(minutes))
+        met: {en: each can finish, zh-Hant: 每次都能跑完, zh-Hans: 每次都能跑完}
         unmet:
           en: With this policy and schedule, each report is stopped before it can finish.
           zh-Hant: 照這個政策和時間表，每個 report 都來不及跑完就被停掉。
           zh-Hans: 照这个策略和时间表，每个 report 都来不及跑完就被停掉。
       - expr: pods('default', 'app=report').filter(p, p.phase == 'Running').size() <= 1
+        met: {en: at most one runs, zh-Hant: 最多一個在運行, zh-Hans: 最多一个在运行}
         unmet:
           en: Several reports are still running. Those that have started will finish.
           zh-Hant: 還有好幾個 report 在跑。已經開始的會跑完。
           zh-Hans: 还有好几个 report 在跑。已经开始的会跑完。
       - expr: pods('default', 'app=report').exists(p, p.phase == 'Running')
+        met: {en: a report is running, zh-Hant: 有報表正在運行, zh-Hans: 有报表正在运行}
         unmet:
           en: No report is running. Wait for the next one.
           zh-Hant: 現在沒有 report 在跑。請等下一個。
@@ -223,9 +230,9 @@ spec:
       zh-Hant: "`KUBE_EDITOR=nano kubectl edit cronjob report`，或者 patch。已經在跑的會跑完。"
       zh-Hans: "`KUBE_EDITOR=nano kubectl edit cronjob report`，或者 patch。已经在跑的会跑完。"
     - en: >-
-        Type: `kubectl patch cronjob report -p '{"spec":{"concurrencyPolicy":"Forbid"}}'`, then `+` to speed up time.
-      zh-Hant: 輸入：`kubectl patch cronjob report -p '{"spec":{"concurrencyPolicy":"Forbid"}}'`，再按 `+` 可以加快時間。
-      zh-Hans: 输入：`kubectl patch cronjob report -p '{"spec":{"concurrencyPolicy":"Forbid"}}'`，再按 `+` 可以加快时间。
+        Type: `kubectl patch cronjob report -p '{"spec":{"concurrencyPolicy":"Forbid"}}'`, then `esc +` to speed up time.
+      zh-Hant: 輸入：`kubectl patch cronjob report -p '{"spec":{"concurrencyPolicy":"Forbid"}}'`，再按 `esc +` 可以加快時間。
+      zh-Hans: 输入：`kubectl patch cronjob report -p '{"spec":{"concurrencyPolicy":"Forbid"}}'`，再按 `esc +` 可以加快时间。
   solutions:
   - name: forbid
     run:
@@ -292,7 +299,7 @@ spec:
       A CronJob creates Jobs on a schedule. You choose what happens if the last one is still running: `Allow` overlaps, `Forbid`
       skips the new run, and `Replace` stops the old one. The right choice depends on the work.
 
-      Look again: the **events** of `report` show the skipped runs (`JobAlreadyActive`).
+      Look again: the **events** of `report` (`esc :timeline`) show the skipped runs (`JobAlreadyActive`).
     zh-Hant: |
       **Deployment 讓 Pod 持續執行，Job 讓 Pod 執行到完成**。`backoffLimit` 說可以失敗幾次，`activeDeadlineSeconds` 說可以跑多久，
       等待會越來越長：10 秒、20 秒、40 秒。會被重試的工作必須禁得起重來：同一次 migration 做兩次、同一份報表寫兩次。這就叫*冪等*。
@@ -300,7 +307,7 @@ spec:
       CronJob 按時間表建立 Job。上一個還沒完怎麼辦，是一個決定：`Allow` 重疊，`Forbid` 跳過，`Replace` 停掉正在跑的。哪個才對，
       只有你知道。
 
-      再看一次：`report` 的**事件**會說哪幾次啟動被跳過了（`JobAlreadyActive`）。
+      再看一次：`report` 的**事件**（`esc :timeline`）會說哪幾次啟動被跳過了（`JobAlreadyActive`）。
     zh-Hans: |
       **Deployment 让 Pod 持续运行，Job 让 Pod 执行到完成**。`backoffLimit` 说可以失败几次，`activeDeadlineSeconds` 说可以跑多久，
       等待会越来越长：10 秒、20 秒、40 秒。会被重试的工作必须经得起重来：同一次 migration 做两次、同一份报表写两次。这就叫*幂等*。
@@ -308,4 +315,4 @@ spec:
       CronJob 按时间表创建 Job。上一个还没完怎么办，是一个决定：`Allow` 重叠，`Forbid` 跳过，`Replace` 停掉正在跑的。哪个才对，
       只有你知道。
 
-      再看一次：`report` 的**事件**会说哪几次启动被跳过了（`JobAlreadyActive`）。
+      再看一次：`report` 的**事件**（`esc :timeline`）会说哪几次启动被跳过了（`JobAlreadyActive`）。

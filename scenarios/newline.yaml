@@ -117,16 +117,19 @@ spec:
       title: {en: "app logs in with the right password", zh-Hant: "app 用正確的密碼登入了", zh-Hans: "app 用正确的密码登录了"}
       parts:
       - expr: has(get('Secret', 'default', 'db').data.password)
+        met: {en: db has a password, zh-Hant: db 裡有密碼, zh-Hans: db 里有密码}
         unmet:
           en: There is no Secret `db` with the key `password`.
           zh-Hant: 沒有帶著 key `password` 的 Secret `db`。
           zh-Hans: 没有带着 key `password` 的 Secret `db`。
       - expr: get('Secret', 'default', 'db').data.password == 'dHVsaXA='
+        met: {en: it is exactly tulip, zh-Hant: 密碼正好是 tulip, zh-Hans: 密码正好是 tulip}
         unmet:
           en: The password in the Secret `db` isn't exactly the five bytes of `tulip`.
           zh-Hant: Secret `db` 裡的密碼不是剛好 `tulip` 這五個位元組。
           zh-Hans: Secret `db` 里的密码不是刚好 `tulip` 这五个字节。
       - expr: pods('default', 'app=app').exists(p, p.ready && !p.deleting && logs('default', p.name).contains('logged in'))
+        met: {en: app has logged in, zh-Hant: app 已登入, zh-Hans: app 已登录}
         unmet:
           en: The Secret is right, but `app` hasn't logged in with it yet.
           zh-Hant: Secret 對了，但 `app` 還沒有用它登入。
@@ -140,10 +143,10 @@ spec:
       zh-Hant: "`stringData` 收明文；`kubectl create secret generic --from-literal` 也是。"
       zh-Hans: "`stringData` 收明文；`kubectl create secret generic --from-literal` 也是。"
     - en: >-
-        Type: `kubectl patch secret db -p '{"stringData":{"password":"tulip"}}'`, then wait for the next start (`+`), or
+        Type: `kubectl patch secret db -p '{"stringData":{"password":"tulip"}}'`, then wait for the next start (`esc +`), or
         `kubectl rollout restart deployment app`.
-      zh-Hant: 輸入：`kubectl patch secret db -p '{"stringData":{"password":"tulip"}}'`，再等下一次啟動（`+`），或 `kubectl rollout restart deployment app`。
-      zh-Hans: 输入：`kubectl patch secret db -p '{"stringData":{"password":"tulip"}}'`，再等下一次启动（`+`），或 `kubectl rollout restart deployment app`。
+      zh-Hant: 輸入：`kubectl patch secret db -p '{"stringData":{"password":"tulip"}}'`，再等下一次啟動（`esc +`），或 `kubectl rollout restart deployment app`。
+      zh-Hans: 输入：`kubectl patch secret db -p '{"stringData":{"password":"tulip"}}'`，再等下一次启动（`esc +`），或 `kubectl rollout restart deployment app`。
   solutions:
   - name: plain-text
     run:

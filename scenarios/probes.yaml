@@ -75,21 +75,21 @@ spec:
             kubectl get pods
             kubectl events --types=Warning
 
-        Look at the events, the *Restarts* column and the load (`9`).
+        Look at the events, the *Restarts* column and, in the picture, the requests of `customers`.
       zh-Hant: |
         `shop` 要先花 40 秒讀商品目錄，才開始監聽。有人「為了保險」給它加了 **liveness probe**：
 
             kubectl get pods
             kubectl events --types=Warning
 
-        看看事件、*Restarts*，還有顧客收到什麼（`9`）。
+        看看事件、*Restarts*，還有圖中 `customers` 的請求。
       zh-Hans: |
         `shop` 要先花 40 秒读商品目录，才开始监听。有人“为了保险”给它加了 **存活探针**：
 
             kubectl get pods
             kubectl events --types=Warning
 
-        看看事件、*Restarts*，还有顾客收到什么（`9`）。
+        看看事件、*Restarts*，还有图中 `customers` 的请求。
     predict:
       ask:
         en: The probe runs every 5 seconds, with a threshold of 3 failures. When is the container restarted?
@@ -140,11 +140,13 @@ spec:
           get('Deployment', 'default', 'shop').spec.template.spec.containers.all(c, c.livenessProbe.httpGet.path == '/healthz' &&
           c.livenessProbe.periodSeconds <= 5 && c.livenessProbe.failureThreshold <= 3 &&
           (!has(c.livenessProbe.initialDelaySeconds) || c.livenessProbe.initialDelaySeconds == 0))
+        met: {en: liveness is unchanged, zh-Hant: liveness 沒變, zh-Hans: 存活探针没变}
         unmet:
           en: The liveness probe has been changed. Put it back as it was.
           zh-Hant: liveness probe 被改過了。請改回原樣。
           zh-Hans: 存活探针被改过了。请改回原样。
       - expr: has(get('Deployment', 'default', 'shop').spec.template.spec.containers[0].startupProbe)
+        met: {en: startup is probed, zh-Hant: 有 startup probe, zh-Hans: 有启动探针}
         unmet:
           en: "`shop` has no startup probe."
           zh-Hant: "`shop` 沒有 startup probe。"
@@ -152,11 +154,13 @@ spec:
       - expr: >-
           get('Deployment', 'default', 'shop').spec.template.spec.containers.all(c,
           c.startupProbe.failureThreshold * c.startupProbe.periodSeconds + (has(c.startupProbe.initialDelaySeconds) ? c.startupProbe.initialDelaySeconds : 0) >= 60)
+        met: {en: it allows 60 s, zh-Hant: 它容許 60 秒, zh-Hans: 它允许 60 秒}
         unmet:
           en: The startup probe allows less than 60 seconds.
           zh-Hant: startup probe 容許的時間不到 60 秒。
           zh-Hans: 启动探针容许的时间不到 60 秒。
       - expr: pods('default', 'app=shop').all(p, p.deleting || p.restarts == 0 || !has(p.spec.containers[0].startupProbe))
+        met: {en: no new Pod restarted, zh-Hant: 新的 Pod 沒有重啟, zh-Hans: 新的 Pod 没有重启}
         unmet:
           en: A Pod was restarted in spite of its startup probe. Its events say why.
           zh-Hant: 有 Pod 雖然有 startup probe 還是被重啟了。它的事件會說明原因。
@@ -183,7 +187,7 @@ spec:
               periodSeconds: 5
               failureThreshold: 12
 
-        Save with **ctrl-s**, leave with **ctrl-x**, and wait a minute (`+`). Or in one line:
+        Save with **ctrl-s**, leave with **ctrl-x**, and wait a minute (`esc +`). Or in one line:
         `kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","startupProbe":{"httpGet":{"path":"/healthz","port":8080},"periodSeconds":5,"failureThreshold":12}}]}}}}'`
       zh-Hant: |
         `KUBE_EDITOR=nano kubectl edit deployment shop`，在 `livenessProbe:` 上面、跟它對齊的地方寫上：
@@ -193,7 +197,7 @@ spec:
               periodSeconds: 5
               failureThreshold: 12
 
-        按 **ctrl-s** 存檔、**ctrl-x** 離開，然後耐心等一分鐘（`+`）。
+        按 **ctrl-s** 存檔、**ctrl-x** 離開，然後耐心等一分鐘（`esc +`）。
         或是一行解決：`kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","startupProbe":{"httpGet":{"path":"/healthz","port":8080},"periodSeconds":5,"failureThreshold":12}}]}}}}'`
       zh-Hans: |
         `KUBE_EDITOR=nano kubectl edit deployment shop`，在 `livenessProbe:` 上面、跟它对齐的地方写上：
@@ -203,7 +207,7 @@ spec:
               periodSeconds: 5
               failureThreshold: 12
 
-        按 **ctrl-s** 保存、**ctrl-x** 退出，然后耐心等一分钟（`+`）。
+        按 **ctrl-s** 保存、**ctrl-x** 退出，然后耐心等一分钟（`esc +`）。
         或是一行解决：`kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","startupProbe":{"httpGet":{"path":"/healthz","port":8080},"periodSeconds":5,"failureThreshold":12}}]}}}}'`
   - say:
       en: |
@@ -211,19 +215,20 @@ spec:
 
             kubectl rollout restart deployment shop
 
-        Watch the load (`9`) for a minute.
+        Watch the chart in **Requests** for a minute. `esc tab` leads on to the other views.
       zh-Hant: |
         起來了。現在像更版一樣把它們換掉：
 
             kubectl rollout restart deployment shop
 
-        看流量（`9`）一分鐘。
+        看**請求**畫面的圖表一分鐘。按 `esc tab` 可以切換到其他畫面。
       zh-Hans: |
         起来了。现在像发布一样把它们换掉：
 
             kubectl rollout restart deployment shop
 
-        看流量（`9`）一分钟。
+        看**请求**视图的图表一分钟。按 `esc tab` 可以切换到其他视图。
+    picture: {view: requests}
     predict:
       ask:
         en: Both probes now pass. What do customers see during the rollout?
@@ -278,6 +283,7 @@ spec:
       - expr: >-
           has(get('Deployment', 'default', 'shop').spec.template.spec.containers[0].livenessProbe) &&
           has(get('Deployment', 'default', 'shop').spec.template.spec.containers[0].startupProbe)
+        met: {en: both probes are kept, zh-Hant: 兩個 probe 都還在, zh-Hans: 两个探针都还在}
         unmet:
           en: "`shop` has to keep its startup probe and its liveness probe."
           zh-Hant: "`shop` 必須保留 startup probe 和 liveness probe。"
@@ -285,6 +291,7 @@ spec:
       - expr: >-
           get('Deployment', 'default', 'shop').spec.template.spec.containers.all(c, c.readinessProbe.httpGet.path == '/ready' ||
           c.readinessProbe.exec.command.exists(word, word.contains('/ready')))
+        met: {en: readiness asks /ready, zh-Hant: readiness 檢查 /ready, zh-Hans: 就绪探针检查 /ready}
         unmet:
           en: "`shop` has no readiness probe on `/ready`."
           zh-Hant: "`shop` 沒有檢查 `/ready` 的 readiness probe。"
@@ -293,6 +300,7 @@ spec:
           get('Deployment', 'default', 'shop').updatedReplicas >= 2 &&
           pods('default', 'app=shop').size() == get('Deployment', 'default', 'shop').updatedReplicas &&
           pods('default', 'app=shop').all(p, p.ready && !p.deleting && has(p.spec.containers[0].readinessProbe))
+        met: {en: the rollout has ended, zh-Hant: 更新已完成, zh-Hans: 更新已完成}
         unmet:
           en: The rollout hasn't ended with two ready Pods yet. Each needs a minute.
           zh-Hant: 更版還沒有以兩個就緒的 Pod 結束。每個要一分鐘。
@@ -319,7 +327,7 @@ spec:
               httpGet: {path: /ready, port: 8080}
               periodSeconds: 2
 
-        Save with **ctrl-s**, leave with **ctrl-x**, and wait two minutes (`+`). Or in one line:
+        Save with **ctrl-s**, leave with **ctrl-x**, and wait two minutes (`esc +`). Or in one line:
         `kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","readinessProbe":{"httpGet":{"path":"/ready","port":8080},"periodSeconds":2}}]}}}}'`
       zh-Hant: |
         `KUBE_EDITOR=nano kubectl edit deployment shop`，在 `livenessProbe:` 上面、跟它對齊的地方寫上：
@@ -328,7 +336,7 @@ spec:
               httpGet: {path: /ready, port: 8080}
               periodSeconds: 2
 
-        按 **ctrl-s** 存檔、**ctrl-x** 離開，然後耐心等兩分鐘（`+`）。
+        按 **ctrl-s** 存檔、**ctrl-x** 離開，然後耐心等兩分鐘（`esc +`）。
         或是一行解決：`kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","readinessProbe":{"httpGet":{"path":"/ready","port":8080},"periodSeconds":2}}]}}}}'`
       zh-Hans: |
         `KUBE_EDITOR=nano kubectl edit deployment shop`，在 `livenessProbe:` 上面、跟它对齐的地方写上：
@@ -337,7 +345,7 @@ spec:
               httpGet: {path: /ready, port: 8080}
               periodSeconds: 2
 
-        按 **ctrl-s** 保存、**ctrl-x** 退出，然后耐心等两分钟（`+`）。
+        按 **ctrl-s** 保存、**ctrl-x** 退出，然后耐心等两分钟（`esc +`）。
         或是一行解决：`kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","readinessProbe":{"httpGet":{"path":"/ready","port":8080},"periodSeconds":2}}]}}}}'`
   solutions:
   - name: three-questions
@@ -396,7 +404,7 @@ spec:
       Keep **liveness** simple. If it checks the database, a slow database restarts all your Pods. Make **readiness** accurate.
       With no probes, a container counts as ready as soon as it runs.
 
-      Look again: in the events (`4`), count the seconds from *Started* to *Killing* before your change. The probes ran at 0, 5
+      Look again: in the events (`esc :timeline`), count the seconds from *Started* to *Killing* before your change. The probes ran at 0, 5
       and 10 seconds, plus a random offset.
     zh-Hant: |
       | 探測 | 問什麼 | 答案是「否」的時候 |
@@ -408,7 +416,7 @@ spec:
       **liveness** 要簡單：不能去問資料庫，不然資料庫一慢，所有 Pod 都會被重啟。**readiness** 要準確。什麼探測都沒有的話，
       容器一跑起來就算就緒。
 
-      再看一次：在事件（`4`）裡數數你改之前，從 *Started* 到 *Killing* 隔幾秒：探測在第 0、5、10 秒，再加減一點隨機的起點。
+      再看一次：在事件（`esc :timeline`）裡數數你改之前，從 *Started* 到 *Killing* 隔幾秒：探測在第 0、5、10 秒，再加減一點隨機的起點。
     zh-Hans: |
       | 探针 | 问什么 | 答案是“否”的时候 |
       |---|---|---|
@@ -419,4 +427,4 @@ spec:
       **liveness** 要简单：不能去问数据库，不然数据库一慢，所有 Pod 都会被重启。**readiness** 要准确。什么探测都没有的话，
       容器一跑起来就算就绪。
 
-      再看一次：在事件（`4`）里数数你改之前，从 *Started* 到 *Killing* 隔几秒：探测在第 0、5、10 秒，再加减一点随机的起点。
+      再看一次：在事件（`esc :timeline`）里数数你改之前，从 *Started* 到 *Killing* 隔几秒：探测在第 0、5、10 秒，再加减一点随机的起点。

@@ -48,7 +48,7 @@ spec:
             kubectl set image deployment/shop shop=nginx:1.27
             kubectl rollout status deployment/shop
 
-        Each version has its own ReplicaSet. Watch one take over from the other, here or with `v`:
+        Each version has its own ReplicaSet. Watch one take over from the other, in the picture or with:
 
             kubectl get replicasets
       zh-Hant: |
@@ -57,7 +57,7 @@ spec:
             kubectl set image deployment/shop shop=nginx:1.27
             kubectl rollout status deployment/shop
 
-        過程中看看 ReplicaSet，一個版本一個（按 `v` 看新版怎麼接手）：
+        過程中看看 ReplicaSet，一個版本一個（圖中看得到新版怎麼接手）：
 
             kubectl get replicasets
       zh-Hans: |
@@ -66,7 +66,7 @@ spec:
             kubectl set image deployment/shop shop=nginx:1.27
             kubectl rollout status deployment/shop
 
-        过程中看看 ReplicaSet，一个版本一个（按 `v` 看新版怎么接手）：
+        过程中看看 ReplicaSet，一个版本一个（图中看得到新版怎么接手）：
 
             kubectl get replicasets
     predict:
@@ -89,6 +89,7 @@ spec:
       title: {en: "shop runs nginx 1.27", zh-Hant: "shop 跑的是 nginx 1.27", zh-Hans: "shop 跑的是 nginx 1.27"}
       parts:
       - expr: get('Deployment', 'default', 'shop').spec.template.spec.containers[0].image.contains('nginx:1.27')
+        met: {en: shop asks for 1.27, zh-Hant: shop 要求 1.27, zh-Hans: shop 要求 1.27}
         unmet:
           en: The Deployment `shop` doesn't ask for `nginx:1.27`.
           zh-Hant: Deployment `shop` 要的不是 `nginx:1.27`。
@@ -114,7 +115,7 @@ spec:
 
             kubectl set image deployment/shop shop=nginx:1.72
 
-        Wait a little (`+` speeds up time), then see what happened:
+        Wait a little (`esc +` speeds up time), then see what happened:
 
             kubectl rollout status deployment/shop --timeout=40s
             kubectl get pods
@@ -124,7 +125,7 @@ spec:
 
             kubectl set image deployment/shop shop=nginx:1.72
 
-        等一下（`+` 可以加快時間），然後看看發生了什麼：
+        等一下（`esc +` 可以加快時間），然後看看發生了什麼：
 
             kubectl rollout status deployment/shop --timeout=40s
             kubectl get pods
@@ -134,7 +135,7 @@ spec:
 
             kubectl set image deployment/shop shop=nginx:1.72
 
-        等一下（`+` 可以加快时间），然后看看发生了什么：
+        等一下（`esc +` 可以加快时间），然后看看发生了什么：
 
             kubectl rollout status deployment/shop --timeout=40s
             kubectl get pods
@@ -164,11 +165,13 @@ spec:
         zh-Hans: 1.72 的发布卡住了，商店仍在服务
       parts:
       - expr: get('Deployment', 'default', 'shop').spec.template.spec.containers[0].image.contains('nginx:1.72')
+        met: {en: shop asks for 1.72, zh-Hant: shop 要求 1.72, zh-Hans: shop 要求 1.72}
         unmet:
           en: The Deployment `shop` doesn't ask for `nginx:1.72`.
           zh-Hant: Deployment `shop` 要的不是 `nginx:1.72`。
           zh-Hans: Deployment `shop` 要的不是 `nginx:1.72`。
       - expr: get('Deployment', 'default', 'shop').status.conditions.exists(c, c.type == 'Progressing' && c.status == 'False')
+        met: {en: the deadline has passed, zh-Hant: 期限已過, zh-Hans: 期限已过}
         unmet:
           en: The rollout hasn't missed its deadline of 30 seconds yet.
           zh-Hant: 更版還沒有超過 30 秒的期限。
@@ -180,9 +183,9 @@ spec:
           zh-Hans: 商店最近 20 秒内丢了请求。
     hints:
     - {en: "Break it on purpose: the tag is 1.72.", zh-Hant: "故意弄壞：tag 是 1.72。", zh-Hans: "故意弄坏：tag 是 1.72。"}
-    - en: This Deployment's deadline is 30 s. `+` speeds up time and `-` slows it down.
-      zh-Hant: 這個 Deployment 的期限是 30 秒。`+` 可以加快時間，`-` 慢一點。
-      zh-Hans: 这个 Deployment 的期限是 30 秒。`+` 可以加快时间，`-` 慢一点。
+    - en: This Deployment's deadline is 30 s. `esc +` speeds up time, and then `-` slows it down again.
+      zh-Hant: 這個 Deployment 的期限是 30 秒。`esc +` 可以加快時間，接著按 `-` 就慢一點。
+      zh-Hans: 这个 Deployment 的期限是 30 秒。`esc +` 可以加快时间，接着按 `-` 就慢一点。
     - en: "Type: `kubectl set image deployment/shop shop=nginx:1.72`, and wait."
       zh-Hant: 輸入：`kubectl set image deployment/shop shop=nginx:1.72`，然後等。
       zh-Hans: 输入：`kubectl set image deployment/shop shop=nginx:1.72`，然后等。
@@ -213,6 +216,7 @@ spec:
       parts:
       - expr: >-
           !get('Deployment', 'default', 'shop').spec.template.spec.containers[0].image.contains('nginx:1.72')
+        met: {en: 1.72 is withdrawn, zh-Hant: 不再要求 1.72, zh-Hans: 不再要求 1.72}
         unmet:
           en: The Deployment still asks for `nginx:1.72`.
           zh-Hant: Deployment 要的還是 `nginx:1.72`。
@@ -221,11 +225,13 @@ spec:
           get('Deployment', 'default', 'shop').updatedReplicas >= 3 &&
           pods('default', 'app=shop').size() == get('Deployment', 'default', 'shop').updatedReplicas &&
           pods('default', 'app=shop').all(p, p.ready)
+        met: {en: three Pods are ready, zh-Hant: 三個 Pod 已就緒, zh-Hans: 三个 Pod 已就绪}
         unmet:
           en: The rollout hasn't ended with three ready Pods yet.
           zh-Hant: 更版還沒有以三個就緒的 Pod 結束。
           zh-Hans: 发布还没有以三个就绪的 Pod 结束。
       - expr: load('customers').lostSince(20) == 0
+        met: {en: no recent losses, zh-Hant: 最近沒有請求失敗, zh-Hans: 最近没有请求失败}
         unmet:
           en: Requests were lost in the last 20 seconds.
           zh-Hant: 最近 20 秒內掉了請求。
@@ -300,18 +306,18 @@ spec:
       A bad image costs you one Pod that never starts. For other bugs you need a readiness probe. Without one, a Pod counts as
       ready as soon as it runs, and a broken version replaces the good one.
 
-      Look again: check the **load view** for lost requests. Then rewind to Friday evening and try `strategy: Recreate`.
+      Look again: check **Requests** (`esc tab`) for lost requests. Then rewind to Friday evening and try `strategy: Recreate`.
     zh-Hant: |
       **Deployment 會保留歷史**。每份範本有一個 ReplicaSet；更版就是把 Pod 從一個移到另一個，快慢看 `maxSurge`、`maxUnavailable`，
       也看 Pod 什麼時候 ready。`undo` 把舊範本變成最新的版本。
 
       壞的 image 只損失一個起不來的 Pod。其他的錯誤就要靠 readinessProbe：沒有它，Pod 一開始跑就算 ready，壞版本就會把好的換掉。
 
-      再看一次：在**流量畫面**檢查有沒有掉請求；倒轉到星期五傍晚，試試 `strategy: Recreate`。
+      再看一次：在**請求**畫面（`esc tab`）檢查有沒有掉請求；倒轉到星期五傍晚，試試 `strategy: Recreate`。
     zh-Hans: |
       **Deployment 会保留历史**。每份模板有一个 ReplicaSet；发布就是把 Pod 从一个移到另一个，快慢看 `maxSurge`、`maxUnavailable`，
       也看 Pod 什么时候就绪。`undo` 把旧模板变成最新的版本。
 
       坏的镜像只损失一个起不来的 Pod。其他的错误就要靠 readinessProbe：没有它，Pod 一开始跑就算就绪，坏版本就会把好的换掉。
 
-      再看一次：在**流量画面**检查有没有丢请求；倒回到星期五傍晚，试试 `strategy: Recreate`。
+      再看一次：在**请求**视图（`esc tab`）检查有没有丢请求；倒回到星期五傍晚，试试 `strategy: Recreate`。
