@@ -45,6 +45,7 @@ spec:
             resources: {requests: {cpu: 100m, memory: 64Mi}}
   load:
   - {name: customers, target: "http://shop", rate: 10, timeout: 2s}
+  picture: {show: []}
   steps:
   - say:
       en: |
@@ -136,20 +137,23 @@ spec:
         zh-Hans: 有规则让每个节点各有一个 Pod
       parts:
       - expr: load('customers').lostSince(now() - step_began()) <= 15
+        met: {en: no outage so far, zh-Hant: 至今沒有中斷, zh-Hans: 至今没有中断}
         unmet:
-          en: The shop stopped serving during this step. Rewind (`[`, then `r`) to before that.
-          zh-Hant: 商店在這一步中斷過。請倒轉（先按 `[`，再按 `r`）到那之前。
-          zh-Hans: 商店在这一步中断过。请倒回（先按 `[`，再按 `r`）到那之前。
+          en: The shop stopped serving during this step. Rewind (`esc [`, then `r`) to before that.
+          zh-Hant: 商店在這一步中斷過。請倒轉（先按 `esc [`，再按 `r`）到那之前。
+          zh-Hans: 商店在这一步中断过。请倒回（先按 `esc [`，再按 `r`）到那之前。
       - expr: >-
           [get('Deployment', 'default', 'shop').spec.template.spec].exists(s, (has(s.topologySpreadConstraints) &&
             s.topologySpreadConstraints.exists(c, c.topologyKey == 'kubernetes.io/hostname' && c.maxSkew == 1 &&
             has(c.labelSelector) && (has(c.labelSelector.matchExpressions) || c.labelSelector.matchLabels.app == 'shop'))) ||
             (has(s.affinity) && has(s.affinity.podAntiAffinity)))
+        met: {en: the rule is set, zh-Hant: 規則已設定, zh-Hans: 规则已设置}
         unmet:
           en: The template has no rule that keeps the `app=shop` Pods on different nodes.
           zh-Hant: 範本裡沒有規則讓 `app=shop` 的 Pod 分到不同的節點。
           zh-Hans: 模板里没有规则让 `app=shop` 的 Pod 分到不同的节点。
       - expr: get('Deployment', 'default', 'shop').replicas == 3
+        met: {en: shop wants three, zh-Hant: shop 要求三個, zh-Hans: shop 要求三个}
         unmet:
           en: "`shop` no longer has three replicas."
           zh-Hant: "`shop` 的副本數不再是三個。"
@@ -159,12 +163,14 @@ spec:
           pods('default', 'app=shop').size() == 3 &&
           pods('default', 'app=shop').all(p, has(p.spec.topologySpreadConstraints) || (has(p.spec.affinity) &&
             has(p.spec.affinity.podAntiAffinity)))
+        met: {en: all Pods have it, zh-Hant: 每個 Pod 都有規則, zh-Hans: 每个 Pod 都有规则}
         unmet:
           en: The rollout has not replaced all the old Pods yet.
           zh-Hant: 舊的 Pod 還沒有全部換掉。
           zh-Hans: 旧的 Pod 还没有全部换掉。
       - expr: >-
           ['node-1', 'node-2', 'node-3'].all(n, pods('default', 'app=shop').exists(p, p.ready && p.node == n))
+        met: {en: one on each node, zh-Hant: 每個節點一個, zh-Hans: 每个节点一个}
         unmet:
           en: Not every node has a ready `shop` Pod.
           zh-Hant: 還有節點上沒有就緒的 `shop` Pod。
@@ -186,21 +192,22 @@ spec:
       zh-Hans: 在编辑器里删掉 `affinity:` 那一段，换成 `topologySpreadConstraints:`，保存。或输入：`kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"affinity":null,"topologySpreadConstraints":[{"maxSkew":1,"topologyKey":"kubernetes.io/hostname","whenUnsatisfiable":"DoNotSchedule","labelSelector":{"matchLabels":{"app":"shop"}},"matchLabelKeys":["pod-template-hash"]}]}}}}'`
   - say:
       en: |
-        Now test it. Press `x`, type `node-1`, and choose **power off** for that node. Watch the load (`9`), then check:
+        Now test it. Press `esc x`, type `node-1`, and choose **power off** for that node. Watch the requests of `customers` in
+        the picture, then check:
 
             kubectl get nodes
             kubectl get pods -o wide
 
         **Your task:** see the shop recover. Some requests fail at first. Wait until none has failed for 20 seconds.
       zh-Hant: |
-        現在讓它發生。按 `x`，輸入 `node-1`，選這個節點的**關閉電源**，看著流量畫面（`9`）。然後看看：
+        現在讓它發生。按 `esc x`，輸入 `node-1`，選這個節點的**關閉電源**，看著圖中 `customers` 的請求。然後看看：
 
             kubectl get nodes
             kubectl get pods -o wide
 
         **任務**：撐過去。跟著節點一起死的請求救不回來，但之後要連續 20 秒沒有請求失敗。
       zh-Hans: |
-        现在让它发生。按 `x`，输入 `node-1`，选这个节点的**关闭电源**，看着流量画面（`9`）。然后看看：
+        现在让它发生。按 `esc x`，输入 `node-1`，选这个节点的**关闭电源**，看着图中 `customers` 的请求。然后看看：
 
             kubectl get nodes
             kubectl get pods -o wide
@@ -211,31 +218,34 @@ spec:
       parts:
       - expr: >-
           !get('Node', 'node-1').ready || components('kubelet').exists(c, c.node == 'node-1' && !c.up)
+        met: {en: node-1 is down, zh-Hant: node-1 已停擺, zh-Hans: node-1 已停摆}
         unmet:
           en: node-1 is still running.
           zh-Hant: node-1 還開著。
           zh-Hans: node-1 还开着。
       - expr: >-
           !get('Node', 'node-1').ready
+        met: {en: the cluster has noticed, zh-Hant: 叢集已經發現, zh-Hans: 集群已经发现}
         unmet:
           en: The cluster has not noticed yet that node-1 is down. That takes about 50 seconds.
           zh-Hant: 叢集還沒發現 node-1 停了。這大約要 50 秒。
           zh-Hans: 集群还没发现 node-1 停了。这大约要 50 秒。
       - expr: load('customers').totalSince(20) > 100 && load('customers').lostSince(20) == 0
+        met: {en: no recent losses, zh-Hant: 最近沒有請求失敗, zh-Hans: 最近没有请求失败}
         unmet:
           en: Requests have failed in the last 20 seconds.
           zh-Hant: 最近 20 秒內還有請求失敗。
           zh-Hans: 最近 20 秒内还有请求失败。
       hold: 3s
     hints:
-    - en: "`x` opens the fault menu. Type a few letters to filter it."
-      zh-Hant: "`x` 打開故障選單，打幾個字就能縮小範圍。"
-      zh-Hans: "`x` 打开故障菜单，打几个字就能缩小范围。"
+    - en: "`esc x` opens the fault menu. Type a few letters to filter it."
+      zh-Hant: "`esc x` 打開故障選單，打幾個字就能縮小範圍。"
+      zh-Hans: "`esc x` 打开故障菜单，打几个字就能缩小范围。"
     - en: >-
-        It takes about 50 s to notice a dead node. Until then, the Service still sends it a third of the requests. `+` speeds up
+        It takes about 50 s to notice a dead node. Until then, the Service still sends it a third of the requests. `esc +` speeds up
         time.
-      zh-Hant: 節點死了大約 50 秒才會被發現；在那之前 Service 還是會把三分之一的請求送過去。`+` 可以加快時間。
-      zh-Hans: 节点死了大约 50 秒才会被发现；在那之前 Service 还是会把三分之一的请求送过去。`+` 可以加快时间。
+      zh-Hant: 節點死了大約 50 秒才會被發現；在那之前 Service 還是會把三分之一的請求送過去。`esc +` 可以加快時間。
+      zh-Hans: 节点死了大约 50 秒才会被发现；在那之前 Service 还是会把三分之一的请求送过去。`esc +` 可以加快时间。
     - en: Just wait until the node is NotReady and its endpoint is removed.
       zh-Hant: 不用輸入什麼：等節點變成 NotReady，它的 endpoint 就會被拿掉。
       zh-Hans: 不用输入什么：等节点变成 NotReady，它的 endpoint 就会被拿掉。
@@ -284,9 +294,9 @@ spec:
     because:
       en: >-
         Without Pods, the shop is closed. There is no need for that: a changed template replaces them one at a time. Rewind
-        (`[`, then `r`).
-      zh-Hant: 沒有 Pod，商店就關門了。不必這樣：修改範本，Pod 就會一個一個換掉。請倒轉（先按 `[`，再按 `r`）。
-      zh-Hans: 没有 Pod，商店就关门了。不必这样：修改模板，Pod 就会一个一个换掉。请倒回（先按 `[`，再按 `r`）。
+        (`esc [`, then `r`).
+      zh-Hant: 沒有 Pod，商店就關門了。不必這樣：修改範本，Pod 就會一個一個換掉。請倒轉（先按 `esc [`，再按 `r`）。
+      zh-Hans: 没有 Pod，商店就关门了。不必这样：修改模板，Pod 就会一个一个换掉。请倒回（先按 `esc [`，再按 `r`）。
   debrief:
     en: |
       **Replicas only give you redundancy** in different failure domains: nodes, racks or zones. The scheduler tries to spread
@@ -296,7 +306,7 @@ spec:
       to replace its Pods (`tolerationSeconds` for the taint `node.kubernetes.io/unreachable`). Luckily, its endpoints are removed
       as soon as it is NotReady.
 
-      Look again: rewind to before your fix, power off the node, and compare the two load graphs.
+      Look again: rewind to before your fix, power off the node, and compare the two charts in **Requests** (`esc tab`).
     zh-Hant: |
       **副本不等於備援**，除非它們位於不同的故障區域：節點、機櫃、區域。排程器自己會分散一點，但人寫的規則更強。
 
@@ -304,7 +314,7 @@ spec:
       再過 300 秒上面的 Pod 才會被換掉（taint `node.kubernetes.io/unreachable` 的 `tolerationSeconds`）。這段時間救你的，
       是節點一變 NotReady，endpoint 就被拿掉。
 
-      再看一次：倒轉到修好之前，在那時拔掉插頭，比較兩條負載曲線。
+      再看一次：倒轉到修好之前，在那時拔掉插頭，在**請求**畫面（`esc tab`）比較兩次的圖表。
     zh-Hans: |
       **副本不等于冗余**，除非它们位于不同的故障域：节点、机柜、区域。调度器自己会分散一点，但人写的规则更强。
 
@@ -312,4 +322,4 @@ spec:
       再过 300 秒上面的 Pod 才会被换掉（污点 `node.kubernetes.io/unreachable` 的 `tolerationSeconds`）。这段时间救你的，
       是节点一变 NotReady，endpoint 就被拿掉。
 
-      再看一次：倒回到修好之前，在那时拔掉插头，比较两条负载曲线。
+      再看一次：倒回到修好之前，在那时拔掉插头，在**请求**视图（`esc tab`）比较两次的图表。

@@ -122,6 +122,7 @@ spec:
               - {name: TO, value: 600Mi}
               - {name: OVER, value: 40s}
               resources: {requests: {memory: 64Mi}}
+  picture: {subject: [deployment/reports, deployment/thumbs], show: []}
   steps:
   - say:
       en: |
@@ -179,7 +180,7 @@ spec:
       title: {en: "a Pod has been evicted", zh-Hant: "有 Pod 被驅逐了", zh-Hans: "有 Pod 被驱逐了"}
       expr: events('default', 'Evicted').size() > 0
     hints:
-    - {en: "Just wait. `+` speeds up time.", zh-Hant: "等就好；按 `+` 可以加快時間。", zh-Hans: "等就好；按 `+` 可以加快时间。"}
+    - {en: "Just wait. `esc +` speeds up time.", zh-Hant: "等就好；按 `esc +` 可以加快時間。", zh-Hans: "等就好；按 `esc +` 可以加快时间。"}
     - en: Look for an event with the reason *Evicted*.
       zh-Hant: 在 Pod 的事件裡看得到，原因寫著 *Evicted*。
       zh-Hans: 在 Pod 的事件里看得到，原因写着 *Evicted*。
@@ -195,7 +196,7 @@ spec:
         the Pod *Failed*, and why. Its Deployment creates a new one, and the cycle repeats.
 
         **Your task:** keep every Pod ready for two minutes, with no evictions or OOM kills. `reports` must request its 600 MiB.
-        Everything fits if the Pods request what they use. (After memory pressure, a node turns new Pods away for a minute. `+`
+        Everything fits if the Pods request what they use. (After memory pressure, a node turns new Pods away for a minute. `esc +`
         speeds up time.)
       zh-Hant: |
         看看 kubelet 怎麼說那個被驅逐的 Pod：缺什麼、數字多少、為什麼是它：
@@ -208,7 +209,7 @@ spec:
 
         **任務**：連續兩分鐘大家都 ready，沒有 Pod 被驅逐、沒有 Pod 被殺掉，而且 `reports` 的 request 要有它使用的 600 MiB。
         只要每個 Pod 的 request 都符合用量，這個叢集放得下全部。（記憶體不夠過的節點，要再等一分鐘才收新的 Pod；
-        按 `+` 可以加快時間。）
+        按 `esc +` 可以加快時間。）
       zh-Hans: |
         看看 kubelet 怎么说那个被驱逐的 Pod：缺什么、数字多少、为什么是它：
 
@@ -220,7 +221,7 @@ spec:
 
         **任务**：连续两分钟大家都就绪，没有 Pod 被驱逐、没有 Pod 被杀掉，而且 `reports` 的 request 要有它使用的 600 MiB。
         只要每个 Pod 的 request 都符合用量，这个集群放得下全部。（内存不够过的节点，要再等一分钟才收新的 Pod；
-        按 `+` 可以加快时间。）
+        按 `esc +` 可以加快时间。）
     goal:
       title:
         en: reports requests enough; two minutes without evictions
@@ -230,16 +231,19 @@ spec:
       - expr: >-
           get('Deployment', 'default', 'reports').spec.template.spec.containers.exists(c, c.image == 'podlab/memory-hog:1' &&
             c.env.exists(e, e.name == 'TO' && e.value == '600Mi'))
+        met: {en: reports needs 600 MiB, zh-Hant: reports 仍需要 600 MiB, zh-Hans: reports 仍需要 600 MiB}
         unmet:
           en: "`reports` was changed, so that it no longer uses its 600 MiB."
           zh-Hant: "`reports` 被改過，不再使用它的 600 MiB。"
           zh-Hans: "`reports` 被改过，不再使用它的 600 MiB。"
       - expr: pods('default', 'app=reports').exists(p, p.phase != 'Failed' && p.requests.memory >= milli('600Mi'))
+        met: {en: it requests that, zh-Hant: 它的 request 夠了, zh-Hans: 它的 request 够了}
         unmet:
           en: No Pod of `reports` requests the 600 MiB that it uses.
           zh-Hant: "`reports` 沒有 Pod 的 request 達到它使用的 600 MiB。"
           zh-Hans: "`reports` 没有 Pod 的 request 达到它使用的 600 MiB。"
       - expr: pods('default', 'app=reports').exists(p, p.ready && p.restarts == 0 && p.requests.memory >= milli('600Mi'))
+        met: {en: it is ready, zh-Hant: 它已就緒, zh-Hans: 它已就绪}
         unmet:
           en: The new Pod of `reports` is not ready, or has been killed before.
           zh-Hant: "`reports` 的新 Pod 還沒就緒，或是被殺掉過。"
@@ -248,11 +252,13 @@ spec:
           pods('default', 'app=db').exists(p, p.ready) &&
           pods('default', 'app=shop').filter(p, p.ready).size() >= 2 &&
           pods('default', 'app=thumbs').filter(p, p.ready).size() >= 2
+        met: {en: the others are ready, zh-Hant: 其他的已就緒, zh-Hans: 其他的已就绪}
         unmet:
           en: "`db` needs one ready Pod, and `shop` and `thumbs` need two each."
           zh-Hant: "`db` 要有一個就緒的 Pod，`shop` 和 `thumbs` 各要兩個。"
           zh-Hans: "`db` 要有一个就绪的 Pod，`shop` 和 `thumbs` 各要两个。"
       - expr: pods('default').filter(p, p.phase != 'Failed').all(p, p.ready)
+        met: {en: no Pod waits, zh-Hant: 沒有 Pod 在等待, zh-Hans: 没有 Pod 在等待}
         unmet:
           en: A Pod in the namespace `default` is not ready.
           zh-Hant: namespace `default` 裡有 Pod 還沒就緒。
@@ -299,6 +305,7 @@ spec:
             kubectl logs -n media deploy/uploads
 
         **任务**：让 `uploads` 活过第二十份，而且不超过给它的 50Mi。它的程序会自己清理：变量 `KEEP` 说要留几份。
+    picture: {subject: [deployment/uploads -n media]}
     predict:
       ask:
         en: An emptyDir exceeds its `sizeLimit`, but the node has plenty of disk. What is evicted?
@@ -324,6 +331,7 @@ spec:
         zh-Hans: uploads 存到第二十份，没超过 50Mi
       parts:
       - expr: pods('media', 'app=uploads').exists(p, p.ready && !p.deleting)
+        met: {en: uploads is ready, zh-Hant: uploads 已就緒, zh-Hans: uploads 已就绪}
         unmet:
           en: "`uploads` has no ready Pod."
           zh-Hant: "`uploads` 沒有就緒的 Pod。"
@@ -332,6 +340,7 @@ spec:
           pods('media', 'app=uploads').filter(p, p.ready && !p.deleting).all(p, p.spec.volumes.exists(v,
             v.name == 'scratch' && has(v.emptyDir) && has(v.emptyDir.sizeLimit) &&
             amount(v.emptyDir.sizeLimit) <= amount('50Mi')))
+        met: {en: at most 50Mi, zh-Hant: 上限不超過 50Mi, zh-Hans: 上限不超过 50Mi}
         unmet:
           en: The volume `scratch` is no longer an emptyDir of at most 50Mi.
           zh-Hant: "`scratch` 不再是上限 50Mi 以內的 emptyDir。"
@@ -339,6 +348,7 @@ spec:
       - expr: >-
           pods('media', 'app=uploads').filter(p, p.ready && !p.deleting).all(p,
             p.spec.containers[0].command.exists(word, word.contains('of=/scratch/')))
+        met: {en: it writes to /scratch, zh-Hant: 它寫入 /scratch, zh-Hans: 它写入 /scratch}
         unmet:
           en: The program no longer stores its parts in `/scratch`.
           zh-Hant: 程式不再把資料存進 `/scratch`。
@@ -429,8 +439,8 @@ spec:
       In practice: set requests close to real usage (a VerticalPodAutoscaler can suggest them), set memory limits equal to
       requests, leave room for the node with `--system-reserved`, and alert on `kube_pod_status_reason{reason="Evicted"}`.
 
-      Look again: rewind to the first eviction and ask **why** (`w`) on the evicted Pod. Then fill a disk (`x`) and check the
-      node's conditions (`d` on the node).
+      Look again: rewind to the first eviction and ask **why** (`esc w`) on the evicted Pod. Then fill a disk (`esc x`) and check the
+      node's conditions (select the node with `esc` and the arrow keys, then press `d`).
     zh-Hant: |
       **request 會保護 Pod**。*節點壓力*之下，kubelet 依序問：誰用得比要求的多？其中誰的優先權低？再來，誰超過最多？
       用 QoS 等級來說：*BestEffort* 最先，
@@ -448,8 +458,8 @@ spec:
       實務上：request 要接近實際用量（VerticalPodAutoscaler 可以告訴你），記憶體的 limit = request，
       用 `--system-reserved` 留一點給節點自己，並且對 `kube_pod_status_reason{reason="Evicted"}` 設告警。
 
-      再看一次：倒轉到第一次驅逐之前，在被驅逐的 Pod 上問**為什麼**（`w`）。再把一個磁碟塞滿（`x`），
-      看看節點的 conditions（在節點上按 `d`）。
+      再看一次：倒轉到第一次驅逐之前，在被驅逐的 Pod 上問**為什麼**（`esc w`）。再把一個磁碟塞滿（`esc x`），
+      看看節點的 conditions（按 `esc` 後用方向鍵選取節點，再按 `d`）。
     zh-Hans: |
       **request 会保护 Pod**。*节点压力*之下，kubelet 依次问：谁用得比要求的多？其中谁的优先级低？其次，谁超过最多？
       用 QoS 等级来说：*BestEffort* 最先，
@@ -467,5 +477,5 @@ spec:
       实践中：request 要接近实际用量（VerticalPodAutoscaler 可以告诉你），内存的 limit = request，
       用 `--system-reserved` 留一点给节点自己，并且对 `kube_pod_status_reason{reason="Evicted"}` 设告警。
 
-      再看一次：倒回到第一次驱逐之前，在被驱逐的 Pod 上问**为什么**（`w`）。再把一个磁盘塞满（`x`），
-      看看节点的 conditions（在节点上按 `d`）。
+      再看一次：倒回到第一次驱逐之前，在被驱逐的 Pod 上问**为什么**（`esc w`）。再把一个磁盘塞满（`esc x`），
+      看看节点的 conditions（按 `esc` 后用方向键选中节点，再按 `d`）。

@@ -105,6 +105,7 @@ spec:
         zh-Hans: worker 跑满 45 秒，有 request 也有 limit
       parts:
       - expr: pods('default', 'app=worker').size() > 0
+        met: {en: worker has a Pod, zh-Hant: worker 有 Pod, zh-Hans: worker 有 Pod}
         unmet:
           en: "`worker` has no Pod."
           zh-Hant: "`worker` 沒有 Pod。"
@@ -112,6 +113,7 @@ spec:
       - expr: >-
           pods('default', 'app=worker').exists(p, !p.deleting &&
           amount(p.spec.containers[0].resources.limits.memory) <= amount('512Mi'))
+        met: {en: limit at most 512Mi, zh-Hant: limit 不超過 512Mi, zh-Hans: limit 不超过 512Mi}
         unmet:
           en: "`worker` needs a memory limit of at most 512Mi."
           zh-Hant: "`worker` 需要一個最多 512Mi 的記憶體 limit。"
@@ -120,6 +122,7 @@ spec:
           pods('default', 'app=worker').exists(p, !p.deleting &&
           amount(p.spec.containers[0].resources.limits.memory) <= amount('512Mi') &&
           amount(p.spec.containers[0].resources.requests.memory) >= amount('200Mi'))
+        met: {en: it requests its peak, zh-Hant: request 足夠高峰使用, zh-Hans: request 足够峰值使用}
         unmet:
           en: "`worker` requests less memory than the 200Mi it needs at its peak."
           zh-Hant: "`worker` 的記憶體 request 少於尖峰要用的 200Mi。"
@@ -139,9 +142,9 @@ spec:
     - en: "`kubectl set resources` sets limits and requests. A limit a little above the peak leaves room for the unexpected."
       zh-Hant: "`kubectl set resources` 可以設 limit 和 request。limit 比尖峰高一點，替意外留點空間。"
       zh-Hans: "`kubectl set resources` 可以设 limit 和 request。limit 比峰值高一点，替意外留点空间。"
-    - en: "Type: `kubectl set resources deployment worker --limits=memory=256Mi --requests=memory=200Mi`, then `+` to speed up time."
-      zh-Hant: 輸入：`kubectl set resources deployment worker --limits=memory=256Mi --requests=memory=200Mi`，再按 `+` 可以加快時間。
-      zh-Hans: 输入：`kubectl set resources deployment worker --limits=memory=256Mi --requests=memory=200Mi`，再按 `+` 可以加快时间。
+    - en: "Type: `kubectl set resources deployment worker --limits=memory=256Mi --requests=memory=200Mi`, then `esc +` to speed up time."
+      zh-Hant: 輸入：`kubectl set resources deployment worker --limits=memory=256Mi --requests=memory=200Mi`，再按 `esc +` 可以加快時間。
+      zh-Hans: 输入：`kubectl set resources deployment worker --limits=memory=256Mi --requests=memory=200Mi`，再按 `esc +` 可以加快时间。
   solutions:
   - name: raise-both
     run:
@@ -185,7 +188,7 @@ spec:
       Together they set the QoS class. CPU and memory requests equal to limits give *Guaranteed*, anything less gives *Burstable*,
       and none at all gives *BestEffort*. When a node runs out of memory, Pods are killed in reverse order.
 
-      Look again: on the Pod, `d` shows *Last State*, and **why** (`w`) traces the restart to the kill. Rewind and try a limit of
+      Look again: on the Pod, `esc d` shows *Last State*, and **why** (`esc w`) traces the restart to the kill. Rewind and try a limit of
       199Mi. How long does it last?
     zh-Hant: |
       **request 是預留，limit 是上限**。排程器只看 request，kernel 執行 limit：CPU 超過 limit 會變慢，記憶體超過 limit 會被殺。
@@ -193,7 +196,7 @@ spec:
       兩者合起來決定 QoS：CPU 和記憶體的 request 都等於 limit 是 *Guaranteed*，少一點就是 *Burstable*，什麼都沒寫是 *BestEffort*。
       節點缺記憶體時，死的順序正好相反。
 
-      再看一次：在 Pod 上按 `d` 看 *Last State*，問**為什麼**（`w`）會從重啟一路追到行程被殺掉。倒轉，把 limit 設成 199Mi：
+      再看一次：在 Pod 上按 `esc d` 看 *Last State*，問**為什麼**（`esc w`）會從重啟一路追到行程被殺掉。倒轉，把 limit 設成 199Mi：
       它能活多久？
     zh-Hans: |
       **request 是预留，limit 是上限**。调度器只看 request，内核执行 limit：CPU 超过 limit 会变慢，内存超过 limit 会被杀。
@@ -201,5 +204,5 @@ spec:
       两者合起来决定 QoS：CPU 和内存的 request 都等于 limit 是 *Guaranteed*，少一点就是 *Burstable*，什么都没写是 *BestEffort*。
       节点缺内存时，死的顺序正好相反。
 
-      再看一次：在 Pod 上按 `d` 看 *Last State*，问**为什么**（`w`）会从重启一路追到进程被杀掉。倒回，把 limit 设成 199Mi：
+      再看一次：在 Pod 上按 `esc d` 看 *Last State*，问**为什么**（`esc w`）会从重启一路追到进程被杀掉。倒回，把 limit 设成 199Mi：
       它能活多久？

@@ -47,7 +47,7 @@ spec:
       en: |
         Here are three nodes with 2 CPUs each, all nearly idle. Yet one Pod doesn't fit.
 
-        Take a look from the prompt:
+        Take a look in the shell:
 
             kubectl get pods -o wide
 
@@ -55,7 +55,7 @@ spec:
       zh-Hant: |
         這裡有三個節點，每個 2 顆 CPU，幾乎沒有人在用。但有一個 Pod 就是進不去。
 
-        在命令列看看：
+        在 shell 裡看看：
 
             kubectl get pods -o wide
 
@@ -63,11 +63,12 @@ spec:
       zh-Hans: |
         这里有三个节点，每个 2 个 CPU，几乎没有人在用。但有一个 Pod 就是进不去。
 
-        在命令行看看：
+        在 shell 里看看：
 
             kubectl get pods -o wide
 
         `web` 是 **Pending**，也没有节点。先猜猜原因，再去找。
+    picture: {show: []}
     predict:
       ask:
         en: How does the scheduler decide whether a node has room?
@@ -86,6 +87,8 @@ spec:
         zh-Hans: 它把节点上各个 Pod 的 request 加起来。实际用了多少并不算数，所以节点可以又满又闲。
   - say:
       en: |
+        Each node in the picture now has two bars. *cpu requested* is what its Pods have reserved. *really used* is nearly empty.
+
         The scheduler gives its reason in one of the Pod's events:
 
             kubectl describe pod -l app=web
@@ -97,6 +100,8 @@ spec:
 
         **Your task:** get `web` running, and keep all three `reports` Pods.
       zh-Hant: |
+        圖中每個節點現在有兩條量表：*已請求 CPU* 是它的 Pod 預留的量，*實際用量*則幾乎是空的。
+
         現在直接問排程器。它會把原因寫成 Pod 的事件：
 
             kubectl describe pod -l app=web
@@ -108,6 +113,8 @@ spec:
 
         **任務**：讓 `web` 跑起來，而 `reports` 仍然有三個在跑。
       zh-Hans: |
+        图中每个节点现在有两个用量条：*已请求 CPU* 是它的 Pod 预留的量，*实际用量*则几乎是空的。
+
         现在直接问调度器。它会把原因写成 Pod 的事件：
 
             kubectl describe pod -l app=web
@@ -125,16 +132,19 @@ spec:
         zh-Hans: web 在跑，reports 的三个 Pod 也在跑
       parts:
       - expr: get('Deployment', 'default', 'reports').replicas >= 3
+        met: {en: reports is kept, zh-Hant: reports 沒有縮減, zh-Hans: reports 没有缩减}
         unmet:
           en: "`reports` has to keep its three Pods."
           zh-Hant: "`reports` 必須保留三個 Pod。"
           zh-Hans: "`reports` 必须保留三个 Pod。"
       - expr: pods('default', 'app=web').exists(p, p.node != '' && has(p.metadata.ownerReferences))
+        met: {en: web has a node, zh-Hant: web 有節點了, zh-Hans: web 有节点了}
         unmet:
           en: No Pod of the Deployment `web` has a node yet.
           zh-Hant: Deployment `web` 還沒有 Pod 分到節點。
           zh-Hans: Deployment `web` 还没有 Pod 分到节点。
       - expr: pods('default', 'app=web').exists(p, p.ready && has(p.metadata.ownerReferences))
+        met: {en: web is running, zh-Hant: web 正在運行, zh-Hans: web 正在运行}
         unmet:
           en: "`web` has a node, but isn't running yet."
           zh-Hant: "`web` 有節點了，但還沒跑起來。"
@@ -142,6 +152,7 @@ spec:
       - expr: >-
           get('Deployment', 'default', 'reports').availableReplicas >= 3 &&
           get('Deployment', 'default', 'reports').updatedReplicas >= 3
+        met: {en: reports is running, zh-Hant: reports 正在運行, zh-Hans: reports 正在运行}
         unmet:
           en: "`reports` doesn't have three running, up-to-date Pods."
           zh-Hant: "`reports` 沒有三個執行中而且是最新版的 Pod。"
@@ -194,8 +205,8 @@ spec:
       doesn't tolerate. Preemption couldn't help: no Pod has a lower priority. Removing the taint makes room too, but then any
       Pod can crowd out the control plane.
 
-      Look again: the **scheduler view** shows the result for each node, and **why** on the Pod shows what request would have fit.
-      Rewind and try the other fix: lower the request of `reports`.
+      Look again: look back with `esc [` to when `web` was Pending. The picture shows why each worker node said no, and
+      **why** (then press `w`) shows what request would have fit. Rewind and try the other fix: lower the request of `reports`.
     zh-Hant: |
       **request 就是預留**。排程器只算 request，不看用量；一個節點上所有 request 的總和不會超過它的 *allocatable*。
 
@@ -203,7 +214,7 @@ spec:
       它有 `web` 不容忍的 taint。搶占也沒有用：沒有 Pod 的優先權比 `web` 低。
       拿掉那個 taint 也能騰出位子，但這樣任何 Pod 都能跟控制平面搶資源。
 
-      再看一次：**排程器畫面**列出每個節點的結果；在 Pod 上問**為什麼**，會說它要小到多少才放得下。倒轉時間，試試另一條路：
+      再看一次：按 `esc [` 往回看 `web` 還是 Pending 的時候。圖中寫著每個工作節點拒絕的原因；再按 `w` 問**為什麼**，會說它要小到多少才放得下。倒轉時間，試試另一條路：
       讓 `reports` 只要它需要的量。
     zh-Hans: |
       **request 就是预留**。调度器只算 request，不看用量；一个节点上所有 request 的总和不会超过它的 *allocatable*。
@@ -212,5 +223,5 @@ spec:
       它有 `web` 不容忍的污点。抢占也没有用：没有 Pod 的优先级比 `web` 低。
       去掉那个污点也能腾出位置，但这样任何 Pod 都能跟控制平面抢资源。
 
-      再看一次：**调度器画面**列出每个节点的结果；在 Pod 上问**为什么**，会说它要小到多少才放得下。倒回时间，试试另一条路：
+      再看一次：按 `esc [` 往回看 `web` 还是 Pending 的时候。图中写着每个工作节点拒绝的原因；再按 `w` 问**为什么**，会说它要小到多少才放得下。倒回时间，试试另一条路：
       让 `reports` 只要它需要的量。

@@ -53,6 +53,7 @@ spec:
             - name: web
               image: podlab/web:1
               resources: {requests: {cpu: 400m, memory: 64Mi}}
+  picture: {subject: [deployment/web -n team], show: []}
   steps:
   - say:
       en: |
@@ -130,21 +131,25 @@ spec:
         zh-Hans: web 两个、batch 两个，配额还在
       parts:
       - expr: resourcequotas('team').exists(q, 'requests.cpu' in q.hard && q.used['requests.cpu'] > 0)
+        met: {en: a quota limits CPU, zh-Hant: 有配額限制 CPU, zh-Hans: 有配额限制 CPU}
         unmet:
           en: No quota limits the `requests.cpu` of the team's Pods.
           zh-Hant: 沒有配額在限制團隊 Pod 的 `requests.cpu`。
           zh-Hans: 没有配额在限制团队 Pod 的 `requests.cpu`。
       - expr: get('Deployment', 'team', 'web').replicas == 2 && get('Deployment', 'team', 'batch').replicas == 2
+        met: {en: each wants two, zh-Hant: 各要求兩個, zh-Hans: 各要求两个}
         unmet:
           en: "`web` and `batch` must each have two replicas."
           zh-Hant: "`web` 和 `batch` 都必須是兩個副本。"
           zh-Hans: "`web` 和 `batch` 都必须是两个副本。"
       - expr: get('Deployment', 'team', 'web').readyReplicas == 2
+        met: {en: web is ready, zh-Hant: web 已就緒, zh-Hans: web 已就绪}
         unmet:
           en: "`web` does not have two ready Pods."
           zh-Hant: "`web` 還沒有兩個就緒的 Pod。"
           zh-Hans: "`web` 还没有两个就绪的 Pod。"
       - expr: get('Deployment', 'team', 'batch').readyReplicas == 2
+        met: {en: batch is ready, zh-Hant: batch 已就緒, zh-Hans: batch 已就绪}
         unmet:
           en: "`batch` does not have two ready Pods."
           zh-Hant: "`batch` 還沒有兩個就緒的 Pod。"
@@ -168,10 +173,10 @@ spec:
     - when: quota('team', 'team-quota').hard['requests.cpu'] >= 1600
       say:
         en: >-
-          The quota is high enough now. The ReplicaSet will retry, but its delay keeps growing. Speed up time with `+`, or run
+          The quota is high enough now. The ReplicaSet will retry, but its delay keeps growing. Speed up time with `esc +`, or run
           `kubectl rollout restart deployment web -n team`.
-        zh-Hant: 配額已經夠了。ReplicaSet 會自己再試，只是間隔越來越長；按 `+` 可以加快時間，或是 `kubectl rollout restart deployment web -n team`。
-        zh-Hans: 配额已经够了。ReplicaSet 会自己再试，只是间隔越来越长；按 `+` 可以加快时间，或是 `kubectl rollout restart deployment web -n team`。
+        zh-Hant: 配額已經夠了。ReplicaSet 會自己再試，只是間隔越來越長；按 `esc +` 可以加快時間，或是 `kubectl rollout restart deployment web -n team`。
+        zh-Hans: 配额已经够了。ReplicaSet 会自己再试，只是间隔越来越长；按 `esc +` 可以加快时间，或是 `kubectl rollout restart deployment web -n team`。
       otherwise:
         en: "Type: `kubectl set resources deployment web -n team --requests=cpu=100m`"
         zh-Hant: 輸入：`kubectl set resources deployment web -n team --requests=cpu=100m`
@@ -211,19 +216,19 @@ spec:
 
       A ReplicaSet retries with growing delays, so a raised quota may take a while to have an effect.
 
-      Look again: the **quota view** shows used and hard side by side, and the **trace** shows the 403 sent to the controller.
-      Rewind to the start and try the other solution.
+      Look again: the picture shows how much of the quota is used. In **Messages** (`esc tab`), go back with the left arrow to
+      the creation of `web`, and find the 403 sent to the controller. Rewind to the start and try the other solution.
     zh-Hant: |
       **去問失敗的那個控制器**。Deployment → ReplicaSet → Pod：原因就在最後一個存在的環節上。
       配額是在物件*建立*時由 API server 檢查的，那時排程器還沒看到它。
 
       被拒絕的 ReplicaSet 會自己再試，間隔越來越長。所以提高配額之後，可能要等一下才看得到效果。
 
-      再看一次：**配額畫面**把 used 和 hard 並排；在**訊息畫面**裡可以看到 403 回到控制器。倒轉到開頭，試試另一個解法。
+      再看一次：圖中看得到配額用了多少；在**訊息**畫面（`esc tab`）用左方向鍵回到建立 `web` 的時候，可以看到 403 回到控制器。倒轉到開頭，試試另一個解法。
     zh-Hans: |
       **去问失败的那个控制器**。Deployment → ReplicaSet → Pod：原因就在最后一个存在的环节上。
       配额是在对象*创建*时由 API server 检查的，那时调度器还没看到它。
 
       被拒绝的 ReplicaSet 会自己再试，间隔越来越长。所以提高配额之后，可能要等一下才看得到效果。
 
-      再看一次：**配额画面**把 used 和 hard 并排；在**消息画面**里可以看到 403 回到控制器。倒回到开头，试试另一个解法。
+      再看一次：图中看得到配额用了多少；在**消息**视图（`esc tab`）用左方向键回到创建 `web` 的时候，可以看到 403 回到控制器。倒回到开头，试试另一个解法。

@@ -34,6 +34,7 @@ spec:
             nodeSelector: {disk: ssd}
             containers:
             - {name: db, image: "podlab/idle:1", resources: {requests: {cpu: 500m, memory: 256Mi}}}
+  picture: {show: [taints]}
   steps:
   - say:
       en: |
@@ -104,6 +105,7 @@ spec:
         zh-Hans: db 跑在 SSD 上，ssd-1 的污点还在
       parts:
       - expr: get('Node', 'ssd-1').spec.taints.exists(t, t.key == 'team' && t.effect == 'NoSchedule')
+        met: {en: ssd-1 keeps its taint, zh-Hant: ssd-1 的 taint 還在, zh-Hans: ssd-1 的污点还在}
         unmet:
           en: "`ssd-1` has lost its taint `team=db:NoSchedule`."
           zh-Hant: "`ssd-1` 的 taint `team=db:NoSchedule` 不見了。"
@@ -112,11 +114,13 @@ spec:
           has(get('Deployment', 'default', 'db').spec.template.spec.nodeSelector) ||
           has(get('Deployment', 'default', 'db').spec.template.spec.affinity) ||
           has(get('Deployment', 'default', 'db').spec.template.spec.nodeName)
+        met: {en: db restricts its nodes, zh-Hant: db 限定了節點, zh-Hans: db 限定了节点}
         unmet:
           en: Nothing keeps `db` off a node without an SSD.
           zh-Hant: 沒有東西阻止 `db` 落到沒有 SSD 的節點。
           zh-Hans: 没有东西阻止 `db` 落到没有 SSD 的节点。
       - expr: pods('default', 'app=db').exists(p, p.node == 'ssd-1' || p.node == 'spare-1')
+        met: {en: it has an SSD, zh-Hant: 它在有 SSD 的節點上, zh-Hans: 它在有 SSD 的节点上}
         unmet:
           en: "`db` isn't on `ssd-1` or `spare-1`, the nodes with an SSD."
           zh-Hant: "`db` 不在有 SSD 的 `ssd-1` 或 `spare-1` 上。"
@@ -124,6 +128,7 @@ spec:
       - expr: >-
           get('Deployment', 'default', 'db').updatedReplicas >= 1 && pods('default', 'app=db').all(p, p.deleting ||
           p.ready && (p.node == 'ssd-1' || p.node == 'spare-1'))
+        met: {en: it is running, zh-Hant: 它正在運行, zh-Hans: 它正在运行}
         unmet:
           en: Not every Pod of `db` is running there yet.
           zh-Hant: "`db` 還有 Pod 沒有在那裡跑起來。"
@@ -191,8 +196,8 @@ spec:
       The event counted them for you: `1 node(s) had untolerated taint(s)`, `1 node(s) were unschedulable`, and the rest
       `didn't match Pod's node affinity/selector`. Each node counts under the first check it fails.
 
-      Look again: the **scheduler view** (`6`) shows the result for each node, and **why** on the Pod shows what would have to
-      change.
+      Look again: look back with `esc [` to when `db` was Pending. The picture shows why each node said no, and **why** (then
+      press `w`) shows what would have to change.
     zh-Hant: |
       **排除節點的三種方式**。`nodeSelector`（或 node affinity）是 Pod 對標籤的要求。taint 是節點對 Pod 的要求：toleration 只是允許，
       並不吸引，只有 toleration 的資料庫還是可能跑到別處。`cordon` 把節點關起來不收新的 Pod，直到有人 `uncordon`，而大家常常忘記。
@@ -200,7 +205,7 @@ spec:
       事件已經幫你數好了：`1 node(s) had untolerated taint(s)`、`1 node(s) were unschedulable`，
       其餘的 `didn't match Pod's node affinity/selector`。一個節點只算在第一個反對它的原因下。
 
-      再看一次：**排程器畫面**（`6`）列出每個節點的結果；在 Pod 上問**為什麼**，會說要改什麼才行。
+      再看一次：按 `esc [` 往回看 `db` 還是 Pending 的時候。圖中寫著每個節點拒絕的原因；再按 `w` 問**為什麼**，會說要改什麼才行。
     zh-Hans: |
       **排除节点的三种方式**。`nodeSelector`（或 node affinity）是 Pod 对标签的要求。污点是节点对 Pod 的要求：容忍度只是允许，
       并不吸引，只有容忍度的数据库还是可能跑到别处。`cordon` 把节点关起来不收新的 Pod，直到有人 `uncordon`，而大家常常忘记。
@@ -208,4 +213,4 @@ spec:
       事件已经帮你数好了：`1 node(s) had untolerated taint(s)`、`1 node(s) were unschedulable`，
       其余的 `didn't match Pod's node affinity/selector`。一个节点只算在第一个反对它的原因下。
 
-      再看一次：**调度器画面**（`6`）列出每个节点的结果；在 Pod 上问**为什么**，会说要改什么才行。
+      再看一次：按 `esc [` 往回看 `db` 还是 Pending 的时候。图中写着每个节点拒绝的原因；再按 `w` 问**为什么**，会说要改什么才行。

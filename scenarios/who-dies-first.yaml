@@ -114,6 +114,7 @@ spec:
         zh-Hans: 有 PriorityClass metrics，值是 1000
       parts:
       - expr: exists('PriorityClass', 'metrics')
+        met: {en: the class metrics exists, zh-Hant: metrics 這個 class 已存在, zh-Hans: metrics 这个 class 已存在}
         unmet:
           en: There is no priority class `metrics`.
           zh-Hant: 還沒有 PriorityClass `metrics`。
@@ -171,26 +172,31 @@ spec:
         zh-Hans: metrics 和 shop 在跑，thumbnails 在等
       parts:
       - expr: load('customers').lostSince(now() - step_began()) <= 15
+        met: {en: no outage so far, zh-Hant: 至今沒有中斷, zh-Hans: 至今没有中断}
         unmet:
-          en: The shop stopped serving during this step. Rewind (`[`, then `r`) to before that.
-          zh-Hant: 商店在這一步中斷過。請倒轉（先按 `[`，再按 `r`）到那之前。
-          zh-Hans: 商店在这一步中断过。请倒回（先按 `[`，再按 `r`）到那之前。
+          en: The shop stopped serving during this step. Rewind (`esc [`, then `r`) to before that.
+          zh-Hant: 商店在這一步中斷過。請倒轉（先按 `esc [`，再按 `r`）到那之前。
+          zh-Hans: 商店在这一步中断过。请倒回（先按 `esc [`，再按 `r`）到那之前。
       - expr: pods('default', 'app=shop').filter(p, p.ready && p.spec.priority > 1000).size() >= 2
+        met: {en: shop ranks higher, zh-Hant: shop 優先權較高, zh-Hans: shop 优先级较高}
         unmet:
           en: "`shop` does not have two ready Pods with a priority above 1000."
           zh-Hant: "`shop` 還沒有兩個 priority 高於 1000 的就緒 Pod。"
           zh-Hans: "`shop` 还没有两个优先级高于 1000 的就绪 Pod。"
       - expr: pods('default', 'app=metrics').exists(p, p.spec.priority == 1000 && p.requests.cpu >= 900)
+        met: {en: metrics is set up, zh-Hant: metrics 已設定, zh-Hans: metrics 已设置}
         unmet:
           en: No Pod labelled `app=metrics` has the class `metrics` and requests 900m.
           zh-Hant: 沒有標籤為 `app=metrics` 的 Pod 同時使用 class `metrics` 並要求 900m。
           zh-Hans: 没有标签为 `app=metrics` 的 Pod 同时使用 class `metrics` 并要求 900m。
       - expr: pods('default', 'app=metrics').filter(p, p.ready && p.spec.priority == 1000 && p.requests.cpu >= 900).size() == 2
+        met: {en: two are ready, zh-Hant: 兩個已就緒, zh-Hans: 两个已就绪}
         unmet:
           en: "`metrics` does not have exactly two such Pods ready."
           zh-Hant: "`metrics` 這樣的就緒 Pod 還不是正好兩個。"
           zh-Hans: "`metrics` 这样的就绪 Pod 还不是正好两个。"
       - expr: get('Deployment', 'default', 'thumbnails').replicas >= 2
+        met: {en: thumbnails is kept, zh-Hant: thumbnails 沒有縮減, zh-Hans: thumbnails 没有缩减}
         unmet:
           en: "`thumbnails` must keep its two replicas, even if they have to wait."
           zh-Hant: "`thumbnails` 必須保留兩個副本，就算它們得等。"
@@ -268,7 +274,8 @@ spec:
       to existing workloads first. `preemptionPolicy: Never` moves a Pod up the queue without preempting anything. A few
       placeholder Pods with negative priority are cheap headroom.
 
-      Look again: the `Preempted` **events** show which Pod displaced which. Ask **why** (`w`) on a `thumbnails` Pod.
+      Look again: the `Preempted` **events** (`esc :timeline`) show which Pod displaced which. Ask **why** (`esc w`) on a
+      `thumbnails` Pod.
     zh-Hant: |
       **優先權決定誰會被搶占**。一個 Pod 放不下時，排程器會找一個「移走優先權*較低*的 Pod 就有位子」的節點，挑代價最小的。
       被選上的會得到寬限期，之後新來的才進去。
@@ -276,7 +283,7 @@ spec:
       2019 年有個團隊在一個滿的叢集加了一個高優先權，其他人都沒有，結果服務一個接一個倒下。正確的順序：先幫現有的都分好級，
       最高的最後才加。`preemptionPolicy: Never` 讓 Pod 排在最前面但不搶占任何 Pod；放幾個負優先權的備用 Pod，就是便宜的緩衝。
 
-      再看一次：`Preempted` **事件**寫著誰佔了誰的位子；在 `thumbnails` 的 Pod 上問**為什麼**（`w`）。
+      再看一次：`Preempted` **事件**（`esc :timeline`）寫著誰佔了誰的位子；在 `thumbnails` 的 Pod 上問**為什麼**（`esc w`）。
     zh-Hans: |
       **优先级决定谁会被抢占**。一个 Pod 放不下时，调度器会找一个“移走优先级*较低*的 Pod 就有位置”的节点，挑代价最小的。
       被选上的会得到宽限期，之后新来的才进去。
@@ -284,4 +291,4 @@ spec:
       2019 年有个团队在一个满的集群加了一个高优先级，其他人都没有，结果服务一个接一个倒下。正确的顺序：先帮现有的都分好级，
       最高的最后才加。`preemptionPolicy: Never` 让 Pod 排在最前面但不抢占任何 Pod；放几个负优先级的备用 Pod，就是便宜的缓冲。
 
-      再看一次：`Preempted` **事件**写着谁占了谁的位置；在 `thumbnails` 的 Pod 上问**为什么**（`w`）。
+      再看一次：`Preempted` **事件**（`esc :timeline`）写着谁占了谁的位置；在 `thumbnails` 的 Pod 上问**为什么**（`esc w`）。
