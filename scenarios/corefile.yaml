@@ -86,6 +86,7 @@ spec:
   load:
   - {name: shoppers, target: "http://stock", rate: 1, timeout: 2s, from: pod/tools}
   settle: 20s
+  picture: {subject: [deployment/coredns -n kube-system], show: [dns]}
   steps:
   - say:
       en: |
@@ -141,7 +142,7 @@ spec:
             kubectl replace -k .
             kubectl exec tools -- nslookup ldap.corp.example
 
-        Repeat the lookup until it works (`+` speeds up time).
+        Repeat the lookup until it works (`esc +` speeds up time).
       zh-Hant: |
         只有公司的 DNS 伺服器 `10.150.0.53` 認得 `corp.example`。給這個網域一個自己的區塊，這叫 **stub domain**。把它加進你手上的那份 Corefile，再上傳到 ConfigMap（做法寫在 `kustomization.yaml`）：
 
@@ -150,7 +151,7 @@ spec:
             kubectl replace -k .
             kubectl exec tools -- nslookup ldap.corp.example
 
-        重複查詢，直到查得到為止（`+` 可以加快時間）。
+        重複查詢，直到查得到為止（`esc +` 可以加快時間）。
       zh-Hans: |
         只有公司的 DNS 服务器 `10.150.0.53` 认识 `corp.example`。给这个域一个自己的块，这叫**存根域**（stub domain）。把它加进你手上的那份 Corefile，再上传到 ConfigMap（做法写在 `kustomization.yaml`）：
 
@@ -159,7 +160,7 @@ spec:
             kubectl replace -k .
             kubectl exec tools -- nslookup ldap.corp.example
 
-        重复查询，直到查得到为止（`+` 可以加快时间）。
+        重复查询，直到查得到为止（`esc +` 可以加快时间）。
     predict:
       ask:
         en: When does CoreDNS use the new Corefile?
@@ -183,6 +184,7 @@ spec:
         zh-Hans: corp.example 查得到，其他名称也照常
       parts:
       - expr: get('ConfigMap', 'kube-system', 'coredns').data.Corefile.contains('10.150.0.53')
+        met: {en: ConfigMap names 10.150.0.53, zh-Hant: ConfigMap 有 10.150.0.53, zh-Hans: ConfigMap 有 10.150.0.53}
         unmet:
           en: The Corefile in the ConfigMap doesn't mention `10.150.0.53`.
           zh-Hant: ConfigMap 裡的 Corefile 沒有提到 `10.150.0.53`。
@@ -191,6 +193,7 @@ spec:
         expr: >-
           pods('kube-system', 'k8s-app=kube-dns').size() >= 2 &&
           pods('kube-system', 'k8s-app=kube-dns').all(p, p.ready && !p.deleting)
+        met: {en: CoreDNS is ready, zh-Hant: CoreDNS 已就緒, zh-Hans: CoreDNS 已就绪}
         unmet:
           en: CoreDNS needs two Pods, and all its Pods have to be Ready.
           zh-Hant: CoreDNS 要有兩個 Pod，而且每個 Pod 都要是 Ready。
@@ -199,6 +202,7 @@ spec:
         expr: >-
           pods('kube-system', 'k8s-app=kube-dns').all(p, file('kube-system', p.name, 'coredns', '/etc/coredns/Corefile') ==
           get('ConfigMap', 'kube-system', 'coredns').data.Corefile)
+        met: {en: Pods have the Corefile, zh-Hant: Corefile 已送達, zh-Hans: Corefile 已送达}
         unmet:
           en: The new Corefile hasn't reached every CoreDNS Pod yet. That can take a minute and a half.
           zh-Hant: 新的 Corefile 還沒有送到每個 CoreDNS Pod。可能要等一分半。
@@ -208,12 +212,14 @@ spec:
           for ip in $(kubectl get pods -n kube-system -l k8s-app=kube-dns -o jsonpath='{.items[*].status.podIP}'); do
             kubectl exec tools -- dig +short @$ip wiki.corp.example | grep -qx 10.150.0.21 || exit 1
           done
+        met: {en: corp.example resolves, zh-Hant: corp.example 查得到, zh-Hans: corp.example 查得到}
         unmet:
           en: "`tools` can't resolve `corp.example` with every CoreDNS Pod yet. Their logs show whether they have reloaded."
           zh-Hant: "`tools` 還不能從每個 CoreDNS Pod 查到 `corp.example`。看日誌就知道它們有沒有重新載入。"
           zh-Hans: "`tools` 还不能从每个 CoreDNS Pod 查到 `corp.example`。看日志就知道它们有没有重新加载。"
       - &others
         script: kubectl exec tools -- sh -c 'nslookup stock && nslookup www.example.com'
+        met: {en: other names resolve, zh-Hant: 其他名稱查得到, zh-Hans: 其他名称查得到}
         unmet:
           en: "`stock` or `www.example.com` no longer resolves."
           zh-Hant: "`stock` 或 `www.example.com` 查不到了。"
@@ -238,7 +244,7 @@ spec:
             sed -i '/errors/a logs' Corefile
             kubectl replace -k .
 
-        Give it two minutes (`+`), then look:
+        Give it two minutes (`esc +`), then look:
 
             kubectl logs -n kube-system -l k8s-app=kube-dns --tail=2
             kubectl exec tools -- nslookup stock
@@ -248,7 +254,7 @@ spec:
             sed -i '/errors/a logs' Corefile
             kubectl replace -k .
 
-        等兩分鐘（`+`），再看看：
+        等兩分鐘（`esc +`），再看看：
 
             kubectl logs -n kube-system -l k8s-app=kube-dns --tail=2
             kubectl exec tools -- nslookup stock
@@ -258,7 +264,7 @@ spec:
             sed -i '/errors/a logs' Corefile
             kubectl replace -k .
 
-        等两分钟（`+`），再看看：
+        等两分钟（`esc +`），再看看：
 
             kubectl logs -n kube-system -l k8s-app=kube-dns --tail=2
             kubectl exec tools -- nslookup stock
@@ -282,6 +288,7 @@ spec:
       title: {en: "CoreDNS has read the typo", zh-Hant: "CoreDNS 讀到了錯字", zh-Hans: "CoreDNS 读到了错字"}
       parts:
       - expr: get('ConfigMap', 'kube-system', 'coredns').data.Corefile.contains('logs')
+        met: {en: the typo is uploaded, zh-Hant: 錯字已上傳, zh-Hans: 错字已上传}
         unmet:
           en: The Corefile in the ConfigMap doesn't have the line `logs`.
           zh-Hant: ConfigMap 裡的 Corefile 沒有 `logs` 這一行。
@@ -295,9 +302,9 @@ spec:
     - en: Upload the Corefile with the typo, and leave the Pods alone.
       zh-Hant: 上傳有錯字的 Corefile，不要動 Pod。
       zh-Hans: 上传有错字的 Corefile，不要动 Pod。
-    - en: Wait for `Unknown directive` in the log. `+` speeds up time.
-      zh-Hant: 等日誌出現 `Unknown directive`。`+` 可以加快時間。
-      zh-Hans: 等日志出现 `Unknown directive`。`+` 可以加快时间。
+    - en: Wait for `Unknown directive` in the log. `esc +` speeds up time.
+      zh-Hant: 等日誌出現 `Unknown directive`。`esc +` 可以加快時間。
+      zh-Hans: 等日志出现 `Unknown directive`。`esc +` 可以加快时间。
     - en: >-
         Type: `sed -i '/errors/a logs' Corefile` and `kubectl replace -k .`
       zh-Hant: 輸入：`sed -i '/errors/a logs' Corefile` 再輸入：`kubectl replace -k .`
@@ -335,6 +342,7 @@ spec:
       parts:
       - *ready
       - expr: pods('kube-system', 'k8s-app=kube-dns').all(p, !logs('kube-system', p.name).contains("Restart failed"))
+        met: {en: no failed reload, zh-Hant: 沒有載入失敗, zh-Hans: 没有加载失败}
         unmet:
           en: A CoreDNS Pod whose reload failed is still running. Replace it, to see whether a new one starts.
           zh-Hant: 重新載入失敗過的 CoreDNS Pod 還在執行。把它換掉，看看新的能不能啟動。
@@ -376,6 +384,7 @@ spec:
       title: {en: "the old name reaches stock", zh-Hant: "舊名稱連得到 stock", zh-Hans: "旧名称连得到 stock"}
       parts:
       - expr: get('ConfigMap', 'kube-system', 'coredns').data.Corefile.contains('legacy')
+        met: {en: ConfigMap mentions the name, zh-Hant: ConfigMap 有舊名稱, zh-Hans: ConfigMap 有旧名称}
         unmet:
           en: The Corefile in the ConfigMap doesn't mention the old name.
           zh-Hant: ConfigMap 裡的 Corefile 沒有提到舊名稱。
@@ -388,6 +397,7 @@ spec:
             kubectl exec tools -- dig +short @$ip stock.legacy.example | grep -qx "$stock" || exit 1
           done
           kubectl exec tools -- curl -sf -m 2 http://stock.legacy.example
+        met: {en: the old name works, zh-Hant: 舊名稱連得通, zh-Hans: 旧名称连得通}
         unmet:
           en: The old name doesn't lead `tools` to `stock` with every CoreDNS Pod yet. Their logs show whether they have reloaded.
           zh-Hant: "`tools` 用舊名稱，還不能從每個 CoreDNS Pod 找到 `stock`。看日誌就知道它們有沒有重新載入。"

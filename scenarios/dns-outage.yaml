@@ -74,13 +74,14 @@ spec:
     run:
     - kubectl set resources deployment coredns -n kube-system --limits=cpu=10m,memory=50Mi --requests=cpu=10m,memory=50Mi
     - kubectl scale deployment coredns -n kube-system --replicas=1
+  picture: {subject: [deployment/coredns -n kube-system], show: [dns]}
   steps:
   - say:
       en: |
         It's a quiet morning. `front` calls `stock` for every page. The platform team has just tidied up: CoreDNS "never used more
         than 8m", so they removed one of its two replicas and limited the other to 10m and 50Mi.
 
-        Watch the load (`9`) for 30 seconds. Then see what is still running:
+        Watch the two clients in the picture for 30 seconds. Then see what is still running:
 
             kubectl get pods
             kubectl get pods -n kube-system -l k8s-app=kube-dns
@@ -88,7 +89,7 @@ spec:
         安靜的早上：`front` 每一頁都要問 `stock`。平台組剛有人整理過：CoreDNS「從來沒用超過 8m」，所以兩台收掉一台，
         剩下那台上限 10m、50Mi。
 
-        看流量（`9`）半分鐘。然後看看誰在跑，誰沒在跑：
+        看著圖中的兩個用戶端半分鐘。然後看看誰在跑，誰沒在跑：
 
             kubectl get pods
             kubectl get pods -n kube-system -l k8s-app=kube-dns
@@ -96,10 +97,11 @@ spec:
         安静的早上：`front` 每一页都要问 `stock`。平台组刚有人整理过：CoreDNS“从来没用超过 8m”，所以两台收掉一台，
         剩下那台上限 10m、50Mi。
 
-        看流量（`9`）半分钟。然后看看谁在跑，谁没在跑：
+        看着图中的两个客户端半分钟。然后看看谁在跑，谁没在跑：
 
             kubectl get pods
             kubectl get pods -n kube-system -l k8s-app=kube-dns
+    picture: {subject: [], show: [], veil: [deployment/coredns -n kube-system]}
     predict:
       ask:
         en: Every request fails, but the shop's Pods are all Ready. Where do you look first?
@@ -136,6 +138,7 @@ spec:
       title: {en: "no request is lost for fifteen seconds", zh-Hant: "連續十五秒沒有掉請求", zh-Hans: "连续十五秒没有丢请求"}
       parts:
       - expr: pods('default', 'app=front').filter(p, p.ready).size() >= 2
+        met: {en: front is running, zh-Hant: front 在跑, zh-Hans: front 在跑}
         unmet:
           en: "Both Pods of `front` have to be running: the requests come from them."
           zh-Hant: "`front` 的兩個 Pod 都必須在跑：請求是它們送出的。"
@@ -143,15 +146,16 @@ spec:
       - expr: >-
           load('shoppers').totalSince(5) >= 60 && load('shoppers').lostSince(5) == 0 &&
           load('bargain-hunters').totalSince(5) >= 60 && load('bargain-hunters').lostSince(5) == 0
+        met: {en: no recent losses, zh-Hant: 最近沒掉請求, zh-Hans: 最近没丢请求}
         unmet:
           en: The shop hasn't yet served every request for five seconds.
           zh-Hant: 商店還沒有連續五秒回應每一個請求。
           zh-Hans: 商店还没有连续五秒响应每一个请求。
       hold: 15s
     hints:
-    - en: "`:dns` shows how far behind each DNS server is. What would help it keep up?"
-      zh-Hant: "`:dns` 看得到每台名稱伺服器落後多少。怎樣它才跟得上？"
-      zh-Hans: "`:dns` 看得到每台 DNS 服务器落后多少。怎样它才跟得上？"
+    - en: "`esc :dns` shows how far behind each DNS server is. What would help it keep up?"
+      zh-Hant: "`esc :dns` 看得到每台名稱伺服器落後多少。怎樣它才跟得上？"
+      zh-Hans: "`esc :dns` 看得到每台 DNS 服务器落后多少。怎样它才跟得上？"
     - en: Give it more CPU with `kubectl set resources`, or more replicas with `kubectl scale`. Both need `-n kube-system`.
       zh-Hant: 給每台多一點處理器，或多開幾台。`kubectl set resources` 改上限，`kubectl scale` 改數量；都要加 `-n kube-system`。
       zh-Hans: 给每台多一点处理器，或多开几台。`kubectl set resources` 改上限，`kubectl scale` 改数量；都要加 `-n kube-system`。
@@ -160,7 +164,7 @@ spec:
       zh-Hans: 输入：`kubectl set resources deployment coredns -n kube-system --limits=cpu=500m,memory=170Mi`
   - say:
       en: |
-        The shop is back. But why does one page need **eight** DNS queries? Look at the queries (`:dns`) and at the
+        The shop is back. But why does one page need **eight** DNS queries? Look at the queries (`esc :dns`) and at the
         resolver settings of `front`:
 
             kubectl exec front-0 -- cat /etc/resolv.conf
@@ -168,13 +172,13 @@ spec:
         With `ndots:5`, a name with fewer than five dots is first tried with each `search` domain appended.
         `stock.default.svc.cluster.local` has four.
       zh-Hant: |
-        救回來了。但為什麼一頁要查詢**八次**？看看都在問什麼（`:dns`），再看 `front` 的 resolver：
+        救回來了。但為什麼一頁要查詢**八次**？看看都在問什麼（`esc :dns`），再看 `front` 的 resolver：
 
             kubectl exec front-0 -- cat /etc/resolv.conf
 
         `ndots:5`：名稱少於五個點，就先把 `search` 的每一項接在後面試一遍。`stock.default.svc.cluster.local` 只有四個點。
       zh-Hans: |
-        救回来了。但为什么一页要查询**八次**？看看都在问什么（`:dns`），再看 `front` 的 resolver：
+        救回来了。但为什么一页要查询**八次**？看看都在问什么（`esc :dns`），再看 `front` 的 resolver：
 
             kubectl exec front-0 -- cat /etc/resolv.conf
 
@@ -223,11 +227,13 @@ spec:
         zh-Hans: 只用一个小的 CoreDNS，没有丢请求
       parts:
       - expr: pods('default', 'app=front').all(p, has(p.spec.dnsConfig))
+        met: {en: front has a dnsConfig, zh-Hant: front 有 dnsConfig, zh-Hans: front 有 dnsConfig}
         unmet:
           en: A Pod of `front` still has the default resolver settings.
           zh-Hant: "`front` 還有 Pod 用預設的 DNS 設定。"
           zh-Hans: "`front` 还有 Pod 用默认的 DNS 设置。"
       - expr: pods('default', 'app=front').filter(p, p.ready).size() >= 2
+        met: {en: front is running, zh-Hant: front 在跑, zh-Hans: front 在跑}
         unmet:
           en: "Both Pods of `front` have to be running: the requests come from them."
           zh-Hant: "`front` 的兩個 Pod 都必須在跑：請求是它們送出的。"
@@ -235,6 +241,7 @@ spec:
       - expr: >-
           pods('kube-system', 'k8s-app=kube-dns').all(p, p.spec.containers.all(c, has(c.resources.limits.cpu) &&
           milli(c.resources.limits.cpu) <= 10))
+        met: {en: CoreDNS limited to 10m, zh-Hant: CoreDNS 上限 10m, zh-Hans: CoreDNS 上限 10m}
         unmet:
           en: A CoreDNS Pod may still use more than 10m of CPU.
           zh-Hant: 還有 CoreDNS 的 Pod 可以用超過 10m 的 CPU。
@@ -242,6 +249,7 @@ spec:
       - expr: >-
           pods('kube-system', 'k8s-app=kube-dns').size() == 1 && pods('kube-system', 'k8s-app=kube-dns').all(p, p.ready &&
           !p.deleting)
+        met: {en: one ready CoreDNS, zh-Hant: 一個就緒的 CoreDNS, zh-Hans: 一个就绪的 CoreDNS}
         unmet:
           en: There has to be exactly one CoreDNS Pod, and it has to be ready.
           zh-Hant: CoreDNS 的 Pod 必須剛好一個，而且已經就緒。
@@ -249,6 +257,7 @@ spec:
       - expr: >-
           load('shoppers').totalSince(5) >= 60 && load('shoppers').lostSince(5) == 0 &&
           load('bargain-hunters').totalSince(5) >= 60 && load('bargain-hunters').lostSince(5) == 0
+        met: {en: no recent losses, zh-Hant: 最近沒掉請求, zh-Hans: 最近没丢请求}
         unmet:
           en: The shop hasn't yet served every request for five seconds.
           zh-Hant: 商店還沒有連續五秒回應每一個請求。

@@ -103,6 +103,7 @@ spec:
             kubectl exec tools -- sh -c 'for i in $(seq 30); do curl -s -o /dev/null -w "%{time_namelookup} %{time_total}\n" http://stock; done'
 
         第一个数字是查到**名称**的地址花了多久，第二个是全部。
+    picture: {show: []}
     predict:
       ask:
         en: What takes exactly five seconds, every time?
@@ -121,7 +122,7 @@ spec:
         zh-Hans: 做事的时间会多一点、少一点。整数就是**超时**：有东西丢了，有人照规定等了那么久，再问一次。`/etc/resolv.conf` 没特别写的话，resolver 就等 `timeout:5`。
   - say:
       en: |
-        So some DNS queries are getting lost. CoreDNS is almost idle (`:dns`), so look at the path to it. Each node tracks its
+        So some DNS queries are getting lost. CoreDNS is almost idle (`esc :dns`), so look at the path to it. Each node tracks its
         connections in a table, and `front-0` runs on `node-1`.
 
             kubectl debug node/node-1 -it --profile=sysadmin --image=nicolaka/netshoot:v0.13 -- conntrack -S
@@ -135,7 +136,7 @@ spec:
 
         **Your task:** stop the timeouts.
       zh-Hant: |
-        所以是問 DNS 的封包偶爾會掉。不是 CoreDNS 掉的，它閒得很（`:dns`）。看看路上：每個節點都有一張表，記著所有連線，
+        所以是問 DNS 的封包偶爾會掉。不是 CoreDNS 掉的，它閒得很（`esc :dns`）。看看路上：每個節點都有一張表，記著所有連線，
         而 `front-0` 跑在 `node-1`。
 
             kubectl debug node/node-1 -it --profile=sysadmin --image=nicolaka/netshoot:v0.13 -- conntrack -S
@@ -149,7 +150,7 @@ spec:
 
         **任務**：不要再有逾時。
       zh-Hans: |
-        所以是问 DNS 的数据包偶尔会丢。不是 CoreDNS 掉的，它闲得很（`:dns`）。看看路上：每个节点都有一张表，记着所有连接，
+        所以是问 DNS 的数据包偶尔会丢。不是 CoreDNS 掉的，它闲得很（`esc :dns`）。看看路上：每个节点都有一张表，记着所有连接，
         而 `front-0` 跑在 `node-1`。
 
             kubectl debug node/node-1 -it --profile=sysadmin --image=nicolaka/netshoot:v0.13 -- conntrack -S
@@ -162,15 +163,18 @@ spec:
             kubectl get daemonsets -n kube-system
 
         **任务**：不要再有超时。
+    picture: {subject: [daemonset/node-local-dns -n kube-system], show: [dns]}
     goal:
       title: {en: "no request times out for thirty seconds", zh-Hant: "連續三十秒沒有請求逾時", zh-Hans: "连续三十秒没有请求超时"}
       parts:
       - expr: load('shoppers').totalSince(5) >= 40
+        met: {en: shoppers send requests, zh-Hant: shoppers 在送請求, zh-Hans: shoppers 在发请求}
         unmet:
           en: Too few requests are being sent. They come from `front-0`, which has to be running.
           zh-Hant: 送出的請求太少。請求來自 `front-0`，它必須在跑。
           zh-Hans: 送出的请求太少。请求来自 `front-0`，它必须在跑。
       - expr: load('shoppers').lostSince(5) == 0
+        met: {en: no recent losses, zh-Hant: 最近沒掉請求, zh-Hans: 最近没丢请求}
         unmet:
           en: A request failed in the last five seconds.
           zh-Hant: 最近五秒內有請求失敗。

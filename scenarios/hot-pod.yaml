@@ -46,21 +46,22 @@ spec:
   load:
   - {name: brokers, target: "http://quotes/price", rate: 24, timeout: 2s, connections: 24}
   settle: 30s
+  picture: {show: []}
   steps:
   - say:
       en: |
         `quotes` handles two requests at a time, 125 ms each: **16** a second. The *brokers* send **24** a second, so one in three
-        gets a 503. See the load view (`9`).
+        gets a 503. The picture counts them as lost.
 
         **Your task:** scale to four Pods. They should handle 64 a second.
       zh-Hant: |
         `quotes` 負責報價：一次算兩筆，一筆 125 毫秒，所以一秒 **16** 筆。*brokers* 一秒要問 **24** 次，每三個就有一個收到 503。
-        看流量（`9`）就知道。
+        圖中把它們算成掉了的請求。
 
         **任務**：四個 Pod 應該撐得住 64 筆。讓它變成四個。
       zh-Hans: |
         `quotes` 负责报价：一次算两笔，一笔 125 毫秒，所以一秒 **16** 笔。*brokers* 一秒要问 **24** 次，每三个就有一个收到 503。
-        看流量（`9`）就知道。
+        图中把它们算成丢了的请求。
 
         **任务**：四个 Pod 应该撑得住 64 笔。让它变成四个。
     predict:
@@ -95,7 +96,8 @@ spec:
       zh-Hans: 输入：`kubectl scale deployment quotes --replicas=4`
   - say:
       en: |
-        Four Pods, four endpoints, and just as many 503s. Wait half a minute, then see which Pods are busy:
+        Four Pods, four endpoints, and just as many 503s. In the picture, only one Pod has requests. Wait half a minute, then
+        see which Pods are busy:
 
             kubectl top pods
             kubectl get endpointslices
@@ -106,7 +108,7 @@ spec:
 
         **Your task:** stop the 503s by spreading the requests over the Pods.
       zh-Hant: |
-        四個 Pod、四個 endpoint，503 卻一個也沒少。等個半分鐘，看看是誰在忙：
+        四個 Pod、四個 endpoint，503 卻一個也沒少。圖中只有一個 Pod 收到請求。等個半分鐘，看看是誰在忙：
 
             kubectl top pods
             kubectl get endpointslices
@@ -116,7 +118,7 @@ spec:
 
         **任務**：把請求分散到各個 Pod，不要再有人被拒絕。
       zh-Hans: |
-        四个 Pod、四个 endpoint，503 却一个也没少。等个半分钟，看看是谁在忙：
+        四个 Pod、四个 endpoint，503 却一个也没少。图中只有一个 Pod 收到请求。等个半分钟，看看是谁在忙：
 
             kubectl top pods
             kubectl get endpointslices
@@ -129,11 +131,13 @@ spec:
       title: {en: "no request fails for fifteen seconds", zh-Hant: "連續十五秒沒有人被拒絕", zh-Hans: "连续十五秒没有人被拒绝"}
       parts:
       - expr: pods('default', 'app=quotes').filter(p, p.ready && logs('default', p.name).contains('/price')).size() >= 2
+        met: {en: several Pods get requests, zh-Hant: 多個 Pod 收到請求, zh-Hans: 多个 Pod 收到请求}
         unmet:
           en: The requests aren't spread over several Pods yet.
           zh-Hant: 請求還沒有分散到多個 Pod。
           zh-Hans: 请求还没有分散到多个 Pod。
       - expr: load('brokers').totalSince(5) >= 80 && load('brokers').lostSince(5) == 0
+        met: {en: no recent losses, zh-Hant: 最近沒掉請求, zh-Hans: 最近没丢请求}
         unmet:
           en: Requests failed in the last five seconds.
           zh-Hant: 最近五秒內有請求失敗。
@@ -170,6 +174,7 @@ spec:
         zh-Hans: 六个 Pod，新来的也有事做
       parts:
       - expr: pods('default', 'app=quotes').filter(p, p.ready && !p.deleting).size() >= 6
+        met: {en: six Pods are ready, zh-Hant: 六個 Pod 就緒, zh-Hans: 六个 Pod 就绪}
         unmet:
           en: "`quotes` doesn't have six ready Pods yet."
           zh-Hant: "`quotes` 還沒有六個就緒的 Pod。"
@@ -177,6 +182,7 @@ spec:
       - expr: >-
           pods('default', 'app=quotes').exists(old, pods('default', 'app=quotes').exists(young,
           young.created - old.created >= 15))
+        met: {en: some Pods came later, zh-Hant: 有較晚加入的 Pod, zh-Hans: 有较晚加入的 Pod}
         unmet:
           en: All the Pods started together. Go back to four, and add two at least 15 seconds later.
           zh-Hant: 所有 Pod 是一起啟動的。請縮回四個，至少過 15 秒再加兩個。

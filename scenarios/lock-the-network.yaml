@@ -107,18 +107,19 @@ spec:
   - {name: spy, target: "http://db.default:5432", rate: 2, timeout: 2s, from: pod/stranger, namespace: guests}
   - {name: leak, target: "http://drop-box.guests", rate: 2, timeout: 2s, from: pod/api}
   settle: 60s
+  picture: {show: [labels]}
   steps:
   - say:
       en: |
-        Three clients all get through (`9`). **orders** goes from `api` to the database, as it should. **spy** reaches the
-        database from another namespace. **leak** goes from `api` to a drop box in `guests`.
+        The three clients in the picture all get through. **orders** goes from `api` to the database, as it should. **spy**
+        reaches the database from another namespace. **leak** goes from `api` to a drop box in `guests`.
 
         Namespaces don't block traffic. **NetworkPolicies** do. Try one:
 
             cat db.yaml
             kubectl apply -f db.yaml
       zh-Hant: |
-        三個用戶端，全都連得通（`9`）：**orders** 從 `api` 到資料庫，
+        圖中的三個用戶端全都連得通：**orders** 從 `api` 到資料庫，
         本來就該這樣。**spy** 從別的 namespace 到同一個資料庫。**leak** 從 `api` 到 `guests` 的收件箱。
 
         Namespace 不會阻擋流量，會阻擋的是 **NetworkPolicy**。先試一條：
@@ -126,7 +127,7 @@ spec:
             cat db.yaml
             kubectl apply -f db.yaml
       zh-Hans: |
-        三个客户端，全都连得通（`9`）：**orders** 从 `api` 到数据库，
+        图中的三个客户端全都连得通：**orders** 从 `api` 到数据库，
         本来就该这样。**spy** 从别的命名空间到同一个数据库。**leak** 从 `api` 到 `guests` 的收件箱。
 
         Namespace 不会阻挡流量，会阻挡的是 **NetworkPolicy**。先试一条：
@@ -166,16 +167,19 @@ spec:
       title: {en: "orders arrive, the spy is kept out", zh-Hant: "訂單進得來，spy 進不來", zh-Hans: "订单进得来，spy 进不来"}
       parts:
       - expr: get('Pod', 'guests', 'stranger').ready
+        met: {en: stranger is running, zh-Hant: stranger 在跑, zh-Hans: stranger 在跑}
         unmet:
           en: The Pod `stranger` in `guests` has to keep running. Rewind if you deleted it.
           zh-Hant: "`guests` 裡的 Pod `stranger` 必須繼續跑。如果刪掉了，請倒轉。"
           zh-Hans: "`guests` 里的 Pod `stranger` 必须继续跑。如果删掉了，请倒转。"
       - expr: load('orders').totalSince(5) >= 20 && load('orders').lostSince(5) == 0
+        met: {en: orders arrive, zh-Hant: 訂單進得來, zh-Hans: 订单进得来}
         unmet:
           en: "*orders* failed in the last five seconds."
           zh-Hant: "*orders* 最近五秒內有請求失敗。"
           zh-Hans: "*orders* 最近五秒内有请求失败。"
       - expr: load('spy').lostSince(5) >= 5 && load('spy').denied > 0
+        met: {en: spy is kept out, zh-Hant: spy 被擋下, zh-Hans: spy 被挡下}
         unmet:
           en: No policy has kept the *spy* out for five seconds yet.
           zh-Hant: 還沒有政策連續五秒擋下 *spy*。
@@ -257,6 +261,7 @@ spec:
             kubectl exec api -- wget -qO- -T 2 http://$(kubectl get service db -o jsonpath='{.spec.clusterIP}'):5432
 
         **任务**：订单进得来，leak 堵住，spy 仍在外面，不要动 `guests`。策略是相加的：任何一条允许，就是允许。
+    picture: {show: [labels, dns]}
     goal:
       title:
         en: orders arrive, leak and spy are blocked
@@ -264,26 +269,31 @@ spec:
         zh-Hans: 订单通，leak 和 spy 都不通
       parts:
       - expr: get('Pod', 'guests', 'stranger').ready
+        met: {en: stranger is running, zh-Hant: stranger 在跑, zh-Hans: stranger 在跑}
         unmet:
           en: The Pod `stranger` in `guests` has to keep running. Rewind if you deleted it.
           zh-Hant: "`guests` 裡的 Pod `stranger` 必須繼續跑。如果刪掉了，請倒轉。"
           zh-Hans: "`guests` 里的 Pod `stranger` 必须继续跑。如果删掉了，请倒转。"
       - expr: list('EndpointSlice', 'guests').exists(s, s.endpoints.size() > 0 && s.ports.exists(p, p.port == 8080))
+        met: {en: drop-box is intact, zh-Hant: drop-box 完好, zh-Hans: drop-box 完好}
         unmet:
           en: The Service `drop-box` in `guests` has to stay as it was.
           zh-Hant: "`guests` 裡的 Service `drop-box` 必須維持原樣。"
           zh-Hans: "`guests` 里的 Service `drop-box` 必须维持原样。"
       - expr: load('orders').totalSince(5) >= 20 && load('orders').lostSince(5) == 0
+        met: {en: orders arrive, zh-Hant: 訂單進得來, zh-Hans: 订单进得来}
         unmet:
           en: "*orders* failed in the last five seconds."
           zh-Hant: "*orders* 最近五秒內有請求失敗。"
           zh-Hans: "*orders* 最近五秒内有请求失败。"
       - expr: load('spy').lostSince(5) >= 5 && load('spy').denied > 0
+        met: {en: spy is kept out, zh-Hant: spy 被擋下, zh-Hans: spy 被挡下}
         unmet:
           en: No policy has kept the *spy* out for five seconds yet.
           zh-Hant: 還沒有政策連續五秒擋下 *spy*。
           zh-Hans: 还没有策略连续五秒挡下 *spy*。
       - expr: load('leak').lostSince(5) >= 5 && load('leak').denied > 0
+        met: {en: leak is stopped, zh-Hant: leak 被擋下, zh-Hans: leak 被挡下}
         unmet:
           en: No policy has stopped the *leak* for five seconds yet.
           zh-Hant: 還沒有政策連續五秒擋下 *leak*。

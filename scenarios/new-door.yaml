@@ -190,11 +190,13 @@ spec:
         zh-Hans: shop 在服务读者
       parts:
       - expr: pods('default', 'app=shop').exists(p, logs('default', p.name).contains('GET /'))
+        met: {en: requests reach shop, zh-Hant: 請求到達 shop, zh-Hans: 请求到达 shop}
         unmet:
           en: No request has reached `shop` yet. That takes a Gateway with a controller, and a route.
           zh-Hant: 還沒有請求到達 `shop`。這需要一個有控制器的 Gateway，和一條路由。
           zh-Hans: 还没有请求到达 `shop`。这需要一个有控制器的 Gateway，和一条路由。
       - expr: load('readers').totalSince(5) >= 40 && load('readers').lostSince(5) == 0
+        met: {en: readers are served, zh-Hant: readers 的請求成功, zh-Hans: readers 的请求成功}
         unmet:
           en: Requests of *readers* failed in the last five seconds.
           zh-Hant: "*readers* 最近五秒內有請求失敗。"
@@ -215,6 +217,7 @@ spec:
         The cart belongs to another team, in its own namespace. It has a route, but *buyers* get the front page instead of their
         cart. Find out why:
 
+            curl -H 'Host: shop.example' http://192.168.10.240/cart
             kubectl describe httproute cart -n cart
 
         `NotAllowedByListeners`: by default, a Gateway's listener only accepts routes from its own namespace.
@@ -223,6 +226,7 @@ spec:
       zh-Hant: |
         購物車是另一組人的，有自己的 namespace。路由有了，*buyers* 看到的卻是首頁，不是購物車。找出原因：
 
+            curl -H 'Host: shop.example' http://192.168.10.240/cart
             kubectl describe httproute cart -n cart
 
         `NotAllowedByListeners`：Gateway 只收自己 namespace 的路由，除非 listener 另外說。
@@ -231,6 +235,7 @@ spec:
       zh-Hans: |
         购物车是另一组人的，有自己的命名空间。路由有了，*buyers* 看到的却是首页，不是购物车。找出原因：
 
+            curl -H 'Host: shop.example' http://192.168.10.240/cart
             kubectl describe httproute cart -n cart
 
         `NotAllowedByListeners`：Gateway 只收自己命名空间的路由，除非 listener 另外说。
@@ -243,11 +248,13 @@ spec:
         zh-Hans: /cart 到达 cart，读者也照常有响应
       parts:
       - expr: pods('cart', 'app=cart').exists(p, p.ready && logs('cart', p.name).contains('GET /cart'))
+        met: {en: requests reach cart, zh-Hant: 請求到達 cart, zh-Hans: 请求到达 cart}
         unmet:
           en: No request for `/cart` has reached the Pod of `cart` yet.
           zh-Hant: 還沒有 `/cart` 的請求到達 `cart` 的 Pod。
           zh-Hans: 还没有 `/cart` 的请求到达 `cart` 的 Pod。
       - expr: load('buyers').totalSince(5) >= 20 && load('buyers').lostSince(5) == 0
+        met: {en: buyers are served, zh-Hant: buyers 的請求成功, zh-Hans: buyers 的请求成功}
         unmet:
           en: Requests of *buyers* failed in the last five seconds.
           zh-Hant: "*buyers* 最近五秒內有請求失敗。"
@@ -291,6 +298,7 @@ spec:
         zh-Hans: shop-next 分到十分之一，也没有丢请求
       parts:
       - expr: pods('default', 'app=shop-next').exists(p, logs('default', p.name).contains('GET /'))
+        met: {en: requests reach shop-next, zh-Hant: 請求到達 shop-next, zh-Hans: 请求到达 shop-next}
         unmet:
           en: "`shop-next` hasn't had a request yet."
           zh-Hant: "`shop-next` 還沒有收到請求。"
@@ -300,11 +308,13 @@ spec:
             def weight: map(.weight // 1) | add // 0;
             [.items[].spec.rules[] | .backendRefs // [] | select(weight > 0) |
               (map(select(.name == "shop-next")) | weight) / weight] | any(. >= 0.09 and . <= 0.11)'
+        met: {en: it gets a tenth, zh-Hant: 分到十分之一, zh-Hans: 分到十分之一}
         unmet:
           en: The weights don't give `shop-next` a tenth. Its share is its weight divided by the sum of all.
           zh-Hant: 這些權重沒有分給 `shop-next` 十分之一。它的比例是自己的權重除以總和。
           zh-Hans: 这些权重没有分给 `shop-next` 十分之一。它的比例是自己的权重除以总和。
       - expr: load('readers').totalSince(5) >= 40 && load('readers').lostSince(5) == 0
+        met: {en: readers are served, zh-Hant: readers 的請求成功, zh-Hans: readers 的请求成功}
         unmet:
           en: Requests of *readers* failed in the last five seconds.
           zh-Hant: "*readers* 最近五秒內有請求失敗。"

@@ -56,7 +56,7 @@ spec:
             kubectl exec tools -- wget -qO- http://shop
 
         A request takes **four hops**: the DNS *name*, the *Service* address, an *endpoint*, and the listening *process*. Find
-        where it stops and you know what to fix. Press `T` to trace a request.
+        where it stops and you know what to fix. Press `esc T` to trace a request.
       zh-Hant: |
         `shop` 週末剛搬過來。Pod 在跑，Service 也有，訪客卻一個都進不去。自己問問看：
 
@@ -64,7 +64,7 @@ spec:
             kubectl exec tools -- wget -qO- http://shop
 
         一個請求要過**四站**：*名稱*、*Service* 的位址、其中一個 *endpoint*、在監聽的*行程*。知道它停在哪一站，就知道要修什麼。
-        按 `T` 看一個請求怎麼走。
+        按 `esc T` 看一個請求怎麼走。
       zh-Hans: |
         `shop` 周末刚搬过来。Pod 在跑，Service 也有，访客却一个都进不去。自己问问看：
 
@@ -72,7 +72,8 @@ spec:
             kubectl exec tools -- wget -qO- http://shop
 
         一个请求要过**四站**：*名称*、*Service* 的地址、其中一个 *endpoint*、在监听的*进程*。知道它停在哪一站，就知道要修什么。
-        按 `T` 看一个请求怎么走。
+        按 `esc T` 看一个请求怎么走。
+    picture: {puzzle: true}
     predict:
       ask:
         en: The name resolves. What does that prove?
@@ -97,26 +98,27 @@ spec:
             kubectl describe service shop
             kubectl get pods --show-labels
 
-        **Your task:** make the Service select the two Pods of the Deployment `shop`. (`:wiring` shows each Service with the
-        Pods it selects.)
+        **Your task:** make the Service select the two Pods of the Deployment `shop`. (The picture shows what the Service
+        picks, and the label of the Pods.)
       zh-Hant: |
         馬上 `refused`：這也是一種回應，可見網路是通的。**selector** 誰也找不到的 Service 就是這樣拒絕的：
 
             kubectl describe service shop
             kubectl get pods --show-labels
 
-        **任務**：讓 Service 找到 Deployment `shop` 的兩個 Pod。（`:wiring` 會把每個 Service 和它找到的 Pod 放在一起看。）
+        **任務**：讓 Service 找到 Deployment `shop` 的兩個 Pod。（圖中有 Service 要找的標籤，也有 Pod 帶的標籤。）
       zh-Hans: |
         马上 `refused`：这也是一种响应，可见网络是通的。**选择器** 谁也找不到的 Service 就是这样拒绝的：
 
             kubectl describe service shop
             kubectl get pods --show-labels
 
-        **任务**：让 Service 找到 Deployment `shop` 的两个 Pod。（`:wiring` 会把每个 Service 和它找到的 Pod 放在一起看。）
+        **任务**：让 Service 找到 Deployment `shop` 的两个 Pod。（图中有 Service 要找的标签，也有 Pod 带的标签。）
     goal:
       title: {en: "the Service has two endpoints", zh-Hant: "Service 有兩個 endpoint", zh-Hans: "Service 有两个 endpoint"}
       parts:
       - expr: list('EndpointSlice', 'default', 'kubernetes.io/service-name=shop').exists(s, s.endpoints.size() > 0)
+        met: {en: shop has endpoints, zh-Hant: shop 有 endpoint, zh-Hans: shop 有 endpoint}
         unmet:
           en: The Service `shop` has no endpoints.
           zh-Hant: Service `shop` 沒有 endpoint。
@@ -168,6 +170,7 @@ spec:
       title: {en: "the endpoints use port 8080", zh-Hant: "endpoint 通到 8080 埠", zh-Hans: "endpoint 通到 8080 端口"}
       parts:
       - expr: get('Service', 'default', 'shop').spec.ports.exists(p, p.port == 80)
+        met: {en: shop has port 80, zh-Hant: shop 有 80 埠, zh-Hans: shop 有 80 端口}
         unmet:
           en: The Service `shop` has to keep port 80, which the clients call.
           zh-Hant: Service `shop` 必須保留用戶端連的 80 埠。
@@ -224,6 +227,7 @@ spec:
             kubectl set env deployment/shop --list
 
         **任务**：让 `shop` 的 Pod 响应访客的请求。
+    picture: {puzzle: true}
     goal:
       title: {en: "no request is lost for ten seconds", zh-Hant: "連續十秒沒有掉請求", zh-Hans: "连续十秒没有丢请求"}
       parts:
@@ -231,11 +235,13 @@ spec:
           list('EndpointSlice', 'default', 'kubernetes.io/service-name=shop').exists(s, s.endpoints.size() >= 2 &&
           s.endpoints.all(e, pods('default').exists(p, p.name == e.targetRef.name && p.name.startsWith('shop-') &&
           has(p.metadata.ownerReferences))))
+        met: {en: the Pods are selected, zh-Hant: 選到了 Pod, zh-Hans: 选到了 Pod}
         unmet:
           en: The Service doesn't select the two Pods of the Deployment `shop`, and only those.
           zh-Hant: Service 選到的不是 Deployment `shop` 的那兩個 Pod。
           zh-Hans: Service 选到的不是 Deployment `shop` 的那两个 Pod。
       - expr: load('visitors').totalSince(5) >= 40 && load('visitors').lostSince(5) == 0
+        met: {en: visitors are served, zh-Hant: visitors 的請求成功, zh-Hans: visitors 的请求成功}
         unmet:
           en: Requests failed in the last five seconds.
           zh-Hant: 最近五秒內有請求失敗。

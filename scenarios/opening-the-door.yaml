@@ -55,6 +55,10 @@ spec:
       selector: {app: cart}
       ports: [{port: 80, targetPort: 8000}]
   files:
+    /etc/hosts: |
+      127.0.0.1 localhost
+      127.0.1.1 workstation
+      192.168.10.240 shop.example
     pool.yaml: |
       # The addresses that MetalLB may assign to Services.
       apiVersion: metallb.io/v1beta1
@@ -70,6 +74,8 @@ spec:
   - {name: readers, target: "http://shop.example/", rate: 10, timeout: 2s, from: outside}
   - {name: buyers, target: "http://shop.example/cart", rate: 5, timeout: 2s, from: outside}
   settle: 40s
+  # The last step asks for the wrong port of `cart`, which the picture would name from the first step on.
+  picture: {puzzle: true}
   steps:
   - say:
       en: |
@@ -106,11 +112,13 @@ spec:
       - expr: >-
           list('Service', 'default').exists(s, s.spec.selector['app'] == 'shop' &&
           s.spec.ports.exists(p, p.nodePort == 30080))
+        met: {en: node port 30080 open, zh-Hant: 節點的 30080 埠已開, zh-Hans: 节点的 30080 端口已开}
         unmet:
           en: The node port 30080 doesn't lead to `shop`.
           zh-Hant: 節點的 30080 埠沒有通到 `shop`。
           zh-Hans: 节点的 30080 端口没有通到 `shop`。
       - expr: load('neighbour').totalSince(5) >= 20 && load('neighbour').lostSince(5) == 0
+        met: {en: neighbour is served, zh-Hant: neighbour 的請求成功, zh-Hans: neighbour 的请求成功}
         unmet:
           en: Requests of *neighbour* failed in the last five seconds.
           zh-Hant: "*neighbour* 最近五秒內有請求失敗。"
@@ -155,10 +163,12 @@ spec:
         `<pending>`。集群自己没有地址，得有人给。这里负责给的是 MetalLB，但没有人告诉它可以给哪些。
 
         **任务**：给它一些地址，让控制器拿到 `192.168.10.240`。先 `cat pool.yaml`，再应用。
+    picture: {subject: [service/ingress-nginx-controller -n ingress-nginx]}
     goal:
       title: {en: "the Ingress controller has an address", zh-Hant: "Ingress 控制器有位址了", zh-Hans: "Ingress 控制器有地址了"}
       parts:
       - expr: get('Service', 'ingress-nginx', 'ingress-nginx-controller').status.loadBalancer.ingress.size() > 0
+        met: {en: it has an address, zh-Hant: 有位址了, zh-Hans: 有地址了}
         unmet:
           en: The address of the Ingress controller is still `<pending>`.
           zh-Hant: Ingress 控制器的位址還是 `<pending>`。
@@ -182,24 +192,37 @@ spec:
       zh-Hans: 输入：`kubectl apply -f pool.yaml`
   - say:
       en: |
-        `shop.example` points to that address. But *readers* now get `wrong answer` (`9`). The controller returns **404**, because
-        no rule matches that host.
+        `shop.example` points to that address. Your workstation knows that from a line in `/etc/hosts`, which is also how you
+        test a real cluster without DNS:
+
+            grep shop /etc/hosts
+            curl -i http://shop.example/
+
+        Like you, *readers* now get an HTTP error. The controller returns **404**, because no rule matches that host.
 
         An **Ingress** holds those rules: which host and path go to which Service.
 
         **Your task:** route `shop.example/` to the Service `shop`, and `shop.example/cart` to the Service `cart`. Use the class
         `nginx`.
       zh-Hant: |
-        `shop.example` 就是那個位址。看看 *readers* 現在拿到什麼（`9`）：`wrong answer`。控制器回的是 **404**：
-        沒有規則符合這個 host。
+        `shop.example` 就是那個位址。你的工作站是從 `/etc/hosts` 的一行得知的；沒有 DNS 時，真實的叢集也可以這樣測試：
+
+            grep shop /etc/hosts
+            curl -i http://shop.example/
+
+        *readers* 現在和你一樣收到 HTTP 錯誤。控制器回的是 **404**：沒有規則符合這個 host。
 
         **Ingress** 存放這些規則：哪個 host、哪條路徑，通到哪個 Service。
 
         **任務**：把 `shop.example/` 的讀者帶到 Service `shop`，
         把 `shop.example/cart` 的買家帶到 Service `cart`。class 是 `nginx`。
       zh-Hans: |
-        `shop.example` 就是那个地址。看看 *readers* 现在拿到什么（`9`）：`wrong answer`。控制器回的是 **404**：
-        没有规则符合这个 host。
+        `shop.example` 就是那个地址。你的工作站是从 `/etc/hosts` 的一行得知的；没有 DNS 时，真实的集群也可以这样测试：
+
+            grep shop /etc/hosts
+            curl -i http://shop.example/
+
+        *readers* 现在和你一样收到 HTTP 错误。控制器回的是 **404**：没有规则符合这个 host。
 
         **Ingress** 存放这些规则：哪个 host、哪条路径，通到哪个 Service。
 
@@ -212,6 +235,7 @@ spec:
         zh-Hans: readers 的请求成功，cart 也有规则
       parts:
       - expr: list('Ingress', 'default').size() > 0
+        met: {en: an Ingress exists, zh-Hant: Ingress 已存在, zh-Hans: Ingress 已存在}
         unmet:
           en: There is no Ingress in the namespace `default` yet.
           zh-Hant: 命名空間 `default` 裡還沒有 Ingress。
@@ -219,6 +243,7 @@ spec:
       - expr: >-
           list('Ingress', 'default').exists(i, i.spec.ingressClassName == 'nginx' ||
           i.annotations['kubernetes.io/ingress.class'] == 'nginx')
+        met: {en: its class is nginx, zh-Hant: class 是 nginx, zh-Hans: class 是 nginx}
         unmet:
           en: No Ingress has the class `nginx`.
           zh-Hant: 沒有 Ingress 的 class 是 `nginx`。
@@ -227,6 +252,7 @@ spec:
           list('Ingress', 'default').exists(i, i.spec.rules.exists(r, (!has(r.host) || r.host == 'shop.example') &&
           r.http.paths.exists(p, p.path == '/' && p.backend.service.name == 'shop'))) ||
           list('Ingress', 'default').exists(i, i.spec.defaultBackend.service.name == 'shop')
+        met: {en: shop has a rule, zh-Hant: shop 有規則, zh-Hans: shop 有规则}
         unmet:
           en: No rule sends `shop.example/` to the Service `shop`.
           zh-Hant: 沒有規則把 `shop.example/` 送到 Service `shop`。
@@ -234,11 +260,13 @@ spec:
       - expr: >-
           list('Ingress', 'default').exists(i, i.spec.rules.exists(r, (!has(r.host) || r.host == 'shop.example') &&
           r.http.paths.exists(p, p.path.startsWith('/cart') && p.backend.service.name == 'cart')))
+        met: {en: cart has a rule, zh-Hant: cart 有規則, zh-Hans: cart 有规则}
         unmet:
           en: No rule sends `shop.example/cart` to the Service `cart`.
           zh-Hant: 沒有規則把 `shop.example/cart` 送到 Service `cart`。
           zh-Hans: 没有规则把 `shop.example/cart` 送到 Service `cart`。
       - expr: load('readers').totalSince(5) >= 40 && load('readers').lostSince(5) == 0
+        met: {en: readers are served, zh-Hant: readers 的請求成功, zh-Hans: readers 的请求成功}
         unmet:
           en: Requests of *readers* failed in the last five seconds.
           zh-Hant: "*readers* 最近五秒內有請求失敗。"
@@ -264,16 +292,19 @@ spec:
       zh-Hans: 输入：`kubectl create ingress shop --class=nginx '--rule=shop.example/*=shop:80' '--rule=shop.example/cart*=cart:80'`
   - say:
       en: |
-        Readers are fine, but buyers get an error. Find it in the controller's log, then fix it:
+        Readers are fine, but buyers get an error. Try it, find it in the controller's log, then fix it:
 
+            curl -i http://shop.example/cart
             kubectl logs -n ingress-nginx deploy/ingress-nginx-controller --tail=5
       zh-Hant: |
-        readers 正常了，buyers 卻收到錯誤。從控制器的日誌找出來，再修好它：
+        readers 正常了，buyers 卻收到錯誤。自己試一次，從控制器的日誌找出來，再修好它：
 
+            curl -i http://shop.example/cart
             kubectl logs -n ingress-nginx deploy/ingress-nginx-controller --tail=5
       zh-Hans: |
-        readers 正常了，buyers 却收到错误。从控制器的日志找出来，再修好它：
+        readers 正常了，buyers 却收到错误。自己试一次，从控制器的日志找出来，再修好它：
 
+            curl -i http://shop.example/cart
             kubectl logs -n ingress-nginx deploy/ingress-nginx-controller --tail=5
     predict:
       ask:
@@ -299,16 +330,19 @@ spec:
         zh-Hans: buyers 由 cart 响应，readers 由 shop 响应
       parts:
       - expr: load('buyers').totalSince(5) >= 20 && load('buyers').lostSince(5) == 0
+        met: {en: buyers are served, zh-Hant: buyers 的請求成功, zh-Hans: buyers 的请求成功}
         unmet:
           en: Requests of *buyers* failed in the last five seconds.
           zh-Hant: "*buyers* 最近五秒內有請求失敗。"
           zh-Hans: "*buyers* 最近五秒内有请求失败。"
       - expr: pods('default', 'app=cart').exists(p, logs('default', p.name).contains('GET /cart'))
+        met: {en: cart gets requests, zh-Hant: cart 收到請求, zh-Hans: cart 收到请求}
         unmet:
           en: "*buyers* get an answer, but not from the Pod of `cart`."
           zh-Hant: "*buyers* 有回應，但不是來自 `cart` 的 Pod。"
           zh-Hans: "*buyers* 有响应，但不是来自 `cart` 的 Pod。"
       - expr: load('readers').totalSince(5) >= 40 && load('readers').lostSince(5) == 0
+        met: {en: readers are served, zh-Hant: readers 的請求成功, zh-Hans: readers 的请求成功}
         unmet:
           en: Requests of *readers* failed in the last five seconds.
           zh-Hant: "*readers* 最近五秒內有請求失敗。"
@@ -318,9 +352,9 @@ spec:
     - en: Which port does the Pod listen on, and which does the Service forward to?
       zh-Hant: 是 Pod 拒絕的。它在哪個埠監聽？Service 又轉到哪個埠？
       zh-Hans: 是 Pod 拒绝的。它在哪个端口监听？Service 又转到哪个端口？
-    - en: "`:wiring` shows it in red: the Service `cart` forwards to 8000, but the program listens on 8080."
-      zh-Hant: "`:wiring` 用紅色標出來了：Service `cart` 通到 8000，程式在 8080 監聽。"
-      zh-Hans: "`:wiring` 用红色标出来了：Service `cart` 通到 8000，程序在 8080 监听。"
+    - en: "`esc :wiring` shows it in red: the Service `cart` forwards to 8000, but the program listens on 8080."
+      zh-Hant: "`esc :wiring` 用紅色標出來了：Service `cart` 通到 8000，程式在 8080 監聽。"
+      zh-Hans: "`esc :wiring` 用红色标出来了：Service `cart` 通到 8000，程序在 8080 监听。"
     - en: >-
         Type: `kubectl patch service cart -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'`
       zh-Hant: 輸入：`kubectl patch service cart -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'`

@@ -75,6 +75,7 @@ spec:
             kubectl delete pods -l app=web
 
         再看一次。这段时间，客户端 **shop** 每秒问二十次 `http://web`。这个名字还不存在，所以每个请求都失败。
+    picture: {show: []}
     predict:
       ask:
         en: Which address will a replacement Pod have?
@@ -95,6 +96,7 @@ spec:
         zh-Hans: 旧的 Pod 走了，三个新的就绪
       parts:
       - expr: pods('default', 'app=web').all(p, p.created >= step_began())
+        met: {en: no old Pod left, zh-Hant: 沒有舊的 Pod, zh-Hans: 没有旧的 Pod}
         unmet:
           en: An old Pod of `web` is still there.
           zh-Hant: "`web` 還有舊的 Pod。"
@@ -120,17 +122,17 @@ spec:
         their *labels*.
 
         **Your task:** create a Service `web` on port **80**, which shop calls. It should forward to port **8080**, where the Pods
-        listen. Watch the failures stop in the load view (`9`).
+        listen. Watch the failures stop in the picture.
       zh-Hant: |
         這樣的位址沒人追得上。**Service** 有一個不變的位址和名字，靠*標籤*找到它的 Pod，不管今天是哪幾個。
 
-        **任務**：建立一個叫 `web` 的 Service，在 **80** 埠監聽（shop 連的埠），轉到 Pod 在監聽的 **8080** 埠。看著流量（`9`）：
+        **任務**：建立一個叫 `web` 的 Service，在 **80** 埠監聽（shop 連的埠），轉到 Pod 在監聽的 **8080** 埠。看著圖中的 shop：
         請求不可以再掉。
       zh-Hans: |
         这样的地址没人追得上。**Service** 有一个不变的地址和名字，靠*标签*找到它的 Pod，不管今天是哪几个。
 
         **任务**：创建一个叫 `web` 的 Service，在 **80** 端口监听（shop 连的端口），转到 Pod 在监听的 **8080** 端口。
-        看着流量（`9`）：请求不可以再丢。
+        看着图中的 shop：请求不可以再丢。
     goal:
       title:
         en: shop loses no request for ten seconds
@@ -138,11 +140,13 @@ spec:
         zh-Hans: 连续十秒，shop 没有丢任何请求
       parts:
       - expr: exists('Service', 'default', 'web')
+        met: {en: Service web exists, zh-Hant: Service web 已存在, zh-Hans: Service web 已存在}
         unmet:
           en: There is no Service `web` yet.
           zh-Hant: 還沒有叫 `web` 的 Service。
           zh-Hans: 还没有叫 `web` 的 Service。
       - expr: get('Service', 'default', 'web').spec.ports.exists(p, p.port == 80)
+        met: {en: it has port 80, zh-Hant: 有 80 埠, zh-Hans: 有 80 端口}
         unmet:
           en: The Service doesn't have port 80, which shop calls.
           zh-Hant: Service 沒有 shop 連的 80 埠。
@@ -151,16 +155,19 @@ spec:
           has(get('Service', 'default', 'web').spec.selector) && pods('default', 'app=web').size() > 0 &&
           pods('default', 'app=web').all(p, get('Service', 'default', 'web').spec.selector.all(key,
           p.labels[key] == get('Service', 'default', 'web').spec.selector[key]))
+        met: {en: it selects the Pods, zh-Hant: 選到了 Pod, zh-Hans: 选到了 Pod}
         unmet:
           en: The Service doesn't select the Pods of `web` by their labels.
           zh-Hant: Service 沒有用標籤選到 `web` 的 Pod。
           zh-Hans: Service 没有用标签选到 `web` 的 Pod。
       - expr: list('EndpointSlice', 'default', 'kubernetes.io/service-name=web').exists(s, s.ports.exists(p, p.port == 8080))
+        met: {en: it forwards to 8080, zh-Hant: 轉到 8080, zh-Hans: 转到 8080}
         unmet:
           en: The Service doesn't forward to port 8080.
           zh-Hant: Service 沒有轉到 8080 埠。
           zh-Hans: Service 没有转到 8080 端口。
       - expr: load('shop').totalSince(5) >= 50 && load('shop').lostSince(5) == 0
+        met: {en: shop is served, zh-Hant: shop 的請求成功, zh-Hans: shop 的请求成功}
         unmet:
           en: Requests of shop failed in the last five seconds.
           zh-Hant: shop 最近五秒內有請求失敗。
@@ -234,6 +241,7 @@ spec:
             kubectl rollout restart deployment web
 
         新的 Pod、新的地址、同一个名字。
+    picture: {show: []}
     goal:
       title:
         en: a rollout replaced every Pod, and shop is served
@@ -241,6 +249,7 @@ spec:
         zh-Hans: 滚动更新换掉了所有 Pod，shop 的请求正常
       parts:
       - expr: list('ReplicaSet', 'default', 'app=web').exists(r, r.replicas > 0 && r.created >= step_began())
+        met: {en: a rollout has begun, zh-Hant: 更版已開始, zh-Hans: 发布已开始}
         unmet:
           en: No rollout of `web` has begun in this step.
           zh-Hant: 這一步還沒有開始 `web` 的更版。
@@ -248,11 +257,13 @@ spec:
       - expr: >-
           list('ReplicaSet', 'default', 'app=web').exists(r, r.readyReplicas == pods('default', 'app=web').size() &&
           r.readyReplicas >= 3 && r.created >= step_began())
+        met: {en: all Pods are replaced, zh-Hant: Pod 都已換新, zh-Hans: Pod 都已换新}
         unmet:
           en: The rollout hasn't ended with three ready Pods yet.
           zh-Hant: 更版還沒有以三個就緒的 Pod 結束。
           zh-Hans: 发布还没有以三个就绪的 Pod 结束。
       - expr: load('shop').totalSince(5) >= 50 && load('shop').lostSince(5) == 0
+        met: {en: shop is served, zh-Hant: shop 的請求成功, zh-Hans: shop 的请求成功}
         unmet:
           en: Requests of shop failed in the last five seconds.
           zh-Hant: shop 最近五秒內有請求失敗。
@@ -321,15 +332,15 @@ spec:
 
       Prefer DNS to variables. Variables only list the Services that existed when the container started.
 
-      Look again: the **load view** shows what happened to each request. Were any lost in the restart? Nodes learn about a deleted
-      Pod a little late. *Zero lost requests* shows how to fix that.
+      Look again: the **Requests** view (`esc tab`) shows answered and lost requests. Were any lost in the restart? Nodes learn
+      about a deleted Pod a little late. *Zero lost requests* shows how to fix that.
     zh-Hant: |
       **Service 是一個名字、一個位址，加上每個節點上的一條規則**，不是行程。它靠標籤和就緒狀態挑 Pod；標籤不合或還沒就緒的，
       收不到請求。
 
       用 DNS，少用變數：變數只包含容器啟動時已存在的 Service。
 
-      再看一次：**流量畫面**告訴你每個請求的結果。重啟時有沒有掉幾個？節點得知 Pod 走了，總會晚一點；要做到一個都不掉，
+      再看一次：**請求**畫面（`esc tab`）會顯示成功和掉了的請求。重啟時有沒有掉幾個？節點得知 Pod 走了，總會晚一點；要做到一個都不掉，
       請看《一個請求都不掉》。
     zh-Hans: |
       **Service 是一个名字、一个地址，加上每个节点上的一条规则**，不是进程。它靠标签和就绪状态挑 Pod；标签不合或还没就绪的，
@@ -337,5 +348,5 @@ spec:
 
       用 DNS，少用变量：变量只包含容器启动时已存在的 Service。
 
-      再看一次：**流量画面**告诉你每个请求的结果。重启时有没有丢几个？节点得知 Pod 走了，总会晚一点；要做到一个都不丢，
+      再看一次：**请求**画面（`esc tab`）会显示成功和丢了的请求。重启时有没有丢几个？节点得知 Pod 走了，总会晚一点；要做到一个都不丢，
       请看《一个请求都不丢》。

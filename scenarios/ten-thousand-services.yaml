@@ -45,6 +45,7 @@ spec:
   - {name: via-service, target: "http://shop", rate: 3, dnsCache: 30s}
   - {name: via-haproxy, target: "http://haproxy-kubernetes-ingress.haproxy-controller", rate: 2, dnsCache: 30s}
   settle: 15s
+  picture: {show: []}
   steps:
   - say:
       en: |
@@ -95,15 +96,16 @@ spec:
     - en: "There is nothing to fix in this step. Run the command and watch."
       zh-Hant: "這一步不用修任何東西，執行指令並觀察就好。"
       zh-Hans: "这一步不用修任何东西，运行命令并观察即可。"
-    - en: "Press `9` and watch the client `via-service`."
-      zh-Hant: "按 `9` 觀察用戶端 `via-service`。"
-      zh-Hans: "按 `9` 观察客户端 `via-service`。"
+    - en: "Watch the client `via-service` in the picture."
+      zh-Hant: "觀察圖中的用戶端 `via-service`。"
+      zh-Hans: "观察图中的客户端 `via-service`。"
     - en: "Type `kubectl rollout restart deployment shop`"
       zh-Hant: "輸入 `kubectl rollout restart deployment shop`"
       zh-Hans: "输入 `kubectl rollout restart deployment shop`"
   - say:
       en: |
-        The client `via-service` lost requests (press `9`). `:network` shows why: one sync of kube-proxy takes over two seconds.
+        The **Requests** view shows that the client `via-service` lost requests. `esc :network` shows why: one sync of kube-proxy
+        takes over two seconds.
 
         A load balancer such as HAProxy watches the endpoints itself and connects straight to the Pods. The client `via-haproxy`
         already calls it, but there is no route yet. Add one:
@@ -112,7 +114,7 @@ spec:
 
         **Your task:** once that client gets answers, restart `shop` again and compare the two.
       zh-Hant: |
-        用戶端 `via-service` 掉了請求（按 `9`）。`:network` 顯示了原因：kube-proxy 同步一次要兩秒多。
+        從**請求**畫面看得到，用戶端 `via-service` 掉了請求。`esc :network` 顯示了原因：kube-proxy 同步一次要兩秒多。
 
         HAProxy 這類負載平衡器會自己監看端點，直接連到 Pod。用戶端 `via-haproxy` 已經在呼叫它，只是還沒有路由。加上一條：
 
@@ -120,13 +122,14 @@ spec:
 
         **任務：**等這個用戶端收到回應後，再重啟一次 `shop`，比較兩者。
       zh-Hans: |
-        客户端 `via-service` 丢了请求（按 `9`）。`:network` 显示了原因：kube-proxy 同步一次要两秒多。
+        从**请求**画面看得到，客户端 `via-service` 丢了请求。`esc :network` 显示了原因：kube-proxy 同步一次要两秒多。
 
         HAProxy 这类负载均衡器会自己监听端点，直接连到 Pod。客户端 `via-haproxy` 已经在调用它，只是还没有路由。添加一条：
 
             kubectl create ingress shop --class=haproxy --rule="/*=shop:80"
 
         **任务：**等这个客户端收到响应后，再重启一次 `shop`，比较两者。
+    picture: {view: requests}
     goal:
       title:
         en: "via-haproxy loses nothing in a rollout"
@@ -134,6 +137,7 @@ spec:
         zh-Hans: "更新期间 via-haproxy 没丢请求"
       parts:
       - expr: load('via-haproxy').ok > 0
+        met: {en: via-haproxy got an answer, zh-Hant: via-haproxy 收到回應, zh-Hans: via-haproxy 收到响应}
         unmet:
           en: "`via-haproxy` hasn't had an answer from `shop` yet."
           zh-Hant: "`via-haproxy` 還沒有收到 `shop` 的回應。"
@@ -141,6 +145,7 @@ spec:
       - expr: >-
           pods('default', 'app=shop').exists(p, now() - p.created < 30 &&
           load('via-haproxy').lostSince(int(now() - p.created)) == 0)
+        met: {en: nothing lost so far, zh-Hant: 目前沒掉請求, zh-Hans: 目前没丢请求}
         unmet:
           en: There is no recent rollout of `shop` in which `via-haproxy` lost nothing.
           zh-Hant: 最近沒有一次 `shop` 的更版是 `via-haproxy` 不掉請求的。
@@ -156,9 +161,9 @@ spec:
     - en: "Only a rollout that starts after the Ingress works counts."
       zh-Hant: "Ingress 生效之後才開始的更新才算數。"
       zh-Hans: "Ingress 生效之后才开始的更新才算数。"
-    - en: "The load view (`9`) shows both clients."
-      zh-Hant: "負載畫面（`9`）會顯示兩個用戶端。"
-      zh-Hans: "负载界面（`9`）会显示两个客户端。"
+    - en: "The **Requests** view shows both clients. `esc tab` goes to the next view."
+      zh-Hant: "**請求**畫面會顯示兩個用戶端。按 `esc tab` 可以換到下一個畫面。"
+      zh-Hans: "**请求**画面会显示两个客户端。按 `esc tab` 可以换到下一个画面。"
     - en: "Type `kubectl create ingress shop --class=haproxy --rule=\"/*=shop:80\"`, then `kubectl rollout restart deployment shop`"
       zh-Hant: "輸入 `kubectl create ingress shop --class=haproxy --rule=\"/*=shop:80\"`，再輸入 `kubectl rollout restart deployment shop`"
       zh-Hans: "输入 `kubectl create ingress shop --class=haproxy --rule=\"/*=shop:80\"`，再输入 `kubectl rollout restart deployment shop`"
@@ -188,6 +193,7 @@ spec:
         kube-proxy 以同名的 DaemonSet 运行，启动时会读取这个文件。
 
         **任务：**让每个节点的 kube-proxy 都改用其中一种模式。
+    picture: {subject: [daemonset/kube-proxy -n kube-system], view: cluster}
     goal:
       title:
         en: "every kube-proxy runs in a faster mode"
@@ -197,6 +203,7 @@ spec:
       - expr: >-
           pods('kube-system', 'k8s-app=kube-proxy').exists(p, ['nftables', 'ipvs'].exists(mode,
           logs('kube-system', p.name).contains('Using ' + mode)))
+        met: {en: a kube-proxy has switched, zh-Hant: 有 kube-proxy 換了模式, zh-Hans: 有 kube-proxy 换了模式}
         unmet:
           en: No kube-proxy has started in the mode `nftables` or `ipvs` yet.
           zh-Hant: 還沒有 kube-proxy 以 `nftables` 或 `ipvs` 模式啟動。
@@ -210,9 +217,9 @@ spec:
           zh-Hant: 還有節點沒有以這個模式就緒的 kube-proxy。
           zh-Hans: 还有节点没有以这个模式就绪的 kube-proxy。
     hints:
-    - en: "`:network` shows the mode in use. An empty `mode` means iptables."
-      zh-Hant: "`:network` 會顯示目前的模式。`mode` 留空就是 iptables。"
-      zh-Hans: "`:network` 会显示当前的模式。`mode` 留空就是 iptables。"
+    - en: "`esc :network` shows the mode in use. An empty `mode` means iptables."
+      zh-Hant: "`esc :network` 會顯示目前的模式。`mode` 留空就是 iptables。"
+      zh-Hans: "`esc :network` 会显示当前的模式。`mode` 留空就是 iptables。"
     - en: "After you change the ConfigMap, restart the Pods of the DaemonSet."
       zh-Hant: "改完 ConfigMap 之後，要重啟 DaemonSet 的 Pod。"
       zh-Hans: "改完 ConfigMap 之后，要重启 DaemonSet 的 Pod。"
@@ -221,17 +228,18 @@ spec:
       zh-Hans: "输入 `kubectl -n kube-system patch cm kube-proxy -p '{\"data\":{\"config.conf\":\"apiVersion: kubeproxy.config.k8s.io/v1alpha1\\nkind: KubeProxyConfiguration\\nmode: nftables\\n\"}}'`，再输入 `kubectl -n kube-system rollout restart ds kube-proxy`"
   - say:
       en: |
-        Look at the sync time in `:network` now. Then repeat the first experiment:
+        Look at the sync time in `esc :network` now. Then repeat the first experiment:
 
             kubectl rollout restart deployment shop
       zh-Hant: |
-        現在看看 `:network` 裡的同步時間，然後重做第一個實驗：
+        現在看看 `esc :network` 裡的同步時間，然後重做第一個實驗：
 
             kubectl rollout restart deployment shop
       zh-Hans: |
-        现在看看 `:network` 里的同步时间，然后重做第一个实验：
+        现在看看 `esc :network` 里的同步时间，然后重做第一个实验：
 
             kubectl rollout restart deployment shop
+    picture: {view: requests}
     goal:
       title:
         en: "via-service loses nothing in a rollout"
@@ -242,6 +250,7 @@ spec:
           pods('default', 'app=shop').exists(p, now() - p.created < 30 &&
           load('via-service').lostSince(int(now() - p.created)) == 0 &&
           pods('kube-system', 'k8s-app=kube-proxy').all(k, k.created <= p.created))
+        met: {en: nothing lost so far, zh-Hant: 目前沒掉請求, zh-Hans: 目前没丢请求}
         unmet:
           en: There is no recent rollout of `shop` in which `via-service` lost nothing.
           zh-Hant: 最近沒有一次 `shop` 的更版是 `via-service` 不掉請求的。

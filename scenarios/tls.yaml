@@ -76,11 +76,12 @@ spec:
   load:
   - {name: customers, target: "https://shop.example/", rate: 1, timeout: 2s, from: outside}
   - {name: visitors, target: "https://www.shop.example/", rate: 1, timeout: 2s, from: outside}
+  picture: {show: []}
   steps:
   - say:
       en: |
         The shop works over HTTP, through the Ingress `shop` in the namespace `shop`. But *customers* use HTTPS, and their
-        browsers turn them away (`9`). See for yourself:
+        browsers turn them away, as the picture shows. See for yourself:
 
             curl http://shop.example
             curl https://shop.example
@@ -88,7 +89,7 @@ spec:
 
         `-k` skips the check of the certificate, and `-v` shows whose it is.
       zh-Hant: |
-        商店透過 namespace `shop` 裡的 Ingress `shop` 提供 HTTP，一切正常。但 *customers* 用的是 HTTPS，被瀏覽器擋了下來（`9`）。自己看看：
+        商店透過 namespace `shop` 裡的 Ingress `shop` 提供 HTTP，一切正常。但 *customers* 用的是 HTTPS，從圖中看得到，他們被瀏覽器擋了下來。自己看看：
 
             curl http://shop.example
             curl https://shop.example
@@ -96,7 +97,7 @@ spec:
 
         `-k` 會跳過憑證檢查，`-v` 會顯示憑證是誰的。
       zh-Hans: |
-        商店通过命名空间 `shop` 里的 Ingress `shop` 提供 HTTP，一切正常。但 *customers* 用的是 HTTPS，被浏览器拦了下来（`9`）。自己看看：
+        商店通过命名空间 `shop` 里的 Ingress `shop` 提供 HTTP，一切正常。但 *customers* 用的是 HTTPS，从图中看得到，他们被浏览器拦了下来。自己看看：
 
             curl http://shop.example
             curl https://shop.example
@@ -174,11 +175,13 @@ spec:
         zh-Hans: tls.crt 是 shop.example 的证书
       parts:
       - expr: file('tls.key').contains('PRIVATE KEY')
+        met: {en: tls.key has a key, zh-Hant: tls.key 有私鑰, zh-Hans: tls.key 有私钥}
         unmet:
           en: There is no private key in `tls.key` yet.
           zh-Hant: "`tls.key` 裡還沒有私鑰。"
           zh-Hans: "`tls.key` 里还没有私钥。"
       - expr: file('tls.crt').contains('BEGIN CERTIFICATE-')
+        met: {en: tls.crt has a certificate, zh-Hant: tls.crt 有憑證, zh-Hans: tls.crt 有证书}
         unmet:
           en: There is no certificate in `tls.crt` yet.
           zh-Hant: "`tls.crt` 裡還沒有憑證。"
@@ -233,6 +236,7 @@ spec:
             curl -skv https://shop.example 2>&1 | grep subject:
 
         **任务**：查出为什么还是假证书，让 *customers* 的请求成功。
+    picture: {puzzle: true}
     predict:
       ask:
         en: An Ingress names a Secret that can't be found. Where is the error?
@@ -262,6 +266,7 @@ spec:
         zh-Hans: customers 的 HTTPS 请求成功
       parts:
       - expr: list('Ingress').exists(i, has(i.spec.tls) && i.spec.tls.exists(t, 'shop.example' in t.hosts))
+        met: {en: spec.tls lists shop.example, zh-Hant: spec.tls 列了 shop.example, zh-Hans: spec.tls 列了 shop.example}
         unmet:
           en: No Ingress lists `shop.example` under `spec.tls` yet.
           zh-Hant: 還沒有 Ingress 在 `spec.tls` 列出 `shop.example`。
@@ -379,16 +384,19 @@ spec:
       - expr: >-
           list('Ingress').exists(i, has(i.spec.tls) &&
           i.spec.tls.exists(t, 'www.shop.example' in t.hosts || '*.shop.example' in t.hosts))
+        met: {en: spec.tls covers www, zh-Hant: spec.tls 涵蓋 www, zh-Hans: spec.tls 涵盖 www}
         unmet:
           en: No Ingress lists `www.shop.example` under `spec.tls` yet.
           zh-Hant: 還沒有 Ingress 在 `spec.tls` 列出 `www.shop.example`。
           zh-Hans: 还没有 Ingress 在 `spec.tls` 列出 `www.shop.example`。
       - expr: load('visitors').totalSince(4) >= 3 && load('visitors').lostSince(4) == 0
+        met: {en: visitors are served, zh-Hant: visitors 的請求成功, zh-Hans: visitors 的请求成功}
         unmet:
           en: Requests of *visitors* failed in the last four seconds.
           zh-Hant: "*visitors* 最近四秒內有請求失敗。"
           zh-Hans: "*visitors* 最近四秒内有请求失败。"
       - expr: load('customers').totalSince(4) >= 3 && load('customers').lostSince(4) == 0
+        met: {en: customers are served, zh-Hant: customers 的請求成功, zh-Hans: customers 的请求成功}
         unmet:
           en: Requests of *customers* failed in the last four seconds.
           zh-Hant: "*customers* 最近四秒內有請求失敗。"
