@@ -103,12 +103,14 @@ spec:
         zh-Hans: 报表写完了，Pod 却没结束
       parts:
       - expr: exists('Job', 'default', 'report')
+        met: {en: the Job exists, zh-Hant: Job 已存在, zh-Hans: Job 已存在}
         unmet:
           en: There is no Job `report`.
           zh-Hant: 還沒有 Job `report`。
           zh-Hans: 还没有 Job `report`。
       - expr: >-
           pods('default', 'job-name=report').exists(p, logs('default', p.name, 'report').contains('report: done'))
+        met: {en: the report is written, zh-Hant: 報表已寫完, zh-Hans: 报表已写完}
         unmet:
           en: The report has not been written yet.
           zh-Hant: 報告還沒寫完。
@@ -119,7 +121,7 @@ spec:
           zh-Hant: 報告寫完了。再觀察這個 Pod 一下。
           zh-Hans: 报告写完了。再观察这个 Pod 一下。
     hints:
-    - {en: "Apply the file and wait (`+`).", zh-Hant: "套用檔案，等一下（`+`）。", zh-Hans: "应用文件，等一下（`+`）。"}
+    - {en: "Apply the file and wait (`esc +`).", zh-Hant: "套用檔案，等一下（`esc +`）。", zh-Hans: "应用文件，等一下（`esc +`）。"}
     - {en: "Give it twenty seconds, to be sure.", zh-Hant: "要二十秒才能確定。", zh-Hans: "要二十秒才能确定。"}
     - en: "Type: `kubectl apply -f report.yaml`"
       zh-Hant: 輸入：`kubectl apply -f report.yaml`
@@ -163,6 +165,7 @@ spec:
         zh-Hans: report 完成，shipper 最后结束
       parts:
       - expr: exists('Job', 'default', 'report')
+        met: {en: the Job exists, zh-Hant: Job 已存在, zh-Hans: Job 已存在}
         unmet:
           en: There is no Job `report`.
           zh-Hant: 還沒有 Job `report`。
@@ -170,11 +173,13 @@ spec:
       - expr: >-
           get('Job', 'default', 'report').spec.template.spec.initContainers.exists(c, c.name == 'shipper' &&
             c.restartPolicy == 'Always')
+        met: {en: shipper is a sidecar, zh-Hant: shipper 是 sidecar, zh-Hans: shipper 是 sidecar}
         unmet:
           en: In the Job `report`, `shipper` is not a sidecar.
           zh-Hant: 在 Job `report` 裡，`shipper` 不是 sidecar。
           zh-Hans: 在 Job `report` 里，`shipper` 不是 sidecar。
       - expr: get('Job', 'default', 'report').status.succeeded == 1
+        met: {en: the Job is complete, zh-Hant: Job 已完成, zh-Hans: Job 已完成}
         unmet:
           en: The Job is not complete.
           zh-Hant: Job 還沒完成。
@@ -283,7 +288,7 @@ spec:
       Sidecars can have probes, keep a proxy up for the application's last call, and don't block a Job. Older workarounds use
       shared files, `/quitquitquit`, or `shareProcessNamespace` with `pkill`. Some charts still do.
 
-      Look again: `t` shows how shipper stopped, and `left` shows the previous one. What triggered each shutdown?
+      Look again: `esc t` shows how shipper stopped, and `left` shows the previous one. What triggered each shutdown?
     zh-Hant: |
       **sidecar 最先啟動、最後停止**。啟動：init container 和 sidecar 照清單順序，然後一般容器一起。結束：
       一般容器先收到 TERM（或自己做完），全部結束之後，sidecar 才照相反順序收到 TERM。全部都在同一個寬限期之內。
@@ -291,7 +296,7 @@ spec:
       sidecar 可以有 probe，能讓 proxy 撐到應用程式最後一次呼叫，也不會卡住 Job。在那之前大家用共用檔案、`/quitquitquit`，
       或 `shareProcessNamespace` 加 `pkill`，有些 chart 到現在還是。
 
-      再看一次：按 `t` 看 shipper 怎麼結束的，再按 `left` 看前一個。各是什麼觸發的？
+      再看一次：按 `esc t` 看 shipper 怎麼結束的，再按 `left` 看前一個。各是什麼觸發的？
     zh-Hans: |
       **sidecar 最先启动、最后停止**。启动：Init 容器和 sidecar 照列表顺序，然后普通容器一起。结束：
       普通容器先收到 TERM（或自己做完），全部结束之后，sidecar 才照相反顺序收到 TERM。全部都在同一个宽限期之内。
@@ -299,4 +304,4 @@ spec:
       sidecar 可以有探针，能让 proxy 撑到应用程序最后一次调用，也不会卡住 Job。在那之前大家用共用文件、`/quitquitquit`，
       或 `shareProcessNamespace` 加 `pkill`，有些 chart 到现在还是。
 
-      再看一次：按 `t` 看 shipper 怎么结束的，再按 `left` 看前一个。各是什么触发的？
+      再看一次：按 `esc t` 看 shipper 怎么结束的，再按 `left` 看前一个。各是什么触发的？

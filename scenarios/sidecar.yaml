@@ -183,6 +183,7 @@ spec:
       - expr: >-
           get('Deployment', 'default', 'agent').spec.template.spec.containers.exists(c, c.name == 'app' &&
             c.command.exists(script, script.contains('localhost:9000/batch') && script.contains('exit 7')))
+        met: {en: app still calls localhost:9000, zh-Hant: app 仍會連 localhost:9000, zh-Hans: app 仍会连 localhost:9000}
         unmet:
           en: The script of `app` must still send its last batch to `localhost:9000`, and exit with 7 if that fails.
           zh-Hant: "`app` 的腳本仍然要把最後一批送到 `localhost:9000`，失敗時以 7 結束。"
@@ -295,7 +296,7 @@ spec:
       You will still see older workarounds: a `preStop` sleep in the proxy, a file in a shared volume, or `/quitquitquit`. The
       Pod's grace period has to cover both the app **and** the sidecar.
 
-      Look again: `t` shows when each container got SIGTERM. `left` goes back to the first Pod, which had no sidecar.
+      Look again: `esc t` shows when each container got SIGTERM. `left` goes back to the first Pod, which had no sidecar.
     zh-Hant: |
       **一般容器一起停，sidecar 最後停**。一般容器會同時被停止，
       而且全部結束，Pod 才算成功。*原生 sidecar*（有 `restartPolicy: Always` 的 init container，v1.33 起 stable）
@@ -307,7 +308,7 @@ spec:
       以前沒有這個，大家各想辦法：proxy 裡放 `preStop` sleep、共用 volume 裡放一個檔案、`/quitquitquit`。
       你還是會遇到。Pod 的寬限期要涵蓋全部：app **加** sidecar。
 
-      再看一次：按 `t` 看每個 Pod 是怎麼結束的：誰在什麼時候收到 SIGTERM？按 `left` 可以回到第一個，那時還沒有 sidecar。
+      再看一次：按 `esc t` 看每個 Pod 是怎麼結束的：誰在什麼時候收到 SIGTERM？按 `left` 可以回到第一個，那時還沒有 sidecar。
     zh-Hans: |
       **普通容器一起停，sidecar 最后停**。普通容器会同时被停止，
       而且全部结束，Pod 才算成功。*原生 sidecar*（有 `restartPolicy: Always` 的 Init 容器，v1.33 起 stable）
@@ -319,4 +320,4 @@ spec:
       以前没有这个，大家各想办法：proxy 里放 `preStop` sleep、共用卷里放一个文件、`/quitquitquit`。
       你还是会遇到。Pod 的宽限期要涵盖全部：app **加** sidecar。
 
-      再看一次：按 `t` 看每个 Pod 是怎么结束的：谁在什么时候收到 SIGTERM？按 `left` 可以回到第一个，那时还没有 sidecar。
+      再看一次：按 `esc t` 看每个 Pod 是怎么结束的：谁在什么时候收到 SIGTERM？按 `left` 可以回到第一个，那时还没有 sidecar。

@@ -82,7 +82,7 @@ spec:
 
             kubectl describe configmap worker-script
 
-        Delete its Pod and watch the clock:
+        Delete its Pod and watch the ruler that appears in the picture:
 
             kubectl delete pod -l app=worker
 
@@ -93,7 +93,7 @@ spec:
 
             kubectl describe configmap worker-script
 
-        刪掉它的 Pod，並看著時鐘：
+        刪掉它的 Pod，並看著圖中出現的時間尺：
 
             kubectl delete pod -l app=worker
 
@@ -104,7 +104,7 @@ spec:
 
             kubectl describe configmap worker-script
 
-        删掉它的 Pod，并看着时钟：
+        删掉它的 Pod，并看着图中出现的时间尺：
 
             kubectl delete pod -l app=worker
 
@@ -128,6 +128,7 @@ spec:
         zh-Hans: Pod 被删除，容器也没了
       parts:
       - expr: pods('default', 'app=worker').exists(p, p.deleting) || exits('default', 'app=worker').exists(e, e.deleted)
+        met: {en: the Pod was deleted, zh-Hant: Pod 已刪除, zh-Hans: Pod 已删除}
         unmet:
           en: The worker's Pod has not been deleted.
           zh-Hant: worker 的 Pod 還沒被刪除。
@@ -141,7 +142,7 @@ spec:
     - en: Nothing to fix yet. Delete the Pod and wait.
       zh-Hant: 現在還不用修。刪掉 Pod，等。
       zh-Hans: 现在还不用修。删掉 Pod，等。
-    - en: The kubelet waits out the grace period. `+` speeds up time.
+    - en: The kubelet waits out the grace period. `esc +` speeds up time.
       zh-Hant: 可以加快時間；kubelet 會等到寬限期結束。
       zh-Hans: 可以加快时间；kubelet 会等到宽限期结束。
     - en: "Type: `kubectl delete pod -l app=worker`"
@@ -149,7 +150,7 @@ spec:
       zh-Hans: 输入：`kubectl delete pod -l app=worker`
   - say:
       en: |
-        Press `t` to see those 30 seconds (`esc` brings you back). They end with exit code **137**, which is 128 + 9: killed.
+        Press `esc t` to see those 30 seconds (`esc` brings you back). They end with exit code **137**, which is 128 + 9: killed.
         The last log line was *job … begins*, and that job is lost.
 
         **Your task:** on SIGTERM, the worker should log a line about its unfinished job, and exit with code **0** within
@@ -165,7 +166,7 @@ spec:
         Or build the fix into an image: `worker/` has the script and a Dockerfile. Push to `registry.lab.example`, and take
         `command` and the mount out of the Deployment.
       zh-Hant: |
-        按 `t` 看看這三十秒（按 `esc` 返回）。最後的 exit code 是 **137** = 128 + 9：被殺掉的。
+        按 `esc t` 看看這三十秒（按 `esc` 返回）。最後的 exit code 是 **137** = 128 + 9：被殺掉的。
         它最後一行是 *job … begins*，那件工作丟了。
 
         **任務**：worker 收到 SIGTERM 後 5 秒內結束，exit code 是 **0**。結束前要在日誌裡交代手上的工作怎麼了。修改腳本：
@@ -179,7 +180,7 @@ spec:
 
         也可以把修正做進映像檔：`worker/` 裡有腳本和 Dockerfile。推送到 `registry.lab.example`，再把 Deployment 的 `command` 和掛載拿掉。
       zh-Hans: |
-        按 `t` 看看这三十秒（按 `esc` 返回）。最后的退出码是 **137** = 128 + 9：被杀掉的。
+        按 `esc t` 看看这三十秒（按 `esc` 返回）。最后的退出码是 **137** = 128 + 9：被杀掉的。
         它最后一行是 *job … begins*，那件工作丢了。
 
         **任务**：worker 收到 SIGTERM 后 5 秒内结束，退出码是 **0**。结束前要在日志里交代手上的工作怎么了。修改脚本：
@@ -199,11 +200,13 @@ spec:
         zh-Hans: 被删除的 worker 留下日志，5 秒内以 0 结束
       parts:
       - expr: exits('default', 'app=worker').exists(e, e.deleted && e.code == 0)
+        met: {en: exit code 0, zh-Hant: exit code 是 0, zh-Hans: 退出码是 0}
         unmet:
           en: No deleted worker has exited with 0 yet. Only a Pod that started after your change runs the new script.
           zh-Hant: 還沒有被刪除的 worker 以 0 結束。修改之後才啟動的 Pod 才會跑新的腳本。
           zh-Hans: 还没有被删除的 worker 以 0 结束。修改之后才启动的 Pod 才会跑新的脚本。
       - expr: exits('default', 'app=worker').exists(e, e.deleted && e.code == 0 && e.seconds <= 5)
+        met: {en: within 5 seconds, zh-Hant: 5 秒內結束, zh-Hans: 5 秒内结束}
         unmet:
           en: The worker exited with 0, but more than 5 seconds after SIGTERM.
           zh-Hant: worker 以 0 結束了，但離 SIGTERM 超過 5 秒。
@@ -350,21 +353,21 @@ spec:
       Three approaches work. The program handles TERM and runs as PID 1 (`exec program` as the last line). Or a script uses
       `trap`, a background child and `wait`. Or a small init such as tini runs first.
 
-      Look again: `t` shows each shutdown, signal by signal (`tab` compares two). Then press `{` until a Pod is about to stop,
-      press `r` to rewind, and see how a foreground command delays a trap.
+      Look again: `esc t` shows each shutdown, signal by signal (`tab` compares two). Then look back with `esc {`, and repeat `{`
+      until a Pod is about to stop. Press `r` to rewind, and see how a foreground command delays a trap.
     zh-Hant: |
       **訊號送給 PID 1，而 PID 1 只會處理自己有 handler 的訊號**。137 是 128 + 9（KILL），143 是 128 + 15（TERM），0 是正常結束。
 
       三種行得通的做法：程式自己處理 TERM，並且是 PID 1（最後一行用 `exec program`）；腳本用 `trap`、背景的子行程和 `wait`；
       或是在前面放一個小小的 init，例如 tini。
 
-      再看一次：按 `t` 看你的 Pod 各自怎麼結束的，每個訊號到了誰手上、後來怎麼了（按 `tab` 把另一次放在旁邊比）。
-      再按 `{` 回到某個 Pod 正要結束的時候，按 `r` 倒轉到那裡，看看前景的 trap 為什麼太晚。
+      再看一次：按 `esc t` 看你的 Pod 各自怎麼結束的，每個訊號到了誰手上、後來怎麼了（按 `tab` 把另一次放在旁邊比）。
+      再按 `esc {` 往回看，繼續按 `{` 回到某個 Pod 正要結束的時候，按 `r` 倒轉到那裡，看看前景的 trap 為什麼太晚。
     zh-Hans: |
       **信号送给 PID 1，而 PID 1 只会处理自己有 handler 的信号**。137 是 128 + 9（KILL），143 是 128 + 15（TERM），0 是正常结束。
 
       三种行得通的做法：程序自己处理 TERM，并且是 PID 1（最后一行用 `exec program`）；脚本用 `trap`、后台的子进程和 `wait`；
       或是在前面放一个小小的 init，例如 tini。
 
-      再看一次：按 `t` 看你的 Pod 各自怎么结束的，每个信号到了谁手上、后来怎么了（按 `tab` 把另一次放在旁边比）。
-      再按 `{` 回到某个 Pod 正要结束的时候，按 `r` 倒回到那里，看看前台的 trap 为什么太晚。
+      再看一次：按 `esc t` 看你的 Pod 各自怎么结束的，每个信号到了谁手上、后来怎么了（按 `tab` 把另一次放在旁边比）。
+      再按 `esc {` 往回看，继续按 `{` 回到某个 Pod 正要结束的时候，按 `r` 倒回到那里，看看前台的 trap 为什么太晚。

@@ -171,8 +171,8 @@ spec:
         - **by-exec-0**: `exec bash /app/ledger.sh`
         - **by-sh-c-0**: all of that inside `sh -c "…; echo left with $?"`
 
-        Read the script (`kubectl describe configmap entry`; `i` on a Pod shows its processes). Make a guess, then delete all
-        three:
+        Read the script (`kubectl describe configmap entry`). To see a Pod's processes, select it with `esc` and the arrows, then
+        press `i`. Make a guess, then delete all three:
 
             kubectl delete pod -l task=book
       zh-Hant: |
@@ -187,7 +187,7 @@ spec:
         - **by-exec-0**：`exec bash /app/ledger.sh`
         - **by-sh-c-0**：整個包在 `sh -c "…; echo left with $?"` 裡
 
-        讀一讀（`kubectl describe configmap entry`；在 Pod 上按 `i` 看得到它的行程），先猜，再把三個都刪掉：
+        讀一讀（`kubectl describe configmap entry`；用 `esc` 和方向鍵選一個 Pod，再按 `i` 看得到它的行程），先猜，再把三個都刪掉：
 
             kubectl delete pod -l task=book
       zh-Hans: |
@@ -202,7 +202,7 @@ spec:
         - **by-exec-0**：`exec bash /app/ledger.sh`
         - **by-sh-c-0**：整个包在 `sh -c "…; echo left with $?"` 里
 
-        读一读（`kubectl describe configmap entry`；在 Pod 上按 `i` 看得到它的进程），先猜，再把三个都删掉：
+        读一读（`kubectl describe configmap entry`；用 `esc` 和方向键选一个 Pod，再按 `i` 看得到它的进程），先猜，再把三个都删掉：
 
             kubectl delete pod -l task=book
     predict:
@@ -227,11 +227,13 @@ spec:
       title: {en: "all three were deleted and are gone", zh-Hant: "三個都刪了，也都走了", zh-Hans: "三个都删了，也都走了"}
       parts:
       - expr: exits('default', 'app=by-exec').exists(e, e.deleted)
+        met: {en: by-exec-0 has stopped, zh-Hant: by-exec-0 已停止, zh-Hans: by-exec-0 已停止}
         unmet:
           en: "`by-exec-0` has not been deleted, or is still stopping."
           zh-Hant: "`by-exec-0` 還沒被刪除，或是還在停止中。"
           zh-Hans: "`by-exec-0` 还没被删除，或是还在停止中。"
       - expr: exits('default', 'app=ledger').exists(e, e.deleted)
+        met: {en: ledger-0 has stopped, zh-Hant: ledger-0 已停止, zh-Hans: ledger-0 已停止}
         unmet:
           en: "`ledger-0` has not been deleted, or is still stopping."
           zh-Hant: "`ledger-0` 還沒被刪除，或是還在停止中。"
@@ -245,15 +247,15 @@ spec:
     - en: Nothing to fix yet. Delete them and see how long each one takes.
       zh-Hant: 還不用修。刪掉，看看各要多久。
       zh-Hans: 还不用修。删掉，看看各要多久。
-    - en: Two of them take the whole grace period of 30 seconds; `+` speeds up time.
-      zh-Hant: 其中兩個會用完 30 秒寬限期；按 `+` 可以加快時間。
-      zh-Hans: 其中两个会用完 30 秒宽限期；按 `+` 可以加快时间。
+    - en: Two of them take the whole grace period of 30 seconds; `esc +` speeds up time.
+      zh-Hant: 其中兩個會用完 30 秒寬限期；按 `esc +` 可以加快時間。
+      zh-Hans: 其中两个会用完 30 秒宽限期；按 `esc +` 可以加快时间。
     - en: "Type: `kubectl delete pod -l task=book`"
       zh-Hant: 輸入：`kubectl delete pod -l task=book`
       zh-Hans: 输入：`kubectl delete pod -l task=book`
   - say:
       en: |
-        Press `t` to see each shutdown in detail (`tab` compares two). Each Pod also keeps a record on its disk. What did the
+        Press `esc t` to see each shutdown in detail (`tab` compares two). Each Pod also keeps a record on its disk. What did the
         last run leave behind?
 
             kubectl exec ledger-0 -- cat /data/book
@@ -268,7 +270,7 @@ spec:
         Start the ledger in the **background** and **wait**. In the trap, **forward** the signal, **wait again**, and only then
         clean up.
       zh-Hant: |
-        按 `t`：它們各自怎麼結束的（`tab` 可以把兩個並排）。另外，每個 Pod 在磁碟上都有一份紀錄。上一次執行留下了什麼？
+        按 `esc t`：它們各自怎麼結束的（`tab` 可以把兩個並排）。另外，每個 Pod 在磁碟上都有一份紀錄。上一次執行留下了什麼？
 
             kubectl exec ledger-0 -- cat /data/book
             kubectl exec by-exec-0 -- cat /data/book
@@ -281,7 +283,7 @@ spec:
 
         四個步驟，照順序：丟到**背景**啟動，然後**等**；在 trap 裡把訊號**轉送**，**再等一次**；最後才清理。
       zh-Hans: |
-        按 `t`：它们各自怎么结束的（`tab` 可以把两个并排）。另外，每个 Pod 在磁盘上都有一份记录。上一次执行留下了什么？
+        按 `esc t`：它们各自怎么结束的（`tab` 可以把两个并排）。另外，每个 Pod 在磁盘上都有一份记录。上一次执行留下了什么？
 
             kubectl exec ledger-0 -- cat /data/book
             kubectl exec by-exec-0 -- cat /data/book
@@ -293,6 +295,7 @@ spec:
         跑的还是旧脚本。
 
         四个步骤，照顺序：丢到**后台**启动，然后**等**；在 trap 里把信号**转发**，**再等一次**；最后才清理。
+    picture: {subject: [pod/ledger-0]}
     goal:
       title:
         en: the book is closed, the lock is free, exit code 0
@@ -300,6 +303,7 @@ spec:
         zh-Hans: 账本关好，锁已释放，退出码 0
       parts:
       - expr: exits('default', 'app=ledger').exists(e, e.deleted && e.code == 0 && e.seconds <= 10)
+        met: {en: exited 0 in time, zh-Hant: 及時以 0 結束, zh-Hans: 及时以 0 结束}
         unmet:
           en: >-
             No deleted `ledger-0` has exited with 0 within 10 seconds. Only a Pod that started after your change runs the new
@@ -307,6 +311,7 @@ spec:
           zh-Hant: 還沒有被刪除的 `ledger-0` 在 10 秒內以 0 結束。修改之後才啟動的 Pod 才會跑新的腳本。
           zh-Hans: 还没有被删除的 `ledger-0` 在 10 秒内以 0 结束。修改之后才启动的 Pod 才会跑新的脚本。
       - expr: file('default', 'ledger-0', 'ledger', '/data/book').endsWith('open\n')
+        met: {en: the book is open, zh-Hant: 帳本已打開, zh-Hans: 账本已打开}
         unmet:
           en: The next `ledger-0` has not opened the book yet.
           zh-Hant: 下一個 `ledger-0` 還沒打開帳本。
@@ -314,6 +319,7 @@ spec:
       - expr: >-
           exits('default', 'app=ledger').exists(e, e.deleted && e.code == 0 && e.seconds >= 3 && e.seconds <= 10) &&
           ['free', 'left behind'].exists(lock, file('default', 'ledger-0', 'ledger', '/data/book').endsWith('closed\nlock ' + lock + '\nopen\n'))
+        met: {en: last shutdown closed it, zh-Hant: 上次有關好, zh-Hans: 上次已关好}
         unmet:
           en: In the last shutdown, the ledger did not get its three seconds to close the book.
           zh-Hant: 上一次停止時，ledger 沒有得到關帳本所需的三秒。
@@ -506,7 +512,7 @@ spec:
       init (tini, dumb-init) that forwards for you. In plain POSIX `sh` write `shutdown() { … }` and `trap shutdown TERM INT`:
       `function` and the prefix `SIG` need bash.
 
-      Look again: rewind to the deletion and press `w` on the Pod: which process got which signal?
+      Look again: rewind to the deletion and type `why pod/ledger-0`: which process got which signal?
     zh-Hant: |
       **trap 只負責接住訊號；它不會轉送、不會等，也活不過 `exec`**。
 
@@ -521,7 +527,7 @@ spec:
       事後沒事要做？最後一行用 `exec "$@"`。有事要做？**背景、等、轉送、再等、清理**。或用小小的 init（tini、dumb-init）替你轉送。
       純 POSIX 的 `sh` 要寫成 `shutdown() { … }` 和 `trap shutdown TERM INT`：`function` 和 `SIG` 開頭是 bash 的寫法。
 
-      再看一次：倒轉到刪除的時候，在 Pod 上按 `w`：哪個行程收到哪個訊號？
+      再看一次：倒轉到刪除的時候，輸入 `why pod/ledger-0`：哪個行程收到哪個訊號？
     zh-Hans: |
       **trap 只负责接住信号；它不会转发、不会等，也活不过 `exec`**。
 
@@ -536,4 +542,4 @@ spec:
       事后没事要做？最后一行用 `exec "$@"`。有事要做？**后台、等、转发、再等、清理**。或用小小的 init（tini、dumb-init）替你转发。
       纯 POSIX 的 `sh` 要写成 `shutdown() { … }` 和 `trap shutdown TERM INT`：`function` 和 `SIG` 开头是 bash 的写法。
 
-      再看一次：倒回到删除的时候，在 Pod 上按 `w`：哪个进程收到哪个信号？
+      再看一次：倒回到删除的时候，输入 `why pod/ledger-0`：哪个进程收到哪个信号？

@@ -177,16 +177,19 @@ spec:
         zh-Hans: 重启 files，没有丢下载
       parts:
       - expr: pods('default', 'app=files').exists(p, p.created >= step_began())
+        met: {en: a restart has begun, zh-Hant: 重啟已開始, zh-Hans: 重启已开始}
         unmet:
           en: "`files` has not been restarted."
           zh-Hant: "`files` 還沒有重啟。"
           zh-Hans: "`files` 还没有重启。"
       - expr: pods('default', 'app=files').all(p, p.ready && !p.deleting && p.created >= step_began())
+        met: {en: all Pods are replaced, zh-Hant: Pod 都已換新, zh-Hans: Pod 都已换新}
         unmet:
           en: Not every Pod of `files` has been replaced yet.
           zh-Hant: "`files` 的 Pod 還沒有全部換掉。"
           zh-Hans: "`files` 的 Pod 还没有全部换掉。"
       - expr: pods('default', 'app=files').all(p, load('downloads').lostSince(now() - p.created) == 0)
+        met: {en: no download lost, zh-Hant: 沒有掉下載, zh-Hans: 没有丢下载}
         unmet:
           en: Downloads were lost since the last restart began. A fix only helps the Pods that already have it.
           zh-Hant: 上一次重啟開始後有下載中斷。修正只對已經帶著它的 Pod 有效。
@@ -245,6 +248,7 @@ spec:
         要三十秒，订单也没了。
 
         **任务**：被删除的 `orders` 存好订单，在 10 秒内以 143 结束。
+    picture: {puzzle: true}
     goal:
       title:
         en: orders exits with 143 within 10 seconds
@@ -252,6 +256,7 @@ spec:
         zh-Hans: orders 在 10 秒内以 143 结束
       parts:
       - expr: exits('default', 'app=orders').exists(e, e.deleted && e.code == 143 && e.seconds <= 10)
+        met: {en: exited 143 in time, zh-Hant: 及時以 143 結束, zh-Hans: 及时以 143 结束}
         unmet:
           en: No deleted `orders` Pod has exited with 143 within 10 seconds. After a fix, delete the new Pod too.
           zh-Hant: 還沒有被刪除的 `orders` Pod 在 10 秒內以 143 結束。修正之後，新的 Pod 也要刪一次。
@@ -325,6 +330,7 @@ spec:
         zh-Hans: 被删除的 encoder 做完才结束，退出码 0
       parts:
       - expr: replicasets('default', 'app=encoder').exists(r, r.spec.template.spec.terminationGracePeriodSeconds >= 45)
+        met: {en: enough time per film, zh-Hant: 時間夠做完影片, zh-Hans: 时间够做完视频}
         unmet:
           en: A deleted encoder does not get the 45 seconds that a film can take.
           zh-Hant: 被刪除的 encoder 得不到一部影片所需的 45 秒。
@@ -338,9 +344,9 @@ spec:
           zh-Hant: 還沒有帶著新設定的 encoder 被刪除並以 0 結束。
           zh-Hans: 还没有带着新设置的 encoder 被删除并以 0 结束。
     hints:
-    - en: "Delete the Pod and press `t`. Exit code 137 after 10 seconds means that time was up."
-      zh-Hant: 刪除 Pod 後按 `t`。10 秒後 exit code 137，表示時間到了。
-      zh-Hans: 删除 Pod 后按 `t`。10 秒后退出码 137，表示时间到了。
+    - en: "Delete the Pod and press `esc t`. Exit code 137 after 10 seconds means that time was up."
+      zh-Hant: 刪除 Pod 後按 `esc t`。10 秒後 exit code 137，表示時間到了。
+      zh-Hans: 删除 Pod 后按 `esc t`。10 秒后退出码 137，表示时间到了。
     - en: The grace period must cover the longest job. Set `terminationGracePeriodSeconds` in the template.
       zh-Hant: 寬限期要涵蓋最長的一件工作：範本裡的 `terminationGracePeriodSeconds`。
       zh-Hans: 宽限期要涵盖最长的一件工作：模板里的 `terminationGracePeriodSeconds`。
@@ -439,7 +445,8 @@ spec:
 
       The grace period covers `preStop` **and** everything after the signal.
 
-      Look again: rewind to a deletion of `orders` and press `w` on the Pod: which process got SIGTERM?
+      Look again: rewind to a deletion of `orders`, select the Pod with `esc` and the arrows, then press `w`. Which process got
+      SIGTERM?
     zh-Hant: |
       **給每個程式送對的訊號，並給它足夠的時間**。
 
@@ -452,7 +459,7 @@ spec:
 
       寬限期要涵蓋 `preStop` **加上**訊號之後的一切。
 
-      再看一次：倒轉到刪除 `orders` 的時候，在 Pod 上按 `w`：是哪個行程收到 SIGTERM？
+      再看一次：倒轉到刪除 `orders` 的時候，用 `esc` 和方向鍵選那個 Pod，再按 `w`：是哪個行程收到 SIGTERM？
     zh-Hans: |
       **给每个程序送对的信号，并给它足够的时间**。
 
@@ -465,4 +472,4 @@ spec:
 
       宽限期要涵盖 `preStop` **加上**信号之后的一切。
 
-      再看一次：倒回到删除 `orders` 的时候，在 Pod 上按 `w`：是哪个进程收到 SIGTERM？
+      再看一次：倒回到删除 `orders` 的时候，用 `esc` 和方向键选那个 Pod，再按 `w`：是哪个进程收到 SIGTERM？

@@ -72,6 +72,7 @@ spec:
             kubectl describe namespace demo
 
         过几秒，conditions 会说还剩什么，在等什么。
+    picture: {subject: [namespace/demo]}
     predict:
       ask:
         en: It holds two ConfigMaps. What happens to them?
@@ -102,12 +103,14 @@ spec:
       parts:
       - expr: >-
           !namespaces().exists(n, n.name == 'demo' && !n.deleting)
+        met: {en: deletion was requested, zh-Hant: 已要求刪除, zh-Hans: 已要求删除}
         unmet:
           en: The namespace `demo` has not been deleted.
           zh-Hant: namespace `demo` 還沒被刪除。
           zh-Hans: 命名空间 `demo` 还没被删除。
       - expr: >-
           !exists('ConfigMap', 'demo', 'notes')
+        met: {en: notes is gone, zh-Hant: notes 已消失, zh-Hans: notes 已消失}
         unmet:
           en: The cluster is still deleting what is in `demo`.
           zh-Hant: 叢集還在刪除 `demo` 裡的東西。
@@ -137,11 +140,13 @@ spec:
         假设你刚刚已经把 `disk-0815` 还给云端了。
 
         **任务**：让命名空间 `demo` 消失。
+    picture: {subject: [namespace/demo]}
     goal:
       title: {en: "demo is gone", zh-Hant: "demo 消失了", zh-Hans: "demo 消失了"}
       parts:
       - expr: >-
           !exists('ConfigMap', 'demo', 'cloud-disk')
+        met: {en: cloud-disk is gone, zh-Hant: cloud-disk 已消失, zh-Hans: cloud-disk 已消失}
         unmet:
           en: "`demo` still holds the ConfigMap `cloud-disk`."
           zh-Hant: "`demo` 裡還有 ConfigMap `cloud-disk`。"
@@ -165,17 +170,17 @@ spec:
       zh-Hans: 输入：`kubectl patch configmap cloud-disk -n demo --type=merge -p '{"metadata":{"finalizers":null}}'`
   - say:
       en: |
-        Next case. `db-0` runs on node-2. Press `x`, type `node-2`, and choose **power off** for that node. Then delete the Pod:
+        Next case. `db-0` runs on node-2. Press `esc x`, type `node-2`, and choose **power off** for that node. Then delete the Pod:
 
             kubectl delete pod db-0 --wait=false
             kubectl get pods -w
       zh-Hant: |
-        第二個案例。`db-0` 在 node-2 上跑。按 `x`，輸入 `node-2`，選這個節點的**關閉電源**，再刪 Pod：
+        第二個案例。`db-0` 在 node-2 上跑。按 `esc x`，輸入 `node-2`，選這個節點的**關閉電源**，再刪 Pod：
 
             kubectl delete pod db-0 --wait=false
             kubectl get pods -w
       zh-Hans: |
-        第二个案例。`db-0` 在 node-2 上跑。按 `x`，输入 `node-2`，选这个节点的**关闭电源**，再删 Pod：
+        第二个案例。`db-0` 在 node-2 上跑。按 `esc x`，输入 `node-2`，选这个节点的**关闭电源**，再删 Pod：
 
             kubectl delete pod db-0 --wait=false
             kubectl get pods -w
@@ -206,11 +211,13 @@ spec:
         zh-Hans: node-2 关机，db-0 超过宽限期还在 Terminating
       parts:
       - expr: components('kubelet').exists(c, c.node == 'node-2' && !c.up)
+        met: {en: node-2 is off, zh-Hant: node-2 已關機, zh-Hans: node-2 已关机}
         unmet:
           en: node-2 is still running.
           zh-Hant: node-2 還開著。
           zh-Hans: node-2 还开着。
       - expr: get('Pod', 'default', 'db-0').deleting
+        met: {en: db-0 is Terminating, zh-Hant: db-0 在 Terminating, zh-Hans: db-0 在 Terminating}
         unmet:
           en: "`db-0` is not Terminating. Its Pod has to be on node-2 when you delete it, without force."
           zh-Hant: "`db-0` 不在 Terminating。刪除時它必須在 node-2 上，而且不能強制刪除。"
@@ -218,12 +225,12 @@ spec:
       hold: 15s
     hints:
     - {en: "Power off first, then delete the Pod.", zh-Hant: "先斷電，再刪 Pod。", zh-Hans: "先断电，再删 Pod。"}
-    - en: "`x` opens the fault menu. Delete the Pod at the prompt."
-      zh-Hant: 按 `x` 打開故障選單；Pod 在命令列刪。
-      zh-Hans: 按 `x` 打开故障菜单；Pod 在命令行删。
-    - en: "`x`, power off node-2, enter; `kubectl delete pod db-0 --wait=false`; wait fifteen seconds."
-      zh-Hant: 按 `x`，關閉 node-2 的電源，enter；`kubectl delete pod db-0 --wait=false`；再等十五秒。
-      zh-Hans: 按 `x`，关闭 node-2 的电源，enter；`kubectl delete pod db-0 --wait=false`；再等十五秒。
+    - en: "`esc x` opens the fault menu. Delete the Pod at the prompt."
+      zh-Hant: 按 `esc x` 打開故障選單；Pod 在命令列刪。
+      zh-Hans: 按 `esc x` 打开故障菜单；Pod 在命令行删。
+    - en: "`esc x`, power off node-2, enter; `kubectl delete pod db-0 --wait=false`; wait fifteen seconds."
+      zh-Hant: 按 `esc x`，關閉 node-2 的電源，enter；`kubectl delete pod db-0 --wait=false`；再等十五秒。
+      zh-Hans: 按 `esc x`，关闭 node-2 的电源，enter；`kubectl delete pod db-0 --wait=false`；再等十五秒。
   - say:
       en: |
         You pulled the plug yourself, so you **know** that the old db-0 isn't running. You can force the deletion. Or you can add
@@ -241,6 +248,7 @@ spec:
         或用污点 `node.kubernetes.io/out-of-service` 把你知道的事告诉集群，让它放开那个节点上的所有东西。
 
         **任务**：node-2 保持关机，让新的 db-0 出现。（它会等 node-2，没关系：它的清单就是要在那里。）
+    picture: {show: [ruler, taints]}
     goal:
       title:
         en: a new db-0, with node-2 still off
@@ -248,17 +256,20 @@ spec:
         zh-Hans: 有新的 db-0，node-2 仍然关机
       parts:
       - expr: components('kubelet').exists(c, c.node == 'node-2' && !c.up)
+        met: {en: node-2 is off, zh-Hant: node-2 已關機, zh-Hans: node-2 已关机}
         unmet:
           en: node-2 is running again. It has to stay off.
           zh-Hant: node-2 又開著了。它必須保持關機。
           zh-Hans: node-2 又开着了。它必须保持关机。
       - expr: >-
           !pods('default', 'app=db').exists(p, p.deleting)
+        met: {en: db-0 is not Terminating, zh-Hant: db-0 不在 Terminating, zh-Hans: db-0 不在 Terminating}
         unmet:
           en: The old `db-0` is still Terminating.
           zh-Hant: 舊的 `db-0` 還在 Terminating。
           zh-Hans: 旧的 `db-0` 还在 Terminating。
       - expr: exists('Pod', 'default', 'db-0')
+        met: {en: db-0 exists, zh-Hant: db-0 存在, zh-Hans: db-0 存在}
         unmet:
           en: There is no new `db-0`.
           zh-Hant: 還沒有新的 `db-0`。
@@ -317,7 +328,7 @@ spec:
 
       If you remove a finalizer, do its work yourself. Otherwise you may keep paying for a forgotten cloud disk.
 
-      Look again: power node-2 back on, and watch in the events (`4`) what its kubelet does with the old and the new db-0.
+      Look again: power node-2 back on, and watch in the events (`esc :timeline`) what its kubelet does with the old and the new db-0.
     zh-Hant: |
       **刪除是一個請求**。先寫下 `deletionTimestamp`；等 finalizer 清空，Pod 還要等 kubelet 說行程結束了，物件才消失。
       所以遇到刪不掉的，就問：*它還在等什麼*？
@@ -328,7 +339,7 @@ spec:
 
       拿掉 finalizer，等於你要自己把它的事做完，不然就會留下一顆有人在付錢的雲端磁碟。
 
-      再看一次：強制刪除之後把 node-2 的電源打開，在事件（`4`）裡看它的 kubelet 怎麼處理新舊兩個 db-0。
+      再看一次：強制刪除之後把 node-2 的電源打開，在事件（`esc :timeline`）裡看它的 kubelet 怎麼處理新舊兩個 db-0。
     zh-Hans: |
       **删除是一个请求**。先写下 `deletionTimestamp`；等 finalizer 清空，Pod 还要等 kubelet 说进程结束了，对象才消失。
       所以遇到删不掉的，就问：*它还在等什么*？
@@ -339,4 +350,4 @@ spec:
 
       拿掉 finalizer，等于你要自己把它的事做完，不然就会留下一个有人在付钱的云端磁盘。
 
-      再看一次：强制删除之后把 node-2 的电源打开，在事件（`4`）里看它的 kubelet 怎么处理新旧两个 db-0。
+      再看一次：强制删除之后把 node-2 的电源打开，在事件（`esc :timeline`）里看它的 kubelet 怎么处理新旧两个 db-0。

@@ -63,6 +63,7 @@ spec:
   load:
   - {name: customers, target: "http://checkout", rate: 20, timeout: 3s, dnsCache: 30s}
   settle: 15s
+  picture: {view: requests}
   steps:
   - say:
       en: |
@@ -70,20 +71,20 @@ spec:
 
             kubectl rollout restart deployment checkout
 
-        Try it, and watch the load (`9`) while the Pods are replaced. Requests fail in two different ways: `connection refused`
-        and `reset`.
+        Try it, and watch the **Requests** view while the Pods are replaced. Requests fail in two different ways: `refused` and
+        `reset`.
       zh-Hant: |
         `checkout` 每秒結帳 20 次，從來不掉。直到有人更版：
 
             kubectl rollout restart deployment checkout
 
-        做做看，Pod 被換掉的時候看著流量（`9`）。`connection refused` 和 `reset` 是兩種不同的掉法。
+        做做看，Pod 被換掉的時候看著**請求**畫面。`refused` 和 `reset` 是兩種不同的掉法。
       zh-Hans: |
         `checkout` 每秒结账 20 次，从来不丢。直到有人发布：
 
             kubectl rollout restart deployment checkout
 
-        做做看，Pod 被换掉的时候看着流量（`9`）。`connection refused` 和 `reset` 是两种不同的丢失方式。
+        做做看，Pod 被换掉的时候看着**请求**画面。`refused` 和 `reset` 是两种不同的丢失方式。
     predict:
       ask:
         en: A Pod is deleted. Which stops first, its process or its incoming requests?
@@ -111,6 +112,7 @@ spec:
         zh-Hans: 所有 Pod 都换过，也丢了请求
       parts:
       - expr: pods('default', 'app=checkout').filter(p, p.ready && !p.deleting && p.created >= step_began()).size() >= 3
+        met: {en: all Pods are replaced, zh-Hant: Pod 都已換新, zh-Hans: Pod 都已换新}
         unmet:
           en: Not all three Pods have been replaced yet.
           zh-Hant: 三個 Pod 還沒有全部換掉。
@@ -122,15 +124,16 @@ spec:
           zh-Hans: 到目前为止还没有丢请求。
     hints:
     - {en: "Nothing to fix yet. Restart and watch.", zh-Hant: "還不用修：重啟，然後看。", zh-Hans: "还不用修：重启，然后看。"}
-    - en: The load view is `9`. `-` slows time down.
-      zh-Hant: 流量畫面是 `9`；按 `-` 讓時間走慢一點。
-      zh-Hans: 流量画面是 `9`；按 `-` 让时间走慢一点。
+    - en: >-
+        `esc tab` goes to the next view: **Requests** has the losses, **Cluster** the Pods. `esc -` slows time down.
+      zh-Hant: 按 `esc tab` 換畫面：**請求**畫面看掉了多少，**叢集**畫面看 Pod。按 `esc -` 讓時間走慢一點。
+      zh-Hans: 按 `esc tab` 换画面：**请求**画面看丢了多少，**集群**画面看 Pod。按 `esc -` 让时间走慢一点。
     - en: "Type: `kubectl rollout restart deployment checkout`"
       zh-Hant: 輸入：`kubectl rollout restart deployment checkout`
       zh-Hans: 输入：`kubectl rollout restart deployment checkout`
   - say:
       en: |
-        Requests are lost in three ways (`t` shows a Pod's shutdown and its losses). Each has a fix:
+        Requests are lost in three ways (`esc t` shows a Pod's shutdown and its losses). Each has a fix:
 
         1. A **new** Pod gets requests before it listens. Add a readiness probe on `/ready`.
         2. An **old** Pod still gets requests while the nodes update their rules. Keep it running a few more seconds with a
@@ -139,25 +142,26 @@ spec:
            example to `25s`.
 
         **Your task:** change the Deployment until a `rollout restart` loses **nothing**, from its start until ten seconds after
-        it ends. You can try one fix at a time and compare the losses.
+        it ends. You can try one fix at a time: the **Requests** view shows each of your actions with the requests
+        that it cost.
       zh-Hant: |
-        掉請求的原因有三種（按 `t` 看一個 Pod 怎麼結束、其間掉了什麼），各有一種解法：
+        掉請求的原因有三種（按 `esc t` 看一個 Pod 怎麼結束、其間掉了什麼），各有一種解法：
 
         1. **新的** Pod 還沒開始監聽就收到請求。先問過 `/ready`（readiness probe）就不會。
         2. 節點還在改規則時，**舊的** Pod 仍會收到請求。它應該當作沒事再撐幾秒：用執行 sleep 的 `preStop`。
         3. 結帳要 300 ms。收到 SIGTERM 時**正在處理的**應該做完：這個程式看 `DRAIN`（例如 `25s`）決定。
 
-        **任務**：改 Deployment，直到一次 `rollout restart` **一個都不掉**。目標從更版開始算到結束後十秒。想的話一次試一項修正，
-        比較掉了多少。
+        **任務**：改 Deployment，直到一次 `rollout restart` **一個都不掉**。目標從更版開始算到結束後十秒。想的話一次試一項修正：
+        **請求**畫面會標出你的每個動作，以及它掉了幾個請求。
       zh-Hans: |
-        丢请求的原因有三种（按 `t` 看一个 Pod 怎么结束、其间丢了什么），各有一种解法：
+        丢请求的原因有三种（按 `esc t` 看一个 Pod 怎么结束、其间丢了什么），各有一种解法：
 
         1. **新的** Pod 还没开始监听就收到请求。先问过 `/ready`（就绪探针）就不会。
         2. 节点还在改规则时，**旧的** Pod 仍会收到请求。它应该当作没事再撑几秒：用执行 sleep 的 `preStop`。
         3. 结账要 300 ms。收到 SIGTERM 时**正在处理的**应该做完：这个程序看 `DRAIN`（例如 `25s`）决定。
 
-        **任务**：改 Deployment，直到一次 `rollout restart` **一个都不丢**。目标从发布开始算到结束后十秒。想的话一次试一项修正，
-        比较丢了多少。
+        **任务**：改 Deployment，直到一次 `rollout restart` **一个都不丢**。目标从发布开始算到结束后十秒。想的话一次试一项修正：
+        **请求**画面会标出你的每个动作，以及它丢了几个请求。
     goal:
       title:
         en: a rollout without a single lost request
@@ -165,11 +169,13 @@ spec:
         zh-Hans: 一次发布，一个请求都没丢
       parts:
       - expr: get('Service', 'default', 'checkout').spec.selector.app == 'checkout'
+        met: {en: the Service is intact, zh-Hant: Service 完好, zh-Hans: Service 完好}
         unmet:
           en: The Service no longer sends the customers to `checkout`.
           zh-Hant: Service 不再把顧客送到 `checkout`。
           zh-Hans: Service 不再把顾客送到 `checkout`。
       - expr: pods('default', 'app=checkout').exists(p, p.created > step_began())
+        met: {en: a rollout has begun, zh-Hant: 更版已開始, zh-Hans: 发布已开始}
         unmet:
           en: No rollout has begun in this step.
           zh-Hant: 這一步還沒有開始更版。
@@ -177,11 +183,13 @@ spec:
       - expr: >-
           get('Deployment', 'default', 'checkout').updatedReplicas == pods('default', 'app=checkout').size() &&
           pods('default', 'app=checkout').all(p, p.ready && !p.deleting && p.created > step_began())
+        met: {en: all Pods are replaced, zh-Hant: Pod 都已換新, zh-Hans: Pod 都已换新}
         unmet:
           en: Not every Pod has been replaced yet.
           zh-Hant: Pod 還沒有全部換掉。
           zh-Hans: Pod 还没有全部换掉。
       - expr: pods('default', 'app=checkout').all(p, load('customers').lostSince(now() - p.created) == 0)
+        met: {en: nothing lost so far, zh-Hant: 目前沒掉請求, zh-Hans: 目前没丢请求}
         unmet:
           en: Requests were lost since the last rollout began. A fix only helps the Pods that already have it.
           zh-Hant: 上一次更版開始後掉了請求。修正只對已經帶著它的 Pod 有效。
@@ -189,6 +197,7 @@ spec:
       - expr: >-
           pods('default', 'app=checkout').all(p, p.spec.containers.exists(c, has(c.readinessProbe) || has(c.startupProbe) ||
             (has(c.lifecycle) && has(c.lifecycle.postStart))))
+        met: {en: new Pods are checked, zh-Hant: 新的 Pod 會先檢查, zh-Hans: 新的 Pod 会先检查}
         unmet:
           en: "Nothing was lost, but only by luck: a new Pod can still get requests before it listens."
           zh-Hant: 沒有掉請求，但只是運氣好：新的 Pod 還是可能在開始監聽之前就收到請求。
@@ -212,13 +221,13 @@ spec:
         zh-Hans: "`readinessProbe`、`lifecycle.preStop.sleep.seconds`，以及变量 `DRAIN`：三个都在模板的容器里（`KUBE_EDITOR=nano kubectl edit deployment checkout`）。"
     - en: |
         Type: `kubectl patch deployment checkout -p '{"spec":{"template":{"spec":{"containers":[{"name":"checkout","env":[{"name":"DRAIN","value":"25s"}],"readinessProbe":{"httpGet":{"path":"/ready","port":8080},"periodSeconds":2},"lifecycle":{"preStop":{"sleep":{"seconds":5}}}}]}}}}'`
-        When that is done: `kubectl rollout restart deployment checkout`, and wait a minute (`+`).
+        When that is done: `kubectl rollout restart deployment checkout`, and wait a minute (`esc +`).
       zh-Hant: |
         輸入：`kubectl patch deployment checkout -p '{"spec":{"template":{"spec":{"containers":[{"name":"checkout","env":[{"name":"DRAIN","value":"25s"}],"readinessProbe":{"httpGet":{"path":"/ready","port":8080},"periodSeconds":2},"lifecycle":{"preStop":{"sleep":{"seconds":5}}}}]}}}}'` 換完之後：`kubectl rollout restart deployment checkout`，
-        再等一分鐘（`+`）。
+        再等一分鐘（`esc +`）。
       zh-Hans: |
         输入：`kubectl patch deployment checkout -p '{"spec":{"template":{"spec":{"containers":[{"name":"checkout","env":[{"name":"DRAIN","value":"25s"}],"readinessProbe":{"httpGet":{"path":"/ready","port":8080},"periodSeconds":2},"lifecycle":{"preStop":{"sleep":{"seconds":5}}}}]}}}}'` 换完之后：`kubectl rollout restart deployment checkout`，
-        再等一分钟（`+`）。
+        再等一分钟（`esc +`）。
   solutions:
   - name: three-keys
     run:
@@ -269,7 +278,7 @@ spec:
       No single one is enough. (Here the sleep outlasts any purchase, so there is nothing left to drain. Requests that take a
       minute would need it.) Even all three can't rule out losses: a node that dies sends no SIGTERM.
 
-      Look again: fork before the restart (`f`) and remove one fix in one of the two copies. Which kind of loss comes back?
+      Look again: fork before the restart (`esc f`) and remove one fix in one of the two copies. Which kind of loss comes back?
     zh-Hant: |
       **要做到零，得同時做好幾件事**。刪除會同時啟動兩件事：節點上的 SIGTERM，以及把 endpoint 從每個節點的規則裡拿掉。所以
 
@@ -280,7 +289,7 @@ spec:
       單獨一項都不夠。（這裡 sleep 的時間比任何一次結帳都長，收到 SIGTERM 時手上已經沒有東西，所以用不到 drain。
       換成要花一分鐘的事，就需要了。）而且三項都有，也只是讓損失變得不太可能，不是不可能：死掉的節點不會送 SIGTERM。
 
-      再看一次：重啟之前分岔（`f`），在其中一個分支拿掉一項修正。哪一種掉法會回來？
+      再看一次：重啟之前分岔（`esc f`），在其中一個分支拿掉一項修正。哪一種掉法會回來？
     zh-Hans: |
       **要做到零，得同时做好几件事**。删除会同时启动两件事：节点上的 SIGTERM，以及把 endpoint 从每个节点的规则里拿掉。所以
 
@@ -291,4 +300,4 @@ spec:
       单独一项都不够。（这里 sleep 的时间比任何一次结账都长，收到 SIGTERM 时手上已经没有东西，所以用不到 drain。
       换成要花一分钟的事，就需要了。）而且三项都有，也只是让损失变得不太可能，不是不可能：死掉的节点不会送 SIGTERM。
 
-      再看一次：重启之前分叉（`f`），在其中一个分支拿掉一项修正。哪一种丢失方式会回来？
+      再看一次：重启之前分叉（`esc f`），在其中一个分支拿掉一项修正。哪一种丢失方式会回来？
