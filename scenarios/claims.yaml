@@ -108,7 +108,7 @@ spec:
         A Pod asks for storage with a **PersistentVolumeClaim** (PVC). The claim binds to a **PersistentVolume** (PV), which
         describes a real disk. A **StorageClass** creates such volumes on demand.
 
-        The app `notes` is Pending. Open `:storage` to see where it waits (`esc` brings you back), and look at the classes:
+        The app `notes` is Pending. The picture shows that its claim has no volume. Look at the classes:
 
             kubectl get storageclass
 
@@ -116,7 +116,7 @@ spec:
       zh-Hant: |
         Pod 用 **PersistentVolumeClaim**（PVC）申請儲存空間。PVC 會綁定到描述實際磁碟的 **PersistentVolume**（PV），而 **StorageClass** 會依需求建立 PV。
 
-        應用程式 `notes` 停在 Pending。開啟 `:storage` 看它卡在哪裡（按 `esc` 回來），再看看有哪些 class：
+        應用程式 `notes` 停在 Pending。圖上看得到它的 PVC 沒有 PV。看看有哪些 class：
 
             kubectl get storageclass
 
@@ -124,7 +124,7 @@ spec:
       zh-Hans: |
         Pod 用 **PersistentVolumeClaim**（PVC）申请存储。PVC 会绑定到描述实际磁盘的 **PersistentVolume**（PV），而 **StorageClass** 会按需创建 PV。
 
-        应用 `notes` 停在 Pending。打开 `:storage` 看它卡在哪里（按 `esc` 返回），再看看有哪些存储类：
+        应用 `notes` 停在 Pending。图上看得到它的 PVC 没有 PV。看看有哪些存储类：
 
             kubectl get storageclass
 
@@ -142,6 +142,7 @@ spec:
           en: "`notes` does not use a claim of its own."
           zh-Hant: "`notes` 沒有使用自己的 PVC。"
           zh-Hans: "`notes` 没有使用自己的 PVC。"
+        met: {en: notes uses a claim, zh-Hant: notes 使用 PVC, zh-Hans: notes 使用 PVC}
       - expr: >-
           get('Deployment', 'default', 'notes').spec.template.spec.volumes.exists(v, has(v.persistentVolumeClaim) &&
             get('PersistentVolumeClaim', 'default', v.persistentVolumeClaim.claimName).phase == 'Bound')
@@ -149,6 +150,7 @@ spec:
           en: The claim of `notes` is not bound.
           zh-Hant: "`notes` 的 PVC 還沒綁定。"
           zh-Hans: "`notes` 的 PVC 还没绑定。"
+        met: {en: the claim is bound, zh-Hant: PVC 已綁定, zh-Hans: PVC 已绑定}
       - expr: >-
           pods('default', 'app=notes').exists(p, p.ready && p.spec.volumes.exists(v, has(v.persistentVolumeClaim) &&
             v.persistentVolumeClaim.claimName != 'archive'))
@@ -182,6 +184,7 @@ spec:
 
             kubectl apply -f spare.yaml
             kubectl describe pvc spare
+    picture: {subject: [pvc/spare]}
     predict:
       ask:
         en: "What happens to the new claim?"
@@ -242,6 +245,7 @@ spec:
             kubectl get pv archive
 
         **任务：**删除 PVC `archive`，但要保住数据。
+    picture: {subject: [pvc/archive]}
     goal:
       title:
         en: "the claim is gone and its volume remains"
@@ -251,15 +255,17 @@ spec:
       - expr: >-
           !get('PersistentVolume', 'archive').deleting
         unmet:
-          en: The volume `archive` has been deleted. Rewind (`[`, then `r`) to before that.
-          zh-Hant: PV `archive` 被刪除了。請倒轉（先按 `[`，再按 `r`）到那之前。
-          zh-Hans: PV `archive` 被删除了。请倒回（先按 `[`，再按 `r`）到那之前。
+          en: The volume `archive` has been deleted. Rewind (`esc [`, then `r`) to before that.
+          zh-Hant: PV `archive` 被刪除了。請倒轉（先按 `esc [`，再按 `r`）到那之前。
+          zh-Hans: PV `archive` 被删除了。请倒回（先按 `esc [`，再按 `r`）到那之前。
+        met: {en: the volume exists, zh-Hant: PV 還在, zh-Hans: PV 还在}
       - expr: >-
           !exists('PersistentVolumeClaim', 'default', 'archive')
         unmet:
           en: The claim `archive` still exists.
           zh-Hant: PVC `archive` 還在。
           zh-Hans: PVC `archive` 还在。
+        met: {en: the claim is gone, zh-Hant: PVC 已刪除, zh-Hans: PVC 已删除}
       hold: 2s
     hints:
     - en: "The policy `Delete` destroys the volume and its disk along with the claim."
@@ -277,7 +283,7 @@ spec:
 
             kubectl apply -f legal.yaml
 
-        The claim stays Pending. Select the volume `archive` in `:storage` to see why.
+        The claim stays Pending. Select the volume `archive` in `esc :storage` to see why (`esc` brings you back).
 
         **Your task:** let the Pod `reader` read the contracts.
       zh-Hant: |
@@ -285,7 +291,7 @@ spec:
 
             kubectl apply -f legal.yaml
 
-        這個 PVC 會停在 Pending。在 `:storage` 選取 PV `archive` 看看原因。
+        這個 PVC 會停在 Pending。在 `esc :storage` 選取 PV `archive` 看看原因（按 `esc` 回來）。
 
         **任務：**讓 Pod `reader` 讀得到合約。
       zh-Hans: |
@@ -293,9 +299,10 @@ spec:
 
             kubectl apply -f legal.yaml
 
-        这个 PVC 会停在 Pending。在 `:storage` 里选中 PV `archive` 看看原因。
+        这个 PVC 会停在 Pending。在 `esc :storage` 里选中 PV `archive` 看看原因（按 `esc` 返回）。
 
         **任务：**让 Pod `reader` 能读到合同。
+    picture: {subject: [pod/reader -n legal, pvc/contracts -n legal]}
     goal:
       title:
         en: "reader can read the contracts"
@@ -307,6 +314,7 @@ spec:
           en: There is no Pod `reader` in `legal`.
           zh-Hant: "`legal` 裡沒有 Pod `reader`。"
           zh-Hans: "`legal` 里没有 Pod `reader`。"
+        met: {en: reader exists, zh-Hant: reader 已存在, zh-Hans: reader 已存在}
       - expr: >-
           persistentvolumeclaims('legal').exists(c, c.phase == 'Bound' &&
             get('PersistentVolume', c.volume).spec.csi.volumeHandle == 'archive')
@@ -314,6 +322,7 @@ spec:
           en: No claim in `legal` is bound to the volume `archive`.
           zh-Hant: "`legal` 裡沒有 PVC 綁定到 PV `archive`。"
           zh-Hans: "`legal` 里没有 PVC 绑定到 PV `archive`。"
+        met: {en: archive is bound, zh-Hant: archive 已綁定, zh-Hans: archive 已绑定}
       - expr: file('legal', 'reader', 'app', '/data/contracts.txt').contains('signed in 2019')
         unmet:
           en: "`reader` cannot read the contracts in `/data` yet."
@@ -383,10 +392,10 @@ spec:
       !exists('PersistentVolume', 'archive') && persistentvolumeclaims('legal').size() == 0
     because:
       en: >-
-        The volume is gone, and with the policy `Delete` so is its disk. A real cluster has no undo. Here you can rewind: press
-        `[` until you are before the deletion, then `r`.
-      zh-Hant: "PV 不見了；回收原則是 `Delete` 時，磁碟也一起消失。真正的叢集無法復原，這裡可以倒轉：按 `[` 回到刪除之前，再按 `r`。"
-      zh-Hans: "PV 没有了；回收策略是 `Delete` 时，磁盘也一起消失。真实集群无法撤销，这里可以倒回：按 `[` 回到删除之前，再按 `r`。"
+        The volume is gone, and with the policy `Delete` so is its disk. A real cluster has no undo. Here you can rewind: look
+        back with `esc [` until you are before the deletion, then press `r`.
+      zh-Hant: "PV 不見了；回收原則是 `Delete` 時，磁碟也一起消失。真正的叢集無法復原，這裡可以倒轉：用 `esc [` 回到刪除之前，再按 `r`。"
+      zh-Hans: "PV 没有了；回收策略是 `Delete` 时，磁盘也一起消失。真实集群无法撤销，这里可以倒回：用 `esc [` 回到删除之前，再按 `r`。"
   debrief:
     en: |
       The events of a Pending claim tell you which case you have:

@@ -76,7 +76,7 @@ spec:
         `ledger` keeps its data on a cloud disk. A colleague gave the Deployment a `nodeSelector` to move it to cheaper nodes,
         and its Pod has been Pending ever since.
 
-        Open `:storage` to follow the Pod to its disk (`esc` brings you back), and compare the nodes:
+        In the picture, each node says why it refused the Pod. Compare the nodes:
 
             kubectl get nodes -L topology.kubernetes.io/zone
 
@@ -84,7 +84,7 @@ spec:
       zh-Hant: |
         `ledger` 把資料存在雲端磁碟上。同事為了搬到比較便宜的節點，替 Deployment 加了 `nodeSelector`，從此 Pod 就停在 Pending。
 
-        開啟 `:storage`，從 Pod 一路看到磁碟（按 `esc` 回來），再比較各節點：
+        在圖上，每個節點都寫著它拒絕這個 Pod 的原因。比較一下各節點：
 
             kubectl get nodes -L topology.kubernetes.io/zone
 
@@ -92,7 +92,7 @@ spec:
       zh-Hans: |
         `ledger` 把数据存在云盘上。同事为了迁到更便宜的节点，给 Deployment 加了 `nodeSelector`，此后 Pod 就一直 Pending。
 
-        打开 `:storage`，从 Pod 一路看到磁盘（按 `esc` 返回），再比较各节点：
+        在图上，每个节点都写着它拒绝这个 Pod 的原因。比较一下各节点：
 
             kubectl get nodes -L topology.kubernetes.io/zone
 
@@ -108,11 +108,13 @@ spec:
           en: No Pod of `ledger` has been given a node.
           zh-Hant: "`ledger` 還沒有 Pod 分配到節點。"
           zh-Hans: "`ledger` 还没有 Pod 分配到节点。"
+        met: {en: Pod has a node, zh-Hant: Pod 已有節點, zh-Hans: Pod 已有节点}
       - expr: pods('default', 'app=ledger').exists(p, p.ready && !p.deleting)
         unmet:
           en: The Pod has a node, but is not ready yet.
           zh-Hant: Pod 有節點了，但還沒就緒。
           zh-Hans: Pod 有节点了，但还没就绪。
+        met: {en: Pod is ready, zh-Hant: Pod 已就緒, zh-Hans: Pod 已就绪}
       - expr: >-
           pods('default', 'app=ledger').exists(p, p.ready && !p.deleting &&
             file('default', p.name, 'app', '/data/ledger.txt').contains('balance'))
@@ -172,28 +174,28 @@ spec:
     - en: "There is nothing to fix in this step. Run the command and watch."
       zh-Hant: "這一步不用修任何東西，執行指令並觀察就好。"
       zh-Hans: "这一步不用修任何东西，运行命令并观察即可。"
-    - en: "Both Pods appear in `:storage`."
-      zh-Hant: "兩個 Pod 都會出現在 `:storage`。"
-      zh-Hans: "两个 Pod 都会出现在 `:storage` 里。"
+    - en: "Both Pods appear in the picture."
+      zh-Hant: "兩個 Pod 都會出現在圖上。"
+      zh-Hans: "两个 Pod 都会出现在图上。"
     - en: "Type `kubectl set image deployment ledger app=podlab/web:2`"
       zh-Hant: "輸入 `kubectl set image deployment ledger app=podlab/web:2`"
       zh-Hans: "输入 `kubectl set image deployment ledger app=podlab/web:2`"
   - say:
       en: |
-        The new Pod reports a `Multi-Attach error`; select it in `:storage`. A **VolumeAttachment** records which node has the
-        disk:
+        The new Pod reports a `Multi-Attach error`: in the picture, its line stops short of the disk. A **VolumeAttachment**
+        records which node has the disk:
 
             kubectl get volumeattachments
 
         **Your task:** change the Deployment's `strategy` so that this rollout finishes, and later ones do too.
       zh-Hant: |
-        新的 Pod 回報 `Multi-Attach error`，可以在 `:storage` 選取它來看。**VolumeAttachment** 記錄了磁碟在哪個節點上：
+        新的 Pod 回報 `Multi-Attach error`：在圖上，它的線連不到磁碟。**VolumeAttachment** 記錄了磁碟在哪個節點上：
 
             kubectl get volumeattachments
 
         **任務：**修改 Deployment 的 `strategy`，讓這次和以後的更新都能完成。
       zh-Hans: |
-        新 Pod 报告 `Multi-Attach error`，可以在 `:storage` 里选中它查看。**VolumeAttachment** 记录了磁盘在哪个节点上：
+        新 Pod 报告 `Multi-Attach error`：在图上，它的线连不到磁盘。**VolumeAttachment** 记录了磁盘在哪个节点上：
 
             kubectl get volumeattachments
 
@@ -212,11 +214,13 @@ spec:
           en: With this strategy, the old Pod still waits for the new one.
           zh-Hant: 照這個 strategy，舊的 Pod 還是會等新的 Pod。
           zh-Hans: 照这个 strategy，旧的 Pod 还是会等新的 Pod。
+        met: {en: strategy lets rollouts finish, zh-Hant: 策略能讓更新完成, zh-Hans: 策略能让更新完成}
       - expr: pods('default', 'app=ledger').exists(p, p.ready && !p.deleting && p.spec.containers[0].image == 'podlab/web:2')
         unmet:
           en: No Pod of version 2 is ready yet.
           zh-Hant: 還沒有第 2 版的 Pod 就緒。
           zh-Hans: 还没有第 2 版的 Pod 就绪。
+        met: {en: version 2 is ready, zh-Hant: 第 2 版已就緒, zh-Hans: 第 2 版已就绪}
       - expr: >-
           pods('default', 'app=ledger').exists(p, p.ready && !p.deleting && p.spec.containers[0].image == 'podlab/web:2' &&
             file('default', p.name, 'app', '/data/ledger.txt').contains('balance'))
@@ -240,20 +244,20 @@ spec:
 
             kubectl get pods -o wide
 
-        Press `x`, type the name of that node, and choose **power off** in the line that shows this name.
-        The cluster needs almost a minute to notice; `+` speeds time up.
+        Press `esc x`, type the name of that node, and choose **power off** in the line that shows this name.
+        The cluster needs almost a minute to notice; `esc +` speeds time up.
       zh-Hant: |
         現在機器要故障了。先找出 `ledger` 所在的節點：
 
             kubectl get pods -o wide
 
-        按 `x`，輸入那個節點的名稱，再選寫著這個名稱的那一行**關閉電源**。叢集要將近一分鐘才會發現；按 `+` 可以加快時間。
+        按 `esc x`，輸入那個節點的名稱，再選寫著這個名稱的那一行**關閉電源**。叢集要將近一分鐘才會發現；按 `esc +` 可以加快時間。
       zh-Hans: |
         现在机器要宕机了。先找出 `ledger` 所在的节点：
 
             kubectl get pods -o wide
 
-        按 `x`，输入那个节点的名称，再选写着这个名称的那一行**关闭电源**。集群要将近一分钟才会发现；按 `+` 可以加快时间。
+        按 `esc x`，输入那个节点的名称，再选写着这个名称的那一行**关闭电源**。集群要将近一分钟才会发现；按 `esc +` 可以加快时间。
     goal:
       title:
         en: "the node with the disk is NotReady"
@@ -267,6 +271,7 @@ spec:
           en: A node of `zone-a` is off on which `ledger` does not run. Power it on again.
           zh-Hant: "`zone-a` 裡關掉的節點上並沒有 `ledger`。請重新開啟它的電源。"
           zh-Hans: "`zone-a` 里关掉的节点上并没有 `ledger`。请重新开启它的电源。"
+        met: {en: no wrong node off, zh-Hant: 沒有關錯節點, zh-Hans: 没有关错节点}
       - expr: >-
           pods('default', 'app=ledger').exists(p, p.node != '' && (!get('Node', p.node).ready ||
             components('kubelet').exists(c, c.node == p.node && !c.up)))
@@ -274,21 +279,22 @@ spec:
           en: The node on which `ledger` runs is still on.
           zh-Hant: "`ledger` 所在的節點還開著。"
           zh-Hans: "`ledger` 所在的节点还开着。"
+        met: {en: its node is down, zh-Hant: 它的節點已停機, zh-Hans: 它的节点已停机}
       - expr: pods('default', 'app=ledger').exists(p, p.node != '' && !get('Node', p.node).ready)
         unmet:
           en: The node is off, but the cluster has not noticed yet.
           zh-Hant: 節點已經關機，但叢集還沒發現。
           zh-Hans: 节点已经关机，但集群还没发现。
     hints:
-    - en: "The last column of `:storage` shows the node too."
-      zh-Hant: "`:storage` 的最後一欄也看得到節點。"
-      zh-Hans: "`:storage` 的最后一列也能看到节点。"
-    - en: "Leave the prompt with Esc before you press `x`."
-      zh-Hant: "先按 Esc 離開命令列，再按 `x`。"
-      zh-Hans: "先按 Esc 退出命令行，再按 `x`。"
-    - en: "Press `x`, type the node's name (normally `a-2`), choose **power off**, and wait."
-      zh-Hant: "按 `x`，輸入節點的名稱（通常是 `a-2`），選**關閉電源**，然後等待。"
-      zh-Hans: "按 `x`，输入节点的名称（通常是 `a-2`），选**关闭电源**，然后等待。"
+    - en: "In the picture, the node's name is at the top of the Pod's column."
+      zh-Hant: "在圖上，Pod 那一欄的最上面就是節點的名稱。"
+      zh-Hans: "在图上，Pod 那一列的最上面就是节点的名称。"
+    - en: "`esc x` means two keys: first `esc`, then the letter."
+      zh-Hant: "`esc x` 是兩個按鍵：先按 `esc`，再按字母。"
+      zh-Hans: "`esc x` 是两个按键：先按 `esc`，再按字母。"
+    - en: "Press `esc x`, type the node's name (normally `a-2`), choose **power off**, and wait."
+      zh-Hant: "按 `esc x`，輸入節點的名稱（通常是 `a-2`），選**關閉電源**，然後等待。"
+      zh-Hans: "按 `esc x`，输入节点的名称（通常是 `a-2`），选**关闭电源**，然后等待。"
   - say:
       en: |
         Kubernetes cannot tell a dead node from one that is cut off and still writing, so it leaves the disk attached. Waiting
@@ -310,6 +316,7 @@ spec:
         你知道机器已经关机，可以用污点 `node.kubernetes.io/out-of-service`（效果为 `NoExecute`）告诉集群。
 
         **任务：**不要开启那个节点，让 `ledger` 在同一可用区的另一个节点上运行。
+    picture: {show: [zones, taints]}
     goal:
       title:
         en: "ledger runs on the surviving node"
@@ -321,11 +328,13 @@ spec:
           en: One node of `zone-a` has to stay off, and the other has to be Ready.
           zh-Hant: "`zone-a` 的節點必須一個保持關機，另一個是 Ready。"
           zh-Hans: "`zone-a` 的节点必须一个保持关机，另一个是 Ready。"
+        met: {en: one zone-a node Ready, zh-Hant: zone-a 有一個節點 Ready, zh-Hans: zone-a 有一个节点 Ready}
       - expr: pods('default', 'app=ledger').exists(p, p.node != '' && !p.deleting && get('Node', p.node).ready)
         unmet:
           en: "`ledger` has no Pod on the surviving node."
           zh-Hant: "`ledger` 在倖存的節點上還沒有 Pod。"
           zh-Hans: "`ledger` 在幸存的节点上还没有 Pod。"
+        met: {en: Pod on surviving node, zh-Hant: 倖存的節點上有 Pod, zh-Hans: 幸存的节点上有 Pod}
       - expr: >-
           pods('default', 'app=ledger').exists(p, p.ready && !p.deleting && get('Node', p.node).ready &&
             file('default', p.name, 'app', '/data/ledger.txt').contains('balance'))

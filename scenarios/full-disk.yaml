@@ -111,6 +111,7 @@ spec:
           en: No Pod of `orders` is ready with the claim.
           zh-Hant: "`orders` 沒有使用 PVC 的 Pod 就緒。"
           zh-Hans: "`orders` 没有使用 PVC 的 Pod 就绪。"
+        met: {en: Pod ready with claim, zh-Hant: Pod 掛著 PVC 就緒, zh-Hans: Pod 挂着 PVC 就绪}
       - expr: >-
           pods('default', 'app=orders').exists(p, p.ready && !p.deleting &&
             logs('default', p.name, 'app').contains('saved by user'))
@@ -118,6 +119,7 @@ spec:
           en: "`orders` has not saved an order yet."
           zh-Hant: "`orders` 還沒存下任何訂單。"
           zh-Hans: "`orders` 还没存下任何订单。"
+        met: {en: an order was saved, zh-Hant: 已存下訂單, zh-Hans: 已保存订单}
       - expr: >-
           pods('default', 'app=orders').exists(p, p.ready && !p.deleting &&
             logs('default', p.name, 'app').contains('saved by user') &&
@@ -195,7 +197,7 @@ spec:
 
         **Your task:** grow the claim `orders` to 2Gi. If the API server refuses, its message tells you what is missing.
 
-        Growing takes up to a minute. You can follow it in `:storage` (`esc` brings you back).
+        Growing takes up to a minute. In the picture, the bar on the disk shows how full its file system is.
       zh-Hant: |
         磁碟滿了，訂單又開始遺失：
 
@@ -203,7 +205,7 @@ spec:
 
         **任務：**把 PVC `orders` 擴充到 2Gi。如果 API 伺服器拒絕，訊息會告訴你缺了什麼。
 
-        擴充最多需要一分鐘，可以在 `:storage` 觀察（按 `esc` 回來）。
+        擴充最多需要一分鐘。在圖上，磁碟的長條表示檔案系統有多滿。
       zh-Hans: |
         磁盘满了，订单又开始丢失：
 
@@ -211,7 +213,7 @@ spec:
 
         **任务：**把 PVC `orders` 扩容到 2Gi。如果 API 服务器拒绝，报错会告诉你缺了什么。
 
-        扩容最多需要一分钟，可以在 `:storage` 里观察（按 `esc` 返回）。
+        扩容最多需要一分钟。在图上，磁盘的长条表示文件系统有多满。
     goal:
       title:
         en: "the file system has grown to 2Gi"
@@ -223,11 +225,13 @@ spec:
           en: The claim `orders` asks for less than 2Gi.
           zh-Hant: PVC `orders` 要求的容量不到 2Gi。
           zh-Hans: PVC `orders` 要求的容量不到 2Gi。
+        met: {en: claim asks for enough, zh-Hant: PVC 申請的容量夠了, zh-Hans: PVC 申请的容量够了}
       - expr: amount(get('PersistentVolumeClaim', 'default', 'orders').status.capacity.storage) >= amount('2Gi')
         unmet:
           en: The claim asks for more, but its file system has not grown yet.
           zh-Hant: PVC 已經要求更多容量，但檔案系統還沒變大。
           zh-Hans: PVC 已经要求更多容量，但文件系统还没变大。
+        met: {en: file system has grown, zh-Hant: 檔案系統已擴充, zh-Hans: 文件系统已扩容}
       - expr: pods('default', 'app=orders').exists(p, p.ready && !p.deleting)
         unmet:
           en: "`orders` has no ready Pod."
@@ -274,6 +278,7 @@ spec:
           en: The import has not run to its end since the disk grew.
           zh-Hant: 磁碟變大之後，匯入還沒有完整跑過一次。
           zh-Hans: 磁盘变大之后，导入还没有完整跑过一次。
+        met: {en: import is complete, zh-Hant: 匯入已完成, zh-Hans: 导入已完成}
       - expr: >-
           pods('default', 'app=orders').exists(p, p.ready && !p.deleting &&
             written('default', p.name, 'app', '/data/orders') > written('default', p.name, 'app', '/data/imported'))

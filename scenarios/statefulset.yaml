@@ -45,15 +45,15 @@ spec:
   - say:
       en: |
         The replicas of a database are not interchangeable: each has its own data. A **StatefulSet** gives each Pod a number and
-        its own claim. Scale `db` up, and watch in `:storage` (`esc` brings you back):
+        its own claim. Scale `db` up, and watch the Pods and claims in the picture:
 
             kubectl scale statefulset db --replicas=3
       zh-Hant: |
-        資料庫的副本不能互換，每個都有自己的資料。**StatefulSet** 會給每個 Pod 一個編號和專屬的 PVC。擴充 `db`，並在 `:storage` 觀察（按 `esc` 回來）：
+        資料庫的副本不能互換，每個都有自己的資料。**StatefulSet** 會給每個 Pod 一個編號和專屬的 PVC。擴充 `db`，並在圖上觀察 Pod 和 PVC：
 
             kubectl scale statefulset db --replicas=3
       zh-Hans: |
-        数据库的副本不能互换，每个都有自己的数据。**StatefulSet** 会给每个 Pod 一个序号和专属的 PVC。扩容 `db`，并在 `:storage` 里观察（按 `esc` 返回）：
+        数据库的副本不能互换，每个都有自己的数据。**StatefulSet** 会给每个 Pod 一个序号和专属的 PVC。扩容 `db`，并在图上观察 Pod 和 PVC：
 
             kubectl scale statefulset db --replicas=3
     predict:
@@ -137,11 +137,13 @@ spec:
           en: "`db-1` is not ready."
           zh-Hant: "`db-1` 還沒就緒。"
           zh-Hans: "`db-1` 还没就绪。"
+        met: {en: db-1 is ready, zh-Hant: db-1 已就緒, zh-Hans: db-1 已就绪}
       - expr: written('default', 'db-1', 'app', '/data/user') > 0
         unmet:
           en: "`db-1` has no file `/data/user`."
           zh-Hant: "`db-1` 裡沒有檔案 `/data/user`。"
           zh-Hans: "`db-1` 里没有文件 `/data/user`。"
+        met: {en: the file exists, zh-Hant: 檔案已存在, zh-Hans: 文件已存在}
       - expr: written('default', 'db-1', 'app', '/data/user') <= get('Pod', 'default', 'db-1').created
         unmet:
           en: "`db-1` is still the Pod that wrote the file."
@@ -160,20 +162,20 @@ spec:
   - say:
       en: |
         Writes must go to the primary, so the client `writer` calls it by name: `db-0.db`. All its requests fail, because that
-        name does not resolve (press `9`).
+        name does not resolve. In the picture, its line stops short.
 
         Pods get such names from a **headless Service**, one with `clusterIP: None`. It must be called `db`, like the
         StatefulSet's `serviceName`, and select `app=db`.
 
         **Your task:** create it with `kubectl create service clusterip`.
       zh-Hant: |
-        寫入必須送到主要副本，所以用戶端 `writer` 直接用名稱 `db-0.db` 連線。這個名稱解析不到，請求全都失敗（按 `9`）。
+        寫入必須送到主要副本，所以用戶端 `writer` 直接用名稱 `db-0.db` 連線。這個名稱解析不到，請求全都失敗。在圖上，它的線是斷的。
 
         這種名稱來自 **headless Service**，也就是 `clusterIP: None` 的 Service。它必須和 StatefulSet 的 `serviceName` 一樣叫 `db`，並選取 `app=db`。
 
         **任務：**用 `kubectl create service clusterip` 建立它。
       zh-Hans: |
-        写入必须发到主副本，所以客户端 `writer` 直接用名称 `db-0.db` 连接。这个名称解析不了，请求全部失败（按 `9`）。
+        写入必须发到主副本，所以客户端 `writer` 直接用名称 `db-0.db` 连接。这个名称解析不了，请求全部失败。在图上，它的线是断的。
 
         这种名称来自**无头 Service**，也就是 `clusterIP: None` 的 Service。它必须和 StatefulSet 的 `serviceName` 一样叫 `db`，并选择 `app=db`。
 
@@ -189,11 +191,13 @@ spec:
           en: There is no Service `db`.
           zh-Hant: 還沒有 Service `db`。
           zh-Hans: 还没有 Service `db`。
+        met: {en: Service db exists, zh-Hant: Service db 已存在, zh-Hans: Service db 已存在}
       - expr: get('Service', 'default', 'db').spec.clusterIP == 'None'
         unmet:
           en: The Service `db` is not headless. That cannot be changed, so delete it first.
           zh-Hant: Service `db` 不是 headless。這一點不能修改，要先刪掉它。
           zh-Hans: Service `db` 不是 headless。这一点不能修改，要先删掉它。
+        met: {en: it is headless, zh-Hant: 是 headless Service, zh-Hans: 是 headless Service}
       - expr: >-
           get('Service', 'default', 'db').spec.selector.size() > 0 &&
           get('Service', 'default', 'db').spec.selector.all(key, pods('default', 'app=db').exists(p, key in p.labels &&
@@ -202,6 +206,7 @@ spec:
           en: The Service does not select the `app=db` Pods.
           zh-Hant: Service 沒有選到 `app=db` 的 Pod。
           zh-Hans: Service 没有选到 `app=db` 的 Pod。
+        met: {en: it selects the Pods, zh-Hant: 選到了 Pod, zh-Hans: 选中了 Pod}
       - expr: load('writer').totalSince(3) > 0 && load('writer').lostSince(3) == 0
         unmet:
           en: The requests of `writer` still fail. DNS remembers a missing name for a while.
@@ -261,9 +266,9 @@ spec:
     - en: "There is nothing to fix in this step. Run the command and watch."
       zh-Hant: "這一步不用修任何東西，執行指令並觀察就好。"
       zh-Hans: "这一步不用修任何东西，运行命令并观察即可。"
-    - en: "Press `3` to watch the Pods."
-      zh-Hant: "按 `3` 觀察 Pod。"
-      zh-Hans: "按 `3` 观察 Pod。"
+    - en: "Watch the Pods in the picture."
+      zh-Hant: "在圖上觀察 Pod。"
+      zh-Hans: "在图上观察 Pod。"
     - en: "Type `kubectl set image statefulset db app=podlab/web:22`"
       zh-Hant: "輸入 `kubectl set image statefulset db app=podlab/web:22`"
       zh-Hans: "输入 `kubectl set image statefulset db app=podlab/web:22`"
@@ -305,14 +310,16 @@ spec:
           persistentvolumeclaims('default').filter(c, c.name.startsWith('data-db-') && !c.deleting &&
             c.created < step_began()).size() >= 3
         unmet:
-          en: A claim of `db` has been deleted, and its data goes with it. Rewind (`[`, then `r`) to before that.
-          zh-Hant: "`db` 有 PVC 被刪除了，資料也會跟著消失。請倒轉（先按 `[`，再按 `r`）到那之前。"
-          zh-Hans: "`db` 有 PVC 被删除了，数据也会跟着消失。请倒回（先按 `[`，再按 `r`）到那之前。"
+          en: A claim of `db` has been deleted, and its data goes with it. Rewind (`esc [`, then `r`) to before that.
+          zh-Hant: "`db` 有 PVC 被刪除了，資料也會跟著消失。請倒轉（先按 `esc [`，再按 `r`）到那之前。"
+          zh-Hans: "`db` 有 PVC 被删除了，数据也会跟着消失。请倒回（先按 `esc [`，再按 `r`）到那之前。"
+        met: {en: all claims kept, zh-Hant: PVC 都還在, zh-Hans: PVC 都还在}
       - expr: get('StatefulSet', 'default', 'db').spec.template.spec.containers[0].image != 'podlab/web:22'
         unmet:
           en: The StatefulSet still names the bad image.
           zh-Hant: StatefulSet 寫的還是錯誤的映像檔。
           zh-Hans: StatefulSet 写的还是错误的镜像。
+        met: {en: template changed, zh-Hant: 範本已修改, zh-Hans: 模板已修改}
       - expr: >-
           pods('default', 'app=db').all(p,
             p.spec.containers[0].image == get('StatefulSet', 'default', 'db').spec.template.spec.containers[0].image)
@@ -320,11 +327,13 @@ spec:
           en: A Pod still has another image than its StatefulSet.
           zh-Hant: 還有 Pod 的映像檔和 StatefulSet 的不一樣。
           zh-Hans: 还有 Pod 的镜像和 StatefulSet 的不一样。
+        met: {en: all images match, zh-Hant: image 都一致, zh-Hans: 镜像都一致}
       - expr: pods('default', 'app=db').filter(p, p.ready && !p.deleting).size() >= 3
         unmet:
           en: Fewer than three Pods are ready.
           zh-Hant: 就緒的 Pod 不到三個。
           zh-Hans: 就绪的 Pod 不到三个。
+        met: {en: three Pods ready, zh-Hant: 三個 Pod 已就緒, zh-Hans: 三个 Pod 已就绪}
       - expr: written('default', 'db-1', 'app', '/data/user') > 0
         unmet:
           en: "`db-1` no longer has its file `/data/user`."

@@ -104,6 +104,7 @@ spec:
           en: The container has no file `/tmp/photo`.
           zh-Hant: 容器裡沒有檔案 `/tmp/photo`。
           zh-Hans: 容器里没有文件 `/tmp/photo`。
+        met: {en: photo in /tmp, zh-Hant: /tmp 有照片, zh-Hans: /tmp 有照片}
       - expr: pods('default', 'app=uploads').exists(p, written('default', p.name, 'app', '/data/photo') > 0)
         unmet:
           en: The container has no file `/data/photo`.
@@ -209,6 +210,7 @@ spec:
           en: The old Pod has not been deleted, or is still stopping.
           zh-Hant: 舊的 Pod 還沒被刪除，或是還在停止中。
           zh-Hans: 旧的 Pod 还没被删除，或是还在停止中。
+        met: {en: old Pod deleted, zh-Hant: 舊 Pod 已刪除, zh-Hans: 旧 Pod 已删除}
       - expr: pods('default', 'app=uploads').exists(p, p.ready && !p.deleting && p.restarts == 0)
         unmet:
           en: No new Pod is ready yet.
@@ -273,6 +275,7 @@ spec:
           en: There is no claim.
           zh-Hant: 還沒有 PVC。
           zh-Hans: 还没有 PVC。
+        met: {en: a claim exists, zh-Hant: PVC 已存在, zh-Hans: PVC 已存在}
       - expr: >-
           [get('Deployment', 'default', 'uploads').spec.template.spec].exists(s, s.volumes.exists(v,
             has(v.persistentVolumeClaim) && s.containers[0].volumeMounts.exists(m, m.name == v.name &&
@@ -281,6 +284,7 @@ spec:
           en: The Deployment does not mount a claim at `/data`.
           zh-Hant: Deployment 沒有把 PVC 掛載到 `/data`。
           zh-Hans: Deployment 没有把 PVC 挂载到 `/data`。
+        met: {en: claim mounted at /data, zh-Hant: PVC 掛在 /data, zh-Hans: PVC 挂在 /data}
       - expr: >-
           pods('default', 'app=uploads').exists(p, p.ready && !p.deleting && p.spec.volumes.exists(v,
             has(v.persistentVolumeClaim)))
@@ -288,6 +292,7 @@ spec:
           en: No Pod with the claim is ready yet.
           zh-Hant: 還沒有使用 PVC 的 Pod 就緒。
           zh-Hans: 还没有使用 PVC 的 Pod 就绪。
+        met: {en: its Pod is ready, zh-Hant: Pod 已就緒, zh-Hans: Pod 已就绪}
       - expr: >-
           pods('default', 'app=uploads').exists(p, p.ready && !p.deleting &&
             written('default', p.name, 'app', '/data/photo') > 0)
@@ -295,6 +300,7 @@ spec:
           en: There is no `/data/photo` on the new volume.
           zh-Hant: 新的 PV 上沒有 `/data/photo`。
           zh-Hans: 新的 PV 上没有 `/data/photo`。
+        met: {en: photo on the volume, zh-Hant: PV 上有照片, zh-Hans: PV 上有照片}
       - expr: >-
           pods('default', 'app=uploads').exists(p, p.ready && !p.deleting && p.spec.volumes.exists(v,
             has(v.persistentVolumeClaim)) && written('default', p.name, 'app', '/data/photo') <= p.created)
@@ -400,8 +406,8 @@ spec:
       A claim is a request for a disk, and the StorageClass says how to create one. This class waits for the first Pod, so that
       the disk is created where the Pod will run.
 
-      Look again: see the claim and its volume with `:pvc` and `:pv`, or `kubectl get pvc,pv`. Press `w` on them to see what
-      created them.
+      Look again: the picture shows the claim and its disk, and `kubectl get pvc,pv` lists both. Type `why pvc/uploads` to see
+      where the claim came from.
     zh-Hant: |
       | 放在哪裡 | 活多久 |
       |---|---|
@@ -412,7 +418,7 @@ spec:
 
       PVC 是對磁碟的申請，StorageClass 決定怎麼建立磁碟。這個 class 會等第一個 Pod 出現，好把磁碟建在 Pod 要跑的地方。
 
-      再看一次：`:pvc` 和 `:pv` 看得到 PVC 和它的 volume，按 `w` 會說是誰做的；`kubectl get pvc,pv` 兩行也看得到。
+      再看一次：圖上看得到 PVC 和它的磁碟，`kubectl get pvc,pv` 也會列出兩者。輸入 `why pvc/uploads`，看看這個 PVC 是怎麼來的。
     zh-Hans: |
       | 放在哪里 | 活多久 |
       |---|---|
@@ -423,4 +429,4 @@ spec:
 
       PVC 是对磁盘的申请，StorageClass 决定怎么创建磁盘。这个 class 会等第一个 Pod 出现，好把磁盘建在 Pod 要跑的地方。
 
-      再看一次：`:pvc` 和 `:pv` 看得到 PVC 和它的卷，按 `w` 会说是谁做的；`kubectl get pvc,pv` 两行也看得到。
+      再看一次：图上看得到 PVC 和它的磁盘，`kubectl get pvc,pv` 也会列出两者。输入 `why pvc/uploads`，看看这个 PVC 是怎么来的。

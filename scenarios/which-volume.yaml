@@ -133,20 +133,20 @@ spec:
   - say:
       en: |
         The Pod `box-0` mounts eight volumes under `/v`: an **emptyDir** on disk and one in **memory**, a **hostPath** of the
-        node, an **nfs** export, an **iscsi** disk, cloud disks from **gce** and **ebs**, and a **claim**. `:storage` lists them
-        (`esc` brings you back).
+        node, an **nfs** export, an **iscsi** disk, cloud disks from **gce** and **ebs**, and a **claim**. The picture shows only
+        the claim; `esc :storage` lists them all (`esc` brings you back).
 
         Write a file to each, and one to the **container**'s own file system:
 
             kubectl exec box-0 -- sh /app/write
       zh-Hant: |
-        Pod `box-0` 在 `/v` 底下掛了八個 volume：磁碟上的 **emptyDir** 和記憶體裡的（**memory**）、節點的 **hostPath**、**nfs** 共用目錄、**iscsi** 磁碟、**gce** 和 **ebs** 雲端磁碟，還有一個 PVC（**claim**）。`:storage` 會列出它們（按 `esc` 回來）。
+        Pod `box-0` 在 `/v` 底下掛了八個 volume：磁碟上的 **emptyDir** 和記憶體裡的（**memory**）、節點的 **hostPath**、**nfs** 共用目錄、**iscsi** 磁碟、**gce** 和 **ebs** 雲端磁碟，還有一個 PVC（**claim**）。圖上只有 PVC，`esc :storage` 會列出全部（按 `esc` 回來）。
 
         在每個裡面寫一個檔案，容器自己的檔案系統（**container**）也寫一個：
 
             kubectl exec box-0 -- sh /app/write
       zh-Hans: |
-        Pod `box-0` 在 `/v` 下挂载了八个卷：磁盘上的 **emptyDir** 和内存里的（**memory**）、节点的 **hostPath**、**nfs** 共享目录、**iscsi** 磁盘、**gce** 和 **ebs** 云盘，还有一个 PVC（**claim**）。`:storage` 会列出它们（按 `esc` 返回）。
+        Pod `box-0` 在 `/v` 下挂载了八个卷：磁盘上的 **emptyDir** 和内存里的（**memory**）、节点的 **hostPath**、**nfs** 共享目录、**iscsi** 磁盘、**gce** 和 **ebs** 云盘，还有一个 PVC（**claim**）。图上只有 PVC，`esc :storage` 会列出全部（按 `esc` 返回）。
 
         在每个里面写一个文件，容器自己的文件系统（**container**）也写一个：
 
@@ -281,19 +281,19 @@ spec:
       zh-Hans: "输入 `kubectl delete pod box-0`，再输入 `kubectl exec box-0 -- sh /app/check`"
   - say:
       en: |
-        Press `x`, type `node-3`, and choose **power off** for that node.
+        Press `esc x`, type `node-3`, and choose **power off** for that node.
         Mark it as out of service, so that its Pod and disks may move. That takes about 90
-        seconds (`+` speeds time up); then check:
+        seconds (`esc +` speeds time up); then check:
 
             kubectl taint node node-3 node.kubernetes.io/out-of-service:NoExecute
             kubectl exec box-0 -- sh /app/check
       zh-Hant: |
-        按 `x`，輸入 `node-3`，選這個節點的**關閉電源**。把它標示為停止服務，Pod 和磁碟才能移走。這大約要 90 秒（按 `+` 加快時間），之後再檢查：
+        按 `esc x`，輸入 `node-3`，選這個節點的**關閉電源**。把它標示為停止服務，Pod 和磁碟才能移走。這大約要 90 秒（按 `esc +` 加快時間），之後再檢查：
 
             kubectl taint node node-3 node.kubernetes.io/out-of-service:NoExecute
             kubectl exec box-0 -- sh /app/check
       zh-Hans: |
-        按 `x`，输入 `node-3`，选这个节点的**关闭电源**。把它标记为停止服务，Pod 和磁盘才能迁走。这大约要 90 秒（按 `+` 加快时间），之后再检查：
+        按 `esc x`，输入 `node-3`，选这个节点的**关闭电源**。把它标记为停止服务，Pod 和磁盘才能迁走。这大约要 90 秒（按 `esc +` 加快时间），之后再检查：
 
             kubectl taint node node-3 node.kubernetes.io/out-of-service:NoExecute
             kubectl exec box-0 -- sh /app/check
@@ -325,6 +325,7 @@ spec:
           en: "`box-0` is not running on another node yet."
           zh-Hant: "`box-0` 還沒有在另一個節點上跑起來。"
           zh-Hans: "`box-0` 还没有在另一个节点上跑起来。"
+        met: {en: box-0 on another node, zh-Hant: box-0 在別的節點上, zh-Hans: box-0 在别的节点上}
       - expr: >-
           file('default', 'box-0', 'app', '/tmp/report').contains('lost: container emptyDir memory hostPath')
         unmet:
@@ -332,9 +333,9 @@ spec:
           zh-Hant: 還沒有在新的節點上執行 `/app/check`。
           zh-Hans: 还没有在新的节点上执行 `/app/check`。
     hints:
-    - en: "`:storage` shows the disks moving to the new node."
-      zh-Hant: "在 `:storage` 可以看到磁碟移到新的節點。"
-      zh-Hans: "在 `:storage` 里可以看到磁盘迁到新节点。"
+    - en: "The picture shows the Pod and the claim's disk moving to the new node."
+      zh-Hant: "在圖上可以看到 Pod 和 PVC 的磁碟移到新的節點。"
+      zh-Hans: "在图上可以看到 Pod 和 PVC 的磁盘迁到新节点。"
     - en: "If the check fails, the container is not running yet. Wait a moment and repeat it."
       zh-Hant: "如果檢查失敗，表示容器還沒啟動。等一下再試一次。"
       zh-Hans: "如果检查失败，说明容器还没启动。稍等再试一次。"
@@ -355,6 +356,7 @@ spec:
         较早的教程还会用到 `glusterfs`、`rbd` 和 `gitRepo` 卷。应用一份三种都有的 2015 年清单，并看看警告：
 
             kubectl apply -f old.yaml
+    picture: {subject: [deployment/gallery, pod/mysql, pod/site]}
     goal:
       title:
         en: "the kubelet has tried the old volumes"
@@ -374,24 +376,25 @@ spec:
       zh-Hans: "输入 `kubectl apply -f old.yaml`"
   - say:
       en: |
-        None of these Pods starts. Select each at the end of `:storage` to see what replaced its volume type.
+        None of these Pods starts. Select each at the end of `esc :storage` to see what replaced its volume type.
 
         The two Pods of `gallery` run on different nodes and share their photos. These have been copied to the directory
         `/photos` of the file server `files`.
 
         **Your task:** give `gallery` a volume that works. Edit it with `nano old.yaml`, and apply the file again.
       zh-Hant: |
-        這些 Pod 都啟動不了。在 `:storage` 最下面逐一選取，看看各自的替代方案。
+        這些 Pod 都啟動不了。在 `esc :storage` 最下面逐一選取，看看各自的替代方案。
 
         `gallery` 的兩個 Pod 在不同節點上，要共用照片。照片已經複製到檔案伺服器 `files` 的 `/photos` 目錄。
 
         **任務：**替 `gallery` 換一個能用的 volume。用 `nano old.yaml` 修改後再套用一次。
       zh-Hans: |
-        这些 Pod 都启动不了。在 `:storage` 末尾逐个选中，看看各自的替代方案。
+        这些 Pod 都启动不了。在 `esc :storage` 末尾逐个选中，看看各自的替代方案。
 
         `gallery` 的两个 Pod 在不同节点上，要共享照片。照片已经复制到文件服务器 `files` 的 `/photos` 目录。
 
         **任务：**给 `gallery` 换一个能用的卷。用 `nano old.yaml` 修改后再应用一次。
+    picture: {subject: [deployment/gallery, pod/mysql, pod/site]}
     goal:
       title:
         en: "both Pods of gallery see the photos"
@@ -406,11 +409,13 @@ spec:
           en: "`gallery` has no working volume from the file server."
           zh-Hant: "`gallery` 還沒有來自檔案伺服器、可以用的 volume。"
           zh-Hans: "`gallery` 还没有来自文件服务器、可以用的卷。"
+        met: {en: uses the file server, zh-Hant: 已使用檔案伺服器, zh-Hans: 已使用文件服务器}
       - expr: pods('default', 'app=gallery').filter(p, p.ready).size() >= 2
         unmet:
           en: "`gallery` does not have two ready Pods."
           zh-Hant: "`gallery` 還沒有兩個就緒的 Pod。"
           zh-Hans: "`gallery` 还没有两个就绪的 Pod。"
+        met: {en: two Pods ready, zh-Hant: 兩個 Pod 已就緒, zh-Hans: 两个 Pod 已就绪}
       - expr: >-
           pods('default', 'app=gallery').filter(p, p.ready &&
             file('default', p.name, 'app', '/data/cat.jpg') == 'a cat').size() >= 2
