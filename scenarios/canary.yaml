@@ -72,6 +72,7 @@ spec:
   load:
   - {name: customers, target: "http://shop", rate: 10, timeout: 2s}
   settle: 40s
+  picture: {show: [labels]}
   steps:
   - say:
       en: |
@@ -87,7 +88,7 @@ spec:
 
             kubectl set selector service shop …
 
-        `v` shows which versions are answering.
+        The picture shows which Pods get requests, and how many.
       zh-Hant: |
         新的商店 *green* 跑在舊的 *blue* 旁邊，顧客全都看到 blue。Service 把請求送給哪些 Pod，只看一件事，就是它的 **selector**：
 
@@ -100,7 +101,7 @@ spec:
 
             kubectl set selector service shop …
 
-        按 `v` 可以看到 Service 後面是哪一版在回答。
+        圖上看得到哪些 Pod 收到請求、各收到多少。
       zh-Hans: |
         新的商店 *green* 跑在旧的 *blue* 旁边，顾客全都看到 blue。Service 把请求送给哪些 Pod，只看一件事，就是它的 **选择器**：
 
@@ -113,7 +114,7 @@ spec:
 
             kubectl set selector service shop …
 
-        按 `v` 可以看到 Service 后面是哪一版在回答。
+        图上看得到哪些 Pod 收到请求、各收到多少。
     predict:
       ask:
         en: Someone suggests just `app=shop` as the selector. How many Pods match?
@@ -144,6 +145,7 @@ spec:
           en: The Service still selects only one color.
           zh-Hant: Service 還是只選一種顏色。
           zh-Hans: Service 还是只选一种颜色。
+        met: {en: no color is excluded, zh-Hant: 不限顏色, zh-Hans: 不限颜色}
       - expr: >-
           pods('default', 'color=blue').filter(p, p.ready).size() == 3 * pods('default', 'color=green').filter(p,
             p.ready).size()
@@ -151,16 +153,19 @@ spec:
           en: Green does not have a quarter of the ready web Pods.
           zh-Hant: 就緒的 web Pod 裡，green 佔的不是四分之一。
           zh-Hans: 就绪的 web Pod 里，green 占的不是四分之一。
+        met: {en: green is a quarter, zh-Hant: green 佔四分之一, zh-Hans: green 占四分之一}
       - expr: load('customers').totalSince(15) > 100 && load('customers').lostSince(15) == 0
         unmet:
           en: Requests have failed in the last 15 seconds.
           zh-Hant: 最近 15 秒內還有請求失敗。
           zh-Hans: 最近 15 秒内还有请求失败。
+        met: {en: no recent failures, zh-Hant: 最近沒有失敗, zh-Hans: 最近没有失败}
       - expr: pods('default', 'color=green').exists(p, p.ready && logs('default', p.name).contains('"GET /" 200'))
         unmet:
           en: Green has not answered a customer yet.
           zh-Hant: green 還沒有回應過顧客。
           zh-Hans: green 还没有响应过顾客。
+        met: {en: green has answered, zh-Hant: green 已回應, zh-Hans: green 已响应}
       hold: 5s
     hints:
     - en: Which labels do the four web Pods share that set them apart from the two workers?
@@ -225,26 +230,31 @@ spec:
           en: Fewer than three green Pods of the new version are ready.
           zh-Hant: 新版的 green Pod 就緒的不到三個。
           zh-Hans: 新版的 green Pod 就绪的不到三个。
+        met: {en: three green Pods ready, zh-Hant: 三個 green Pod 已就緒, zh-Hans: 三个 green Pod 已就绪}
       - expr: get('Service', 'default', 'shop').spec.selector.color == 'green'
         unmet:
           en: The Service does not select green alone.
           zh-Hant: Service 還不是只選 green。
           zh-Hans: Service 还不是只选 green。
+        met: {en: only green selected, zh-Hant: 只選 green, zh-Hans: 只选 green}
       - expr: pods('default', 'color=blue').filter(p, p.ready).size() >= 3
         unmet:
           en: Fewer than three blue Pods stand by.
           zh-Hant: 待命的 blue Pod 不到三個。
           zh-Hans: 待命的 blue Pod 不到三个。
+        met: {en: blue stands by, zh-Hant: blue 待命中, zh-Hans: blue 待命中}
       - expr: load('customers').totalSince(15) > 100 && load('customers').lostSince(15) == 0
         unmet:
           en: Requests have failed in the last 15 seconds.
           zh-Hant: 最近 15 秒內還有請求失敗。
           zh-Hans: 最近 15 秒内还有请求失败。
+        met: {en: no recent failures, zh-Hant: 最近沒有失敗, zh-Hans: 最近没有失败}
       - expr: pods('default', 'color=green').filter(p, p.ready && logs('default', p.name).contains('"GET /" 200')).size() >= 3
         unmet:
           en: Not all three green Pods have answered a customer yet.
           zh-Hant: 三個 green Pod 還沒有都回應過顧客。
           zh-Hans: 三个 green Pod 还没有都响应过顾客。
+        met: {en: green Pods have answered, zh-Hant: green Pod 都已回應, zh-Hans: green Pod 都已响应}
       hold: 15s
     hints:
     - {en: "First the Pods, then the traffic.", zh-Hant: "先有 Pod，再切流量。", zh-Hans: "先有 Pod，再切流量。"}
@@ -332,7 +342,8 @@ spec:
       This way, a 1% canary needs a hundred Pods. In practice, a Gateway (`HTTPRoute` with `weight`) or a service mesh splits by
       request. Argo Rollouts or Flagger can shift the weight while they watch the error rate.
 
-      Look again: rewind to the switch and check in the load (`9`) that nothing failed. Then try `app=shop` and count the losses.
+      Look again: rewind to the switch and check in the view Requests (`esc tab`) that nothing failed. Then try `app=shop` and
+      count the losses.
     zh-Hant: |
       **Service 是用標籤做成的開關**。*金絲雀*：同一個 Service 後面放幾個新版的 Pod，顧客的比例就是 Pod 的比例。*藍綠*：
       兩整組，selector 一次把所有人切過去，也能一次切回來。*滾動更新*：Deployment 自己做的，一組再多一點點。
@@ -349,7 +360,7 @@ spec:
       用這個方法，百分之一的顧客要一百個 Pod。
       實務上會用 Gateway（帶 `weight` 的 `HTTPRoute`）或 service mesh 按請求分配，Argo Rollouts、Flagger 會一邊看錯誤率一邊自己調整比重。
 
-      再看一次：倒轉到切換的那一刻，在流量（`9`）裡看，沒有人察覺；再試試 `app=shop`，數數看掉了多少。
+      再看一次：倒轉到切換的那一刻，在「請求」畫面（`esc tab`）裡看，沒有人察覺；再試試 `app=shop`，數數看掉了多少。
     zh-Hans: |
       **Service 是用标签做成的开关**。*金丝雀*：同一个 Service 后面放几个新版的 Pod，顾客的比例就是 Pod 的比例。*蓝绿*：两整组，
       选择器一次把所有人切过去，也能一次切回来。*滚动更新*：Deployment 自己做的，一组再多一点点。
@@ -366,4 +377,4 @@ spec:
       用这个方法，百分之一的顾客要一百个 Pod。
       实践中会用 Gateway（带 `weight` 的 `HTTPRoute`）或 service mesh 按请求分配，Argo Rollouts、Flagger 会一边看错误率一边自己调整比重。
 
-      再看一次：倒回到切换的那一刻，在流量（`9`）里看，没有人察觉；再试试 `app=shop`，数数看丢了多少。
+      再看一次：倒回到切换的那一刻，在“请求”画面（`esc tab`）里看，没有人察觉；再试试 `app=shop`，数数看丢了多少。

@@ -296,7 +296,7 @@ spec:
             kubectl get namespaces -w
             kubectl get events -A
 
-        It only takes a few seconds. Watch the load (`9`) too. The same is happening in every region.
+        It only takes a few seconds. Watch the customers in the picture too. The same is happening in every region.
       zh-Hant: |
         這裡跑的一切都寫在 Git 裡。namespace `gitops` 裡有個 **agent**，每分鐘拿 Git 跟叢集比一次：
         少的就套用，Git 裡沒有的就刪掉（*prune*）。今天早上有人合併了一個小小的整理，動到最上層的範本。現在它算出來是空的，
@@ -305,7 +305,7 @@ spec:
             kubectl get namespaces -w
             kubectl get events -A
 
-        看著它發生（幾秒鐘），也看看流量（`9`）裡的顧客。對了，每個區域都在同時發生。
+        看著它發生（幾秒鐘），也看看圖上的顧客。對了，每個區域都在同時發生。
       zh-Hans: |
         这里跑的一切都写在 Git 里。命名空间 `gitops` 里有个 **agent**，每分钟拿 Git 跟集群比一次：
         少的就应用，Git 里没有的就删掉（*prune*）。今天早上有人合并了一个小小的整理，动到最上层的模板。现在它算出来是空的，
@@ -314,7 +314,7 @@ spec:
             kubectl get namespaces -w
             kubectl get events -A
 
-        看着它发生（几秒钟），也看看流量（`9`）里的顾客。对了，每个区域都在同时发生。
+        看着它发生（几秒钟），也看看图上的顾客。对了，每个区域都在同时发生。
     predict:
       ask:
         en: The manifests are all in your folder. What do you do first?
@@ -367,6 +367,7 @@ spec:
         部署只需要 `get`、`list`、`watch`、`create`、`update`、`patch`。等旧的命名空间真的消失了，再：
 
             kubectl apply -f 10-namespaces.yaml
+    picture: {subject: [clusterrole/gitops-agent], show: [access]}
     goal:
       title:
         en: both namespaces survive a sync
@@ -379,6 +380,7 @@ spec:
           en: The agent may still delete namespaces.
           zh-Hant: agent 還是可以刪除 namespace。
           zh-Hans: agent 还是可以删除命名空间。
+        met: {en: agent cannot delete namespaces, zh-Hant: agent 不能刪 namespace, zh-Hans: agent 不能删命名空间}
       - expr: >-
           exists('ServiceAccount', 'gitops', 'agent') &&
           ['get', 'create', 'patch'].all(verb, can('system:serviceaccount:gitops:agent', verb, 'deployments', 'shop'))
@@ -386,6 +388,7 @@ spec:
           en: "The agent can no longer deploy: it must be able to get, create and patch Deployments."
           zh-Hant: agent 不能部署了：它必須能 get、create 和 patch Deployment。
           zh-Hans: agent 不能部署了：它必须能 get、create 和 patch Deployment。
+        met: {en: agent can deploy, zh-Hant: agent 可以部署, zh-Hans: agent 可以部署}
       - expr: >-
           ['db', 'shop'].all(n, namespaces().exists(s, s.name == n && !s.deleting &&
             s.created > now() - since_arrival() + 5))
@@ -393,6 +396,7 @@ spec:
           en: The namespaces `db` and `shop` have not both been recreated.
           zh-Hant: namespace `db` 和 `shop` 還沒有都重新建立。
           zh-Hans: 命名空间 `db` 和 `shop` 还没有都重新创建。
+        met: {en: both namespaces recreated, zh-Hant: 兩個 namespace 已重建, zh-Hans: 两个命名空间已重建}
       - expr: >-
           ['db', 'shop'].all(n, namespaces().exists(s, s.name == n && s.created < now() - 61))
         unmet:
@@ -414,13 +418,13 @@ spec:
         zh-Hans: 把 ClusterRole `gitops-agent` 的 verbs 里的 `*` 拿掉，写上它需要的六个，里面没有 `delete`。
     - en: |
         `kubectl patch clusterrole gitops-agent --type=json -p '[{"op":"replace","path":"/rules/0/verbs","value":["get","list","watch","create","update","patch"]}]'`,
-        then `kubectl apply -f 10-namespaces.yaml`, then wait a minute (`+` speeds up time).
+        then `kubectl apply -f 10-namespaces.yaml`, then wait a minute (`esc +` speeds up time).
       zh-Hant: |
         `kubectl patch clusterrole gitops-agent --type=json -p '[{"op":"replace","path":"/rules/0/verbs","value":["get","list","watch","create","update","patch"]}]'`，
-        再 `kubectl apply -f 10-namespaces.yaml`，然後等一分鐘（按 `+` 快一點）。
+        再 `kubectl apply -f 10-namespaces.yaml`，然後等一分鐘（按 `esc +` 快一點）。
       zh-Hans: |
         `kubectl patch clusterrole gitops-agent --type=json -p '[{"op":"replace","path":"/rules/0/verbs","value":["get","list","watch","create","update","patch"]}]'`，
-        再 `kubectl apply -f 10-namespaces.yaml`，然后等一分钟（按 `+` 快一点）。
+        再 `kubectl apply -f 10-namespaces.yaml`，然后等一分钟（按 `esc +` 快一点）。
   - say:
       en: |
         Now restore in dependency order, starting with the database. Careful: its data isn't in Git. The disk survived because
@@ -484,17 +488,20 @@ spec:
           en: There is no claim `orders` in `db`.
           zh-Hant: "`db` 裡沒有 PVC `orders`。"
           zh-Hans: "`db` 里没有 PVC `orders`。"
+        met: {en: the claim exists, zh-Hant: PVC 已存在, zh-Hans: PVC 已存在}
       - expr: get('PersistentVolumeClaim', 'db', 'orders').volume == 'orders-disk'
         unmet:
           en: The claim `orders` is not bound to the old volume, `orders-disk`.
           zh-Hant: PVC `orders` 沒有綁定到原來的 PV `orders-disk`。
           zh-Hans: PVC `orders` 没有绑定到原来的 PV `orders-disk`。
+        met: {en: bound to orders-disk, zh-Hant: 已綁定 orders-disk, zh-Hans: 已绑定 orders-disk}
       - expr: >-
           pods('db', 'app=db').exists(p, p.ready && !p.deleting && file('db', p.name, 'db', '/data/orders').contains('4711'))
         unmet:
           en: No Pod of `db` is ready with the old orders in `/data/orders`.
           zh-Hant: "`db` 還沒有就緒、而且 `/data/orders` 裡有舊訂單的 Pod。"
           zh-Hans: "`db` 还没有就绪、而且 `/data/orders` 里有旧订单的 Pod。"
+        met: {en: db has the orders, zh-Hant: db 有舊訂單, zh-Hans: db 有旧订单}
       hold: 2s
     hints:
     - en: "`kubectl get pv orders-disk -o yaml`: look for `claimRef`."
@@ -540,6 +547,7 @@ spec:
 
             kubectl apply -f 30-shop.yaml
             kubectl get pods -n shop
+    picture: {puzzle: true}
     goal:
       title:
         en: the shop serves through a sync with no losses
@@ -551,16 +559,19 @@ spec:
           en: The shop has no ready Pod.
           zh-Hant: 商店沒有就緒的 Pod。
           zh-Hans: 商店没有就绪的 Pod。
+        met: {en: shop is ready, zh-Hant: 商店已就緒, zh-Hans: 商店已就绪}
       - expr: get('Secret', 'shop', 'bank').data.token == 'czNjcjN0'
         unmet:
           en: The shop runs, but not with its real token for the bank. A made-up one would fail at the first payment.
           zh-Hant: 商店在跑，但用的不是銀行真正的 token。亂填的 token 在第一筆付款就會失敗。
           zh-Hans: 商店在跑，但用的不是银行真正的 token。乱填的 token 在第一笔付款就会失败。
+        met: {en: the token is real, zh-Hant: token 是真的, zh-Hans: token 是真的}
       - expr: pods('db', 'app=db').exists(p, p.ready && file('db', p.name, 'db', '/data/orders').contains('4711'))
         unmet:
           en: No Pod of `db` is ready with the old orders in `/data/orders`.
           zh-Hant: "`db` 還沒有就緒、而且 `/data/orders` 裡有舊訂單的 Pod。"
           zh-Hans: "`db` 还没有就绪、而且 `/data/orders` 里有旧订单的 Pod。"
+        met: {en: db has the orders, zh-Hant: db 有舊訂單, zh-Hans: db 有旧订单}
       - expr: >-
           exists('ServiceAccount', 'gitops', 'agent') &&
           can('system:serviceaccount:gitops:agent', 'patch', 'deployments', 'shop')
@@ -568,11 +579,13 @@ spec:
           en: The agent can no longer deploy, so there is no sync to survive.
           zh-Hant: agent 不能部署了，也就沒有下一輪可以撐過。
           zh-Hans: agent 不能部署了，也就没有下一轮可以撑过。
+        met: {en: agent can deploy, zh-Hant: agent 可以部署, zh-Hans: agent 可以部署}
       - expr: load('customers').totalSince(10) > 20 && load('customers').lostSince(10) == 0
         unmet:
           en: Requests have failed in the last 10 seconds.
           zh-Hant: 最近 10 秒內還有請求失敗。
           zh-Hans: 最近 10 秒内还有请求失败。
+        met: {en: no recent failures, zh-Hant: 最近沒有失敗, zh-Hans: 最近没有失败}
       hold: 65s
     hints:
     - en: "`kubectl describe pod -n shop -l app=shop` says what is missing."
@@ -665,7 +678,7 @@ spec:
       - **Use `Retain`**, and keep backups and copies of secrets outside the cluster.
       - **Rehearse the restore order**: namespaces, roles, secrets, storage, databases, services, and finally ingress.
 
-      Look again: ask **why** (`w`) on the Released volume. The chain ends at the agent's command.
+      Look again: rewind to the Released volume, and type `why pv/orders-disk`. The chain ends at the agent's command.
     zh-Hant: |
       **自動化會用全速重複錯誤**。這是 2021 年 8 月 25 日的 Skyscanner：最上層的範本改了幾個字元，
       大家以為不會有任何影響；agent 刪掉了所有區域的所有 namespace，花了四個半小時網站才回來。沒有人做了什麼不該做的事。
@@ -680,7 +693,7 @@ spec:
       - **`Retain`**、放在叢集外面的備份，還有不靠叢集也拿得回來的 secret。
       - **演練過的還原順序**：namespace、權限、secret、儲存、資料庫、服務，最後才是對外入口。
 
-      再看一次：在 Released 的 volume 上問**為什麼**（`w`），因果鏈的盡頭是 agent 的那一行。
+      再看一次：倒轉到 volume 還是 Released 的時候，輸入 `why pv/orders-disk`，因果鏈的盡頭是 agent 的那一行。
     zh-Hans: |
       **自动化会用全速重复错误**。这是 2021 年 8 月 25 日的 Skyscanner：最上层的模板改了几个字符，
       大家以为不会有任何影响；agent 删掉了所有区域的所有命名空间，花了四个半小时网站才回来。没有人做了什么不该做的事。
@@ -695,4 +708,4 @@ spec:
       - **`Retain`**、放在集群外面的备份，还有不靠集群也拿得回来的 secret。
       - **演练过的还原顺序**：命名空间、权限、secret、存储、数据库、服务，最后才是对外入口。
 
-      再看一次：在 Released 的卷上问**为什么**（`w`），因果链的尽头是 agent 的那一行。
+      再看一次：倒回到卷还是 Released 的时候，输入 `why pv/orders-disk`，因果链的尽头是 agent 的那一行。

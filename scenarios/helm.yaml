@@ -29,6 +29,7 @@ spec:
       menu --version 1.0.0 --set replicaCount=2,message=Noodles
       menu --version 1.0.0 --set message=Curry
       menu --version 1.1.0
+  picture: {subject: [deployment/web-hello]}
   steps:
   - say:
       en: |
@@ -66,22 +67,26 @@ spec:
           en: The namespace `default` has no release `web` with its Deployment `web-hello`.
           zh-Hant: namespace `default` 裡沒有 release `web` 和它的 Deployment `web-hello`。
           zh-Hans: 命名空间 `default` 里没有 release `web` 和它的 Deployment `web-hello`。
+        met: {en: web is installed, zh-Hant: web 已安裝, zh-Hans: web 已安装}
       - expr: get('Deployment', 'default', 'web-hello').labels['helm.sh/chart'] == 'hello-1.0.0'
         unmet:
           en: "`web` doesn't use version `1.0.0` of the chart."
           zh-Hant: "`web` 用的不是 chart 的 `1.0.0` 版。"
           zh-Hans: "`web` 用的不是 chart 的 `1.0.0` 版。"
+        met: {en: chart 1.0.0, zh-Hant: chart 是 1.0.0, zh-Hans: chart 是 1.0.0}
       - expr: trim(get('ConfigMap', 'default', 'web-hello').data['index.html']) == 'Welcome'
         unmet:
           en: The message of `web` isn't `Welcome`.
           zh-Hant: "`web` 的訊息不是 `Welcome`。"
           zh-Hans: "`web` 的消息不是 `Welcome`。"
+        met: {en: message is Welcome, zh-Hant: 訊息是 Welcome, zh-Hans: 消息是 Welcome}
       - &three
         expr: get('Deployment', 'default', 'web-hello').spec.replicas == 3
         unmet:
           en: "`web` isn't set to 3 replicas."
           zh-Hant: "`web` 的副本數不是 3。"
           zh-Hans: "`web` 的副本数不是 3。"
+        met: {en: 3 replicas, zh-Hant: 3 個副本, zh-Hans: 3 个副本}
       - &rolled-out
         expr: >-
           [get('Deployment', 'default', 'web-hello')].all(d, d.status.observedGeneration == d.metadata.generation &&
@@ -90,6 +95,7 @@ spec:
           en: The rollout of `web-hello` hasn't finished.
           zh-Hant: "`web-hello` 的更版還沒有完成。"
           zh-Hans: "`web-hello` 的发布还没有完成。"
+        met: {en: rollout finished, zh-Hant: 更新已完成, zh-Hans: 更新已完成}
       - script: helm get values web -o json | jq -e '.replicaCount | tostring == "3"'
         unmet: &behind-helm
           en: The Deployment was changed without Helm. The release still has other values.
@@ -152,6 +158,7 @@ spec:
           en: The release's message isn't `Sale`.
           zh-Hant: release 的訊息不是 `Sale`。
           zh-Hans: release 的消息不是 `Sale`。
+        met: {en: message is Sale, zh-Hant: 訊息是 Sale, zh-Hans: 消息是 Sale}
       - *rolled-out
     hints:
     - en: "`helm upgrade` takes the same arguments as `helm install`."
@@ -199,6 +206,7 @@ spec:
           en: "`web` doesn't use version `1.1.0` of the chart."
           zh-Hant: "`web` 用的不是 chart 的 `1.1.0` 版。"
           zh-Hans: "`web` 用的不是 chart 的 `1.1.0` 版。"
+        met: {en: chart 1.1.0, zh-Hant: chart 是 1.1.0, zh-Hans: chart 是 1.1.0}
       - *sale
       - *three
       - *rolled-out
@@ -267,11 +275,13 @@ spec:
           en: "`web` hasn't been upgraded to the tag `hotfix` yet."
           zh-Hant: "`web` 還沒有升級到 tag `hotfix`。"
           zh-Hans: "`web` 还没有升级到 tag `hotfix`。"
+        met: {en: hotfix was tried, zh-Hant: 已試過 hotfix, zh-Hans: 已试过 hotfix}
       - expr: get('Deployment', 'default', 'web-hello').spec.template.spec.containers[0].image.endsWith(':2')
         unmet:
           en: "`web` isn't back on the image that it had before the hotfix."
           zh-Hant: "`web` 還沒有回到緊急修正之前的 image。"
           zh-Hans: "`web` 还没有回到紧急修复之前的镜像。"
+        met: {en: earlier image, zh-Hant: 原來的 image, zh-Hans: 原来的镜像}
       - *newer
       - *sale
       - *three
@@ -302,6 +312,7 @@ spec:
         另一个团队在这个集群的某处有个叫 `menu` 的 release。它本来有 2 个副本，某次升级之后少了一个。
 
         **任务**：把 `menu` 回滚到最后一个有 2 个副本的修订版本。
+    picture: {subject: []}
     goal:
       title:
         en: menu is back at its last revision with 2 replicas
@@ -315,11 +326,13 @@ spec:
           en: Helm hasn't rolled `menu` back. If you uninstalled it, rewind to get its history back.
           zh-Hant: Helm 還沒有退回 `menu`。如果你把它解除安裝了，請倒轉，把歷史找回來。
           zh-Hans: Helm 还没有回滚 `menu`。如果你把它卸载了，请倒回，把历史找回来。
+        met: {en: a new revision exists, zh-Hant: 有新的 revision, zh-Hans: 有新的修订版本}
       - expr: get('Deployment', 'canteen', 'menu-hello').spec.replicas == 2
         unmet:
           en: "`menu` isn't set to 2 replicas."
           zh-Hant: "`menu` 的副本數不是 2。"
           zh-Hans: "`menu` 的副本数不是 2。"
+        met: {en: 2 replicas, zh-Hant: 2 個副本, zh-Hans: 2 个副本}
       - expr: >-
           trim(get('ConfigMap', 'canteen', 'menu-hello').data['index.html']) == 'Noodles' &&
           get('Deployment', 'canteen', 'menu-hello').labels['helm.sh/chart'] == 'hello-1.0.0'
@@ -327,6 +340,7 @@ spec:
           en: The message or the chart version of `menu` isn't that of the last revision with 2 replicas.
           zh-Hant: "`menu` 的訊息或 chart 版本，和最後一個有 2 個副本的修訂版本不同。"
           zh-Hans: "`menu` 的消息或 chart 版本，和最后一个有 2 个副本的修订版本不同。"
+        met: {en: right message and chart, zh-Hant: 訊息和 chart 正確, zh-Hans: 消息和 chart 正确}
       - expr: >-
           pods('canteen').filter(p, p.ready && !p.deleting &&
           p.spec.containers[0].env.exists(e, e.value == 'Noodles')).size() == 2
@@ -334,6 +348,7 @@ spec:
           en: The rollout of `menu-hello` hasn't finished.
           zh-Hant: "`menu-hello` 的更版還沒有完成。"
           zh-Hans: "`menu-hello` 的发布还没有完成。"
+        met: {en: rollout finished, zh-Hant: 更新已完成, zh-Hans: 更新已完成}
       - script: helm get values menu -n canteen -o json | jq -e '.replicaCount | tostring == "2"'
         unmet: *behind-helm
     hints:

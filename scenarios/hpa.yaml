@@ -132,6 +132,7 @@ spec:
 
         **任务**：让 `kubectl top pods` 有答案。这个集群的 kubelet 证书是自己签的，kubeadm 装好就是这样；
         跑 metrics-server 的人要么说“这样就可以”（`--kubelet-insecure-tls`），要么给 kubelet 正式的证书。
+    picture: {subject: [deployment/metrics-server -n kube-system]}
     goal:
       title: {en: "the metrics API answers", zh-Hant: "metrics API 有回應", zh-Hans: "metrics API 有响应"}
       parts:
@@ -140,6 +141,7 @@ spec:
           en: metrics-server has no ready Pod.
           zh-Hant: metrics-server 沒有就緒的 Pod。
           zh-Hans: metrics-server 没有就绪的 Pod。
+        met: {en: metrics-server is ready, zh-Hant: metrics-server 已就緒, zh-Hans: metrics-server 已就绪}
       - expr: >-
           get('APIService', '', 'v1beta1.metrics.k8s.io').status.conditions.exists(c, c.type == 'Available' &&
             c.status == 'True')
@@ -194,6 +196,7 @@ spec:
           en: The shop no longer has its container `log-shipper`.
           zh-Hant: 商店少了容器 `log-shipper`。
           zh-Hans: 商店少了容器 `log-shipper`。
+        met: {en: log-shipper is kept, zh-Hant: log-shipper 還在, zh-Hans: log-shipper 还在}
       - expr: >-
           horizontalpodautoscalers('default').exists(h, h.status.conditions.exists(c, c.type == 'ScalingActive' &&
             c.status == 'True'))
@@ -201,6 +204,7 @@ spec:
           en: No autoscaler can compute a size for the shop yet.
           zh-Hant: 自動擴縮還算不出商店該有的大小。
           zh-Hans: 自动扩缩容还算不出商店该有的大小。
+        met: {en: the autoscaler works, zh-Hant: 自動擴縮正常運作, zh-Hans: 自动扩缩容正常工作}
       - expr: >-
           events('default', 'SuccessfulRescale').size() > 0 &&
           horizontalpodautoscalers('default').exists(h, h.status.desiredReplicas > h.spec.minReplicas)
@@ -208,6 +212,7 @@ spec:
           en: The autoscaler works, but the load has not made it scale above its minimum. Compare the usage with its target.
           zh-Hant: 自動擴縮能運作了，但負載還沒讓它超過最小副本數。比較一下用量和目標。
           zh-Hans: 自动扩缩容能工作了，但负载还没让它超过最小副本数。比较一下用量和目标。
+        met: {en: it has scaled up, zh-Hant: 已經擴充, zh-Hans: 已经扩容}
       - expr: >-
           horizontalpodautoscalers('default').exists(h, pods('default', 'app=shop').filter(p, p.ready &&
             !p.deleting).size() >= h.status.desiredReplicas)
@@ -215,6 +220,7 @@ spec:
           en: The Pods that the autoscaler added are not all ready yet.
           zh-Hant: 自動擴縮加上的 Pod 還沒有全部就緒。
           zh-Hans: 自动扩缩容加上的 Pod 还没有全部就绪。
+        met: {en: its Pods are ready, zh-Hant: Pod 都已就緒, zh-Hans: Pod 都已就绪}
       hold: 2s
     hints:
     - en: Utilization is a percentage of the request. Whose request?

@@ -115,6 +115,7 @@ spec:
           en: The namespace `staging` has no Deployment `shop`.
           zh-Hant: namespace `staging` 裡沒有 Deployment `shop`。
           zh-Hans: 命名空间 `staging` 里没有 Deployment `shop`。
+        met: {en: shop exists in staging, zh-Hant: staging 有 shop, zh-Hans: staging 有 shop}
       - &rolled-out
         expr: >-
           [get('Deployment', 'staging', 'shop')].all(d, d.status.observedGeneration == d.metadata.generation &&
@@ -123,6 +124,7 @@ spec:
           en: Not every Pod of `shop` in `staging` is up to date and ready.
           zh-Hant: "`staging` 裡 `shop` 的 Pod 還沒有全部更新並就緒。"
           zh-Hans: "`staging` 里 `shop` 的 Pod 还没有全部更新并就绪。"
+        met: {en: rollout finished, zh-Hant: 更新已完成, zh-Hans: 更新已完成}
       - &applied
         script: kubectl diff -k staging
         unmet:
@@ -196,24 +198,28 @@ spec:
           en: The base has changed. Put it back as it was.
           zh-Hant: base 被改過了。請把它恢復原樣。
           zh-Hans: base 被改过了。请把它恢复原样。
+        met: {en: base unchanged, zh-Hant: base 沒有變, zh-Hans: base 没有变}
       - *deployed
       - expr: get('Deployment', 'staging', 'shop').spec.template.spec.containers.map(c, c.name) == ['web']
         unmet:
           en: "`shop` must have just one container, `web`."
           zh-Hant: "`shop` 只能有 `web` 這一個容器。"
           zh-Hans: "`shop` 只能有 `web` 这一个容器。"
+        met: {en: one container, zh-Hant: 只有一個容器, zh-Hans: 只有一个容器}
       - &limited
         expr: amount(get('Deployment', 'staging', 'shop').spec.template.spec.containers[0].resources.limits.memory) == amount('128Mi')
         unmet:
           en: The container `web` in `staging` doesn't have a memory limit of `128Mi`.
           zh-Hant: "`staging` 裡的容器 `web` 沒有 `128Mi` 的記憶體 limit。"
           zh-Hans: "`staging` 里的容器 `web` 没有 `128Mi` 的内存 limit。"
+        met: {en: limit is 128Mi, zh-Hant: 上限是 128Mi, zh-Hans: 上限是 128Mi}
       - *rolled-out
       - script: kubectl kustomize staging | grep limits
         unmet:
           en: The limit is in the cluster, but the overlay doesn't produce it.
           zh-Hant: 叢集裡有這個 limit，但 overlay 的結果裡沒有。
           zh-Hans: 集群里有这个 limit，但 overlay 的结果里没有。
+        met: {en: overlay sets a limit, zh-Hant: overlay 設了上限, zh-Hans: overlay 设了上限}
       - *applied
     hints:
     - en: Count the containers in `kubectl kustomize staging`.
@@ -276,6 +282,7 @@ spec:
           en: "`TEXT` isn't `Sale` in the ConfigMap that `shop` in `staging` uses."
           zh-Hant: "`staging` 的 `shop` 所用的 ConfigMap 裡，`TEXT` 不是 `Sale`。"
           zh-Hans: "`staging` 的 `shop` 所用的 ConfigMap 里，`TEXT` 不是 `Sale`。"
+        met: {en: TEXT is Sale, zh-Hant: TEXT 是 Sale, zh-Hans: TEXT 是 Sale}
       - *limited
       - *rolled-out
       - *applied
@@ -331,26 +338,31 @@ spec:
           en: "`shop` in `staging` must keep its one replica, the image `podlab/web:2` and the text `Sale`."
           zh-Hant: "`staging` 的 `shop` 要維持一個副本、image `podlab/web:2` 和文字 `Sale`。"
           zh-Hans: "`staging` 的 `shop` 要保持一个副本、镜像 `podlab/web:2` 和文字 `Sale`。"
+        met: {en: staging unchanged, zh-Hant: staging 沒有變, zh-Hans: staging 没有变}
       - expr: file('prod/kustomization.yaml').contains('../base')
         unmet:
           en: There is no `prod/kustomization.yaml` that builds on `../base`.
           zh-Hant: 還沒有以 `../base` 為基礎的 `prod/kustomization.yaml`。
           zh-Hans: 还没有以 `../base` 为基础的 `prod/kustomization.yaml`。
+        met: {en: overlay uses the base, zh-Hant: overlay 引用了 base, zh-Hans: overlay 引用了 base}
       - expr: exists('Deployment', 'prod', 'shop')
         unmet:
           en: The namespace `prod` has no Deployment `shop`.
           zh-Hant: namespace `prod` 裡沒有 Deployment `shop`。
           zh-Hans: 命名空间 `prod` 里没有 Deployment `shop`。
+        met: {en: shop exists in prod, zh-Hant: prod 有 shop, zh-Hans: prod 有 shop}
       - expr: get('Deployment', 'prod', 'shop').spec.replicas == 3
         unmet:
           en: "`shop` in `prod` isn't set to 3 replicas."
           zh-Hant: "`prod` 裡 `shop` 的副本數不是 3。"
           zh-Hans: "`prod` 里 `shop` 的副本数不是 3。"
+        met: {en: 3 replicas, zh-Hant: 3 個副本, zh-Hans: 3 个副本}
       - expr: get('Deployment', 'prod', 'shop').spec.template.spec.containers.map(c, c.image) == ['podlab/web:3']
         unmet:
           en: "`shop` in `prod` must have one container, with the image `podlab/web:3`."
           zh-Hant: "`prod` 的 `shop` 要只有一個容器，image 是 `podlab/web:3`。"
           zh-Hans: "`prod` 的 `shop` 要只有一个容器，镜像是 `podlab/web:3`。"
+        met: {en: "image is podlab/web:3", zh-Hant: "image 是 podlab/web:3", zh-Hans: "镜像是 podlab/web:3"}
       - expr: >-
           get('Deployment', 'prod', 'shop').spec.template.spec.containers[0].envFrom.exists(e,
           get('ConfigMap', 'prod', e.configMapRef.name).data.TEXT == 'Welcome')
@@ -358,6 +370,7 @@ spec:
           en: "`TEXT` isn't `Welcome` in the ConfigMap that `shop` in `prod` uses."
           zh-Hant: "`prod` 的 `shop` 所用的 ConfigMap 裡，`TEXT` 不是 `Welcome`。"
           zh-Hans: "`prod` 的 `shop` 所用的 ConfigMap 里，`TEXT` 不是 `Welcome`。"
+        met: {en: TEXT is Welcome, zh-Hant: TEXT 是 Welcome, zh-Hans: TEXT 是 Welcome}
       - expr: >-
           [get('Deployment', 'prod', 'shop')].all(d, d.status.observedGeneration == d.metadata.generation &&
           d.updatedReplicas == 3 && d.status.replicas == 3 && d.availableReplicas == 3)
@@ -365,11 +378,13 @@ spec:
           en: Not every Pod of `shop` in `prod` is up to date and ready.
           zh-Hant: "`prod` 裡 `shop` 的 Pod 還沒有全部更新並就緒。"
           zh-Hans: "`prod` 里 `shop` 的 Pod 还没有全部更新并就绪。"
+        met: {en: rollout finished, zh-Hant: 更新已完成, zh-Hans: 更新已完成}
       - script: "kubectl kustomize prod | grep 'namespace: prod'"
         unmet:
           en: "`kubectl kustomize prod` doesn't print objects in the namespace `prod`."
           zh-Hant: "`kubectl kustomize prod` 沒有印出 namespace `prod` 裡的物件。"
           zh-Hans: "`kubectl kustomize prod` 没有打印出命名空间 `prod` 里的对象。"
+        met: {en: overlay sets the namespace, zh-Hant: overlay 設了 namespace, zh-Hans: overlay 设了命名空间}
       - script: kubectl diff -k prod
         unmet:
           en: The cluster doesn't match the overlay. See `kubectl diff -k prod`.

@@ -72,8 +72,8 @@ spec:
 
             kubectl rolling-update old --image=podlab/web:2 --update-period=8s
 
-        It reports its progress. Press `v` (after `esc`) to see both shops side by side: which version answers, and what comes
-        next.
+        It reports its progress. The picture shows both controllers, and `esc :releases` shows which version answers and what
+        comes next (`esc` brings you back).
       zh-Hant: |
         兩間商店都在第 1 版，各有三個 Pod。`old` 屬於 **ReplicationController**，它只會維持 Pod 數量；`new` 屬於 **Deployment**。
 
@@ -84,7 +84,7 @@ spec:
 
             kubectl rolling-update old --image=podlab/web:2 --update-period=8s
 
-        它會回報進度。按 `v`（先按 `esc`），兩間店並排給你看：現在是哪一版在回答，接下來在等什麼。
+        它會回報進度。圖上看得到兩個 ReplicationController；`esc :releases` 會顯示現在是哪一版在回答，接下來在等什麼（按 `esc` 回來）。
       zh-Hans: |
         两家商店都在第 1 版，各有三个 Pod。`old` 属于 **ReplicationController**，它只会维持 Pod 数量；`new` 属于 **Deployment**。
 
@@ -95,7 +95,7 @@ spec:
 
             kubectl rolling-update old --image=podlab/web:2 --update-period=8s
 
-        它会报告进度。按 `v`（先按 `esc`），两家店并排给你看：现在是哪一版在回答，接下来在等什么。
+        它会报告进度。图上看得到两个 ReplicationController；`esc :releases` 会显示现在是哪一版在回答，接下来在等什么（按 `esc` 返回）。
     predict:
       ask:
         en: Your laptop goes to sleep halfway through. What happens to the upgrade?
@@ -126,28 +126,30 @@ spec:
           en: "`old` does not have three ready Pods of version 2."
           zh-Hant: "`old` 還沒有三個第 2 版的就緒 Pod。"
           zh-Hans: "`old` 还没有三个第 2 版的就绪 Pod。"
+        met: {en: three version 2 Pods, zh-Hant: 三個第 2 版 Pod, zh-Hans: 三个第 2 版 Pod}
       - expr: pods('default', 'way=old').size() == 3 && replicationcontrollers('default').size() == 1
         unmet:
           en: "The update has not finished: an old Pod or a second controller is left."
           zh-Hant: 更新還沒結束：還剩下舊的 Pod 或第二個 ReplicationController。
           zh-Hans: 更新还没结束：还剩下旧的 Pod 或第二个 ReplicationController。
+        met: {en: nothing old is left, zh-Hant: 舊的都已移除, zh-Hans: 旧的都已移除}
       - expr: pods('default', 'way=old').all(p, 'deployment' in p.labels)
         unmet:
-          en: These Pods did not come from `kubectl rolling-update`. Rewind (`[`, then `r`) to try it.
-          zh-Hant: 這些 Pod 不是 `kubectl rolling-update` 換上的。請倒轉（先按 `[`，再按 `r`）再試。
-          zh-Hans: 这些 Pod 不是 `kubectl rolling-update` 换上的。请倒回（先按 `[`，再按 `r`）再试。
+          en: These Pods did not come from `kubectl rolling-update`. Rewind (`esc [`, then `r`) to try it.
+          zh-Hant: 這些 Pod 不是 `kubectl rolling-update` 換上的。請倒轉（先按 `esc [`，再按 `r`）再試。
+          zh-Hans: 这些 Pod 不是 `kubectl rolling-update` 换上的。请倒回（先按 `esc [`，再按 `r`）再试。
       always: load('old-customers').lostSince(since_arrival()) == 0
       broken:
-        en: "`old` lost requests. Rewind (`[`, then `r`) to before that."
-        zh-Hant: "`old` 掉了請求。請倒轉（先按 `[`，再按 `r`）到那之前。"
-        zh-Hans: "`old` 丢了请求。请倒回（先按 `[`，再按 `r`）到那之前。"
+        en: "`old` lost requests. Rewind (`esc [`, then `r`) to before that."
+        zh-Hant: "`old` 掉了請求。請倒轉（先按 `esc [`，再按 `r`）到那之前。"
+        zh-Hans: "`old` 丢了请求。请倒回（先按 `esc [`，再按 `r`）到那之前。"
     hints:
-    - en: The full command is shown above. While it runs, `:rc` shows the two replica counts.
-      zh-Hant: 完整的指令在上面。它在跑的時候，`:rc` 看得到兩邊的副本數。
-      zh-Hans: 完整的命令在上面。它在跑的时候，`:rc` 看得到两边的副本数。
-    - en: It takes about a minute; `+` speeds up time. If you stopped it with ctrl-c, run it again to resume.
-      zh-Hant: 大約要一分鐘；按 `+` 可以加快時間。如果你按 ctrl-c 中斷了，再打一次同一行，它會接著做。
-      zh-Hans: 大约要一分钟；按 `+` 可以加快时间。如果你按 ctrl-c 中断了，再打一次同一行，它会接着做。
+    - en: The full command is shown above. While it runs, the picture shows the two replica counts.
+      zh-Hant: 完整的指令在上面。它在跑的時候，圖上看得到兩邊的副本數。
+      zh-Hans: 完整的命令在上面。它在跑的时候，图上看得到两边的副本数。
+    - en: It takes about a minute; `esc +` speeds up time. If you stopped it with ctrl-c, run it again to resume.
+      zh-Hant: 大約要一分鐘；按 `esc +` 可以加快時間。如果你按 ctrl-c 中斷了，再打一次同一行，它會接著做。
+      zh-Hans: 大约要一分钟；按 `esc +` 可以加快时间。如果你按 ctrl-c 中断了，再打一次同一行，它会接着做。
     - en: "Type: `kubectl rolling-update old --image=podlab/web:2 --update-period=8s`"
       zh-Hant: 輸入：`kubectl rolling-update old --image=podlab/web:2 --update-period=8s`
       zh-Hans: 输入：`kubectl rolling-update old --image=podlab/web:2 --update-period=8s`
@@ -191,6 +193,7 @@ spec:
           en: The Deployment `new` does not name the image `podlab/web:2`.
           zh-Hant: Deployment `new` 的映像檔不是 `podlab/web:2`。
           zh-Hans: Deployment `new` 的镜像不是 `podlab/web:2`。
+        met: {en: new names version 2, zh-Hant: new 已指定第 2 版, zh-Hans: new 已指定第 2 版}
       - expr: >-
           get('Deployment', 'default', 'new').updatedReplicas == 3 &&
           get('Deployment', 'default', 'new').availableReplicas == 3 &&
@@ -201,9 +204,9 @@ spec:
           zh-Hans: "`new` 还没有只剩三个第 2 版的就绪 Pod。"
       always: load('new-customers').lostSince(since_arrival()) == 0
       broken:
-        en: "`new` lost requests. Rewind (`[`, then `r`) to before that."
-        zh-Hant: "`new` 掉了請求。請倒轉（先按 `[`，再按 `r`）到那之前。"
-        zh-Hans: "`new` 丢了请求。请倒回（先按 `[`，再按 `r`）到那之前。"
+        en: "`new` lost requests. Rewind (`esc [`, then `r`) to before that."
+        zh-Hant: "`new` 掉了請求。請倒轉（先按 `esc [`，再按 `r`）到那之前。"
+        zh-Hans: "`new` 丢了请求。请倒回（先按 `esc [`，再按 `r`）到那之前。"
     hints:
     - en: A new image is a new template, and a new template is a new version.
       zh-Hant: 換 image 就是換 template，換 template 就是新版本。
@@ -278,11 +281,13 @@ spec:
           en: "`old` has not tried version 9."
           zh-Hant: "`old` 還沒試過第 9 版。"
           zh-Hans: "`old` 还没试过第 9 版。"
+        met: {en: old tried version 9, zh-Hant: old 試過第 9 版, zh-Hans: old 试过第 9 版}
       - expr: events('default').exists(e, e.about.startsWith('pod/new') && e.message.contains('podlab/web:9'))
         unmet:
           en: "`new` has not tried version 9."
           zh-Hant: "`new` 還沒試過第 9 版。"
           zh-Hans: "`new` 还没试过第 9 版。"
+        met: {en: new tried version 9, zh-Hant: new 試過第 9 版, zh-Hans: new 试过第 9 版}
       - expr: >-
           replicationcontrollers('default').size() == 1 &&
           pods('default', 'way=old').all(p, p.spec.containers.all(c, c.image == 'podlab/web:2')) &&
@@ -291,6 +296,7 @@ spec:
           en: "`old` is not back to one controller with three ready Pods of version 2."
           zh-Hant: "`old` 還沒回到一個 ReplicationController、三個第 2 版的就緒 Pod。"
           zh-Hans: "`old` 还没回到一个 ReplicationController、三个第 2 版的就绪 Pod。"
+        met: {en: old runs version 2, zh-Hant: old 在跑第 2 版, zh-Hans: old 在跑第 2 版}
       - expr: >-
           pods('default', 'way=new').all(p, p.spec.containers.all(c, c.image == 'podlab/web:2')) &&
           pods('default', 'way=new').filter(p, p.ready).size() == 3
@@ -298,11 +304,12 @@ spec:
           en: "`new` is not back to just three ready Pods of version 2."
           zh-Hant: "`new` 還沒回到只有三個第 2 版的就緒 Pod。"
           zh-Hans: "`new` 还没回到只有三个第 2 版的就绪 Pod。"
+        met: {en: new runs version 2, zh-Hant: new 在跑第 2 版, zh-Hans: new 在跑第 2 版}
       always: load('old-customers').lostSince(since_arrival()) == 0 && load('new-customers').lostSince(since_arrival()) == 0
       broken:
-        en: A shop lost requests. Rewind (`[`, then `r`) to before that.
-        zh-Hant: 有商店掉了請求。請倒轉（先按 `[`，再按 `r`）到那之前。
-        zh-Hans: 有商店丢了请求。请倒回（先按 `[`，再按 `r`）到那之前。
+        en: A shop lost requests. Rewind (`esc [`, then `r`) to before that.
+        zh-Hant: 有商店掉了請求。請倒轉（先按 `esc [`，再按 `r`）到那之前。
+        zh-Hans: 有商店丢了请求。请倒回（先按 `esc [`，再按 `r`）到那之前。
       hold: 5s
     hints:
     - en: One rolls back with a flag of `rolling-update`, the other with a `rollout` subcommand.
@@ -360,10 +367,10 @@ spec:
       pods('default', 'way=old').all(p, p.created > now() - since_arrival()) && load('old-customers').lostSince(20) > 5
     because:
       en: >-
-        All the Pods stopped at once, so the shop was down. A rolling update replaces them one by one. Rewind (`[`, then `r`) and
+        All the Pods stopped at once, so the shop was down. A rolling update replaces them one by one. Rewind (`esc [`, then `r`) and
         try again.
-      zh-Hant: 所有 Pod 同時停止，商店就中斷了。滾動更新是一個一個換。請倒轉（先按 `[`，再按 `r`）重試。
-      zh-Hans: 所有 Pod 同时停止，商店就中断了。滚动更新是一个一个换。请倒回（先按 `[`，再按 `r`）重试。
+      zh-Hant: 所有 Pod 同時停止，商店就中斷了。滾動更新是一個一個換。請倒轉（先按 `esc [`，再按 `r`）重試。
+      zh-Hans: 所有 Pod 同时停止，商店就中断了。滚动更新是一个一个换。请倒回（先按 `esc [`，再按 `r`）重试。
   debrief:
     en: |
       **The same method, moved into the cluster.** A rolling update scales one set of Pods up and another down behind one Service,

@@ -77,7 +77,7 @@ spec:
   steps:
   - say:
       en: |
-        The shop is busy for about a minute, quiet for a minute, then busy again. Watch two waves (`esc`, then `+` to speed up
+        The shop is busy for about a minute, quiet for a minute, then busy again. Watch two waves (`esc +` speeds up
         time):
 
             kubectl get hpa shop -w
@@ -86,7 +86,7 @@ spec:
 
         Each wave hits a single Pod, and new ones take a while to start.
       zh-Hant: |
-        商店忙上一分鐘左右，接著一分鐘沒有人，然後顧客又回來。看兩波（按 `esc` 再按 `+`，時間會走快一點）：
+        商店忙上一分鐘左右，接著一分鐘沒有人，然後顧客又回來。看兩波（按 `esc +`，時間會走快一點）：
 
             kubectl get hpa shop -w
             kubectl describe hpa shop
@@ -94,7 +94,7 @@ spec:
 
         每一波來的時候都只有一個 Pod，而新的 Pod 要花時間啟動。
       zh-Hans: |
-        商店忙上一分钟左右，接着一分钟没有人，然后顾客又回来。看两波（按 `esc` 再按 `+`，时间会走快一点）：
+        商店忙上一分钟左右，接着一分钟没有人，然后顾客又回来。看两波（按 `esc +`，时间会走快一点）：
 
             kubectl get hpa shop -w
             kubectl describe hpa shop
@@ -140,6 +140,7 @@ spec:
           en: There is no autoscaler `shop` that may go down to one Pod.
           zh-Hant: 沒有可以縮到一個 Pod 的自動擴縮 `shop`。
           zh-Hans: 没有可以缩到一个 Pod 的自动扩缩容 `shop`。
+        met: {en: minimum is one Pod, zh-Hant: 下限是一個 Pod, zh-Hans: 下限是一个 Pod}
       - expr: >-
           !horizontalpodautoscalers('default').exists(h, has(h.spec.behavior) &&
             h.spec.behavior.scaleDown.selectPolicy == 'Disabled')
@@ -147,6 +148,7 @@ spec:
           en: The autoscaler may not scale down at all.
           zh-Hant: 自動擴縮完全不能縮減。
           zh-Hans: 自动扩缩容完全不能缩容。
+        met: {en: may scale down, zh-Hant: 允許縮減, zh-Hans: 允许缩容}
       - expr: >-
           get('HorizontalPodAutoscaler', 'default', 'shop').spec.metrics.all(m, m.resource.name == 'cpu' &&
             m.resource.target.averageUtilization >= 60) &&
@@ -155,11 +157,13 @@ spec:
           en: The target is no longer 60% of the CPU request that the shop had.
           zh-Hant: 目標不再是商店原本 CPU request 的 60%。
           zh-Hans: 目标不再是商店原本 CPU request 的 60%。
+        met: {en: target not lowered, zh-Hant: 目標沒有調低, zh-Hans: 目标没有调低}
       - expr: get('Deployment', 'default', 'crowd').replicas == 1
         unmet:
           en: The Deployment `crowd`, which makes the waves, must keep its one replica.
           zh-Hant: 製造流量的 Deployment `crowd` 必須維持一個副本。
           zh-Hans: 制造流量的 Deployment `crowd` 必须维持一个副本。
+        met: {en: same traffic, zh-Hant: 流量不變, zh-Hans: 流量不变}
       - expr: >-
           get('HorizontalPodAutoscaler', 'default', 'shop').status.conditions.exists(c, c.type == 'ScalingActive' &&
             c.status == 'True')
@@ -167,11 +171,13 @@ spec:
           en: The autoscaler has no metrics at the moment.
           zh-Hant: 自動擴縮目前拿不到指標。
           zh-Hans: 自动扩缩容目前拿不到指标。
+        met: {en: metrics arrive, zh-Hant: 有指標, zh-Hans: 有指标}
       - expr: pods('default', 'app=shop').filter(p, p.ready).size() >= 3
         unmet:
           en: Fewer than three shop Pods are ready. The four minutes begin when there are three.
           zh-Hant: 商店就緒的 Pod 不到三個。有三個之後才開始算四分鐘。
           zh-Hans: 商店就绪的 Pod 不到三个。有三个之后才开始算四分钟。
+        met: {en: three Pods ready, zh-Hant: 三個 Pod 已就緒, zh-Hans: 三个 Pod 已就绪}
       hold: 4m
     hints:
     - en: Scaling up is fine. Scaling down happens too soon.

@@ -124,11 +124,13 @@ spec:
           en: The template no longer requires one Pod per node.
           zh-Hant: 範本不再強制每個節點只放一個 Pod。
           zh-Hans: 模板不再强制每个节点只放一个 Pod。
+        met: {en: one Pod per node, zh-Hant: 每個節點一個 Pod, zh-Hans: 每个节点一个 Pod}
       - expr: get('Deployment', 'default', 'shop').spec.replicas == 3
         unmet:
           en: "`shop` no longer has three replicas."
           zh-Hant: "`shop` 的副本數不再是三個。"
           zh-Hans: "`shop` 的副本数不再是三个。"
+        met: {en: three replicas, zh-Hant: 三個副本, zh-Hans: 三个副本}
       - expr: >-
           ['node-1', 'node-2', 'node-3'].all(n, pods('default', 'app=shop').exists(p, p.node == n && p.ready &&
             p.annotations['release'] == '2'))
@@ -136,16 +138,18 @@ spec:
           en: Not every node has a ready Pod of release 2.
           zh-Hant: 還有節點上沒有第 2 版的就緒 Pod。
           zh-Hans: 还有节点上没有第 2 版的就绪 Pod。
+        met: {en: release 2 everywhere, zh-Hant: 各節點都有第 2 版, zh-Hans: 各节点都有第 2 版}
       - expr: pods('default', 'app=shop').size() == 3
         unmet:
           en: A fourth Pod of `shop` is still there.
           zh-Hant: "`shop` 還有第四個 Pod。"
           zh-Hans: "`shop` 还有第四个 Pod。"
+        met: {en: no fourth Pod, zh-Hant: 沒有第四個 Pod, zh-Hans: 没有第四个 Pod}
       always: load('customers').lostSince(since_arrival()) == 0
       broken:
-        en: Customers lost requests. Rewind (`[`, then `r`) to before that.
-        zh-Hant: 顧客的請求掉了。請倒轉（先按 `[`，再按 `r`）到那之前。
-        zh-Hans: 顾客的请求丢了。请倒回（先按 `[`，再按 `r`）到那之前。
+        en: Customers lost requests. Rewind (`esc [`, then `r`) to before that.
+        zh-Hant: 顧客的請求掉了。請倒轉（先按 `esc [`，再按 `r`）到那之前。
+        zh-Hans: 顾客的请求丢了。请倒回（先按 `esc [`，再按 `r`）到那之前。
       hold: 3s
     hints:
     - en: Either an old Pod has to stop first, or you need room for a fourth.
@@ -202,7 +206,7 @@ spec:
       Two things made it safe to stop a Pod. The preStop sleep gave the endpoints time to update, and the readiness probe held
       back the next step.
 
-      Look again: **why** (`w`) on the Pending Pod names both rules. Rewind and try `preferredDuringScheduling…`, which gives way
+      Look again: **why** (`esc w`) on the Pending Pod names both rules. Rewind and try `preferredDuringScheduling…`, which gives way
       when it can't be met.
     zh-Hant: |
       **零停機要用多餘的容量換**。更版需要給新 Pod 一個位子，
@@ -211,7 +215,7 @@ spec:
 
       讓一個先停之所以安全，靠的是 preStop 的停頓（這段時間 endpoint 會收到通知），還有 readinessProbe（它沒過，下一個就不會走）。
 
-      再看一次：在 Pending 的 Pod 上問**為什麼**（`w`），兩條規則都會被點名。倒轉，試試 `preferredDuringScheduling…`：它會讓步，
+      再看一次：在 Pending 的 Pod 上問**為什麼**（`esc w`），兩條規則都會被點名。倒轉，試試 `preferredDuringScheduling…`：它會讓步，
       而不是卡死。
     zh-Hans: |
       **零停机要用多余的容量换**。发布需要给新 Pod 一个位置，
@@ -220,5 +224,5 @@ spec:
 
       让一个先停之所以安全，靠的是 preStop 的停顿（这段时间 endpoint 会收到通知），还有 readinessProbe（它没过，下一个就不会走）。
 
-      再看一次：在 Pending 的 Pod 上问**为什么**（`w`），两条规则都会被点名。倒回，试试 `preferredDuringScheduling…`：它会让步，
+      再看一次：在 Pending 的 Pod 上问**为什么**（`esc w`），两条规则都会被点名。倒回，试试 `preferredDuringScheduling…`：它会让步，
       而不是卡死。

@@ -235,16 +235,19 @@ spec:
           en: The column `name` is gone, and version 1 needs it.
           zh-Hant: 欄位 `name` 不見了，第 1 版還需要它。
           zh-Hans: 字段 `name` 不见了，第 1 版还需要它。
+        met: {en: column name exists, zh-Hant: 欄位 name 還在, zh-Hans: 字段 name 还在}
       - expr: file('default', 'db', 'db', '/db/full_name/index.html') != ''
         unmet:
           en: There is no column `full_name` with the data.
           zh-Hant: 還沒有帶著資料的欄位 `full_name`。
           zh-Hans: 还没有带着数据的字段 `full_name`。
+        met: {en: column full_name exists, zh-Hant: 欄位 full_name 已存在, zh-Hans: 字段 full_name 已存在}
       - expr: load('customers').totalSince(5) > 20 && load('customers').lostSince(10) == 0
         unmet:
           en: Requests have failed in the last 10 seconds.
           zh-Hant: 最近 10 秒內還有請求失敗。
           zh-Hans: 最近 10 秒内还有请求失败。
+        met: {en: no recent failures, zh-Hant: 最近沒有失敗, zh-Hans: 最近没有失败}
       hold: 2s
     hints:
     - en: Here, a migration is a Job. `kubectl get jobs` shows whether it has finished.
@@ -268,16 +271,22 @@ spec:
 
             kubectl set image deployment/orders orders=bakery/orders:2
             kubectl get pods -l app=orders -L pod-template-hash
+
+        `esc :releases` shows which version answers (`esc` brings you back).
       zh-Hant: |
         **遷移**：推出第 2 版，看兩版一起工作一陣子：
 
             kubectl set image deployment/orders orders=bakery/orders:2
             kubectl get pods -l app=orders -L pod-template-hash
+
+        `esc :releases` 會顯示是哪一版在回答（按 `esc` 回來）。
       zh-Hans: |
         **迁移**：推出第 2 版，看两版一起工作一阵子：
 
             kubectl set image deployment/orders orders=bakery/orders:2
             kubectl get pods -l app=orders -L pod-template-hash
+
+        `esc :releases` 会显示是哪一版在回答（按 `esc` 返回）。
     predict:
       ask:
         en: Halfway through, you find a bug in version 2. Is `kubectl rollout undo` safe now?
@@ -299,9 +308,10 @@ spec:
       parts:
       - expr: load('customers').lostSince(now() - step_began()) == 0
         unmet:
-          en: Requests were lost in this step. Rewind (`[`, then `r`) to before that.
-          zh-Hant: 這一步掉了請求。請倒轉（先按 `[`，再按 `r`）到那之前。
-          zh-Hans: 这一步丢了请求。请倒回（先按 `[`，再按 `r`）到那之前。
+          en: Requests were lost in this step. Rewind (`esc [`, then `r`) to before that.
+          zh-Hant: 這一步掉了請求。請倒轉（先按 `esc [`，再按 `r`）到那之前。
+          zh-Hans: 这一步丢了请求。请倒回（先按 `esc [`，再按 `r`）到那之前。
+        met: {en: no request lost, zh-Hant: 沒有掉請求, zh-Hans: 没有丢请求}
       - expr: >-
           pods('default', 'app=orders').filter(p, p.ready && p.spec.containers.exists(c,
             c.image == 'bakery/orders:2')).size() == 4
@@ -309,11 +319,13 @@ spec:
           en: "`orders` does not have four ready Pods of version 2."
           zh-Hant: "`orders` 還沒有四個第 2 版的就緒 Pod。"
           zh-Hans: "`orders` 还没有四个第 2 版的就绪 Pod。"
+        met: {en: four version 2 Pods, zh-Hant: 四個第 2 版 Pod, zh-Hans: 四个第 2 版 Pod}
       - expr: pods('default', 'app=orders').all(p, p.spec.containers.exists(c, c.image == 'bakery/orders:2'))
         unmet:
           en: A Pod of version 1 is still there.
           zh-Hant: 還有第 1 版的 Pod。
           zh-Hans: 还有第 1 版的 Pod。
+        met: {en: version 1 is gone, zh-Hant: 第 1 版已移除, zh-Hans: 第 1 版已移除}
       hold: 2s
     hints:
     - {en: "Change the image, as in any rollout.", zh-Hant: "跟任何一次更版一樣換 image。", zh-Hans: "跟任何一次发布一样换镜像。"}
@@ -362,19 +374,22 @@ spec:
       parts:
       - expr: load('customers').lostSince(now() - step_began()) == 0
         unmet:
-          en: Requests were lost in this step. Rewind (`[`, then `r`) to before that.
-          zh-Hant: 這一步掉了請求。請倒轉（先按 `[`，再按 `r`）到那之前。
-          zh-Hans: 这一步丢了请求。请倒回（先按 `[`，再按 `r`）到那之前。
+          en: Requests were lost in this step. Rewind (`esc [`, then `r`) to before that.
+          zh-Hant: 這一步掉了請求。請倒轉（先按 `esc [`，再按 `r`）到那之前。
+          zh-Hans: 这一步丢了请求。请倒回（先按 `esc [`，再按 `r`）到那之前。
+        met: {en: no request lost, zh-Hant: 沒有掉請求, zh-Hans: 没有丢请求}
       - script: kubectl exec db -- test ! -e /db/name
         unmet:
           en: The database still has the column `name`.
           zh-Hant: 資料庫裡還有欄位 `name`。
           zh-Hans: 数据库里还有字段 `name`。
+        met: {en: column name is gone, zh-Hant: 欄位 name 已移除, zh-Hans: 字段 name 已移除}
       - expr: pods('default', 'app=orders').exists(p, p.ready && p.spec.containers.exists(c, c.image == 'bakery/orders:2'))
         unmet:
           en: No Pod of version 2 is ready.
           zh-Hant: 沒有第 2 版的 Pod 就緒。
           zh-Hans: 没有第 2 版的 Pod 就绪。
+        met: {en: version 2 is ready, zh-Hant: 第 2 版已就緒, zh-Hans: 第 2 版已就绪}
       hold: 10s
     hints:
     - en: There is one more file to apply.
@@ -465,7 +480,7 @@ spec:
       `strategy: Recreate` avoids mixing versions, at the cost of downtime. A migration in an init container runs once per Pod,
       often concurrently. A Job or a deployment hook runs it just once.
 
-      Look again: rewind to the start, apply `rename.yaml`, and count the failed requests in the load (`9`).
+      Look again: rewind to the start, apply `rename.yaml`, and count the failed requests in the view Requests (`esc tab`).
     zh-Hant: |
       **滾動更新就是同時有兩個版本的系統**。可能一分鐘，也可能一小時，新舊兩版共用同一個資料庫、佇列、快取，還會收到彼此的訊息。
       所以每次改動都要讓前一版和後一版都能用。
@@ -480,7 +495,7 @@ spec:
       `strategy: Recreate` 不會有混在一起的時候，代價是停機。migration 放在 init container 裡，會每個 Pod 跑一次，還可能同時跑；
       用 Job 或部署工具的 hook，才只跑一次。
 
-      再看一次：倒轉到開頭，套用 `rename.yaml`，在流量（`9`）數數看失敗的請求。
+      再看一次：倒轉到開頭，套用 `rename.yaml`，在「請求」畫面（`esc tab`）數數看失敗的請求。
     zh-Hans: |
       **滚动更新就是同时有两个版本的系统**。可能一分钟，也可能一小时，新旧两版共用同一个数据库、队列、缓存，还会收到彼此的消息。
       所以每次改动都要让前一版和后一版都能用。
@@ -495,4 +510,4 @@ spec:
       `strategy: Recreate` 不会有混在一起的时候，代价是停机。migration 放在 Init 容器里，会每个 Pod 跑一次，还可能同时跑；
       用 Job 或部署工具的 hook，才只跑一次。
 
-      再看一次：倒回到开头，应用 `rename.yaml`，在流量（`9`）数数看失败的请求。
+      再看一次：倒回到开头，应用 `rename.yaml`，在“请求”画面（`esc tab`）数数看失败的请求。
