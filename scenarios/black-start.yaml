@@ -143,11 +143,13 @@ spec:
           en: The rack of master-1 has no power.
           zh-Hant: master-1 所在的機櫃沒有電。
           zh-Hans: master-1 所在的机柜没有电。
+        met: {en: its rack has power, zh-Hant: 它的機櫃有電, zh-Hans: 它的机柜有电}
       - expr: racks().exists(r, r.pdu == 2 && r.cooled)
         unmet:
           en: The rack of master-1 is not cooled.
           zh-Hant: master-1 所在的機櫃沒有冷卻。
           zh-Hans: master-1 所在的机柜没有冷却。
+        met: {en: its rack is cooled, zh-Hant: 它的機櫃有冷卻, zh-Hans: 它的机柜有冷却}
       - expr: leader('kube-controller-manager') != ''
         unmet:
           en: The control plane is still starting.
@@ -166,16 +168,16 @@ spec:
   - say:
       en: |
         The API answers again, so kubelets that boot now can find out which Pods to run. Each of them lists its Pods and
-        the Services, reports its status and writes Events, all in its first second. `:flows` shows how many requests the
+        the Services, reports its status and writes Events, all in its first second. `esc :flows` shows how many requests the
         API server has rejected so far.
 
         **Your task:** start the other nine rows, at once or one by one.
       zh-Hant: |
-        API 又有回應了，現在開機的 kubelet 可以查到自己該跑哪些 Pod。每個 kubelet 都會在第一秒內列出自己的 Pod 和 Service、回報狀態、寫入事件。`:flows` 會顯示 API server 到目前為止拒絕了多少請求。
+        API 又有回應了，現在開機的 kubelet 可以查到自己該跑哪些 Pod。每個 kubelet 都會在第一秒內列出自己的 Pod 和 Service、回報狀態、寫入事件。`esc :flows` 會顯示 API server 到目前為止拒絕了多少請求。
 
         **任務**：啟動其餘九排，一次全開或一排一排開都可以。
       zh-Hans: |
-        API 又有响应了，现在开机的 kubelet 可以查到自己该跑哪些 Pod。每个 kubelet 都会在第一秒内列出自己的 Pod 和 Service、上报状态、写入事件。`:flows` 会显示 API server 到目前为止拒绝了多少请求。
+        API 又有响应了，现在开机的 kubelet 可以查到自己该跑哪些 Pod。每个 kubelet 都会在第一秒内列出自己的 Pod 和 Service、上报状态、写入事件。`esc :flows` 会显示 API server 到目前为止拒绝了多少请求。
 
         **任务**：启动其余九排，一次全开或一排一排开都可以。
     predict:
@@ -209,16 +211,19 @@ spec:
           en: A rack still has no power.
           zh-Hant: 仍有機櫃沒有電。
           zh-Hans: 仍有机柜没有电。
+        met: {en: all racks have power, zh-Hant: 所有機櫃都有電, zh-Hans: 所有机柜都有电}
       - expr: racks().all(r, r.cooled)
         unmet:
           en: A rack is not cooled.
           zh-Hant: 仍有機櫃沒有冷卻。
           zh-Hans: 仍有机柜没有冷却。
+        met: {en: all racks are cooled, zh-Hant: 所有機櫃都有冷卻, zh-Hans: 所有机柜都有冷却}
       - expr: hall().down.size() == 0 && nodes().all(n, n.ready)
         unmet:
           en: Not every server is running and Ready yet.
           zh-Hant: 還不是每台伺服器都已啟動並且 Ready。
           zh-Hans: 还不是每台服务器都已启动并且 Ready。
+        met: {en: all nodes are Ready, zh-Hant: 所有節點都 Ready, zh-Hans: 所有节点都 Ready}
       hold: 5s
     hints:
     - en: "`dcim status` lists what is still switched off."
@@ -260,6 +265,7 @@ spec:
         磁盘都没有损坏，另外在机房外还有一份镜像：`mirror.example/registry:3`。
 
         **任务**：先让 registry 跑起来，然后是 `shop`，它的镜像不能换。失败的 Pod 最多要等五分钟才会重试，新的 Pod 则会立刻尝试。
+    picture: {subject: [deployment/registry -n registry, deployment/shop], puzzle: true, view: cluster}
     predict:
       ask:
         en: Thousands of kubelets that boot together swamp the API server. Why do the controllers keep their leases?
@@ -276,9 +282,9 @@ spec:
       because:
         en: >-
           This is a thundering herd. The API server rejects what overflows the nodes' levels, `system` and `node-high`, with
-          429, while `leader-election` keeps its own seats. See `:flows`.
-        zh-Hant: 這叫做驚群。節點所用的層級 `system` 和 `node-high` 滿了之後，API server 就以 429 拒絕，而 `leader-election` 保有自己的席位。請看 `:flows`。
-        zh-Hans: 这叫做惊群。节点所用的级别 `system` 和 `node-high` 满了之后，API server 就以 429 拒绝，而 `leader-election` 保有自己的席位。请看 `:flows`。
+          429, while `leader-election` keeps its own seats. See `esc :flows`.
+        zh-Hant: 這叫做驚群。節點所用的層級 `system` 和 `node-high` 滿了之後，API server 就以 429 拒絕，而 `leader-election` 保有自己的席位。請看 `esc :flows`。
+        zh-Hans: 这叫做惊群。节点所用的级别 `system` 和 `node-high` 满了之后，API server 就以 429 拒绝，而 `leader-election` 保有自己的席位。请看 `esc :flows`。
     goal:
       title:
         en: The registry and all shop Pods are ready
@@ -290,17 +296,20 @@ spec:
           en: No ready Pod runs the registry.
           zh-Hant: 沒有就緒的 Pod 在執行 registry。
           zh-Hans: 没有就绪的 Pod 在运行 registry。
+        met: {en: the registry is ready, zh-Hant: registry 已就緒, zh-Hans: registry 已就绪}
       - expr: >-
           get('Deployment', 'default', 'shop').spec.template.spec.containers[0].image.startsWith('registry.hall.example/shop')
         unmet:
           en: "`shop` no longer uses its own image."
           zh-Hant: "`shop` 用的不再是它自己的映像檔。"
           zh-Hans: "`shop` 用的不再是它自己的镜像。"
+        met: {en: shop keeps its image, zh-Hant: shop 用自己的 image, zh-Hans: shop 用自己的镜像}
       - expr: pods('default', 'app=shop').filter(p, p.ready && !p.deleting).size() >= 100
         unmet:
           en: Not all `shop` Pods are ready. Failed Pods wait before they pull again.
           zh-Hant: 還不是所有 `shop` Pod 都已就緒。失敗的 Pod 要等一陣子才會再次拉取。
           zh-Hans: 还不是所有 `shop` Pod 都已就绪。失败的 Pod 要等一阵子才会再次拉取。
+        met: {en: shop is ready, zh-Hant: shop 已就緒, zh-Hans: shop 已就绪}
       hold: 3s
     hints:
     - en: Where does the registry's own image come from?

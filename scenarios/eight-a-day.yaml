@@ -57,7 +57,7 @@ spec:
         This hall has 5,000 servers. They age 360 times as fast as real ones, so a day's failures take four minutes.
         Repairs take seconds instead of hours.
 
-        Kubernetes doesn't repair hardware. For that, podlab has a tool of its own, `dcim`. The hall view (`2`) shows the
+        Kubernetes doesn't repair hardware. For that, podlab has a tool of its own, `dcim`. The view Hall shows the
         racks; `r4-3` is the third server of rack 4.
 
             dcim repairs
@@ -66,7 +66,7 @@ spec:
       zh-Hant: |
         這間機房有 5,000 台伺服器。它們老化的速度是實際的 360 倍，一天的故障只需要四分鐘。維修也從幾小時縮短成幾十秒。
 
-        Kubernetes 不會修硬體，這件事由 podlab 自己的工具 `dcim` 負責。機房畫面（`2`）會顯示所有機櫃；`r4-3` 是 4 號機櫃的第三台伺服器。
+        Kubernetes 不會修硬體，這件事由 podlab 自己的工具 `dcim` 負責。「機房」畫面會顯示所有機櫃；`r4-3` 是 4 號機櫃的第三台伺服器。
 
             dcim repairs
 
@@ -74,7 +74,7 @@ spec:
       zh-Hans: |
         这间机房有 5,000 台服务器。它们老化的速度是实际的 360 倍，一天的故障只需要四分钟。维修也从几小时缩短成几十秒。
 
-        Kubernetes 不会修硬件，这件事由 podlab 自己的工具 `dcim` 负责。机房画面（`2`）会显示所有机柜；`r4-3` 是 4 号机柜的第三台服务器。
+        Kubernetes 不会修硬件，这件事由 podlab 自己的工具 `dcim` 负责。“机房”画面会显示所有机柜；`r4-3` 是 4 号机柜的第三台服务器。
 
             dcim repairs
 
@@ -171,6 +171,7 @@ spec:
           en: Broken servers are not reported automatically.
           zh-Hant: 壞掉的伺服器不會自動報修。
           zh-Hans: 坏掉的服务器不会自动报修。
+        met: {en: reports are automatic, zh-Hant: 已自動報修, zh-Hans: 已自动报修}
       - expr: hall().boards >= 5
         unmet:
           en: Fewer than five boards are in stock. An order takes 15 seconds to arrive.
@@ -188,19 +189,19 @@ spec:
       zh-Hans: 输入：`dcim auto-repair on`，然后 `dcim order boards 30`
   - say:
       en: |
-        Now let a day pass. Open the hall view (`2`) and speed up time (`+`): servers fail here and there, and come back.
+        Now let a day pass. Watch the view Hall and speed up time (`esc +`): servers fail here and there, and come back.
 
             dcim repairs
 
         **Your task:** get through eight repairs, with no more than two servers down at the end. Don't run out of parts.
       zh-Hant: |
-        現在讓一天過去。打開機房畫面（`2`），加快時間（`+`）：伺服器這裡壞一台、那裡壞一台，然後又回來。
+        現在讓一天過去。看著「機房」畫面，加快時間（`esc +`）：伺服器這裡壞一台、那裡壞一台，然後又回來。
 
             dcim repairs
 
         **任務**：完成八次維修，而且最後停擺的伺服器不超過兩台。別讓備品用完。
       zh-Hans: |
-        现在让一天过去。打开机房画面（`2`），加快时间（`+`）：服务器这里坏一台、那里坏一台，然后又回来。
+        现在让一天过去。看着“机房”画面，加快时间（`esc +`）：服务器这里坏一台、那里坏一台，然后又回来。
 
             dcim repairs
 
@@ -236,6 +237,7 @@ spec:
           en: Fewer than eight repairs have finished. A server fails about every 30 seconds.
           zh-Hant: 完成的維修還不到八次。大約每 30 秒會壞一台。
           zh-Hans: 完成的维修还不到八次。大约每 30 秒会坏一台。
+        met: {en: eight repairs done, zh-Hant: 已修好八台, zh-Hans: 已修好八台}
       - expr: hall().down.size() <= 2
         unmet:
           en: More than two servers are down.
@@ -248,9 +250,9 @@ spec:
     - en: If the queue grows, look at the stock in `dcim repairs`.
       zh-Hant: 如果佇列變長，用 `dcim repairs` 看看庫存。
       zh-Hans: 如果队列变长，用 `dcim repairs` 看看库存。
-    - en: "Type: `dcim order boards 30`, then press `+`"
-      zh-Hant: 輸入：`dcim order boards 30`，然後按 `+`
-      zh-Hans: 输入：`dcim order boards 30`，然后按 `+`
+    - en: "Type: `dcim order boards 30`, then press `esc +`"
+      zh-Hant: 輸入：`dcim order boards 30`，然後按 `esc +`
+      zh-Hans: 输入：`dcim order boards 30`，然后按 `esc +`
   - say:
       en: |
         `shop` needs four Pods to handle its traffic. It has exactly four, each on a server of its own. When a server dies,
@@ -272,6 +274,7 @@ spec:
             kubectl get pods -o wide
 
         **任务**：就算现在任意两台服务器坏掉，`shop` 也还要有四个正常的 Pod。最多只能用八个 Pod，各占一台服务器。
+    picture: {subject: [deployment/shop], view: cluster}
     goal:
       title:
         en: shop can lose any two servers
@@ -283,6 +286,7 @@ spec:
           en: "`shop` has more than eight Pods."
           zh-Hant: "`shop` 的 Pod 超過八個。"
           zh-Hans: "`shop` 的 Pod 超过八个。"
+        met: {en: at most eight Pods, zh-Hant: 最多八個 Pod, zh-Hans: 最多八个 Pod}
       - expr: >-
           pods('default', 'app=shop').filter(p, p.ready && !p.deleting && !(p.node in hall().down) &&
           !pods('default', 'app=shop').exists(q, q.ready && !q.deleting && q.node == p.node && q.name < p.name)).size() >= 6
@@ -290,6 +294,7 @@ spec:
           en: If two more servers died, fewer than four would run a ready Pod of `shop`.
           zh-Hant: 如果再壞兩台伺服器，執行 `shop` 就緒 Pod 的伺服器就不到四台。
           zh-Hans: 如果再坏两台服务器，运行 `shop` 就绪 Pod 的服务器就不到四台。
+        met: {en: enough in reserve, zh-Hant: 備援足夠, zh-Hans: 冗余足够}
       hold: 3s
     hints:
     - en: The reserve has to be running before the failure.

@@ -59,22 +59,23 @@ spec:
         The hall has 5,000 servers. The control plane and its node, `master-1`, are in another room. Customers
         reach the hall by a separate line.
 
-        The hall's heartbeats are about to stop. Speed up time (`+`), and compare the nodes with the customers' requests
-        (`9`).
+        The hall's heartbeats are about to stop. Speed up time (`esc +`), and compare the nodes with the customers' requests
+        in the view Requests. `esc tab` leads to the view Hall.
 
             kubectl get nodes | grep -c NotReady
       zh-Hant: |
         機房有 5,000 台伺服器。控制平面和它的節點 `master-1` 在另一個房間，顧客則從另一條線路連進機房。
 
-        機房的心跳馬上就會停止。加快時間（`+`），比較節點的狀態和顧客的請求（`9`）。
+        機房的心跳馬上就會停止。加快時間（`esc +`），比較節點的狀態和「請求」畫面裡顧客的請求。按 `esc tab` 可以切到「機房」畫面。
 
             kubectl get nodes | grep -c NotReady
       zh-Hans: |
         机房有 5,000 台服务器。控制平面和它的节点 `master-1` 在另一个房间，顾客则从另一条线路连进机房。
 
-        机房的心跳马上就会停止。加快时间（`+`），比较节点的状态和顾客的请求（`9`）。
+        机房的心跳马上就会停止。加快时间（`esc +`），比较节点的状态和“请求”画面里顾客的请求。按 `esc tab` 可以切到“机房”画面。
 
             kubectl get nodes | grep -c NotReady
+    picture: {view: requests}
     predict:
       ask:
         en: A node's Ready condition is Unknown. What does that say about its Pods?
@@ -106,24 +107,27 @@ spec:
           en: The hall's heartbeats get through. If you restored its link, cut it again.
           zh-Hant: 機房的心跳仍然送得到。如果你恢復了連線，請再切斷。
           zh-Hans: 机房的心跳仍然送得到。如果你恢复了连接，请再切断。
+        met: {en: heartbeats do not arrive, zh-Hant: 心跳送不到, zh-Hans: 心跳送不到}
       - expr: nodes('hall/rack').all(n, !n.ready)
         unmet:
           en: Some nodes of the hall still count as Ready. It takes about a minute.
           zh-Hant: 機房仍有節點被視為 Ready。這大約需要一分鐘。
           zh-Hans: 机房仍有节点被视为 Ready。这大约需要一分钟。
+        met: {en: the hall is NotReady, zh-Hant: 整個機房 NotReady, zh-Hans: 整个机房 NotReady}
       - expr: load('customers').lostSince(5) == 0
         unmet:
           en: Customers are losing requests.
           zh-Hant: 顧客的請求正在失敗。
           zh-Hans: 顾客的请求正在失败。
+        met: {en: customers are served, zh-Hant: 顧客仍有回應, zh-Hans: 顾客仍有响应}
       hold: 6s
     hints:
     - en: Just watch for now.
       zh-Hant: 現在先觀察就好。
       zh-Hans: 现在先观察就好。
-    - en: It takes about a minute; `+` speeds up time.
-      zh-Hant: 大約要一分鐘，`+` 可以加速。
-      zh-Hans: 大约要一分钟，`+` 可以加速。
+    - en: It takes about a minute; `esc +` speeds up time.
+      zh-Hant: 大約要一分鐘，`esc +` 可以加速。
+      zh-Hans: 大约要一分钟，`esc +` 可以加速。
     - en: "If you have already restored the link, cut it again: `dcim power off uplink`"
       zh-Hant: 如果你已經恢復連線，請再切斷一次：`dcim power off uplink`
       zh-Hans: 如果你已经恢复连接，请再切断一次：`dcim power off uplink`
@@ -176,6 +180,7 @@ spec:
           en: Not all nodes are Ready. The kubelets try again at different times, for up to a minute.
           zh-Hant: 還不是所有節點都 Ready。各個 kubelet 重試的時間不同，最多要一分鐘。
           zh-Hans: 还不是所有节点都 Ready。各个 kubelet 重试的时间不同，最多要一分钟。
+        met: {en: all nodes are Ready, zh-Hant: 所有節點都 Ready, zh-Hans: 所有节点都 Ready}
       - expr: pods('default', 'app=shop').all(p, p.ready)
         unmet:
           en: The Pods of `shop` are not all ready yet.
@@ -199,17 +204,17 @@ spec:
   - say:
       en: |
         So far, all nodes have been in one zone. **Your task:** make the hall a zone of its own, repeat the outage as a
-        drill, and watch the hall view (`2`) for about 80 seconds (`+` speeds up time).
+        drill, and watch the view Hall for about 80 seconds (`esc +` speeds up time).
 
             kubectl label nodes -l hall/rack topology.kubernetes.io/zone=hall | tail -1
             dcim power off uplink
       zh-Hant: |
-        到目前為止，所有節點都在同一個 zone。**任務**：把機房設成獨立的 zone，再演練一次同樣的故障，並觀察機房畫面（`2`）大約 80 秒（`+` 可以加速）。
+        到目前為止，所有節點都在同一個 zone。**任務**：把機房設成獨立的 zone，再演練一次同樣的故障，並觀察「機房」畫面大約 80 秒（`esc +` 可以加速）。
 
             kubectl label nodes -l hall/rack topology.kubernetes.io/zone=hall | tail -1
             dcim power off uplink
       zh-Hans: |
-        到目前为止，所有节点都在同一个 zone。**任务**：把机房设成独立的 zone，再演练一次同样的故障，并观察机房画面（`2`）大约 80 秒（`+` 可以加速）。
+        到目前为止，所有节点都在同一个 zone。**任务**：把机房设成独立的 zone，再演练一次同样的故障，并观察“机房”画面大约 80 秒（`esc +` 可以加速）。
 
             kubectl label nodes -l hall/rack topology.kubernetes.io/zone=hall | tail -1
             dcim power off uplink
@@ -241,6 +246,7 @@ spec:
           en: The hall's nodes have no zone label.
           zh-Hant: 機房的節點沒有 zone 標籤。
           zh-Hans: 机房的节点没有 zone 标签。
+        met: {en: nodes have a zone, zh-Hant: 節點已有 zone, zh-Hans: 节点已有 zone}
       - expr: >-
           !nodes('!hall/rack,topology.kubernetes.io/zone').exists(a, nodes('hall/rack,topology.kubernetes.io/zone').exists(n,
           n.labels['topology.kubernetes.io/zone'] == a.labels['topology.kubernetes.io/zone']))
@@ -248,11 +254,13 @@ spec:
           en: "`master-1` is in the hall's zone too."
           zh-Hant: "`master-1` 也在機房的 zone 裡。"
           zh-Hans: "`master-1` 也在机房的 zone 里。"
+        met: {en: master-1 is outside it, zh-Hant: master-1 不在其中, zh-Hans: master-1 不在其中}
       - expr: nodes('hall/rack').exists(n, !n.ready)
         unmet:
           en: The hall's nodes are still Ready. Without the link, that changes after about 50 seconds.
           zh-Hant: 機房的節點仍是 Ready。連線中斷大約 50 秒後才會改變。
           zh-Hans: 机房的节点仍是 Ready。连接中断大约 50 秒后才会改变。
+        met: {en: nodes are NotReady, zh-Hant: 有節點 NotReady, zh-Hans: 有节点 NotReady}
       - expr: >-
           nodes('topology.kubernetes.io/zone').filter(n, has(n.spec.taints) && n.spec.taints.exists(t,
           t.key == 'node.kubernetes.io/unreachable' && t.effect == 'NoExecute')).size() >= 3
@@ -267,9 +275,9 @@ spec:
     - en: After about 50 seconds, one node is tainted every 10 seconds.
       zh-Hant: 大約 50 秒之後，每 10 秒會有一個節點被加上 taint。
       zh-Hans: 大约 50 秒之后，每 10 秒会有一个节点被加上污点。
-    - en: Run both commands above, then press `+`.
-      zh-Hant: 輸入上面的兩個指令，然後按 `+`。
-      zh-Hans: 输入上面的两个命令，然后按 `+`。
+    - en: Run both commands above, then press `esc +`.
+      zh-Hant: 輸入上面的兩個指令，然後按 `esc +`。
+      zh-Hans: 输入上面的两个命令，然后按 `esc +`。
   - say:
       en: |
         Five minutes after each taint, that node's healthy Pods are deleted. Their kubelet stops them as soon as it
@@ -323,9 +331,9 @@ spec:
     because:
       en: >-
         Those nodes were serving customers. Their Pods are now deleted, and will be stopped when the link returns. Rewind
-        with `{` and `r`.
-      zh-Hant: 那些節點還在服務顧客。現在它們的 Pod 會被刪除，連線一恢復就會被停掉。用 `{` 和 `r` 倒轉。
-      zh-Hans: 那些节点还在服务顾客。现在它们的 Pod 会被删除，连接一恢复就会被停掉。用 `{` 和 `r` 倒回。
+        with `esc {`, then `r`.
+      zh-Hant: 那些節點還在服務顧客。現在它們的 Pod 會被刪除，連線一恢復就會被停掉。先按 `esc {`，再按 `r` 倒轉。
+      zh-Hans: 那些节点还在服务顾客。现在它们的 Pod 会被删除，连接一恢复就会被停掉。先按 `esc {`，再按 `r` 倒回。
   - name: power-cycle
     run:
     - answer 2
@@ -335,9 +343,9 @@ spec:
     because:
       en: >-
         Now the outage is real. After a reboot, a kubelet can't start its Pods until it reaches the API server. Rewind with
-        `{` and `r`.
-      zh-Hant: 這下服務真的中斷了。重新開機後，kubelet 連不上 API server 就無法啟動 Pod。用 `{` 和 `r` 倒轉。
-      zh-Hans: 这下服务真的中断了。重启后，kubelet 连不上 API server 就无法启动 Pod。用 `{` 和 `r` 倒回。
+        `esc {`, then `r`.
+      zh-Hant: 這下服務真的中斷了。重新開機後，kubelet 連不上 API server 就無法啟動 Pod。先按 `esc {`，再按 `r` 倒轉。
+      zh-Hans: 这下服务真的中断了。重启后，kubelet 连不上 API server 就无法启动 Pod。先按 `esc {`，再按 `r` 倒回。
   debrief:
     en: |
       **When everything fails at once, suspect the connection.** Check user traffic, restore the link, and delete nothing.

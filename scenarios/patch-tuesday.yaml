@@ -115,6 +115,7 @@ spec:
           en: A server outside rack 1 has the new kernel too.
           zh-Hant: 1 號機櫃之外也有伺服器裝了新核心。
           zh-Hans: 1 号机柜之外也有服务器装了新内核。
+        met: {en: no other rack patched, zh-Hant: 其他機櫃沒有更新, zh-Hans: 其他机柜没有更新}
       - expr: servers().all(s, s.rack != 1 || (s.kernel == '6.8.0-50' && s.state != 'rebooting'))
         unmet:
           en: Not all servers of rack 1 have finished booting `6.8.0-50`.
@@ -184,6 +185,7 @@ spec:
           en: Not all nodes of rack 1 are Ready with `6.8.0-51`.
           zh-Hant: 1 號機櫃的節點還沒有都以 `6.8.0-51` 進入 Ready。
           zh-Hans: 1 号机柜的节点还没有都以 `6.8.0-51` 进入 Ready。
+        met: {en: Ready with 6.8.0-51, zh-Hant: 以 6.8.0-51 就緒, zh-Hans: 以 6.8.0-51 就绪}
       - expr: nodes('hall/rack=1').all(n, n.schedulable)
         unmet:
           en: Rack 1 is still cordoned.
@@ -218,6 +220,7 @@ spec:
             kubectl get pdb
 
         **任务**：让每个预算都允许至少一次中断。`billing` 必须随时保有一个可用的 Pod。
+    picture: {subject: [deployment/shop, deployment/billing], view: cluster}
     goal:
       title:
         en: Both budgets allow a disruption and keep a Pod
@@ -231,11 +234,13 @@ spec:
           en: "`shop` and `billing` must each keep a budget."
           zh-Hant: "`shop` 和 `billing` 都必須保有自己的預算。"
           zh-Hans: "`shop` 和 `billing` 都必须保有自己的预算。"
+        met: {en: both budgets exist, zh-Hant: 兩個預算都在, zh-Hans: 两个预算都在}
       - expr: poddisruptionbudgets('default').all(b, b.status.desiredHealthy > 0)
         unmet:
           en: A budget would let a drain take its last Pod.
           zh-Hant: 有預算會讓 drain 連最後一個 Pod 都驅逐。
           zh-Hans: 有预算会让 drain 连最后一个 Pod 都驱逐。
+        met: {en: each keeps a Pod, zh-Hant: 各自保留 Pod, zh-Hans: 各自保留 Pod}
       - expr: poddisruptionbudgets('default').all(b, b.status.disruptionsAllowed > 0)
         unmet:
           en: A budget still allows no disruption.
@@ -259,19 +264,19 @@ spec:
         Nobody types that 200 times; write a loop. The hall has ten rows of 20 racks. Row 3 has the label `hall/row=3`, and
         `dcim` reaches it as `pdu-3`.
 
-        The hall view, `2`, can show the kernel versions (`tab` leads to them).
+        To see the kernel of each rack, open `esc :topology`, and go to the layer Versions with `esc tab`.
       zh-Hant: |
         **任務**：把整間機房分批更新到 `6.8.0-51`：drain、更新、等伺服器回來，再 uncordon。和之前一樣，伺服器上還有 Pod 時不能停機，`billing` 也要一直有 Pod。
 
         沒有人會把這些打 200 次，寫個迴圈吧。機房有十排，每排 20 個機櫃。第 3 排的標籤是 `hall/row=3`，在 `dcim` 裡則是 `pdu-3`。
 
-        機房畫面 `2` 可以顯示核心版本（按 `tab` 切換）。
+        想看每個機櫃的核心版本，請開啟 `esc :topology`，再用 `esc tab` 切到「版本」圖層。
       zh-Hans: |
         **任务**：把整间机房分批更新到 `6.8.0-51`：drain、更新、等服务器回来，再 uncordon。和之前一样，服务器上还有 Pod 时不能停机，`billing` 也要一直有 Pod。
 
         没有人会把这些敲 200 次，写个循环吧。机房有十排，每排 20 个机柜。第 3 排的标签是 `hall/row=3`，在 `dcim` 里则是 `pdu-3`。
 
-        机房画面 `2` 可以显示内核版本（按 `tab` 切换）。
+        想看每个机柜的内核版本，请打开 `esc :topology`，再用 `esc tab` 切到“版本”图层。
     goal:
       title:
         en: All nodes are in service with 6.8.0-51
@@ -283,6 +288,7 @@ spec:
           en: Not all nodes are Ready with `6.8.0-51`.
           zh-Hant: 節點還沒有都以 `6.8.0-51` 進入 Ready。
           zh-Hans: 节点还没有都以 `6.8.0-51` 进入 Ready。
+        met: {en: all Ready with 6.8.0-51, zh-Hant: 全部以 6.8.0-51 就緒, zh-Hans: 全部以 6.8.0-51 就绪}
       - expr: nodes().all(n, n.schedulable)
         unmet:
           en: A node is still cordoned.
@@ -345,25 +351,25 @@ spec:
     - dcim patch 6.8.0-50 all
     detect: "[hall().down].exists(down, pods('default').exists(p, p.ready && p.node in down))"
     because:
-      en: Servers went down with Pods on them. Budgets limit evictions, not reboots, so drain first. Rewind with `{` and `r`.
-      zh-Hant: 伺服器帶著 Pod 停機了。預算只限制驅逐，管不到重新開機，所以要先 drain。用 `{` 和 `r` 倒轉。
-      zh-Hans: 服务器带着 Pod 停机了。预算只限制驱逐，管不到重启，所以要先 drain。用 `{` 和 `r` 倒回。
+      en: Servers went down with Pods on them. Budgets limit evictions, not reboots, so drain first. Rewind with `esc {`, then `r`.
+      zh-Hant: 伺服器帶著 Pod 停機了。預算只限制驅逐，管不到重新開機，所以要先 drain。先按 `esc {`，再按 `r` 倒轉。
+      zh-Hans: 服务器带着 Pod 停机了。预算只限制驱逐，管不到重启，所以要先 drain。先按 `esc {`，再按 `r` 倒回。
   - name: delete-the-budget
     run:
     - kubectl delete pdb billing
     detect: poddisruptionbudgets('default').size() < 2
     because:
-      en: Without its budget, a drain takes the service down. Rewind with `{` and `r`, and give it a Pod to spare.
-      zh-Hant: 沒有預算，drain 就會讓服務中斷。用 `{` 和 `r` 倒轉，多給它一個 Pod。
-      zh-Hans: 没有预算，drain 就会让服务中断。用 `{` 和 `r` 倒回，多给它一个 Pod。
+      en: Without its budget, a drain takes the service down. Rewind with `esc {`, then `r`, and give it a Pod to spare.
+      zh-Hant: 沒有預算，drain 就會讓服務中斷。先按 `esc {`，再按 `r` 倒轉，多給它一個 Pod。
+      zh-Hans: 没有预算，drain 就会让服务中断。先按 `esc {`，再按 `r` 倒回，多给它一个 Pod。
   - name: stop-billing
     run:
     - kubectl scale deployment billing --replicas=0
     detect: get('Deployment', 'default', 'billing').spec.replicas == 0
     because:
-      en: That gets around the budget by causing the very outage it is there to prevent. Rewind with `{` and `r`.
-      zh-Hant: 這樣是繞過了預算，卻造成了預算本來要防止的停擺。請用 `{` 和 `r` 倒轉。
-      zh-Hans: 这样是绕过了预算，却造成了预算本来要防止的停摆。请用 `{` 和 `r` 倒回。
+      en: That gets around the budget by causing the very outage it is there to prevent. Rewind with `esc {`, then `r`.
+      zh-Hant: 這樣是繞過了預算，卻造成了預算本來要防止的停擺。請先按 `esc {`，再按 `r` 倒轉。
+      zh-Hans: 这样是绕过了预算，却造成了预算本来要防止的停摆。请先按 `esc {`，再按 `r` 倒回。
   debrief:
     en: |
       **A change made everywhere at once defeats every kind of redundancy.**

@@ -95,20 +95,20 @@ spec:
 
             dcim status
 
-        Pods are evicted only from nodes with a `NoExecute` taint. Open the hall view (`2`), speed up time (`+`) and watch
-        those taints being added, then come back (`1`).
+        Pods are evicted only from nodes with a `NoExecute` taint. Speed up time (`esc +`), and watch the view Hall count
+        those taints.
       zh-Hant: |
         一台配電單元（PDU）故障了，要六小時才能修好。它供電給機房 5,000 台伺服器中的 500 台。
 
             dcim status
 
-        節點有了 `NoExecute` taint，上面的 Pod 才會被驅逐。打開機房畫面（`2`），加快時間（`+`），看這些 taint 怎麼加上去，再回到這裡（`1`）。
+        節點有了 `NoExecute` taint，上面的 Pod 才會被驅逐。加快時間（`esc +`），在「機房」畫面看這些 taint 的數量怎麼增加。
       zh-Hans: |
         一台配电单元（PDU）故障了，要六小时才能修好。它供电给机房 5,000 台服务器中的 500 台。
 
             dcim status
 
-        节点有了 `NoExecute` 污点，上面的 Pod 才会被驱逐。打开机房画面（`2`），加快时间（`+`），看这些污点怎么加上去，再回到这里（`1`）。
+        节点有了 `NoExecute` 污点，上面的 Pod 才会被驱逐。加快时间（`esc +`），在“机房”画面看这些污点的数量怎么增加。
     predict:
       ask:
         en: How long will it take to taint 500 dead nodes?
@@ -151,9 +151,9 @@ spec:
     - en: The nodes become NotReady together, but are tainted one by one.
       zh-Hant: 節點會一起變成 NotReady，taint 卻是一個一個加上去。
       zh-Hans: 节点会一起变成 NotReady，污点却是一个一个加上去。
-    - en: Press `+` and wait about 90 seconds.
-      zh-Hant: 按 `+`，等大約 90 秒。
-      zh-Hans: 按 `+`，等大约 90 秒。
+    - en: Press `esc +` and wait about 90 seconds.
+      zh-Hant: 按 `esc +`，等大約 90 秒。
+      zh-Hans: 按 `esc +`，等大约 90 秒。
   - say:
       en: |
         The rate limit protects you from false alarms, but this one is real:
@@ -188,6 +188,7 @@ spec:
           en: A dead node does not have the `out-of-service` taint.
           zh-Hant: 仍有斷電的節點沒有 `out-of-service` taint。
           zh-Hans: 仍有断电的节点没有 `out-of-service` 污点。
+        met: {en: dead nodes are tainted, zh-Hant: 斷電的節點都有 taint, zh-Hans: 断电的节点都有污点}
       - expr: >-
           !pods('default').exists(p, p.node.startsWith('r21-'))
         unmet:
@@ -228,6 +229,7 @@ spec:
             kubectl get priorityclasses
 
         **任务**：只用你们剩下的机柜，也不调低 requests，让所有 `checkout` Pod 都跑起来。其余的服务器留给 `reports`。
+    picture: {subject: [deployment/checkout, deployment/reports], view: cluster}
     goal:
       title:
         en: All of checkout is ready, and reports has the rest
@@ -237,30 +239,35 @@ spec:
       - expr: >-
           'pdu-2' in hall().failed
         unmet:
-          en: pdu-2 has been repaired, but you have to manage without it. Break it again (`x`).
-          zh-Hant: pdu-2 被修好了，但你必須在沒有它的情況下完成。請再讓它故障（`x`）。
-          zh-Hans: pdu-2 被修好了，但你必须在没有它的情况下完成。请再让它故障（`x`）。
+          en: pdu-2 has been repaired, but you have to manage without it. Break it again (`esc x`).
+          zh-Hant: pdu-2 被修好了，但你必須在沒有它的情況下完成。請再讓它故障（`esc x`）。
+          zh-Hans: pdu-2 被修好了，但你必须在没有它的情况下完成。请再让它故障（`esc x`）。
+        met: {en: pdu-2 is still down, zh-Hant: pdu-2 仍然故障, zh-Hans: pdu-2 仍然故障}
       - expr: >-
           pods('default').all(p, p.node == '' || p.node.startsWith('r1-') || p.node.startsWith('r41-'))
         unmet:
           en: A Pod runs outside your team's racks. The others belong to other teams.
           zh-Hant: 有 Pod 跑在你們團隊的機櫃之外。其他機櫃屬於別的團隊。
           zh-Hans: 有 Pod 跑在你们团队的机柜之外。其他机柜属于别的团队。
+        met: {en: only your own racks, zh-Hant: 只用自己的機櫃, zh-Hans: 只用自己的机柜}
       - expr: pods('default', 'app=checkout').filter(p, p.ready && !p.deleting).size() >= 40
         unmet:
           en: Not all `checkout` Pods are ready.
           zh-Hant: 還不是所有 `checkout` Pod 都已就緒。
           zh-Hans: 还不是所有 `checkout` Pod 都已就绪。
+        met: {en: checkout is ready, zh-Hant: checkout 已就緒, zh-Hans: checkout 已就绪}
       - expr: pods('default', 'app=checkout').all(p, p.deleting || p.requests.cpu >= 3000)
         unmet:
           en: The CPU request of `checkout` has been lowered.
           zh-Hant: "`checkout` 的 CPU request 被調低了。"
           zh-Hans: "`checkout` 的 CPU request 被调低了。"
+        met: {en: request not lowered, zh-Hant: request 沒有調低, zh-Hans: request 没有调低}
       - expr: pods('default', 'app=reports').filter(p, p.ready && !p.deleting).size() >= 10
         unmet:
           en: Too few `reports` Pods are ready; some of your servers are idle.
           zh-Hant: 就緒的 `reports` Pod 太少，你們還有伺服器閒著。
           zh-Hans: 就绪的 `reports` Pod 太少，你们还有服务器闲着。
+        met: {en: reports has the rest, zh-Hant: 其餘的給了 reports, zh-Hans: 其余的给了 reports}
       hold: 3s
     hints:
     - en: At the moment, the scheduler considers all these Pods equally important.

@@ -89,7 +89,8 @@ spec:
         The hall has 200 racks, and the 25 servers of a rack share one switch. Those of rack 7 are `r7-1` to `r7-25`, with
         the label `hall/rack=7`; `dcim` calls the rack `rack-7`.
 
-        `shop` has a Pod in every rack. One request in 400 times out (`9`), although nothing is down.
+        `shop` has a Pod in every rack. One request in 400 times out, although nothing is down. `esc tab` leads to the view
+        Requests, which shows the losses.
 
             kubectl get deployment shop
             dcim status
@@ -98,7 +99,7 @@ spec:
       zh-Hant: |
         機房有 200 個機櫃，每櫃的 25 台伺服器共用一台交換器。7 號機櫃的伺服器是 `r7-1` 到 `r7-25`，標籤是 `hall/rack=7`；`dcim` 則把這個機櫃叫做 `rack-7`。
 
-        `shop` 在每個機櫃都有一個 Pod。沒有任何東西停擺，每 400 個請求卻有一個逾時（`9`）。
+        `shop` 在每個機櫃都有一個 Pod。沒有任何東西停擺，每 400 個請求卻有一個逾時。按 `esc tab` 切到「請求」畫面就看得到。
 
             kubectl get deployment shop
             dcim status
@@ -107,12 +108,13 @@ spec:
       zh-Hans: |
         机房有 200 个机柜，每柜的 25 台服务器共用一台交换机。7 号机柜的服务器是 `r7-1` 到 `r7-25`，标签是 `hall/rack=7`；`dcim` 则把这个机柜叫做 `rack-7`。
 
-        `shop` 在每个机柜都有一个 Pod。没有任何东西停摆，每 400 个请求却有一个超时（`9`）。
+        `shop` 在每个机柜都有一个 Pod。没有任何东西停摆，每 400 个请求却有一个超时。按 `esc tab` 切到“请求”画面就看得到。
 
             kubectl get deployment shop
             dcim status
 
         **任务**：找出有问题的机柜，让它的节点退出服务。新的交换机明天才会到。
+    picture: {puzzle: true}
     predict:
       ask:
         en: If a switch loses packets, would a readiness probe take its Pods out of the Service?
@@ -143,17 +145,20 @@ spec:
           en: New Pods can still be placed in the rack that loses packets.
           zh-Hant: 新的 Pod 仍可能被放進會掉封包的機櫃。
           zh-Hans: 新的 Pod 仍可能被放进会丢包的机柜。
+        met: {en: faulty rack is closed, zh-Hant: 故障機櫃不收新 Pod, zh-Hans: 故障机柜不收新 Pod}
       - expr: >-
           !pods('default').exists(p, p.node.startsWith('r116-'))
         unmet:
           en: A Pod still runs in the faulty rack.
           zh-Hant: 有問題的機櫃裡仍有 Pod。
           zh-Hans: 有问题的机柜里仍有 Pod。
+        met: {en: no Pod runs there, zh-Hant: 那裡沒有 Pod, zh-Hans: 那里没有 Pod}
       - expr: get('Deployment', 'default', 'shop').readyReplicas >= 200
         unmet:
           en: "`shop` has fewer ready Pods than before."
           zh-Hant: "`shop` 就緒的 Pod 比原本少。"
           zh-Hans: "`shop` 就绪的 Pod 比原来少。"
+        met: {en: shop at full strength, zh-Hant: shop 的 Pod 都就緒, zh-Hans: shop 的 Pod 都就绪}
       - expr: load('customers').lostSince(5) == 0
         unmet:
           en: Requests were lost in the last 5 seconds.
@@ -195,6 +200,7 @@ spec:
         `ledger` 代表一个数据库，三个成员里至少要有两个在。它的分布约束把成员放在不同的**服务器**上。
 
         **任务**：修改 StatefulSet，让成员一定会放在不同的机柜。
+    picture: {subject: [statefulset/ledger], view: cluster}
     goal:
       title:
         en: ledger is spread over three racks
@@ -211,6 +217,7 @@ spec:
           en: Nothing in the StatefulSet forbids two members in one rack.
           zh-Hant: StatefulSet 裡沒有任何規則禁止兩個成員放在同一個機櫃。
           zh-Hans: StatefulSet 里没有任何规则禁止两个成员放在同一个机柜。
+        met: {en: separate racks required, zh-Hant: 規定分散在不同機櫃, zh-Hans: 规定分散在不同机柜}
       - expr: >-
           ['r115-', 'r116-', 'r117-', 'r118-'].filter(rack, pods('default', 'app=ledger').exists(p, p.ready && !p.deleting &&
           p.node.startsWith(rack))).size() >= 3
@@ -218,6 +225,7 @@ spec:
           en: The ready members are not in three racks yet. They are replaced one at a time.
           zh-Hant: 就緒的成員還沒有分散到三個機櫃。它們會逐一被替換。
           zh-Hans: 就绪的成员还没有分散到三个机柜。它们会逐一被替换。
+        met: {en: ready in three racks, zh-Hant: 在三個機櫃就緒, zh-Hans: 在三个机柜就绪}
       hold: 5s
     hints:
     - en: The scheduler knows about racks only through the node label `hall/rack`.
@@ -234,15 +242,15 @@ spec:
   - say:
       en: |
         Test it before a real failure does. **Your task:** turn off the switch without draining the rack, and wait until
-        Kubernetes notices (`+` speeds up time).
+        Kubernetes notices (`esc +` speeds up time).
 
             dcim power off switch-117
       zh-Hant: |
-        別等真正的故障來驗證。**任務**：不清空機櫃，直接關掉交換器，等到 Kubernetes 發現為止（`+` 可以加速）。
+        別等真正的故障來驗證。**任務**：不清空機櫃，直接關掉交換器，等到 Kubernetes 發現為止（`esc +` 可以加速）。
 
             dcim power off switch-117
       zh-Hans: |
-        别等真正的故障来验证。**任务**：不清空机柜，直接关掉交换机，等到 Kubernetes 发现为止（`+` 可以加速）。
+        别等真正的故障来验证。**任务**：不清空机柜，直接关掉交换机，等到 Kubernetes 发现为止（`esc +` 可以加速）。
 
             dcim power off switch-117
     predict:
@@ -273,20 +281,22 @@ spec:
           en: Rack 117 is cordoned, but a real failure gives no warning. Uncordon it.
           zh-Hant: 117 號機櫃已被 cordon，但真正的故障不會事先通知。請先 uncordon。
           zh-Hans: 117 号机柜已被 cordon，但真正的故障不会事先通知。请先 uncordon。
+        met: {en: rack 117 not cordoned, zh-Hant: 117 號機櫃未 cordon, zh-Hans: 117 号机柜未 cordon}
       - expr: nodes('hall/rack=117').all(n, !n.ready)
         unmet:
           en: The nodes of rack 117 are still Ready. Kubernetes notices a silent node after about 50 seconds.
           zh-Hant: 117 號機櫃的節點仍是 Ready。Kubernetes 大約 50 秒後才會發現節點失聯。
           zh-Hans: 117 号机柜的节点仍是 Ready。Kubernetes 大约 50 秒后才会发现节点失联。
+        met: {en: rack 117 is NotReady, zh-Hant: 117 號機櫃 NotReady, zh-Hans: 117 号机柜 NotReady}
       - expr: pods('default', 'app=ledger').filter(p, p.ready && !p.node.startsWith('r117-')).size() >= 2
         unmet:
           en: Fewer than two members of `ledger` are ready outside rack 117.
           zh-Hant: 117 號機櫃之外，`ledger` 就緒的成員不到兩個。
           zh-Hans: 117 号机柜之外，`ledger` 就绪的成员不到两个。
     hints:
-    - en: The hall view (`2`) shows the failure at once.
-      zh-Hant: 機房畫面（`2`）會立刻顯示故障。
-      zh-Hans: 机房画面（`2`）会立刻显示故障。
+    - en: The view Hall shows the failure at once.
+      zh-Hant: 「機房」畫面會立刻顯示故障。
+      zh-Hans: “机房”画面会立刻显示故障。
     - en: Nodes become NotReady after about 50 seconds without a heartbeat.
       zh-Hant: 大約 50 秒沒有心跳，節點才會變成 NotReady。
       zh-Hans: 大约 50 秒没有心跳，节点才会变成 NotReady。
