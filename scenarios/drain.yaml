@@ -119,11 +119,13 @@ spec:
       parts:
       - expr: >-
           !get('Node', 'node-1').schedulable
+        met: {en: node-1 is cordoned, zh-Hant: node-1 已 cordon, zh-Hans: node-1 已 cordon}
         unmet:
           en: node-1 is not cordoned.
           zh-Hant: node-1 還沒有 cordon。
           zh-Hans: node-1 还没有 cordon。
       - expr: get('PodDisruptionBudget', 'default', 'shop').status.disruptionsAllowed == 0
+        met: {en: no eviction is allowed, zh-Hant: 不允許驅逐, zh-Hans: 不允许驱逐}
         unmet:
           en: The budget `shop` is gone or allows an eviction. For this step, leave it and the replicas as they were.
           zh-Hant: 預算 `shop` 不見了，或是已經允許驅逐。這一步請讓它和副本數維持原樣。
@@ -158,36 +160,41 @@ spec:
       - expr: >-
           poddisruptionbudgets('default').exists(b, b.status.desiredHealthy >= 2 && (has(b.spec.selector.matchExpressions) ||
             b.spec.selector.matchLabels.app == 'shop'))
+        met: {en: budget protects two, zh-Hant: 預算保護兩個 Pod, zh-Hans: 预算保护两个 Pod}
         unmet:
           en: No budget protects at least two `shop` Pods.
           zh-Hant: 沒有預算在保護至少兩個 `shop` Pod。
           zh-Hans: 没有预算在保护至少两个 `shop` Pod。
       - expr: pods('default', 'app=shop').all(p, p.node != 'node-1')
+        met: {en: shop left node-1, zh-Hant: shop 已離開 node-1, zh-Hans: shop 已离开 node-1}
         unmet:
           en: A `shop` Pod is still on node-1.
           zh-Hant: node-1 上還有 `shop` 的 Pod。
           zh-Hans: node-1 上还有 `shop` 的 Pod。
       - expr: >-
           !get('Node', 'node-1').schedulable
+        met: {en: node-1 is cordoned, zh-Hant: node-1 已 cordon, zh-Hans: node-1 已 cordon}
         unmet:
           en: node-1 is not cordoned.
           zh-Hant: node-1 還沒有 cordon。
           zh-Hans: node-1 还没有 cordon。
       - expr: pods('default', 'app=shop').filter(p, p.ready && !p.deleting).size() >= 3
+        met: {en: three are ready, zh-Hant: 三個 Pod 就緒, zh-Hans: 三个 Pod 就绪}
         unmet:
           en: Fewer than three `shop` Pods are ready.
           zh-Hant: "`shop` 就緒的 Pod 不到三個。"
           zh-Hans: "`shop` 就绪的 Pod 不到三个。"
       - expr: poddisruptionbudgets('default').all(b, b.status.disruptionsAllowed >= 1)
+        met: {en: eviction is allowed, zh-Hant: 允許驅逐, zh-Hans: 允许驱逐}
         unmet:
           en: The budget allows no eviction, so the next drain would get stuck too.
           zh-Hant: 預算不允許任何驅逐，下一次 drain 還是會卡住。
           zh-Hans: 预算不允许任何驱逐，下一次 drain 还是会卡住。
       always: load('customers').lostSince(since_arrival()) == 0
       broken:
-        en: Customers lost requests. Rewind (`[`, then `r`) to before that.
-        zh-Hant: 顧客的請求掉了。請倒轉（先按 `[`，再按 `r`）到那之前。
-        zh-Hans: 顾客的请求丢了。请倒回（先按 `[`，再按 `r`）到那之前。
+        en: Customers lost requests. Rewind (`esc [`, then `r`) to before that.
+        zh-Hant: 顧客的請求掉了。請倒轉（先按 `esc [`，再按 `r`）到那之前。
+        zh-Hans: 顾客的请求丢了。请倒回（先按 `esc [`，再按 `r`）到那之前。
       hold: 5s
     hints:
     - en: Either the budget requires one Pod fewer, or the shop runs one more.
@@ -219,20 +226,22 @@ spec:
       title: {en: "node-1 is serving again", zh-Hant: "node-1 開放，又在服務了", zh-Hans: "node-1 开放，又在服务了"}
       parts:
       - expr: get('Node', 'node-1').schedulable
+        met: {en: node-1 is schedulable, zh-Hant: node-1 可以排程, zh-Hans: node-1 可以调度}
         unmet:
           en: node-1 is still cordoned.
           zh-Hant: node-1 還在 cordon 狀態。
           zh-Hans: node-1 还在 cordon 状态。
       - expr: pods('default', 'app=shop').exists(p, p.ready && !p.deleting && p.node == 'node-1')
+        met: {en: shop runs there, zh-Hant: 上面有 shop 的 Pod, zh-Hans: 上面有 shop 的 Pod}
         unmet:
           en: node-1 has no ready `shop` Pod.
           zh-Hant: node-1 上沒有就緒的 `shop` Pod。
           zh-Hans: node-1 上没有就绪的 `shop` Pod。
       always: load('customers').lostSince(since_arrival()) == 0
       broken:
-        en: Customers lost requests. Rewind (`[`, then `r`) to before that.
-        zh-Hant: 顧客的請求掉了。請倒轉（先按 `[`，再按 `r`）到那之前。
-        zh-Hans: 顾客的请求丢了。请倒回（先按 `[`，再按 `r`）到那之前。
+        en: Customers lost requests. Rewind (`esc [`, then `r`) to before that.
+        zh-Hant: 顧客的請求掉了。請倒轉（先按 `esc [`，再按 `r`）到那之前。
+        zh-Hans: 顾客的请求丢了。请倒回（先按 `esc [`，再按 `r`）到那之前。
       hold: 5s
     hints:
     - en: "`kubectl get nodes`: `SchedulingDisabled` won't go away by itself."
@@ -346,7 +355,7 @@ spec:
       `minAvailable` equal to `replicas` blocks every drain, so use `maxUnavailable: 1`. No request was lost because the shop also
       has a readiness probe, a `preStop` sleep and a graceful shutdown. And always finish maintenance with **uncordon**.
 
-      Look again: rewind to the first drain and press `w` on the Pod that couldn't be evicted.
+      Look again: rewind to the first drain, select the Pod that couldn't be evicted (`esc`, then the arrows), and press `w`.
     zh-Hant: |
       **drain = cordon + 對每個 Pod 提一次驅逐請求**。驅逐是會遵守預算的刪除：API server 先看 *PodDisruptionBudget*，
       會違反就回 **429 Too Many Requests**；`kubectl drain` 每五秒再問一次。
@@ -360,7 +369,7 @@ spec:
       `minAvailable` 等於 `replicas`，意思就是*永遠不准*：改寫 `maxUnavailable: 1`。請求沒有掉，是因為其他都對了：readiness、
       執行 sleep 的 `preStop`、會把手上的做完的程式。維護有最後一步：**uncordon**。
 
-      再看一次：倒轉到第一次 drain，在走不了的那個 Pod 上按 `w`。
+      再看一次：倒轉到第一次 drain，選取走不了的那個 Pod（先按 `esc`，再按方向鍵），然後按 `w`。
     zh-Hans: |
       **drain = cordon + 对每个 Pod 提一次驱逐请求**。驱逐是会遵守预算的删除：API server 先看 *PodDisruptionBudget*，
       会违反就回 **429 Too Many Requests**；`kubectl drain` 每五秒再问一次。
@@ -374,4 +383,4 @@ spec:
       `minAvailable` 等于 `replicas`，意思就是*永远不准*：改写 `maxUnavailable: 1`。请求没有丢，是因为其他都对了：readiness、
       执行 sleep 的 `preStop`、会把手上的做完的程序。维护有最后一步：**uncordon**。
 
-      再看一次：倒回到第一次 drain，在走不了的那个 Pod 上按 `w`。
+      再看一次：倒回到第一次 drain，选中走不了的那个 Pod（先按 `esc`，再按方向键），然后按 `w`。

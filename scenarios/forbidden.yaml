@@ -41,6 +41,7 @@ spec:
     roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
     subjects:
     - {kind: ServiceAccount, name: deployer, namespace: shop}
+  picture: {show: [access]}
   steps:
   - say:
       en: |
@@ -89,12 +90,14 @@ spec:
       parts:
       - expr: >-
           ['get', 'list'].all(verb, can('system:serviceaccount:shop:dashboard', verb, 'pods', 'shop'))
+        met: {en: dashboard reads Pods, zh-Hant: dashboard 能讀 Pod, zh-Hans: dashboard 能读 Pod}
         unmet:
           en: The ServiceAccount `dashboard` may not both get and list Pods in `shop`.
           zh-Hant: ServiceAccount `dashboard` 還不能同時 get 和 list `shop` 裡的 Pod。
           zh-Hans: ServiceAccount `dashboard` 还不能同时 get 和 list `shop` 里的 Pod。
       - expr: >-
           !['get', 'list', 'watch'].exists(verb, can('system:serviceaccount:shop:dashboard', verb, 'secrets', 'shop'))
+        met: {en: it reads no Secrets, zh-Hant: 不能讀 Secret, zh-Hans: 不能读 Secret}
         unmet:
           en: The dashboard can read Secrets too.
           zh-Hant: dashboard 也讀得到 Secret。
@@ -102,6 +105,7 @@ spec:
       - expr: >-
           !list('Namespace').exists(n, n.name != 'shop' && ['get', 'list'].exists(verb,
           can('system:serviceaccount:shop:dashboard', verb, 'pods', n.name)))
+        met: {en: only in shop, zh-Hant: 僅限 shop, zh-Hans: 仅限 shop}
         unmet:
           en: The dashboard can read Pods in another namespace too.
           zh-Hant: dashboard 也讀得到其他 namespace 的 Pod。
@@ -173,6 +177,7 @@ spec:
           !can('system:serviceaccount:shop:deployer', 'delete', 'nodes') && !list('Namespace').exists(n, n.name != 'shop' &&
           ['pods', 'secrets', 'deployments'].exists(kind, ['list', 'patch'].exists(verb,
           can('system:serviceaccount:shop:deployer', verb, kind, n.name))))
+        met: {en: no rights outside shop, zh-Hant: 在 shop 以外沒有權限, zh-Hans: 在 shop 以外没有权限}
         unmet:
           en: "`deployer` still has rights outside `shop`."
           zh-Hant: "`deployer` 在 `shop` 之外仍有權限。"
@@ -180,6 +185,7 @@ spec:
       - expr: >-
           ['get', 'list', 'patch', 'update'].all(verb,
           can('system:serviceaccount:shop:deployer', verb, 'deployments', 'shop'))
+        met: {en: it may change Deployments, zh-Hant: 能修改 Deployment, zh-Hans: 能修改 Deployment}
         unmet:
           en: "`deployer` lacks at least one of the four verbs on Deployments in `shop`."
           zh-Hant: 對 `shop` 裡的 Deployment，`deployer` 至少還缺四個動詞中的一個。

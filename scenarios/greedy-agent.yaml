@@ -190,6 +190,7 @@ spec:
         zh-Hans: "六个 agent 已运行 20 秒"
       parts:
       - expr: pods('default', 'app=agent').filter(p, p.ready).size() == 6
+        met: {en: six agents are ready, zh-Hant: 六個 agent 就緒, zh-Hans: 六个 agent 就绪}
         unmet:
           en: Not all six nodes run a ready agent.
           zh-Hant: 不是六個節點都有就緒的 agent。
@@ -199,9 +200,9 @@ spec:
     - en: "The DaemonSet selects nodes by a label."
       zh-Hant: "DaemonSet 用標籤挑選節點。"
       zh-Hans: "DaemonSet 用标签挑选节点。"
-    - en: "Label every node, then wait. `+` speeds up time."
-      zh-Hant: "替每個節點加上標籤，然後等一下。`+` 可以加速。"
-      zh-Hans: "替每个节点加上标签，然后等一下。`+` 可以加速。"
+    - en: "Label every node, then wait. `esc +` speeds up time."
+      zh-Hant: "替每個節點加上標籤，然後等一下。`esc +` 可以加速。"
+      zh-Hans: "替每个节点加上标签，然后等一下。`esc +` 可以加速。"
     - en: |
         Run:
 
@@ -221,7 +222,7 @@ spec:
             kubectl get nodes
             kubectl config use-context super-admin
 
-        That context, like kubeadm's `super-admin.conf`, is in `system:masters`, which is exempt. A **FlowSchema** sends each request to a **priority level** with a limited number of seats. Open `:flows` (`esc` leaves the prompt) to see who holds them.
+        That context, like kubeadm's `super-admin.conf`, is in `system:masters`, which is exempt. A **FlowSchema** sends each request to a **priority level** with a limited number of seats. Open `esc :flows` to see who holds them.
 
         **Your task:** bring the shop back while all six agents keep running, and exempt nobody else. `agents.yaml` is an untested draft.
       zh-Hant: |
@@ -230,7 +231,7 @@ spec:
             kubectl get nodes
             kubectl config use-context super-admin
 
-        這個 context 和 kubeadm 的 `super-admin.conf` 一樣屬於 `system:masters`，不受限制。**FlowSchema** 把每個請求分到一個**優先等級**，每級的席位有限。開啟 `:flows`（先按 `esc` 離開命令列）看看被誰佔用。
+        這個 context 和 kubeadm 的 `super-admin.conf` 一樣屬於 `system:masters`，不受限制。**FlowSchema** 把每個請求分到一個**優先等級**，每級的席位有限。開啟 `esc :flows` 看看被誰佔用。
 
         **任務：**讓商店恢復，六個 agent 都要繼續執行，也不要讓其他人不受限制。`agents.yaml` 是還沒測試過的草稿。
       zh-Hans: |
@@ -239,7 +240,7 @@ spec:
             kubectl get nodes
             kubectl config use-context super-admin
 
-        这个上下文和 kubeadm 的 `super-admin.conf` 一样属于 `system:masters`，不受限制。**FlowSchema** 把每个请求分到一个**优先级**，每级的席位有限。打开 `:flows`（先按 `esc` 离开命令行）看看被谁占用。
+        这个上下文和 kubeadm 的 `super-admin.conf` 一样属于 `system:masters`，不受限制。**FlowSchema** 把每个请求分到一个**优先级**，每级的席位有限。打开 `esc :flows` 看看被谁占用。
 
         **任务：**让商店恢复，六个 agent 都要继续运行，也不要让其他人不受限制。`agents.yaml` 是还没测试过的草稿。
     goal:
@@ -249,17 +250,20 @@ spec:
         zh-Hans: "六个 agent 运行时，顾客仍得到服务"
       parts:
       - expr: pods('default', 'app=agent').filter(p, p.ready).size() == 6
+        met: {en: six agents are ready, zh-Hant: 六個 agent 就緒, zh-Hans: 六个 agent 就绪}
         unmet:
           en: Not all six nodes run a ready agent.
           zh-Hant: 不是六個節點都有就緒的 agent。
           zh-Hans: 不是六个节点都有就绪的 agent。
       - expr: >-
           !flowschemas().exists(f, f.name != 'exempt' && f.spec.priorityLevelConfiguration.name == 'exempt')
+        met: {en: nobody else is exempt, zh-Hant: 沒有其他人被豁免, zh-Hans: 没有其他人被豁免}
         unmet:
           en: A FlowSchema exempts more clients from the limits.
           zh-Hant: 有 FlowSchema 讓更多用戶端不受限制。
           zh-Hans: 有 FlowSchema 让更多客户端不受限制。
       - expr: load('customers').lostSince(3) == 0
+        met: {en: customers get no errors, zh-Hant: 顧客沒有收到錯誤, zh-Hans: 顾客没有收到错误}
         unmet:
           en: "Customers still get errors: the shop's requests to the API do not get through."
           zh-Hant: 顧客仍遇到錯誤：商店送往 API 的請求沒有得到處理。
@@ -298,7 +302,7 @@ spec:
 
         `QUERY` is the query string of its request, and may contain `$(NODE)`.
 
-        **Your task:** have the server read only that node's Pods. Check LAST LIST in `:flows`.
+        **Your task:** have the server read only that node's Pods. Check LAST LIST in `esc :flows`.
       zh-Hant: |
         商店沒事了，但每個 agent 仍然讀取所有 Pod，其實它只需要自己節點上的：
 
@@ -306,7 +310,7 @@ spec:
 
         `QUERY` 是請求的查詢參數，裡面可以用 `$(NODE)`。
 
-        **任務：**讓伺服器只讀取該節點的 Pod。在 `:flows` 看「上次列出」。
+        **任務：**讓伺服器只讀取該節點的 Pod。在 `esc :flows` 看「上次列出」。
       zh-Hans: |
         商店没事了，但每个 agent 仍然读取所有 Pod，其实它只需要自己节点上的：
 
@@ -314,7 +318,7 @@ spec:
 
         `QUERY` 是请求的查询参数，里面可以用 `$(NODE)`。
 
-        **任务：**让服务器只读取该节点的 Pod。在 `:flows` 看“上次列出”。
+        **任务：**让服务器只读取该节点的 Pod。在 `esc :flows` 看“上次列出”。
     goal:
       title:
         en: "Each agent reads only its own node's Pods"
@@ -322,6 +326,7 @@ spec:
         zh-Hans: "每个 agent 只读自己节点的 Pod"
       parts:
       - expr: pods('default', 'app=agent').filter(p, p.ready).size() == 6
+        met: {en: six agents are ready, zh-Hant: 六個 agent 就緒, zh-Hans: 六个 agent 就绪}
         unmet:
           en: Not all six nodes run a ready agent.
           zh-Hant: 不是六個節點都有就緒的 agent。
@@ -329,6 +334,7 @@ spec:
       - expr: >-
           pods('default', 'app=agent').filter(p, p.ready && logs('default', p.name).contains(p.node) && logs('default',
           p.name).contains('nodeName')).size() == 6
+        met: {en: each names its node, zh-Hant: 各自指定自己的節點, zh-Hans: 各自指定自己的节点}
         unmet:
           en: Not every agent selects Pods by its own node. Each logs the request it sends.
           zh-Hant: 不是每個 agent 都依自己的節點挑選 Pod。它們的日誌會記下送出的請求。
@@ -336,6 +342,7 @@ spec:
       - expr: >-
           listed('system:serviceaccount:default:agent') > 0 &&
           listed('system:serviceaccount:default:agent') < pods('default').size()
+        met: {en: the lists are shorter, zh-Hant: 列出的 Pod 變少了, zh-Hans: 列出的 Pod 变少了}
         unmet:
           en: The agents' last list still read every Pod, or none at all.
           zh-Hant: agent 上一次的 list 仍讀了所有 Pod，或是一個也沒讀到。
@@ -410,7 +417,7 @@ spec:
       - **Roll out in stages,** and wait longer than your caches last.
       - **Keep an emergency credential** that is exempt from the limits.
 
-      Open `:flows` and step back with `[` to see the queue fill up.
+      Open `esc :flows` and step back there with `[` to see the queue fill up.
     zh-Hant: |
       本課取材自 OpenAI 2024 年 12 月 11 日的事故：新的遙測服務讓 API server 過載，快取一開始掩蓋了問題，工程師也進不去移除它。
 
@@ -419,7 +426,7 @@ spec:
       - **分階段部署，**每階段等待的時間要比快取的有效期長。
       - **保留一份緊急憑證，**讓它不受限制。
 
-      打開 `:flows`，用 `[` 往回看佇列如何塞滿。
+      打開 `esc :flows`，在那裡用 `[` 往回看佇列如何塞滿。
     zh-Hans: |
       本课取材自 OpenAI 2024 年 12 月 11 日的事故：新的遥测服务让 API server 过载，缓存一开始掩盖了问题，工程师也进不去移除它。
 
@@ -428,4 +435,4 @@ spec:
       - **分阶段部署，**每阶段等待的时间要比缓存的有效期长。
       - **保留一份紧急证书，**让它不受限制。
 
-      打开 `:flows`，用 `[` 往回看队列如何塞满。
+      打开 `esc :flows`，在那里用 `[` 往回看队列如何塞满。

@@ -68,24 +68,25 @@ spec:
             - name: heapster
               resources: {requests: {memory: 6Gi}, limits: {memory: 6Gi}}
   settle: 15s
+  picture: {show: [meters]}
   steps:
   - say:
       en: |
         In early Kubernetes, **Heapster** collected the cAdvisor metrics of every kubelet and cached them in memory. Here it is a critical add-on with no memory limit, and each container stands for a thousand.
 
-        **Your task:** start it, then open `:usage` (`esc` leaves the prompt) and watch its memory for a minute. `+` speeds up time.
+        **Your task:** start it, then watch the bar *really used* of node-1 in the picture for a minute. `esc :usage` shows the memory of each Pod. `esc +` speeds up time.
 
             kubectl scale deployment heapster --replicas=1
       zh-Hant: |
         早期的 Kubernetes 用 **Heapster** 收集每個 kubelet 的 cAdvisor 指標，並快取在記憶體。這裡它是關鍵元件，沒有記憶體上限；每個容器代表一千個。
 
-        **任務：**啟動它，再開啟 `:usage`（先按 `esc` 離開命令列），觀察它的記憶體一分鐘。`+` 可以加速。
+        **任務：**啟動它，再觀察圖上 node-1 的「實際用量」一分鐘。`esc :usage` 會顯示每個 Pod 的記憶體。`esc +` 可以加速。
 
             kubectl scale deployment heapster --replicas=1
       zh-Hans: |
         早期的 Kubernetes 用 **Heapster** 收集每个 kubelet 的 cAdvisor 指标，并缓存在内存。这里它是关键组件，没有内存上限；每个容器代表一千个。
 
-        **任务：**启动它，再打开 `:usage`（先按 `esc` 离开命令行），观察它的内存一分钟。`+` 可以加速。
+        **任务：**启动它，再观察图上 node-1 的“实际用量”一分钟。`esc :usage` 会显示每个 Pod 的内存。`esc +` 可以加速。
 
             kubectl scale deployment heapster --replicas=1
     predict:
@@ -161,16 +162,19 @@ spec:
         zh-Hans: "Heapster 有上限，商店保持正常"
       parts:
       - expr: pods('default', 'app=heapster').exists(p, p.spec.containers[0].image.contains('heapster'))
+        met: {en: Heapster has a Pod, zh-Hant: Heapster 有 Pod, zh-Hans: Heapster 有 Pod}
         unmet:
           en: No Pod runs Heapster.
           zh-Hant: 沒有 Pod 在執行 Heapster。
           zh-Hans: 没有 Pod 在运行 Heapster。
       - expr: pods('default', 'app=heapster').exists(p, amount(p.spec.containers[0].resources.limits.memory) <= amount('150Mi'))
+        met: {en: its memory is limited, zh-Hant: 記憶體有上限, zh-Hans: 内存有上限}
         unmet:
           en: Heapster's Pod has no memory limit of 150Mi or less.
           zh-Hant: Heapster 的 Pod 沒有 150Mi 以下的記憶體上限。
           zh-Hans: Heapster 的 Pod 没有 150Mi 以下的内存上限。
       - expr: pods('default', 'app=shop').filter(p, p.ready).size() >= 2
+        met: {en: the shop is ready, zh-Hant: 商店已就緒, zh-Hans: 商店已就绪}
         unmet:
           en: The shop does not have its two ready Pods.
           zh-Hant: 商店就緒的 Pod 不到兩個。
@@ -221,21 +225,25 @@ spec:
         zh-Hans: "Heapster 和商店连续运行 90 秒"
       parts:
       - expr: pods('default', 'app=heapster').exists(p, p.spec.containers[0].image.contains('heapster'))
+        met: {en: Heapster has a Pod, zh-Hant: Heapster 有 Pod, zh-Hans: Heapster 有 Pod}
         unmet:
           en: No Pod runs Heapster.
           zh-Hant: 沒有 Pod 在執行 Heapster。
           zh-Hans: 没有 Pod 在运行 Heapster。
       - expr: pods('default', 'app=heapster').exists(p, has(p.spec.containers[0].resources.limits.memory))
+        met: {en: its memory is limited, zh-Hant: 記憶體有上限, zh-Hans: 内存有上限}
         unmet:
           en: Heapster has no memory limit any more.
           zh-Hant: Heapster 沒有記憶體上限了。
           zh-Hans: Heapster 没有内存上限了。
       - expr: pods('default', 'app=heapster').exists(p, p.ready && p.restarts == 0)
+        met: {en: ready without a restart, zh-Hant: 就緒且未曾重啟, zh-Hans: 就绪且未曾重启}
         unmet:
           en: Heapster is not ready, or has been killed since its Pod was created.
           zh-Hant: Heapster 沒有就緒，或是在 Pod 建立之後被終止過。
           zh-Hans: Heapster 没有就绪，或是在 Pod 创建之后被终止过。
       - expr: pods('default', 'app=shop').filter(p, p.ready).size() >= 2
+        met: {en: the shop is ready, zh-Hant: 商店已就緒, zh-Hans: 商店已就绪}
         unmet:
           en: The shop does not have its two ready Pods.
           zh-Hant: 商店就緒的 Pod 不到兩個。

@@ -98,11 +98,13 @@ spec:
         zh-Hans: mina.csr 申请的是 support 组的 mina
       parts:
       - expr: file('mina.key').contains('PRIVATE KEY')
+        met: {en: the key exists, zh-Hant: 私鑰已存在, zh-Hans: 私钥已存在}
         unmet:
           en: There is no private key in `mina.key` yet.
           zh-Hant: "`mina.key` 裡還沒有私鑰。"
           zh-Hans: "`mina.key` 里还没有私钥。"
       - expr: file('mina.csr').contains('CERTIFICATE REQUEST')
+        met: {en: the request exists, zh-Hant: 請求已存在, zh-Hans: 请求已存在}
         unmet:
           en: There is no request in `mina.csr` yet.
           zh-Hant: "`mina.csr` 裡還沒有請求。"
@@ -175,11 +177,13 @@ spec:
         zh-Hans: 证书已签发并保存
       parts:
       - expr: list('CertificateSigningRequest').size() > 0
+        met: {en: the CSR exists, zh-Hant: CSR 已存在, zh-Hans: CSR 已存在}
         unmet:
           en: The cluster has no CertificateSigningRequest.
           zh-Hant: 叢集裡沒有 CertificateSigningRequest。
           zh-Hans: 集群里没有 CertificateSigningRequest。
       - expr: list('CertificateSigningRequest').exists(r, has(r.status.certificate))
+        met: {en: the certificate is issued, zh-Hant: 憑證已簽發, zh-Hans: 证书已签发}
         unmet:
           en: No request is `Approved,Issued` yet.
           zh-Hant: 還沒有請求是 `Approved,Issued`。
@@ -243,6 +247,7 @@ spec:
 
             kubectl --context=laptop auth whoami
             kubectl --context=laptop get pods -n shop
+    picture: {show: [access]}
     predict:
       ask:
         en: An administrator approved her certificate. What does Mina get when she lists Pods?
@@ -273,6 +278,7 @@ spec:
       parts:
       # For a name that is not a context, whoami() returns that name.
       - expr: whoami('laptop') != 'laptop'
+        met: {en: the context exists, zh-Hant: context 已存在, zh-Hans: context 已存在}
         unmet:
           en: "`~/.kube/config` has no context `laptop` yet."
           zh-Hant: "`~/.kube/config` 裡還沒有 context `laptop`。"
@@ -324,6 +330,7 @@ spec:
             kubectl --context=omar auth whoami
 
         **任务**：把 ClusterRole `view` 给整个客服团队，只限 `shop`。之后再有人加入，也不必另外加 binding。
+    picture: {show: [access]}
     goal:
       title:
         en: the support team can view shop
@@ -331,6 +338,7 @@ spec:
         zh-Hans: 客服团队看得到 shop
       parts:
       - expr: "['laptop', 'omar'].all(who, can(who, 'list', 'pods', 'shop') && can(who, 'list', 'services', 'shop'))"
+        met: {en: both can view shop, zh-Hant: 兩人都能查看 shop, zh-Hans: 两人都能查看 shop}
         unmet:
           en: Mina or Omar can't view `shop` yet.
           zh-Hant: Mina 或 Omar 還看不到 `shop`。
@@ -338,11 +346,13 @@ spec:
       - expr: >-
           !['laptop', 'omar'].exists(who, can(who, 'list', 'pods', 'default') || can(who, 'get', 'secrets', 'shop') ||
           can(who, 'create', 'pods', 'shop'))
+        met: {en: they only view, zh-Hant: 只能查看, zh-Hans: 只能查看}
         unmet:
           en: Mina or Omar may do more than view `shop`.
           zh-Hant: Mina 或 Omar 能做的不只是查看 `shop`。
           zh-Hans: Mina 或 Omar 能做的不只是查看 `shop`。
       - expr: "!can('stranger', 'list', 'pods', 'shop')"
+        met: {en: outsiders are refused, zh-Hant: 外人被拒絕, zh-Hans: 外人被拒绝}
         unmet:
           en: Users outside the team can view `shop` too.
           zh-Hant: 團隊以外的使用者也看得到 `shop`。
@@ -397,6 +407,7 @@ spec:
             kubectl --context=laptop get pods -n shop
 
         **任务**：被偷的证书不能再读 `shop` 的 Pod，Omar 则要保留 `view`。再让 Mina 回来：做一个 context `new-laptop`，以 `mina` 的身份登录，而且看得到 `shop`。context `laptop` 请保持原样，它代表小偷能做的事。
+    picture: {show: [access]}
     predict:
       ask:
         en: You delete the CSR. When does the stolen certificate stop working?
@@ -426,26 +437,31 @@ spec:
         zh-Hans: Mina 和 Omar 看得到 shop，小偷不行
       parts:
       - expr: whoami('laptop') == 'mina'
+        met: {en: laptop is still mina, zh-Hant: laptop 仍是 mina, zh-Hans: laptop 仍是 mina}
         unmet:
           en: The context `laptop` no longer logs in as `mina`, but the thief's copy does. Put it back, or rewind.
           zh-Hant: context `laptop` 不再以 `mina` 登入，但小偷手上那份還可以。請把它改回來，或倒轉。
           zh-Hans: context `laptop` 不再以 `mina` 登录，但小偷手上那份还可以。请把它改回来，或倒转。
       - expr: "!can('laptop', 'list', 'pods', 'shop') && !can('laptop', 'get', 'pods', 'shop')"
+        met: {en: laptop is refused, zh-Hant: laptop 被拒絕, zh-Hans: laptop 被拒绝}
         unmet:
           en: The context `laptop` can still read Pods in `shop`.
           zh-Hant: context `laptop` 還是讀得到 `shop` 的 Pod。
           zh-Hans: context `laptop` 还是读得到 `shop` 的 Pod。
       - expr: whoami('omar') == 'omar' && can('omar', 'list', 'pods', 'shop') && can('omar', 'list', 'services', 'shop')
+        met: {en: Omar can view, zh-Hant: Omar 能查看, zh-Hans: Omar 能查看}
         unmet:
           en: Omar can't view `shop` any more.
           zh-Hant: Omar 看不到 `shop` 了。
           zh-Hans: Omar 看不到 `shop` 了。
       - expr: whoami('new-laptop') == 'mina'
+        met: {en: new-laptop is mina, zh-Hant: new-laptop 是 mina, zh-Hans: new-laptop 是 mina}
         unmet:
           en: There is no context `new-laptop` that logs in as `mina` yet.
           zh-Hant: 還沒有以 `mina` 登入的 context `new-laptop`。
           zh-Hans: 还没有以 `mina` 登录的 context `new-laptop`。
       - expr: can('new-laptop', 'list', 'pods', 'shop') && can('new-laptop', 'list', 'services', 'shop')
+        met: {en: new-laptop can view, zh-Hant: new-laptop 能查看, zh-Hans: new-laptop 能查看}
         unmet:
           en: The context `new-laptop` can't view `shop`.
           zh-Hant: context `new-laptop` 看不到 `shop`。
@@ -453,6 +469,7 @@ spec:
       - expr: >-
           !['new-laptop', 'omar'].exists(who, can(who, 'list', 'pods', 'default') || can(who, 'get', 'secrets', 'shop') ||
           can(who, 'create', 'pods', 'shop'))
+        met: {en: both only view, zh-Hant: 兩人只能查看, zh-Hans: 两人只能查看}
         unmet:
           en: Mina or Omar may do more than view `shop`.
           zh-Hant: Mina 或 Omar 能做的不只是查看 `shop`。
@@ -460,6 +477,7 @@ spec:
       - expr: >-
           !list('RoleBinding', 'shop').exists(b, b.roleRef.name == 'view' && has(b.subjects) &&
           b.subjects.exists(s, s.kind == 'Group' && s.name == 'support' || s.kind == 'User' && s.name == 'mina'))
+        met: {en: the thief is out, zh-Hant: 小偷被擋在外面, zh-Hans: 小偷被挡在外面}
         unmet:
           en: The stolen certificate says `mina` and `support`, and that is still enough to read Pods in `shop`.
           zh-Hant: 被偷的憑證上寫著 `mina` 和 `support`，憑這些還是讀得到 `shop` 的 Pod。

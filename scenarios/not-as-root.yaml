@@ -139,11 +139,13 @@ spec:
         zh-Hans: "根文件系统只读的 Pod 通过策略"
       parts:
       - expr: list('Namespace', 'pod-security.kubernetes.io/enforce=restricted').exists(n, n.name == 'default')
+        met: {en: the policy stands, zh-Hant: 政策仍有效, zh-Hans: 策略仍有效}
         unmet:
           en: The namespace no longer enforces `restricted`.
           zh-Hant: 這個 namespace 不再強制執行 `restricted` 了。
           zh-Hans: 这个命名空间不再强制执行 `restricted` 了。
       - expr: get('Deployment', 'default', 'web').spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem
+        met: {en: root is read-only, zh-Hant: 根檔案系統唯讀, zh-Hans: 根文件系统只读}
         unmet:
           en: The Pod template of `web` has a writable root file system.
           zh-Hant: "`web` 的 Pod template 仍使用可寫入的根檔案系統。"
@@ -203,11 +205,13 @@ spec:
         zh-Hans: "容器以非 root 用户启动"
       parts:
       - expr: list('Namespace', 'pod-security.kubernetes.io/enforce=restricted').exists(n, n.name == 'default')
+        met: {en: the policy stands, zh-Hant: 政策仍有效, zh-Hans: 策略仍有效}
         unmet:
           en: The namespace no longer enforces `restricted`.
           zh-Hant: 這個 namespace 不再強制執行 `restricted` 了。
           zh-Hans: 这个命名空间不再强制执行 `restricted` 了。
       - expr: get('Deployment', 'default', 'web').spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem
+        met: {en: root is read-only, zh-Hant: 根檔案系統唯讀, zh-Hans: 根文件系统只读}
         unmet:
           en: The Pod template of `web` has a writable root file system.
           zh-Hant: "`web` 的 Pod template 仍使用可寫入的根檔案系統。"
@@ -265,16 +269,19 @@ spec:
         zh-Hans: "三个受限的 Pod 都就绪"
       parts:
       - expr: list('Namespace', 'pod-security.kubernetes.io/enforce=restricted').exists(n, n.name == 'default')
+        met: {en: the policy stands, zh-Hant: 政策仍有效, zh-Hans: 策略仍有效}
         unmet:
           en: The namespace no longer enforces `restricted`.
           zh-Hant: 這個 namespace 不再強制執行 `restricted` 了。
           zh-Hans: 这个命名空间不再强制执行 `restricted` 了。
       - expr: get('Deployment', 'default', 'web').spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem
+        met: {en: root is read-only, zh-Hant: 根檔案系統唯讀, zh-Hans: 根文件系统只读}
         unmet:
           en: The Pod template of `web` has a writable root file system.
           zh-Hant: "`web` 的 Pod template 仍使用可寫入的根檔案系統。"
           zh-Hans: "`web` 的 Pod template 仍使用可写入的根文件系统。"
       - expr: has(get('Deployment', 'default', 'web').spec.template.spec.containers[0].readinessProbe.httpGet)
+        met: {en: the probe is kept, zh-Hant: 探針還在, zh-Hans: 探针还在}
         unmet:
           en: The HTTP readiness probe is gone, so nothing shows that nginx answers.
           zh-Hant: HTTP 的 readiness probe 不見了，無從得知 nginx 是否有回應。
@@ -282,6 +289,7 @@ spec:
       - expr: >-
           pods('default', 'app=web').exists(p, p.ready && p.spec.containers[0].securityContext.readOnlyRootFilesystem &&
           (has(p.spec.containers[0].securityContext.runAsNonRoot) ? p.spec.containers[0].securityContext.runAsNonRoot : p.spec.securityContext.runAsNonRoot))
+        met: {en: a restricted Pod works, zh-Hant: 有受限的 Pod 就緒, zh-Hans: 有受限的 Pod 就绪}
         unmet:
           en: No restricted Pod is ready. The log of the newest one names the path that nginx cannot write.
           zh-Hant: 還沒有受限的 Pod 就緒。最新那個 Pod 的日誌會指出 nginx 無法寫入哪個路徑。

@@ -42,15 +42,15 @@ spec:
   steps:
   - say:
       en: |
-        A colleague's maintenance script has just run on all three workers. Give it a minute, and watch what becomes of them (`+` speeds time up):
+        A colleague's maintenance script has just run on all three workers. Give it a minute, and watch what becomes of them (`esc +` speeds time up):
 
             kubectl get nodes
       zh-Hant: |
-        同事的維護指令稿剛在三個工作節點上跑完。等一分鐘，看看它們會怎樣（`+` 可以加快時間）：
+        同事的維護指令稿剛在三個工作節點上跑完。等一分鐘，看看它們會怎樣（`esc +` 可以加快時間）：
 
             kubectl get nodes
       zh-Hans: |
-        同事的维护脚本刚在三个工作节点上跑完。等一分钟，看看它们会怎样（`+` 可以加快时间）：
+        同事的维护脚本刚在三个工作节点上跑完。等一分钟，看看它们会怎样（`esc +` 可以加快时间）：
 
             kubectl get nodes
     predict:
@@ -224,6 +224,7 @@ spec:
         zh-Hans: node-2 是 Ready，重启机器后也是
       parts:
       - expr: get('Node', 'node-2').ready
+        met: {en: node-2 is Ready, zh-Hant: node-2 是 Ready, zh-Hans: node-2 是 Ready}
         unmet:
           en: "`node-2` is not Ready."
           zh-Hant: "`node-2` 不是 Ready。"
@@ -263,11 +264,13 @@ spec:
         zh-Hans: node-3 是 Ready
       parts:
       - expr: get('Node', 'node-3').ready
+        met: {en: node-3 is Ready, zh-Hant: node-3 是 Ready, zh-Hans: node-3 是 Ready}
         unmet:
           en: "`node-3` is not Ready. What are the last lines of its journal now?"
           zh-Hant: "`node-3` 不是 Ready。它的 journal 現在最後幾行是什麼？"
           zh-Hans: "`node-3` 不是 Ready。它的 journal 现在最后几行是什么？"
       - script: "ssh node-3 cat /var/lib/kubelet/config.yaml | yq -e '.authentication.x509.clientCAFile | length > 0'"
+        met: {en: clientCAFile is set, zh-Hant: 已設定 clientCAFile, zh-Hans: 已设置 clientCAFile}
         unmet:
           en: "`config.yaml` has no `clientCAFile`. Without it the kubelet refuses the API server, and `kubectl logs` fails."
           zh-Hant: "`config.yaml` 沒有 `clientCAFile`。少了它，kubelet 會拒絕 API server，`kubectl logs` 就會失敗。"

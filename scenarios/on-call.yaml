@@ -132,6 +132,7 @@ spec:
               ports: [{containerPort: 9113}]
   load:
   - {name: customers, target: "http://shop", rate: 60, oneByOne: 3, dnsCache: 30s, timeout: 2s}
+  picture: {subject: [deployment/prometheus -n monitoring]}
   steps:
   - say:
       en: |
@@ -139,7 +140,7 @@ spec:
 
             kubectl logs -n monitoring deploy/prometheus
 
-        (`:alerts` lists every alert.) It's only the monthly invoice run. The shop is fine and customers are happy.
+        (`esc :alerts` lists every alert.) It's only the monthly invoice run. The shop is fine and customers are happy.
 
         **Your task:** stop the false alarm. The rules are in `alerts.yaml`; keep `ShopErrors`. Leave the invoices running: they are due at six.
 
@@ -150,7 +151,7 @@ spec:
 
             kubectl logs -n monitoring deploy/prometheus
 
-        （`:alerts` 會列出每個警報。）原來是在算這個月的帳單，每個月一號都這樣。商店照常賣東西，顧客很滿意。
+        （`esc :alerts` 會列出每個警報。）原來是在算這個月的帳單，每個月一號都這樣。商店照常賣東西，顧客很滿意。
 
         **任務**：從現在起，沒事就別把人叫醒。規則在 `alerts.yaml` 裡，`ShopErrors` 要留著；帳單六點以前要算完。
 
@@ -161,7 +162,7 @@ spec:
 
             kubectl logs -n monitoring deploy/prometheus
 
-        （`:alerts` 会列出每个告警。）原来是在算这个月的账单，每个月一号都这样。商店照常卖东西，顾客很满意。
+        （`esc :alerts` 会列出每个告警。）原来是在算这个月的账单，每个月一号都这样。商店照常卖东西，顾客很满意。
 
         **任务**：从现在起，没事就别把人叫醒。规则在 `alerts.yaml` 里，`ShopErrors` 要留着；账单六点以前要算完。
 
@@ -187,21 +188,25 @@ spec:
       title: {en: "the false alarm has stopped", zh-Hant: "沒事不再叫醒人", zh-Hans: "没事不再叫醒人"}
       parts:
       - expr: pods('monitoring', 'app=prometheus').exists(p, p.ready)
+        met: {en: Prometheus is ready, zh-Hant: Prometheus 已就緒, zh-Hans: Prometheus 已就绪}
         unmet:
           en: Prometheus is not ready.
           zh-Hant: Prometheus 沒有就緒。
           zh-Hans: Prometheus 没有就绪。
       - expr: get('Deployment', 'default', 'invoices').readyReplicas >= 1
+        met: {en: invoices run, zh-Hant: invoices 在執行, zh-Hans: invoices 在运行}
         unmet:
           en: The invoices are not running.
           zh-Hant: 帳單的計算停了。
           zh-Hans: 账单的计算停了。
       - expr: get('ConfigMap', 'monitoring', 'alerts').data.rules.contains('ShopErrors')
+        met: {en: ShopErrors is kept, zh-Hant: ShopErrors 還在, zh-Hans: ShopErrors 还在}
         unmet:
           en: The rule `ShopErrors` is gone. You still need it.
           zh-Hant: 規則 `ShopErrors` 不見了，你還需要它。
           zh-Hans: 规则 `ShopErrors` 不见了，你还需要它。
       - expr: alerts('PodUsesCpu').exists(a, a.ended >= 0) && !alerts().exists(a, a.firing)
+        met: {en: no alert fires, zh-Hant: 沒有警報, zh-Hans: 没有告警}
         unmet:
           en: An alert is still firing. New rules can take a minute to reach Prometheus.
           zh-Hant: 仍有警報在觸發。新規則可能要一分鐘才會傳到 Prometheus。
@@ -212,10 +217,10 @@ spec:
       zh-Hant: 是哪條規則在響？響了你會做什麼？如果答案是「什麼都不做」，那它就不該是警報。
       zh-Hans: 是哪条规则在响？响了你会做什么？如果答案是“什么都不做”，那它就不该是告警。
     - en: >-
-        Remove the rule `PodUsesCpu` from `alerts.yaml` and apply it. The change can take a minute to reach Prometheus (`+` speeds
+        Remove the rule `PodUsesCpu` from `alerts.yaml` and apply it. The change can take a minute to reach Prometheus (`esc +` speeds
         up time).
-      zh-Hant: 把 `alerts.yaml` 裡的 `PodUsesCpu` 規則拿掉再套用。ConfigMap 改了之後，最多要一分鐘 Prometheus 才看得到（`+` 可以加速）。
-      zh-Hans: 把 `alerts.yaml` 里的 `PodUsesCpu` 规则拿掉再应用。ConfigMap 改了之后，最多要一分钟 Prometheus 才看得到（`+` 可以加速）。
+      zh-Hant: 把 `alerts.yaml` 裡的 `PodUsesCpu` 規則拿掉再套用。ConfigMap 改了之後，最多要一分鐘 Prometheus 才看得到（`esc +` 可以加速）。
+      zh-Hans: 把 `alerts.yaml` 里的 `PodUsesCpu` 规则拿掉再应用。ConfigMap 改了之后，最多要一分钟 Prometheus 才看得到（`esc +` 可以加速）。
     - en: "`nano alerts.yaml`, remove the four lines starting at `- alert: PodUsesCpu`, save, then type: `kubectl apply -f alerts.yaml`"
       zh-Hant: "`nano alerts.yaml`，刪掉從 `- alert: PodUsesCpu` 開始的四行，存檔，再輸入：`kubectl apply -f alerts.yaml`"
       zh-Hans: "`nano alerts.yaml`，删掉从 `- alert: PodUsesCpu` 开始的四行，保存，再输入：`kubectl apply -f alerts.yaml`"
@@ -255,6 +260,7 @@ spec:
       title: {en: "an alert fires while the shop is down", zh-Hant: "商店關了，警報會觸發", zh-Hans: "商店关了，告警会触发"}
       parts:
       - expr: load('customers').lostSince(20) > 100
+        met: {en: the shop is down, zh-Hant: 商店已停擺, zh-Hans: 商店已停摆}
         unmet:
           en: "The shop is not down: customers are still served."
           zh-Hant: 商店沒有停擺：顧客仍得到服務。
@@ -311,6 +317,7 @@ spec:
             kubectl scale deployment front-door -n monitoring --replicas=0
 
         **任务**：什么都量不到的时候，也要有人被叫醒。
+    picture: {subject: [deployment/front-door -n monitoring]}
     goal:
       title:
         en: an alert fires when metrics are missing
@@ -318,16 +325,19 @@ spec:
         zh-Hans: 指标消失时，告警也会触发
       parts:
       - expr: load('customers').lostSince(20) == 0
+        met: {en: customers get no errors, zh-Hant: 顧客沒有收到錯誤, zh-Hans: 顾客没有收到错误}
         unmet:
           en: Customers have had errors in the last 20 seconds.
           zh-Hant: 顧客在最近 20 秒內還遇到錯誤。
           zh-Hans: 顾客在最近 20 秒内还遇到错误。
       - expr: get('Deployment', 'monitoring', 'front-door').spec.replicas == 0
+        met: {en: the exporter is stopped, zh-Hant: exporter 已停止, zh-Hans: exporter 已停止}
         unmet:
           en: The exporter `front-door` is still running.
           zh-Hant: exporter `front-door` 還在執行。
           zh-Hans: exporter `front-door` 还在运行。
       - expr: alerts().exists(a, a.name != 'PodUsesCpu' && a.ended >= 0)
+        met: {en: first alert has resolved, zh-Hant: 第一個警報已解除, zh-Hans: 第一个告警已解除}
         unmet:
           en: The alert of the first drill has not resolved yet.
           zh-Hant: 第一次演練的警報還沒有解除。
@@ -367,7 +377,8 @@ spec:
 
             kubectl apply -f marketing.yaml
 
-        Then watch Prometheus for a minute or two (`i` on its Pod, or `kubectl get pods -n monitoring -w`).
+        Then watch Prometheus in the picture for a minute or two. To look inside its Pod, select it (`esc`, then the arrows) and
+        press `i`.
 
         **Your task:** keep Prometheus monitoring the shop within its 46 MiB. Don't change marketing's exporter.
       zh-Hant: |
@@ -375,7 +386,7 @@ spec:
 
             kubectl apply -f marketing.yaml
 
-        然後盯著 Prometheus 一兩分鐘（在它的 Pod 上按 `i`，或 `kubectl get pods -n monitoring -w`）。
+        然後在圖上盯著 Prometheus 一兩分鐘。想看 Pod 的內部，就選取它（先按 `esc`，再按方向鍵），然後按 `i`。
 
         **任務**：行銷部的 exporter 不動，Prometheus 用現有的 46 MiB 繼續監控商店。
       zh-Hans: |
@@ -383,7 +394,7 @@ spec:
 
             kubectl apply -f marketing.yaml
 
-        然后盯着 Prometheus 一两分钟（在它的 Pod 上按 `i`，或 `kubectl get pods -n monitoring -w`）。
+        然后在图上盯着 Prometheus 一两分钟。想看 Pod 的内部，就选中它（先按 `esc`，再按方向键），然后按 `i`。
 
         **任务**：市场部的 exporter 不动，Prometheus 用现有的 46 MiB 继续监控商店。
     predict:
@@ -413,6 +424,7 @@ spec:
       - expr: >-
           get('Deployment', 'monitoring', 'front-door').spec.template.spec.containers.exists(c, has(c.args) &&
           c.args.exists(word, word == '--by-customer'))
+        met: {en: marketing's change stands, zh-Hant: 行銷部的變更已套用, zh-Hans: 市场部的变更已应用}
         unmet:
           en: The exporter does not run as in `marketing.yaml`.
           zh-Hant: exporter 沒有照 `marketing.yaml` 的設定執行。
@@ -420,32 +432,38 @@ spec:
       - expr: >-
           get('Deployment', 'monitoring', 'prometheus').spec.template.spec.containers.exists(c, c.name == 'prometheus' &&
           amount(c.resources.limits.memory) <= amount('46Mi'))
+        met: {en: within 46 MiB, zh-Hant: 上限不超過 46 MiB, zh-Hans: 上限不超过 46 MiB}
         unmet:
           en: Prometheus is no longer limited to 46 MiB.
           zh-Hant: Prometheus 的上限不再是 46 MiB。
           zh-Hans: Prometheus 的上限不再是 46 MiB。
       - expr: pods('monitoring', 'app=front-door').exists(p, p.ready && now() - p.created > 45)
+        met: {en: the exporter runs, zh-Hant: exporter 在執行, zh-Hans: exporter 在运行}
         unmet:
           en: Marketing's exporter has not been running for long enough to tell.
           zh-Hant: 新的 exporter 執行得還不夠久，看不出結果。
           zh-Hans: 新的 exporter 运行得还不够久，看不出结果。
       - expr: pods('monitoring', 'app=prometheus').exists(p, p.ready)
+        met: {en: Prometheus is ready, zh-Hant: Prometheus 已就緒, zh-Hans: Prometheus 已就绪}
         unmet:
           en: Prometheus is not ready.
           zh-Hant: Prometheus 沒有就緒。
           zh-Hans: Prometheus 没有就绪。
       - expr: >-
           !alerts().exists(a, a.firing)
+        met: {en: no alert fires, zh-Hant: 沒有警報, zh-Hans: 没有告警}
         unmet:
-          en: An alert is firing; `:alerts` says which.
-          zh-Hant: 有警報在觸發，`:alerts` 會顯示是哪一個。
-          zh-Hans: 有告警在触发，`:alerts` 会显示是哪一个。
+          en: An alert is firing; `esc :alerts` says which.
+          zh-Hant: 有警報在觸發，`esc :alerts` 會顯示是哪一個。
+          zh-Hans: 有告警在触发，`esc :alerts` 会显示是哪一个。
       - expr: get('ConfigMap', 'monitoring', 'prometheus').data['prometheus.yml'].contains('front-door')
+        met: {en: front-door is scraped, zh-Hant: 仍抓取 front-door, zh-Hans: 仍抓取 front-door}
         unmet:
           en: Prometheus no longer scrapes `front-door`, so it cannot see the shop.
           zh-Hant: Prometheus 不再抓取 `front-door`，所以看不到商店。
           zh-Hans: Prometheus 不再抓取 `front-door`，所以看不到商店。
       - expr: get('ConfigMap', 'monitoring', 'alerts').data.rules.contains('http_requests_total')
+        met: {en: requests are watched, zh-Hant: 有規則監看請求, zh-Hans: 有规则监控请求}
         unmet:
           en: No rule watches the shop's requests any more.
           zh-Hant: 已經沒有規則在監控商店的請求了。
@@ -571,10 +589,10 @@ spec:
       alerts('PodUsesCpu').exists(a, a.firing)
     because:
       en: >-
-        Prometheus can't parse the new rules, so it keeps the old ones. Its log and `:alerts` name the line. Look for a leftover
+        Prometheus can't parse the new rules, so it keeps the old ones. Its log and `esc :alerts` name the line. Look for a leftover
         line or wrong indentation.
-      zh-Hant: Prometheus 讀不懂新的規則，就繼續用舊的。它的日誌寫著是哪一行，`:alerts` 也看得到。可能有東西沒刪乾淨，或是沒對齊。
-      zh-Hans: Prometheus 读不懂新的规则，就继续用旧的。它的日志写着是哪一行，`:alerts` 也看得到。可能有东西没删干净，或是没对齐。
+      zh-Hant: Prometheus 讀不懂新的規則，就繼續用舊的。它的日誌寫著是哪一行，`esc :alerts` 也看得到。可能有東西沒刪乾淨，或是沒對齊。
+      zh-Hans: Prometheus 读不懂新的规则，就继续用旧的。它的日志写着是哪一行，`esc :alerts` 也看得到。可能有东西没删干净，或是没对齐。
   - name: always-ring
     run:
     - |
@@ -609,7 +627,7 @@ spec:
       **Labels multiply.** 3 codes × 10 services make 30 series. Add 100,000 customers and you run out of memory. This is the
       classic way to crash Prometheus, and after a restart it loads them all again.
 
-      Look again: `:usage` shows Prometheus's recent memory use. Rewind to before marketing's change and give it 100 MiB. How much
+      Look again: `esc :usage` shows Prometheus's recent memory use. Rewind to before marketing's change and give it 100 MiB. How much
       longer does it last?
     zh-Hant: |
       **每個警報都要問四件事**。顧客感覺得到嗎？需要人*現在*處理嗎？演習過、真的會響嗎？它的數字停了，誰會發現？
@@ -626,7 +644,7 @@ spec:
       **label 會相乘**。3 種狀態碼 × 10 個服務是 30 條序列；再 × 10 萬個顧客，記憶體就用完了。多數 Prometheus 都是這樣死的，
       重啟之後還會把一切重讀一遍。
 
-      再看一次：`:usage` 看得到 Prometheus 最近幾分鐘的記憶體。倒轉到行銷部的檔案之前，改給它 100 MiB，看看它晚多久才死。
+      再看一次：`esc :usage` 看得到 Prometheus 最近幾分鐘的記憶體。倒轉到行銷部的檔案之前，改給它 100 MiB，看看它晚多久才死。
     zh-Hans: |
       **每个告警都要问四件事**。顾客感觉得到吗？需要人*现在*处理吗？演练过、真的会响吗？它的数字停了，谁会发现？
 
@@ -642,4 +660,4 @@ spec:
       **标签会相乘**。3 种状态码 × 10 个服务是 30 条序列；再 × 10 万个顾客，内存就用完了。多数 Prometheus 都是这样死的，
       重启之后还会把一切重读一遍。
 
-      再看一次：`:usage` 看得到 Prometheus 最近几分钟的内存。倒回到市场部的文件之前，改给它 100 MiB，看看它晚多久才死。
+      再看一次：`esc :usage` 看得到 Prometheus 最近几分钟的内存。倒回到市场部的文件之前，改给它 100 MiB，看看它晚多久才死。

@@ -170,6 +170,7 @@ spec:
       title: {en: "the Website blog exists", zh-Hant: "有了 Website blog", zh-Hans: "有了 Website blog"}
       parts:
       - expr: exists('CustomResourceDefinition', '', 'websites.example.com')
+        met: {en: the CRD exists, zh-Hant: CRD 已存在, zh-Hans: CRD 已存在}
         unmet:
           en: The cluster doesn't know the kind Website yet.
           zh-Hant: 叢集還不認得 Website 這種物件。
@@ -220,6 +221,7 @@ spec:
       - expr: >-
           get('CustomResourceDefinition', '', 'websites.example.com').spec.versions.all(v,
           v.schema.openAPIV3Schema.properties.spec.properties.replicas.maximum == 3)
+        met: {en: the schema stands, zh-Hant: schema 的限制還在, zh-Hans: schema 的限制还在}
         unmet:
           en: The CRD no longer limits `replicas` to 3.
           zh-Hant: CRD 不再把 `replicas` 限制在 3 以內。
@@ -274,17 +276,20 @@ spec:
         它的 kubectl 用的是 Pod 的 ServiceAccount，而这个身份少了一项权限。
 
         **任务**：只补上这项权限，让两个网站都跑起来。
+    picture: {show: [access], puzzle: true}
     goal:
       title: {en: "the operator runs blog and shop", zh-Hant: "operator 讓 blog 和 shop 跑起來了", zh-Hans: "operator 让 blog 和 shop 跑起来了"}
       parts:
       - &running
         expr: pods('default', 'app=operator').exists(p, p.ready && !p.deleting)
+        met: {en: the operator runs, zh-Hant: operator 在執行, zh-Hans: operator 在运行}
         unmet:
           en: The operator isn't running.
           zh-Hant: operator 沒有在執行。
           zh-Hans: operator 没有在运行。
       - expr: >-
           !['pods', 'secrets', 'configmaps'].exists(kind, can('system:serviceaccount:default:operator', 'list', kind, 'default'))
+        met: {en: it reads nothing extra, zh-Hant: 沒有多餘的讀取權限, zh-Hans: 没有多余的读取权限}
         unmet:
           en: The operator may do more than it needs.
           zh-Hant: operator 的權限超過它需要的。
@@ -293,6 +298,7 @@ spec:
           ['blog', 'shop'].all(site, exists('Service', 'default', site) &&
           get('Deployment', 'default', site).availableReplicas >= 1 &&
           get('Deployment', 'default', site).metadata.ownerReferences.exists(o, o.kind == 'Website'))
+        met: {en: both sites are up, zh-Hant: 兩個網站都在執行, zh-Hans: 两个网站都在运行}
         unmet:
           en: The operator hasn't brought up both sites yet. Its log shows how it is doing.
           zh-Hant: operator 還沒有讓兩個網站都跑起來。看它的日誌就知道進展。
@@ -362,6 +368,7 @@ spec:
       parts:
       - *running
       - expr: get('Deployment', 'default', 'blog').availableReplicas == 3 && exists('Service', 'default', 'blog')
+        met: {en: blog has three Pods, zh-Hant: blog 有三個 Pod, zh-Hans: blog 有三个 Pod}
         unmet:
           en: "`blog` doesn't have three ready Pods and its Service yet."
           zh-Hant: "`blog` 的三個就緒的 Pod 和 Service 還沒有到齊。"
@@ -422,22 +429,26 @@ spec:
       title: {en: "a deleted Website leaves nothing behind", zh-Hant: "刪掉的 Website 不留下任何東西", zh-Hans: "删掉的 Website 不留下任何东西"}
       parts:
       - expr: exists('Deployment', 'default', 'blog')
+        met: {en: blog is kept, zh-Hant: blog 還在, zh-Hans: blog 还在}
         unmet:
           en: The Deployment `blog` is gone. That site has to stay.
           zh-Hant: Deployment `blog` 不見了。這個網站必須留著。
           zh-Hans: Deployment `blog` 不见了。这个网站必须留着。
       - expr: "!exists('Deployment', 'default', 'shop') && !exists('Service', 'default', 'shop')"
+        met: {en: shop left nothing, zh-Hant: shop 沒有殘留, zh-Hans: shop 没有残留}
         unmet:
           en: The shop still has a Deployment or a Service.
           zh-Hant: 商店還有 Deployment 或 Service。
           zh-Hans: 商店还有 Deployment 或 Service。
       - *running
       - expr: get('Service', 'default', 'blog').metadata.ownerReferences.size() > 0
+        met: {en: blog's Service is owned, zh-Hant: blog 的 Service 有擁有者, zh-Hans: blog 的 Service 有所有者}
         unmet:
           en: The Service `blog` is missing, or would be left behind in the same way.
           zh-Hant: Service `blog` 不存在，或是以後也會這樣被留下來。
           zh-Hans: Service `blog` 不存在，或者以后也会这样被留下来。
       - script: kubectl get website blog -n default && ! kubectl get website shop -n default
+        met: {en: Website shop is gone, zh-Hant: Website shop 已刪除, zh-Hans: Website shop 已删除}
         unmet:
           en: The Website `blog` has to exist, and `shop` has to be gone.
           zh-Hant: Website `blog` 必須存在，`shop` 必須刪掉。

@@ -90,23 +90,24 @@ spec:
   steps:
   - say:
       en: |
-        Teams **shop** and **data** share a node. Data's `batch` Pods have no requests or limits: the scheduler counts them as zero, yet they use all the CPU. Open `:usage` (`esc` leaves the prompt) to see it.
+        Teams **shop** and **data** share a node. Data's `batch` Pods have no requests or limits: the scheduler counts them as zero, yet they use all the CPU. The bar *cpu requested* in the picture shows what the scheduler counts. Open `esc :usage` to see what they really use.
 
             cat defaults.yaml
 
         **Your task:** give namespace `data` these defaults, and make sure that the running `batch` Pods get them.
       zh-Hant: |
-        **shop** 和 **data** 兩個團隊共用一個節點。data 的 `batch` Pod 沒有 request 和 limit：排程器把它們算成零，實際上卻用光了 CPU。開啟 `:usage`（先按 `esc` 離開命令列）看看。
+        **shop** 和 **data** 兩個團隊共用一個節點。data 的 `batch` Pod 沒有 request 和 limit：排程器把它們算成零，實際上卻用光了 CPU。圖上的「已請求 CPU」是排程器算的量。開啟 `esc :usage` 看看它們實際用了多少。
 
             cat defaults.yaml
 
         **任務：**替 namespace `data` 加上這些預設值，並讓正在執行的 `batch` Pod 也用上。
       zh-Hans: |
-        **shop** 和 **data** 两个团队共用一个节点。data 的 `batch` Pod 没有 request 和 limit：调度器把它们算成零，实际上却用光了 CPU。打开 `:usage`（先按 `esc` 离开命令行）看看。
+        **shop** 和 **data** 两个团队共用一个节点。data 的 `batch` Pod 没有 request 和 limit：调度器把它们算成零，实际上却用光了 CPU。图上的“已请求 CPU”是调度器算的量。打开 `esc :usage` 看看它们实际用了多少。
 
             cat defaults.yaml
 
         **任务：**替 namespace `data` 加上这些默认值，并让正在运行的 `batch` Pod 也用上。
+    picture: {subject: [deployment/batch -n data], show: [meters]}
     predict:
       ask:
         en: "What does a new LimitRange do to running Pods?"
@@ -131,11 +132,13 @@ spec:
         zh-Hans: "batch 带着默认的 CPU limit 运行"
       parts:
       - expr: limitranges('data').size() > 0
+        met: {en: data has a LimitRange, zh-Hant: data 有 LimitRange, zh-Hans: data 有 LimitRange}
         unmet:
           en: The namespace `data` has no LimitRange.
           zh-Hant: namespace `data` 沒有 LimitRange。
           zh-Hans: 命名空间 `data` 没有 LimitRange。
       - expr: pods('data', 'app=batch').exists(p, p.ready)
+        met: {en: batch runs, zh-Hant: batch 在執行, zh-Hans: batch 在运行}
         unmet:
           en: No `batch` Pod is ready.
           zh-Hant: 沒有就緒的 `batch` Pod。
@@ -186,6 +189,7 @@ spec:
             kubectl scale deployment web -n shop --replicas=3
 
         **任务：**用 ResourceQuota 把 `data` 的 CPU request 限制在 **1**，并让三个 `web` Pod 运行。`batch` 不能停。
+    picture: {subject: [deployment/batch -n data, deployment/web -n shop], show: [meters]}
     goal:
       title:
         en: "data is within its quota, and web has three Pods"
@@ -193,11 +197,13 @@ spec:
         zh-Hans: "data 不超过配额，web 有三个 Pod"
       parts:
       - expr: resourcequotas('data').exists(q, ['requests.cpu', 'cpu'].exists(r, r in q.hard && q.hard[r] <= 1000))
+        met: {en: the quota stands, zh-Hant: 配額已設定, zh-Hans: 配额已设置}
         unmet:
           en: No ResourceQuota caps the CPU requests of `data` at 1.
           zh-Hant: 沒有 ResourceQuota 把 `data` 的 CPU request 限制在 1。
           zh-Hans: 没有 ResourceQuota 把 `data` 的 CPU request 限制在 1。
       - expr: pods('data', 'app=batch').exists(p, p.ready)
+        met: {en: batch runs, zh-Hant: batch 在執行, zh-Hans: batch 在运行}
         unmet:
           en: No `batch` Pod is ready.
           zh-Hant: 沒有就緒的 `batch` Pod。
@@ -205,6 +211,7 @@ spec:
       - expr: >-
           resourcequotas('data').exists(q, ['requests.cpu', 'cpu'].exists(r, r in q.hard && q.hard[r] <= 1000 &&
           q.used[r] > 0))
+        met: {en: the quota counts batch, zh-Hant: 配額計入 batch, zh-Hans: 配额计入 batch}
         unmet:
           en: The quota does not count the `batch` Pods.
           zh-Hant: 這個配額沒有把 `batch` 的 Pod 算進去。
@@ -212,6 +219,7 @@ spec:
       - expr: >-
           resourcequotas('data').exists(q, ['requests.cpu', 'cpu'].exists(r, r in q.hard && q.used[r] > 0 &&
           q.used[r] <= 1000))
+        met: {en: data is within it, zh-Hant: data 未超出配額, zh-Hans: data 未超出配额}
         unmet:
           en: The Pods of `data` still request more than its quota allows.
           zh-Hant: "`data` 的 Pod 要求的 CPU 仍超過配額。"
@@ -222,9 +230,9 @@ spec:
           zh-Hant: 就緒的 `web` Pod 不到三個。
           zh-Hans: 就绪的 `web` Pod 不到三个。
     hints:
-    - en: "`kubectl create quota` takes `--hard=requests.cpu=…`. Press `8` to see its usage."
-      zh-Hant: "`kubectl create quota` 可以加 `--hard=requests.cpu=…`。按 `8` 看用量。"
-      zh-Hans: "`kubectl create quota` 可以加 `--hard=requests.cpu=…`。按 `8` 看用量。"
+    - en: "`kubectl create quota` takes `--hard=requests.cpu=…`. The picture then shows its usage."
+      zh-Hant: "`kubectl create quota` 可以加 `--hard=requests.cpu=…`。之後圖上會顯示用量。"
+      zh-Hans: "`kubectl create quota` 可以加 `--hard=requests.cpu=…`。之后图上会显示用量。"
     - en: "A quota evicts nothing. Scale batch down, or replace its Pods."
       zh-Hant: "配額不會驅逐 Pod。請縮減 batch，或換掉它的 Pod。"
       zh-Hans: "配额不会驱逐 Pod。请缩减 batch，或换掉它的 Pod。"
@@ -268,6 +276,7 @@ spec:
             kubectl --context=data-lead exec notebook -- wget -qO- -T1 db.shop
 
         **任务：**只有 `shop` 里的 Pod 可以连到 `db`。草稿有一个错误：用 `nano policy.yaml` 修正后再应用。
+    picture: {subject: [pod/db -n shop], puzzle: true}
     goal:
       title:
         en: "orders reaches db, and notebook does not"
@@ -275,16 +284,19 @@ spec:
         zh-Hans: "orders 连得到 db，notebook 连不到"
       parts:
       - expr: networkpolicies('shop').size() > 0
+        met: {en: a policy exists, zh-Hant: 已有 NetworkPolicy, zh-Hans: 已有 NetworkPolicy}
         unmet:
           en: The namespace `shop` has no NetworkPolicy.
           zh-Hant: namespace `shop` 沒有 NetworkPolicy。
           zh-Hans: 命名空间 `shop` 没有 NetworkPolicy。
       - expr: get('Pod', 'data', 'notebook').ready
+        met: {en: notebook runs, zh-Hant: notebook 在執行, zh-Hans: notebook 在运行}
         unmet:
           en: The Pod `notebook` must keep running, to show that it is shut out.
           zh-Hant: Pod `notebook` 必須繼續執行，才看得出它被擋住。
           zh-Hans: Pod `notebook` 必须继续运行，才看得出它被挡住。
       - expr: load('notebook').lostSince(5) > 0 && load('notebook').lostSince(5) == load('notebook').totalSince(5)
+        met: {en: notebook is shut out, zh-Hant: notebook 被擋下, zh-Hans: notebook 被挡下}
         unmet:
           en: "`notebook` has reached `db` in the last 5 seconds."
           zh-Hant: "`notebook` 在最近 5 秒內連到了 `db`。"
@@ -292,11 +304,13 @@ spec:
       - expr: >-
           !networkpolicies('shop').exists(n, has(n.spec.ingress) && n.spec.ingress.exists(r, has(r.from) && r.from.exists(f,
           has(f.namespaceSelector) && !has(f.namespaceSelector.matchLabels) && !has(f.namespaceSelector.matchExpressions))))
+        met: {en: not open to all, zh-Hant: 沒有全面開放, zh-Hans: 没有全面开放}
         unmet:
           en: A policy in `shop` still admits Pods from every namespace.
           zh-Hant: "`shop` 裡仍有政策允許所有 namespace 的 Pod 連入。"
           zh-Hans: "`shop` 里仍有策略允许所有命名空间的 Pod 连入。"
       - expr: load('orders').totalSince(5) > 0 && load('orders').lostSince(5) == 0
+        met: {en: orders reaches db, zh-Hant: orders 連得到 db, zh-Hans: orders 连得上 db}
         unmet:
           en: The shop's own Pod `orders` does not reach `db`.
           zh-Hant: shop 自己的 Pod `orders` 連不到 `db`。
@@ -383,7 +397,7 @@ spec:
 
       Create all four together with the namespace, because the first two do not affect existing Pods. The teams still share a kernel; if they do not trust each other, give them separate nodes.
 
-      Press `U` and select `data-lead`: a project admin manages the namespace, but cannot raise its quota.
+      Open `esc :users` and select `data-lead`: a project admin manages the namespace, but cannot raise its quota.
     zh-Hant: |
       namespace 只隔開名稱，其他都要另外加上：
 
@@ -396,7 +410,7 @@ spec:
 
       建立 namespace 時就把四樣一起建好，因為前兩樣不影響現有的 Pod。各團隊仍共用同一個核心；彼此不信任的話，請分開節點。
 
-      按 `U` 選 `data-lead`：專案管理員能管理 namespace，卻不能調高配額。
+      開啟 `esc :users`，選 `data-lead`：專案管理員能管理 namespace，卻不能調高配額。
     zh-Hans: |
       namespace 只隔开名称，其他都要另外加上：
 
@@ -409,4 +423,4 @@ spec:
 
       创建 namespace 时就把四样一起建好，因为前两样不影响现有的 Pod。各团队仍共用同一个内核；彼此不信任的话，请分开节点。
 
-      按 `U` 选 `data-lead`：项目管理员能管理 namespace，却不能调高配额。
+      打开 `esc :users`，选 `data-lead`：项目管理员能管理 namespace，却不能调高配额。

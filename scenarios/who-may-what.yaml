@@ -150,23 +150,24 @@ spec:
             kubectl config set-credentials backup --token=b4ck-7f3a
   - say:
       en: |
-        Next it asks **what you may do**. Press `U` to compare the users; Enter makes you one of them.
+        Next it asks **what you may do**. Open `esc :users` to compare the users; Enter makes you one of them.
 
         Ada is an **Administrator** (`cluster-admin`). Pat is the **Project Admin** of `shop` (`admin`). Dana is new and has no role.
 
         **Your task:** become Pat and make Dana a **Developer**: bind the ClusterRole `edit` to the user `dana` in `shop`. Then become Dana.
       zh-Hant: |
-        接著它問**你可以做什麼**。按 `U` 比較各個使用者，按 Enter 切換身分。
+        接著它問**你可以做什麼**。開啟 `esc :users` 比較各個使用者，按 Enter 切換身分。
 
         Ada 是**管理員**（`cluster-admin`），Pat 是 `shop` 的**專案管理員**（`admin`）。Dana 剛來，還沒有角色。
 
         **任務：**切換成 Pat，讓 Dana 成為**開發者**：在 `shop` 把 ClusterRole `edit` 綁定給使用者 `dana`。然後切換成 Dana。
       zh-Hans: |
-        接着它问**你可以做什么**。按 `U` 比较各个用户，按 Enter 切换身份。
+        接着它问**你可以做什么**。打开 `esc :users` 比较各个用户，按 Enter 切换身份。
 
         Ada 是**管理员**（`cluster-admin`），Pat 是 `shop` 的**项目管理员**（`admin`）。Dana 刚来，还没有角色。
 
         **任务：**切换成 Pat，让 Dana 成为**开发者**：在 `shop` 把 ClusterRole `edit` 绑定给用户 `dana`。然后切换成 Dana。
+    picture: {show: [access]}
     goal:
       title:
         en: "You are Dana, a developer in shop only"
@@ -174,18 +175,21 @@ spec:
         zh-Hans: "你是 Dana，只是 shop 的开发者"
       parts:
       - expr: can('dana', 'create', 'deployments', 'shop')
+        met: {en: Dana may deploy, zh-Hant: Dana 能部署, zh-Hans: Dana 能部署}
         unmet:
           en: Dana may not create Deployments in `shop`.
           zh-Hant: Dana 不能在 `shop` 建立 Deployment。
           zh-Hans: Dana 不能在 `shop` 创建 Deployment。
       - expr: >-
           !can('dana', 'create', 'rolebindings', 'shop')
+        met: {en: she grants no roles, zh-Hant: 不能授予角色, zh-Hans: 不能授予角色}
         unmet:
           en: Dana may hand out roles in `shop`, which a Developer may not.
           zh-Hant: Dana 能在 `shop` 指派角色，這不是開發者該有的權限。
           zh-Hans: Dana 能在 `shop` 指派角色，这不是开发者该有的权限。
       - expr: >-
           !can('dana', 'list', 'pods', 'default')
+        met: {en: only in shop, zh-Hant: 僅限 shop, zh-Hans: 仅限 shop}
         unmet:
           en: Dana has access outside `shop`.
           zh-Hant: Dana 在 `shop` 之外也有權限。
@@ -219,9 +223,9 @@ spec:
             kubectl config use-context dana
   - say:
       en: |
-        The views now show only what Dana may list; try `3`. Use `U` to become **Ada**.
+        The picture now shows only what Dana may list. Use `esc :users` to become **Ada**.
 
-        An intern left years ago and has no binding, yet `U` shows full access. It comes from **ABAC**, a policy file that the server reads only when it starts:
+        An intern left years ago and has no binding, yet `esc :users` shows full access. It comes from **ABAC**, a policy file that the server reads only when it starts:
 
             ssh master-1 cat /etc/kubernetes/abac.jsonl
 
@@ -232,9 +236,9 @@ spec:
             crictl stop $(crictl ps -q --name kube-apiserver)
             exit
       zh-Hant: |
-        現在畫面只顯示 Dana 能列出的東西，按 `3` 看看。再用 `U` 切換成 **Ada**。
+        現在圖上只顯示 Dana 能列出的東西。請用 `esc :users` 切換成 **Ada**。
 
-        有位實習生（intern）幾年前就離職了，也沒有任何 binding，`U` 卻顯示他什麼都能做。權限來自 **ABAC** 政策檔，伺服器只在啟動時讀取：
+        有位實習生（intern）幾年前就離職了，也沒有任何 binding，`esc :users` 卻顯示他什麼都能做。權限來自 **ABAC** 政策檔，伺服器只在啟動時讀取：
 
             ssh master-1 cat /etc/kubernetes/abac.jsonl
 
@@ -245,9 +249,9 @@ spec:
             crictl stop $(crictl ps -q --name kube-apiserver)
             exit
       zh-Hans: |
-        现在界面只显示 Dana 能列出的东西，按 `3` 看看。再用 `U` 切换成 **Ada**。
+        现在图上只显示 Dana 能列出的东西。请用 `esc :users` 切换成 **Ada**。
 
-        有位实习生（intern）几年前就离职了，也没有任何 binding，`U` 却显示他什么都能做。权限来自 **ABAC** 策略文件，服务器只在启动时读取：
+        有位实习生（intern）几年前就离职了，也没有任何 binding，`esc :users` 却显示他什么都能做。权限来自 **ABAC** 策略文件，服务器只在启动时读取：
 
             ssh master-1 cat /etc/kubernetes/abac.jsonl
 
@@ -257,6 +261,7 @@ spec:
             nano /etc/kubernetes/abac.jsonl
             crictl stop $(crictl ps -q --name kube-apiserver)
             exit
+    picture: {show: [access]}
     predict:
       ask:
         en: "Would AlwaysDeny at the front of the chain stop the intern?"
@@ -282,6 +287,7 @@ spec:
       parts:
       - expr: >-
           !can('intern', 'list', 'secrets', 'shop') && !can('intern', 'list', 'pods', 'shop')
+        met: {en: the intern is out, zh-Hant: 實習生被拒絕, zh-Hans: 实习生被拒绝}
         unmet:
           en: No running API server refuses the intern yet. It reads the policy file only when it starts.
           zh-Hant: 還沒有執行中的 API server 拒絕實習生。它只在啟動時讀取政策檔案。
@@ -357,17 +363,20 @@ spec:
           get('Pod', 'kube-system', 'kube-apiserver-master-1').spec.containers[0].command.exists(flag,
           flag.startsWith('--authorization-mode=') && ['Webhook,RBAC', 'Webhook,ABAC', 'Webhook,Node'].exists(order,
           flag.contains(order)) && !flag.contains('RBAC,Webhook'))
+        met: {en: the order is changed, zh-Hant: 順序已更改, zh-Hans: 顺序已更改}
         unmet:
           en: The API server does not run with an order in which the webhook gets its say.
           zh-Hant: API server 目前的授權順序還輪不到 webhook。
           zh-Hans: API server 目前的授权顺序还轮不到 webhook。
       - expr: >-
           !can('dana', 'list', 'secrets', 'shop')
+        met: {en: Dana is refused Secrets, zh-Hant: Dana 不能讀 Secret, zh-Hans: Dana 不能读 Secret}
         unmet:
           en: Dana has not been refused yet. Ask for the Secrets as Dana.
           zh-Hant: Dana 還沒有被拒絕過。請以 Dana 的身分查詢 Secret。
           zh-Hans: Dana 还没有被拒绝过。请以 Dana 的身份查询 Secret。
       - expr: can('dana', 'create', 'deployments', 'shop')
+        met: {en: Dana may deploy, zh-Hant: Dana 能部署, zh-Hans: Dana 能部署}
         unmet:
           en: Dana can no longer create Deployments in `shop`.
           zh-Hant: Dana 不能再於 `shop` 建立 Deployment 了。

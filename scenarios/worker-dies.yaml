@@ -66,6 +66,7 @@ spec:
   timeline:
   - at: 10s
     fault: {kind: NodeDown, node: node-1}
+  picture: {show: [taints]}
   steps:
   - say:
       en: |
@@ -75,7 +76,8 @@ spec:
             kubectl get nodes -w
             kubectl get pods -o wide -w
 
-        Speed up time (`+`) until `shop` has three ready Pods again. Watch the clock.
+        Speed up time (`esc +`) until `shop` has three ready Pods again. Watch the clock. The picture shows at once that the
+        power is off, but the control plane does not know that.
       zh-Hant: |
         `shop` 有三個 Pod，一個節點一個；資料庫 `db-0` 在 node-1。再過幾秒，有人會踢掉 **node-1** 的電源線。沒有人會通知控制平面，
         它只會發現心跳停了：
@@ -83,7 +85,7 @@ spec:
             kubectl get nodes -w
             kubectl get pods -o wide -w
 
-        讓時間跑（`+`），直到 `shop` 又有三個 ready 的 Pod，同時看著時鐘。
+        讓時間跑（`esc +`），直到 `shop` 又有三個 ready 的 Pod，同時看著時鐘。圖上會立刻顯示斷電，但控制平面並不知道。
       zh-Hans: |
         `shop` 有三个 Pod，一个节点一个；数据库 `db-0` 在 node-1。再过几秒，有人会踢掉 **node-1** 的电源线。没有人会通知控制平面，
         它只会发现心跳停了：
@@ -91,7 +93,7 @@ spec:
             kubectl get nodes -w
             kubectl get pods -o wide -w
 
-        让时间跑（`+`），直到 `shop` 又有三个就绪的 Pod，同时看着时钟。
+        让时间跑（`esc +`），直到 `shop` 又有三个就绪的 Pod，同时看着时钟。图上会立刻显示断电，但控制平面并不知道。
     predict:
       ask:
         en: How long until the lost shop Pod is replaced?
@@ -116,11 +118,13 @@ spec:
         zh-Hans: node-1 的 Pod 已被驱逐，shop 在别处有三个就绪的 Pod
       parts:
       - expr: nodes().exists(n, n.name == 'node-1' && !n.ready)
+        met: {en: node-1 is NotReady, zh-Hant: node-1 是 NotReady, zh-Hans: node-1 是 NotReady}
         unmet:
           en: The cluster still takes node-1 to be Ready.
           zh-Hant: 叢集還認為 node-1 是 Ready。
           zh-Hans: 集群还认为 node-1 是 Ready。
       - expr: pods('default').all(p, p.node != 'node-1' || p.deleting)
+        met: {en: its Pods are evicted, zh-Hant: 它的 Pod 已被驅逐, zh-Hans: 它的 Pod 已被驱逐}
         unmet:
           en: node-1 is NotReady, but its Pods have not all been evicted yet.
           zh-Hant: node-1 已經是 NotReady，但上面的 Pod 還沒有全部被驅逐。
@@ -131,9 +135,9 @@ spec:
           zh-Hant: "`shop` 在其他節點上就緒的 Pod 不到三個。"
           zh-Hans: "`shop` 在其他节点上就绪的 Pod 不到三个。"
     hints:
-    - en: Nothing to fix. Just wait; `+` speeds up time.
-      zh-Hant: 不用修：等。`+` 可以加快時間。
-      zh-Hans: 不用修：等。`+` 可以加快时间。
+    - en: Nothing to fix. Just wait; `esc +` speeds up time.
+      zh-Hant: 不用修：等。`esc +` 可以加快時間。
+      zh-Hans: 不用修：等。`esc +` 可以加快时间。
     - en: "`kubectl describe node node-1` shows the taints and the condition `Ready Unknown`."
       zh-Hant: "`kubectl describe node node-1` 看得到 taint 和 `Ready Unknown`。"
       zh-Hans: "`kubectl describe node node-1` 看得到污点和 `Ready Unknown`。"
@@ -196,20 +200,22 @@ spec:
       parts:
       - expr: >-
           !pods('default', 'app=db').exists(p, p.name == 'db-0' && p.node == 'node-1')
+        met: {en: old db-0 is gone, zh-Hant: 舊的 db-0 已移除, zh-Hans: 旧的 db-0 已移除}
         unmet:
           en: The old `db-0` is still Terminating on node-1.
           zh-Hant: 舊的 `db-0` 還在 node-1 上 Terminating。
           zh-Hans: 旧的 `db-0` 还在 node-1 上 Terminating。
       - expr: pods('default', 'app=db').exists(p, p.name == 'db-0' && p.ready && !p.deleting)
+        met: {en: new db-0 is ready, zh-Hant: 新的 db-0 已就緒, zh-Hans: 新的 db-0 已就绪}
         unmet:
           en: No new `db-0` is ready yet.
           zh-Hant: 還沒有新的 `db-0` 就緒。
           zh-Hans: 还没有新的 `db-0` 就绪。
       always: since_arrival() <= 11 || !components('kubelet').exists(c, c.node == 'node-1' && c.up)
       broken:
-        en: node-1 was powered on, but it has to stay off for now. Rewind (`[`, then `r`) to before that.
-        zh-Hant: node-1 被開機了，但它現在必須保持關機。請倒轉（先按 `[`，再按 `r`）到那之前。
-        zh-Hans: node-1 被开机了，但它现在必须保持关机。请倒回（先按 `[`，再按 `r`）到那之前。
+        en: node-1 was powered on, but it has to stay off for now. Rewind (`esc [`, then `r`) to before that.
+        zh-Hant: node-1 被開機了，但它現在必須保持關機。請倒轉（先按 `esc [`，再按 `r`）到那之前。
+        zh-Hans: node-1 被开机了，但它现在必须保持关机。请倒回（先按 `esc [`，再按 `r`）到那之前。
       hold: 3s
     hints:
     - en: Waiting won't help. Someone must confirm that the machine is off.
@@ -225,15 +231,15 @@ spec:
       zh-Hans: 输入：`kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`，等半分钟。
   - say:
       en: |
-        The cord is plugged back in. Press `x`, type `node-1`, and choose **power on** for that node.
+        The cord is plugged back in. Press `esc x`, type `node-1`, and choose **power on** for that node.
 
         **Your task:** put node-1 back in service: ready, schedulable and with no taints left.
       zh-Hant: |
-        電源線插回去了：按 `x`，輸入 `node-1`，選這個節點的**開啟電源**。
+        電源線插回去了：按 `esc x`，輸入 `node-1`，選這個節點的**開啟電源**。
 
         **任務**：node-1 恢復服務：ready、可以收新的 Pod，不留任何 taint。
       zh-Hans: |
-        电源线插回去了：按 `x`，输入 `node-1`，选这个节点的**开启电源**。
+        电源线插回去了：按 `esc x`，输入 `node-1`，选这个节点的**开启电源**。
 
         **任务**：node-1 恢复服务：就绪、可以收新的 Pod，不留任何污点。
     predict:
@@ -255,16 +261,19 @@ spec:
       title: {en: "node-1 is ready, and has no taint", zh-Hant: "node-1 ready，沒有 taint", zh-Hans: "node-1 就绪，没有污点"}
       parts:
       - expr: nodes().exists(n, n.name == 'node-1' && n.ready)
+        met: {en: node-1 is Ready, zh-Hant: node-1 是 Ready, zh-Hans: node-1 是 Ready}
         unmet:
           en: node-1 is not Ready.
           zh-Hant: node-1 還不是 Ready。
           zh-Hans: node-1 还不是 Ready。
       - expr: get('Node', 'node-1').schedulable
+        met: {en: it is schedulable, zh-Hant: 可以排程, zh-Hans: 可以调度}
         unmet:
           en: node-1 is cordoned.
           zh-Hant: node-1 還在 cordon 狀態。
           zh-Hans: node-1 还在 cordon 状态。
       - expr: nodes().exists(n, n.name == 'node-1' && (!has(n.spec.taints) || n.spec.taints.size() == 0))
+        met: {en: no taint is left, zh-Hant: 沒有 taint, zh-Hans: 没有污点}
         unmet:
           en: node-1 still has a taint.
           zh-Hant: node-1 上還有 taint。
@@ -277,9 +286,9 @@ spec:
     - en: "`kubectl describe node node-1` shows what is left. A trailing minus removes a taint."
       zh-Hant: "`kubectl describe node node-1` 看還剩什麼。taint 後面加一個減號就是移除。"
       zh-Hans: "`kubectl describe node node-1` 看还剩什么。污点后面加一个减号就是移除。"
-    - en: "`x`, power on, node-1. Then type: `kubectl taint node node-1 node.kubernetes.io/out-of-service-`"
-      zh-Hant: 按 `x`，開啟電源，node-1。再輸入：`kubectl taint node node-1 node.kubernetes.io/out-of-service-`
-      zh-Hans: 按 `x`，开启电源，node-1。再输入：`kubectl taint node node-1 node.kubernetes.io/out-of-service-`
+    - en: "`esc x`, power on, node-1. Then type: `kubectl taint node node-1 node.kubernetes.io/out-of-service-`"
+      zh-Hant: 按 `esc x`，開啟電源，node-1。再輸入：`kubectl taint node node-1 node.kubernetes.io/out-of-service-`
+      zh-Hans: 按 `esc x`，开启电源，node-1。再输入：`kubectl taint node node-1 node.kubernetes.io/out-of-service-`
   solutions:
   - name: out-of-service
     run:
@@ -344,7 +353,7 @@ spec:
       **nothing is running there**, so cut the power first (fencing). To replace stateless Pods sooner, set `tolerationSeconds` in
       their template.
 
-      Look again: find the 50 seconds of failures in the load view (`9`). Rewind and cut the network instead of the power. What
+      Look again: find the 50 seconds of failures in the **Requests** view (`esc tab`). Rewind and cut the network instead of the power. What
       keeps running on node-1?
     zh-Hant: |
       **「死了」是推論，不是觀察**。worker 死掉之後的經過：
@@ -359,7 +368,7 @@ spec:
       確認的方式：`out-of-service` taint、刪掉 Node，或 `kubectl delete --force`。每一種都是在保證**那裡沒有東西在跑**：
       先斷電（fencing）。無狀態的程式想快一點，就在範本裡設 `tolerationSeconds`。
 
-      再看一次：在流量畫面（`9`）看看是哪 50 秒掉了請求。倒轉，改成斷網路而不是斷電：那時 node-1 上還有什麼在跑？
+      再看一次：在**請求**畫面（`esc tab`）看看是哪 50 秒掉了請求。倒轉，改成斷網路而不是斷電：那時 node-1 上還有什麼在跑？
     zh-Hans: |
       **“死了”是推论，不是观察**。worker 死掉之后的经过：
 
@@ -373,4 +382,4 @@ spec:
       确认的方式：`out-of-service` 污点、删掉 Node，或 `kubectl delete --force`。每一种都是在保证**那里没有东西在跑**：
       先断电（fencing）。无状态的程序想快一点，就在模板里设 `tolerationSeconds`。
 
-      再看一次：在流量画面（`9`）看看是哪 50 秒丢了请求。倒回，改成断网络而不是断电：那时 node-1 上还有什么在跑？
+      再看一次：在**请求**视图（`esc tab`）看看是哪 50 秒丢了请求。倒回，改成断网络而不是断电：那时 node-1 上还有什么在跑？
