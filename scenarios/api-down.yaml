@@ -153,6 +153,7 @@ spec:
       parts:
       - expr: >-
           !problems().exists(p, p.kind == 'CannotStart') && components('kube-apiserver').all(c, c.up)
+        met: {en: the control plane runs, zh-Hant: 控制平面在運作, zh-Hans: 控制平面在运行}
         unmet:
           en: A component of the control plane does not run.
           zh-Hant: 控制平面有元件沒有在執行。
@@ -212,6 +213,7 @@ spec:
       parts:
       - expr: >-
           !problems().exists(p, p.kind == 'CannotStart') && components('kube-apiserver').all(c, c.up)
+        met: {en: the control plane runs, zh-Hant: 控制平面在運作, zh-Hans: 控制平面在运行}
         unmet:
           en: A component of the control plane does not run.
           zh-Hant: 控制平面有元件沒有在執行。
@@ -274,12 +276,14 @@ spec:
       parts:
       - expr: >-
           exists('ConfigMap', 'default', 'tidied')
+        met: {en: the script has run, zh-Hant: 指令稿已執行, zh-Hans: 脚本已运行}
         unmet:
           en: The script has not been run.
           zh-Hant: 還沒有執行腳本。
           zh-Hans: 还没有运行脚本。
       - expr: >-
           !problems().exists(p, p.kind == 'CannotStart') && components('kube-apiserver').all(c, c.up)
+        met: {en: the control plane runs, zh-Hant: 控制平面在運作, zh-Hans: 控制平面在运行}
         unmet:
           en: A component of the control plane does not run.
           zh-Hant: 控制平面有元件沒有在執行。
@@ -432,7 +436,7 @@ spec:
       zh-Hans: etcd 本来是正常的，现在也成了故障的一部分。先撤销造成问题的变更，再改别的。
   debrief:
     en: |
-      **Without the API, ask the machine.** The customers (`9`) noticed nothing, so there is time to read.
+      **Without the API, ask the machine.** The customers noticed nothing, as the **Requests** view (`esc tab`) shows, so there is time to read.
 
       | `crictl ps -a` shows | look at |
       |---|---|
@@ -444,7 +448,7 @@ spec:
 
       Copy a manifest to another folder before you edit it.
     zh-Hant: |
-      **沒有 API 時，就問機器。**顧客（`9`）什麼都沒察覺，所以你有時間慢慢讀。
+      **沒有 API 時，就問機器。**從**請求**畫面（`esc tab`）可以看到，顧客什麼都沒察覺，所以你有時間慢慢讀。
 
       | `crictl ps -a` 顯示 | 該看哪裡 |
       |---|---|
@@ -456,7 +460,7 @@ spec:
 
       編輯 manifest 之前，先複製一份到別的資料夾。
     zh-Hans: |
-      **没有 API 时，就问机器。**顾客（`9`）什么都没察觉，所以你有时间慢慢读。
+      **没有 API 时，就问机器。**从**请求**视图（`esc tab`）可以看到，顾客什么都没察觉，所以你有时间慢慢读。
 
       | `crictl ps -a` 显示 | 该看哪里 |
       |---|---|

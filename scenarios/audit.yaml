@@ -222,6 +222,7 @@ spec:
         zh-Hans: 审计日志记录了谁读 Secret
       parts:
       - expr: components('kube-apiserver').all(c, c.up)
+        met: {en: the API server runs, zh-Hant: API server 在運作, zh-Hans: API server 在运行}
         unmet:
           en: The API server is down.
           zh-Hant: API server 沒有在執行。
@@ -229,6 +230,7 @@ spec:
       - script: |
           kubectl get secret never-there -n shop
           ssh master-1 grep -q never-there /var/log/kubernetes/audit.log
+        met: {en: reads are logged, zh-Hant: 讀取有記錄, zh-Hans: 读取有记录}
         unmet:
           en: A read of a Secret doesn't appear in `/var/log/kubernetes/audit.log` on `master-1`.
           zh-Hant: 讀取 Secret 的請求沒有出現在 `master-1` 的 `/var/log/kubernetes/audit.log`。
@@ -286,6 +288,7 @@ spec:
         `tools` 里有三个 ServiceAccount 可以读 `shop` 的 Secret，但它们都用不到 `db`。
 
         **任务**：找出在读 `db` 的那一个，收回它的权限。另外两个的权限要保留。
+    picture: {show: [access]}
     predict:
       ask:
         en: Why does the policy log Secrets only at the level Metadata?
@@ -316,6 +319,7 @@ spec:
       - expr: >-
           can('system:serviceaccount:tools:billing', 'get', 'secrets', 'shop') &&
           can('system:serviceaccount:tools:mailer', 'get', 'secrets', 'shop')
+        met: {en: the others keep access, zh-Hant: 其他帳號仍有權限, zh-Hans: 其他账号仍有权限}
         unmet:
           en: An account that never read `db` has lost its access.
           zh-Hant: 有個從沒讀過 `db` 的帳號失去了權限。
@@ -414,11 +418,13 @@ spec:
         zh-Hans: 新的 Secret 会被加密
       parts:
       - expr: components('kube-apiserver').all(c, c.up)
+        met: {en: the API server runs, zh-Hant: API server 在運作, zh-Hans: API server 在运行}
         unmet:
           en: The API server is down.
           zh-Hant: API server 沒有在執行。
           zh-Hans: API server 没有在运行。
       - expr: "!problems().exists(p, p.kind == 'MissingEncryptionKey')"
+        met: {en: no key is missing, zh-Hant: 沒有缺少金鑰, zh-Hans: 没有缺少密钥}
         unmet:
           en: The API server can't read some Secrets.
           zh-Hant: API server 讀不到某些 Secret。
@@ -486,11 +492,13 @@ spec:
         zh-Hans: 每个 Secret 都加密了
       parts:
       - expr: components('kube-apiserver').all(c, c.up)
+        met: {en: the API server runs, zh-Hant: API server 在運作, zh-Hans: API server 在运行}
         unmet:
           en: The API server is down.
           zh-Hant: API server 沒有在執行。
           zh-Hans: API server 没有在运行。
       - expr: "!problems().exists(p, p.kind == 'MissingEncryptionKey')"
+        met: {en: no key is missing, zh-Hant: 沒有缺少金鑰, zh-Hans: 没有缺少密钥}
         unmet:
           en: The API server can't read some Secrets.
           zh-Hant: API server 讀不到某些 Secret。
@@ -498,6 +506,7 @@ spec:
       - expr: >-
           get('Secret', 'shop', 'db').data.password == 'dGlnZXI3' && exists('Secret', 'shop', 'bank') &&
           exists('Secret', 'shop', 'smtp') && exists('Secret', 'tools', 'licence')
+        met: {en: the Secrets are kept, zh-Hant: Secret 都還在, zh-Hans: Secret 都还在}
         unmet:
           en: A Secret is gone, or `db` has another password.
           zh-Hant: 有 Secret 不見了，或 `db` 的密碼變了。

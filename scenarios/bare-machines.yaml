@@ -154,11 +154,13 @@ spec:
       parts:
       - expr: >-
           !machine('master-1').swap && !machine('master-1').swapAtBoot
+        met: {en: swap is off, zh-Hant: swap 已關閉, zh-Hans: swap 已关闭}
         unmet:
           en: "`master-1` has swap, now or after a reboot."
           zh-Hant: "`master-1` 現在或重新開機後還有 swap。"
           zh-Hans: "`master-1` 现在或重启后还有 swap。"
       - expr: machine('master-1').forwarding && machine('master-1').forwardingAtBoot
+        met: {en: forwarding is on, zh-Hant: 轉送已開啟, zh-Hans: 转发已开启}
         unmet:
           en: "`master-1` does not forward packets, now or after a reboot."
           zh-Hant: "`master-1` 現在或重新開機後不會轉送封包。"
@@ -242,11 +244,13 @@ spec:
         zh-Hans: 集群已启动，你的 kubectl 连得到它
       parts:
       - expr: exists('Node', '', 'master-1') && deployments('kube-system').size() > 0
+        met: {en: kubeadm init has finished, zh-Hant: kubeadm init 已完成, zh-Hans: kubeadm init 已完成}
         unmet:
           en: "`kubeadm init` has not finished on `master-1`."
           zh-Hant: "`kubeadm init` 還沒在 `master-1` 上完成。"
           zh-Hans: "`kubeadm init` 还没在 `master-1` 上完成。"
       - expr: has(get('Node', '', 'master-1').spec.podCIDR)
+        met: {en: Pods have a range, zh-Hant: Pod 有位址範圍, zh-Hans: Pod 有地址范围}
         unmet:
           en: "`master-1` has no range for its Pods."
           zh-Hant: "`master-1` 沒有給 Pod 用的位址範圍。"
@@ -309,6 +313,7 @@ spec:
         节点是 `NotReady`，CoreDNS 是 `Pending`。kubeadm 不会安装**网络插件**，这要由你来选。
 
         **任务**：用 `kube-flannel.yml` 安装 flannel。
+    picture: {subject: [deployment/coredns -n kube-system]}
     predict:
       ask:
         en: There is no Pod network. Why do etcd and the API server run all the same?
@@ -336,6 +341,7 @@ spec:
         zh-Hans: master-1 是 Ready，CoreDNS 在运行
       parts:
       - expr: get('Node', '', 'master-1').ready
+        met: {en: master-1 is Ready, zh-Hant: master-1 是 Ready, zh-Hans: master-1 是 Ready}
         unmet:
           en: "`master-1` is not Ready."
           zh-Hant: "`master-1` 還不是 Ready。"
@@ -390,6 +396,7 @@ spec:
             ssh master-1 kubeadm token create --print-join-command
 
         **任务**：让 `node-1` 成为能工作的节点，重启后也一样。它和刚才的 `master-1` 一样是裸机。
+    picture: {subject: [daemonset/kube-flannel-ds -n kube-flannel, daemonset/kube-proxy -n kube-system]}
     goal:
       title:
         en: node-1 has joined, and works
@@ -398,28 +405,33 @@ spec:
       parts:
       - expr: >-
           !machine('node-1').swap && !machine('node-1').swapAtBoot
+        met: {en: swap is off, zh-Hant: swap 已關閉, zh-Hans: swap 已关闭}
         unmet:
           en: "`node-1` has swap, now or after a reboot."
           zh-Hant: "`node-1` 現在或重新開機後還有 swap。"
           zh-Hans: "`node-1` 现在或重启后还有 swap。"
       - expr: machine('node-1').forwarding && machine('node-1').forwardingAtBoot
+        met: {en: forwarding is on, zh-Hant: 轉送已開啟, zh-Hans: 转发已开启}
         unmet:
           en: "`node-1` does not forward packets, now or after a reboot."
           zh-Hant: "`node-1` 現在或重新開機後不會轉送封包。"
           zh-Hans: "`node-1` 现在或重启后不会转发数据包。"
       - expr: >-
           'br_netfilter' in machine('node-1').modules && 'br_netfilter' in machine('node-1').modulesAtBoot
+        met: {en: br_netfilter is loaded, zh-Hant: br_netfilter 已載入, zh-Hans: br_netfilter 已加载}
         unmet:
           en: "`br_netfilter` is not loaded on `node-1`, now or after a reboot."
           zh-Hant: "`node-1` 現在或重新開機後沒有載入 `br_netfilter`。"
           zh-Hans: "`node-1` 现在或重启后没有加载 `br_netfilter`。"
       - expr: >-
           !machine('node-1').bare && exists('Node', '', 'node-1')
+        met: {en: node-1 has joined, zh-Hant: node-1 已加入, zh-Hans: node-1 已加入}
         unmet:
           en: "`node-1` has not joined."
           zh-Hant: "`node-1` 還沒加入。"
           zh-Hans: "`node-1` 还没加入。"
       - expr: get('Node', '', 'node-1').ready && pods('kube-flannel').exists(p, p.node == 'node-1' && p.ready)
+        met: {en: node-1 is Ready, zh-Hant: node-1 是 Ready, zh-Hans: node-1 是 Ready}
         unmet:
           en: "`node-1` or its Pod of flannel is not ready."
           zh-Hant: "`node-1` 或它上面 flannel 的 Pod 還沒就緒。"

@@ -40,23 +40,23 @@ spec:
   steps:
   - say:
       en: |
-        The components of a cluster identify themselves with certificates. At the prompt (`;`), see how long they are valid:
+        The components of a cluster identify themselves with certificates. See how long they are valid:
 
             ssh master-1 kubeadm certs check-expiration
 
-        Now skip a year: press `x` and choose **age certificates**. Try `kubectl get nodes`, and watch the customers (`9`) for half a minute.
+        Now skip a year: press `esc x` and choose **age certificates**. Try `kubectl get nodes`, and watch the customers (the client `shop` in the picture) for half a minute.
       zh-Hant: |
-        叢集的元件用憑證證明自己的身分。在命令列（`;`）看看它們的有效期限：
+        叢集的元件用憑證證明自己的身分。看看它們的有效期限：
 
             ssh master-1 kubeadm certs check-expiration
 
-        現在跳過一年：按 `x` 選**讓憑證變舊**。試試 `kubectl get nodes`，並觀察顧客的請求（`9`）半分鐘。
+        現在跳過一年：按 `esc x` 選**讓憑證變舊**。試試 `kubectl get nodes`，並觀察顧客的請求（圖上的用戶端 `shop`）半分鐘。
       zh-Hans: |
-        集群的组件用证书证明自己的身份。在命令行（`;`）看看它们的有效期限：
+        集群的组件用证书证明自己的身份。看看它们的有效期限：
 
             ssh master-1 kubeadm certs check-expiration
 
-        现在跳过一年：按 `x` 选**让证书变旧**。试试 `kubectl get nodes`，并观察顾客的请求（`9`）半分钟。
+        现在跳过一年：按 `esc x` 选**让证书变旧**。试试 `kubectl get nodes`，并观察顾客的请求（图上的客户端 `shop`）半分钟。
     predict:
       ask:
         en: What do customers notice when the certificates expire?
@@ -81,6 +81,7 @@ spec:
         zh-Hans: 证书已过期 25 秒
       parts:
       - expr: problems().exists(p, p.kind == 'ExpiredCertificate')
+        met: {en: a certificate has expired, zh-Hant: 有憑證已過期, zh-Hans: 有证书已过期}
         unmet:
           en: No certificate has expired.
           zh-Hant: 還沒有憑證過期。
@@ -90,12 +91,12 @@ spec:
     - en: kubeadm's certificates last 365 days.
       zh-Hant: kubeadm 的憑證有效期是 365 天。
       zh-Hans: kubeadm 的证书有效期是 365 天。
-    - en: The etcd view (`7`) lists the expired certificates.
-      zh-Hant: etcd 畫面（`7`）會列出過期的憑證。
-      zh-Hans: etcd 视图（`7`）会列出过期的证书。
-    - en: Press `x`, look for `certificates`, choose it, and wait.
-      zh-Hant: 按 `x`，找到 `憑證` 並選擇它，然後等待。
-      zh-Hans: 按 `x`，找到 `证书` 并选择它，然后等待。
+    - en: The etcd view (`esc :etcd`) lists the expired certificates.
+      zh-Hant: etcd 畫面（`esc :etcd`）會列出過期的憑證。
+      zh-Hans: etcd 视图（`esc :etcd`）会列出过期的证书。
+    - en: Press `esc x`, look for `certificates`, choose it, and wait.
+      zh-Hant: 按 `esc x`，找到 `憑證` 並選擇它，然後等待。
+      zh-Hans: 按 `esc x`，找到 `证书` 并选择它，然后等待。
   - say:
       en: |
         kubectl no longer trusts the API server. Renew the certificates on the control-plane node:
@@ -135,6 +136,7 @@ spec:
       parts:
       - expr: >-
           !problems().exists(p, p.kind == 'ExpiredCertificate' && p.component == 'kube-apiserver')
+        met: {en: server certificate is valid, zh-Hant: 伺服器憑證有效, zh-Hans: 服务器证书有效}
         unmet:
           en: The API server's certificate is still expired.
           zh-Hant: API server 的憑證仍然是過期的。
@@ -196,12 +198,14 @@ spec:
       parts:
       - expr: >-
           !problems().exists(p, p.kind == 'ExpiredCertificate' && p.component == 'kube-controller-manager')
+        met: {en: controllers' certificate is valid, zh-Hant: controller manager 的憑證有效, zh-Hans: controller manager 的证书有效}
         unmet:
           en: The controller manager still runs with its expired certificate.
           zh-Hant: controller manager 仍在使用過期的憑證。
           zh-Hans: controller manager 仍在使用过期的证书。
       - expr: >-
           !problems().exists(p, p.kind == 'ExpiredCertificate' && p.component == 'kube-scheduler')
+        met: {en: scheduler's certificate is valid, zh-Hant: scheduler 的憑證有效, zh-Hans: scheduler 的证书有效}
         unmet:
           en: The scheduler still runs with its expired certificate.
           zh-Hant: 排程器仍在使用過期的憑證。
@@ -253,11 +257,13 @@ spec:
         zh-Hans: 没有过期的证书，所有 Pod 都已就绪
       parts:
       - expr: problems().size() == 0
+        met: {en: no problem is left, zh-Hant: 元件都沒有問題, zh-Hans: 组件都没有问题}
         unmet:
-          en: A component still has a problem; the etcd view (`7`) names it.
-          zh-Hant: 仍有元件有問題，etcd 畫面（`7`）會指出是哪一個。
-          zh-Hans: 仍有组件有问题，etcd 画面（`7`）会指出是哪一个。
+          en: A component still has a problem; the etcd view (`esc :etcd`) names it.
+          zh-Hant: 仍有元件有問題，etcd 畫面（`esc :etcd`）會指出是哪一個。
+          zh-Hans: 仍有组件有问题，etcd 画面（`esc :etcd`）会指出是哪一个。
       - expr: exists('Node', 'old-1') && nodes().all(n, n.ready)
+        met: {en: every node is Ready, zh-Hant: 每個節點都是 Ready, zh-Hans: 每个节点都是 Ready}
         unmet:
           en: old-1 is missing, or a node is not Ready.
           zh-Hant: old-1 不見了，或是有節點不是 Ready。

@@ -37,19 +37,19 @@ spec:
 
             ssh master-1 etcdctl move-leader 1 --endpoints=10.0.0.11:2379,10.0.0.12:2379,10.0.0.13:2379
 
-        Open the etcd view (`7`). Press `x`, choose **stalling disk** for **master-1**, and watch the ROLE and TERM columns.
+        Press `esc x`, choose **stalling disk** for **master-1**, and watch etcd's leader in the picture. The etcd view (`esc :etcd`) also shows the TERM.
       zh-Hant: |
         etcd 會先把每個變更寫入磁碟才回應。先讓 master-1 成為 leader。只有現任的 leader 能交棒，所以要列出三個成員：
 
             ssh master-1 etcdctl move-leader 1 --endpoints=10.0.0.11:2379,10.0.0.12:2379,10.0.0.13:2379
 
-        打開 etcd 畫面（`7`）。按 `x`，對 **master-1** 選**磁碟停頓**，觀察角色和任期的變化。
+        按 `esc x`，對 **master-1** 選**磁碟停頓**，在圖上觀察 etcd 的 leader。etcd 畫面（`esc :etcd`）還會顯示任期。
       zh-Hans: |
         etcd 会先把每个变更写入磁盘才响应。先让 master-1 成为 leader。只有现任的 leader 能交棒，所以要列出三个成员：
 
             ssh master-1 etcdctl move-leader 1 --endpoints=10.0.0.11:2379,10.0.0.12:2379,10.0.0.13:2379
 
-        打开 etcd 视图（`7`）。按 `x`，对 **master-1** 选**磁盘卡顿**，观察角色和任期的变化。
+        按 `esc x`，对 **master-1** 选**磁盘卡顿**，在图上观察 etcd 的 leader。etcd 视图（`esc :etcd`）还会显示任期。
     predict:
       ask:
         en: The leader's disk takes 3 seconds per write. What happens?
@@ -77,17 +77,20 @@ spec:
         zh-Hans: master-1 停顿，由其他成员担任 leader
       parts:
       - expr: problems().exists(p, p.kind == 'SlowDisk' && p.node == 'master-1')
+        met: {en: master-1's disk is slow, zh-Hant: master-1 的磁碟很慢, zh-Hans: master-1 的磁盘很慢}
         unmet:
           en: The disk of master-1 is not slow.
           zh-Hant: master-1 的磁碟沒有變慢。
           zh-Hans: master-1 的磁盘没有变慢。
       - expr: etcd().leader != '' && etcd().leader != 'master-1'
+        met: {en: another member leads, zh-Hant: leader 是別的成員, zh-Hans: leader 是别的成员}
         unmet:
           en: No other member has taken over from master-1.
           zh-Hant: 還沒有其他成員接替 master-1。
           zh-Hans: 还没有其他成员接替 master-1。
       # The first leader is elected in term 2.
       - expr: etcd().members.exists(m, m.term > 2)
+        met: {en: there was an election, zh-Hant: 發生過選舉, zh-Hans: 发生过选举}
         unmet:
           en: There was no election, because master-1 was not the leader. Restore its disk speed, and begin with `move-leader`.
           zh-Hant: master-1 原本就不是 leader，所以沒有發生選舉。請恢復它的磁碟速度，從 `move-leader` 重新開始。
@@ -100,9 +103,9 @@ spec:
     - en: At 500 ms per write the leader is slow but stays leader. Choose the fault with 3 seconds.
       zh-Hant: 每次寫入 500 ms 時，leader 雖然慢，卻不會被換掉。請選 3 秒的那個故障。
       zh-Hans: 每次写入 500 ms 时，leader 虽然慢，却不会被换掉。请选 3 秒的那个故障。
-    - en: Press `x`, look for `stalling master-1` and choose it.
-      zh-Hant: 按 `x`，找到 `磁碟停頓 master-1` 並選擇它。
-      zh-Hans: 按 `x`，找到 `磁盘卡顿 master-1` 并选择它。
+    - en: Press `esc x`, look for `stalling master-1` and choose it.
+      zh-Hant: 按 `esc x`，找到 `磁碟停頓 master-1` 並選擇它。
+      zh-Hans: 按 `esc x`，找到 `磁盘卡顿 master-1` 并选择它。
   - say:
       en: |
         The two fast members are a quorum, but requests that go through master-1 still wait for its disk. Its log names the cause:
@@ -111,7 +114,7 @@ spec:
             crictl logs $(crictl ps -q --name etcd) 2>&1 | tail -1
             exit
 
-        **Your task:** repair the disk (`x`, **restore disk speed**), then scale `web` to 3.
+        **Your task:** repair the disk (`esc x`, **restore disk speed**), then scale `web` to 3.
       zh-Hant: |
         兩個正常的成員已達法定人數，但經過 master-1 的請求仍要等它的磁碟。它的日誌寫出了原因：
 
@@ -119,7 +122,7 @@ spec:
             crictl logs $(crictl ps -q --name etcd) 2>&1 | tail -1
             exit
 
-        **任務：**修復磁碟（`x`，**磁碟恢復正常**），然後把 `web` 擴到 3。
+        **任務：**修復磁碟（`esc x`，**磁碟恢復正常**），然後把 `web` 擴到 3。
       zh-Hans: |
         两个正常的成员已达法定人数，但经过 master-1 的请求仍要等它的磁盘。它的日志写出了原因：
 
@@ -127,7 +130,7 @@ spec:
             crictl logs $(crictl ps -q --name etcd) 2>&1 | tail -1
             exit
 
-        **任务：**修复磁盘（`x`，**磁盘恢复正常**），然后把 `web` 扩到 3。
+        **任务：**修复磁盘（`esc x`，**磁盘恢复正常**），然后把 `web` 扩到 3。
     goal:
       title:
         en: No slow disk, and 3 ready Pods of web
@@ -136,21 +139,25 @@ spec:
       parts:
       - expr: >-
           !problems().exists(p, p.kind == 'SlowDisk')
+        met: {en: no disk is slow, zh-Hant: 沒有慢速磁碟, zh-Hans: 没有慢速磁盘}
         unmet:
           en: A disk is still slow.
           zh-Hant: 仍有磁碟很慢。
           zh-Hans: 仍有磁盘很慢。
       - expr: etcd().up == 3
+        met: {en: all three members run, zh-Hant: 三個成員都在運作, zh-Hans: 三个成员都在运行}
         unmet:
-          en: Not all three members are running. The etcd view (`7`) says why.
-          zh-Hant: 三個成員沒有全部在運作。etcd 畫面（`7`）會說明原因。
-          zh-Hans: 三个成员没有全部在运行。etcd 画面（`7`）会说明原因。
+          en: Not all three members are running. The etcd view (`esc :etcd`) says why.
+          zh-Hant: 三個成員沒有全部在運作。etcd 畫面（`esc :etcd`）會說明原因。
+          zh-Hans: 三个成员没有全部在运行。etcd 画面（`esc :etcd`）会说明原因。
       - expr: problems().size() == 0
+        met: {en: no problem is left, zh-Hant: 沒有其他問題, zh-Hans: 没有其他问题}
         unmet:
-          en: The etcd view (`7`) still lists a problem.
-          zh-Hant: etcd 畫面（`7`）仍列出問題。
-          zh-Hans: etcd 画面（`7`）仍列出问题。
+          en: The etcd view (`esc :etcd`) still lists a problem.
+          zh-Hant: etcd 畫面（`esc :etcd`）仍列出問題。
+          zh-Hans: etcd 画面（`esc :etcd`）仍列出问题。
       - expr: get('Deployment', 'default', 'web').spec.replicas == 3
+        met: {en: web asks for 3, zh-Hant: web 要求 3 個副本, zh-Hans: web 要求 3 个副本}
         unmet:
           en: "`web` does not ask for 3 replicas."
           zh-Hant: "`web` 要求的副本數不是 3。"
@@ -161,9 +168,9 @@ spec:
           zh-Hant: "`web` 還沒有 3 個就緒的 Pod。"
           zh-Hans: "`web` 还没有 3 个就绪的 Pod。"
     hints:
-    - en: The etcd view (`7`) lists the slow disks.
-      zh-Hant: etcd 畫面（`7`）會列出慢速磁碟。
-      zh-Hans: etcd 视图（`7`）会列出慢速磁盘。
+    - en: The etcd view (`esc :etcd`) lists the slow disks.
+      zh-Hant: etcd 畫面（`esc :etcd`）會列出慢速磁碟。
+      zh-Hans: etcd 视图（`esc :etcd`）会列出慢速磁盘。
     - en: Repair the disk of master-1 first. If kubectl times out, try again.
       zh-Hant: 先修復 master-1 的磁碟。如果 kubectl 逾時，請再試一次。
       zh-Hans: 先修复 master-1 的磁盘。如果 kubectl 超时，请再试一次。
@@ -171,9 +178,9 @@ spec:
       zh-Hant: 執行 `kubectl scale deployment web --replicas=3`。
       zh-Hans: 运行 `kubectl scale deployment web --replicas=3`。
   - say:
-      en: "etcd keeps old revisions of every key, and its database has a quota: 256 MiB here. Press `x` and choose **fill etcd**: a faulty client rewrites one large key over and over."
-      zh-Hant: etcd 會保留每個 key 的舊 revision，而資料庫有配額，這裡是 256 MiB。按 `x` 選**塞滿 etcd**：一個有問題的用戶端會反覆改寫同一個很大的 key。
-      zh-Hans: etcd 会保留每个 key 的旧 revision，而数据库有配额，这里是 256 MiB。按 `x` 选**写满 etcd**：一个有问题的客户端会反复改写同一个很大的 key。
+      en: "etcd keeps old revisions of every key, and its database has a quota: 256 MiB here. Press `esc x` and choose **fill etcd**: a faulty client rewrites one large key over and over."
+      zh-Hant: etcd 會保留每個 key 的舊 revision，而資料庫有配額，這裡是 256 MiB。按 `esc x` 選**塞滿 etcd**：一個有問題的用戶端會反覆改寫同一個很大的 key。
+      zh-Hans: etcd 会保留每个 key 的旧 revision，而数据库有配额，这里是 256 MiB。按 `esc x` 选**写满 etcd**：一个有问题的客户端会反复改写同一个很大的 key。
     predict:
       ask:
         en: Will deleting objects shrink the database file?
@@ -198,22 +205,22 @@ spec:
         zh-Hans: etcd 发出 NOSPACE 告警
       expr: problems().exists(p, p.kind == 'NoSpace')
     hints:
-    - en: The fault is in the menu (`x`).
-      zh-Hant: 這個故障在選單（`x`）裡。
-      zh-Hans: 这个故障在菜单（`x`）里。
+    - en: The fault is in the menu (`esc x`).
+      zh-Hant: 這個故障在選單（`esc x`）裡。
+      zh-Hans: 这个故障在菜单（`esc x`）里。
     - en: Choose **fill etcd**, not the fault that fills the disk of a node.
       zh-Hant: 請選**塞滿 etcd**，而不是針對節點磁碟的故障。
       zh-Hans: 请选**写满 etcd**，而不是针对节点磁盘的故障。
-    - en: Press `x`, look for `fill etcd` and choose it.
-      zh-Hant: 按 `x`，找到 `塞滿 etcd` 並選擇它。
-      zh-Hans: 按 `x`，找到 `写满 etcd` 并选择它。
+    - en: Press `esc x`, look for `fill etcd` and choose it.
+      zh-Hant: 按 `esc x`，找到 `塞滿 etcd` 並選擇它。
+      zh-Hans: 按 `esc x`，找到 `写满 etcd` 并选择它。
   - say:
       en: |
         Reads still work, but writes fail:
 
             kubectl scale deployment web --replicas=4
 
-        **Your task:** make room on every member. `compact` takes the current REVISION from the etcd view (`7`) and frees the older ones. `defrag` then shrinks the files.
+        **Your task:** make room on every member. `compact` takes the current REVISION from the etcd view (`esc :etcd`) and frees the older ones. `defrag` then shrinks the files.
 
             ssh master-1
             etcdctl compact …
@@ -224,7 +231,7 @@ spec:
 
             kubectl scale deployment web --replicas=4
 
-        **任務：**讓每個成員都騰出空間。把 etcd 畫面（`7`）上「修訂」的數字（目前的 revision）交給 `compact`，釋放更舊的版本；再用 `defrag` 縮小檔案。
+        **任務：**讓每個成員都騰出空間。把 etcd 畫面（`esc :etcd`）上「修訂」的數字（目前的 revision）交給 `compact`，釋放更舊的版本；再用 `defrag` 縮小檔案。
 
             ssh master-1
             etcdctl compact …
@@ -235,7 +242,7 @@ spec:
 
             kubectl scale deployment web --replicas=4
 
-        **任务：**让每个成员都腾出空间。把 etcd 视图（`7`）上“修订”的数字（目前的 revision）交给 `compact`，释放更旧的版本；再用 `defrag` 缩小文件。
+        **任务：**让每个成员都腾出空间。把 etcd 视图（`esc :etcd`）上“修订”的数字（目前的 revision）交给 `compact`，释放更旧的版本；再用 `defrag` 缩小文件。
 
             ssh master-1
             etcdctl compact …
@@ -248,11 +255,13 @@ spec:
         zh-Hans: 每个数据库都远低于配额
       parts:
       - expr: etcd().up == 3
+        met: {en: all three members run, zh-Hant: 三個成員都在運作, zh-Hans: 三个成员都在运行}
         unmet:
-          en: Not all three members are running. The etcd view (`7`) says why.
-          zh-Hant: 三個成員沒有全部在運作。etcd 畫面（`7`）會說明原因。
-          zh-Hans: 三个成员没有全部在运行。etcd 画面（`7`）会说明原因。
+          en: Not all three members are running. The etcd view (`esc :etcd`) says why.
+          zh-Hant: 三個成員沒有全部在運作。etcd 畫面（`esc :etcd`）會說明原因。
+          zh-Hans: 三个成员没有全部在运行。etcd 画面（`esc :etcd`）会说明原因。
       - expr: etcd().members.all(m, m.inUse * 4 < m.quota * 3)
+        met: {en: old revisions are freed, zh-Hant: 舊 revision 已釋放, zh-Hans: 旧 revision 已释放}
         unmet:
           en: Old revisions still fill the database.
           zh-Hant: 舊的 revision 仍佔滿資料庫。
@@ -299,16 +308,19 @@ spec:
       parts:
       - expr: >-
           !problems().exists(p, p.kind == 'NoSpace')
+        met: {en: the alarm is off, zh-Hant: 警報已解除, zh-Hans: 告警已解除}
         unmet:
           en: The NOSPACE alarm is still on.
           zh-Hant: NOSPACE 警報還沒有解除。
           zh-Hans: NOSPACE 告警还没有解除。
       - expr: problems().size() == 0
+        met: {en: no problem is left, zh-Hant: 沒有其他問題, zh-Hans: 没有其他问题}
         unmet:
-          en: The etcd view (`7`) still lists a problem.
-          zh-Hant: etcd 畫面（`7`）仍列出問題。
-          zh-Hans: etcd 画面（`7`）仍列出问题。
+          en: The etcd view (`esc :etcd`) still lists a problem.
+          zh-Hant: etcd 畫面（`esc :etcd`）仍列出問題。
+          zh-Hans: etcd 画面（`esc :etcd`）仍列出问题。
       - expr: get('Deployment', 'default', 'web').spec.replicas == 4
+        met: {en: web asks for 4, zh-Hant: web 要求 4 個副本, zh-Hans: web 要求 4 个副本}
         unmet:
           en: "`web` does not ask for 4 replicas."
           zh-Hant: "`web` 要求的副本數不是 4。"

@@ -31,21 +31,21 @@ spec:
   steps:
   - say:
       en: |
-        Every object of this cluster is stored in etcd, which has one member on each of the three control-plane nodes. Before you break anything, take a backup. At the prompt (`;`), `ssh` logs you in to a node, even when kubectl does not work. `exit` brings you back:
+        Every object of this cluster is stored in etcd, which has one member on each of the three control-plane nodes. Before you break anything, take a backup. `ssh` logs you in to a node, even when kubectl does not work. `exit` brings you back:
 
             ssh master-1
             etcdctl member list
             etcdctl snapshot save backup.db
             exit
       zh-Hant: |
-        這個叢集的所有物件都存在 etcd 裡，三台控制平面節點上各有一個成員。動手破壞之前，先做備份。在命令列（`;`）用 `ssh` 登入節點，即使 kubectl 不能用也一樣；`exit` 會回到工作站：
+        這個叢集的所有物件都存在 etcd 裡，三台控制平面節點上各有一個成員。動手破壞之前，先做備份。用 `ssh` 登入節點，即使 kubectl 不能用也一樣；`exit` 會回到工作站：
 
             ssh master-1
             etcdctl member list
             etcdctl snapshot save backup.db
             exit
       zh-Hans: |
-        这个集群的所有对象都存在 etcd 里，三台控制平面节点上各有一个成员。动手破坏之前，先做备份。在命令行（`;`）用 `ssh` 登录节点，即使 kubectl 不能用也一样；`exit` 会回到工作站：
+        这个集群的所有对象都存在 etcd 里，三台控制平面节点上各有一个成员。动手破坏之前，先做备份。用 `ssh` 登录节点，即使 kubectl 不能用也一样；`exit` 会回到工作站：
 
             ssh master-1
             etcdctl member list
@@ -89,19 +89,19 @@ spec:
       zh-Hans: 运行 `ssh master-1 etcdctl snapshot save backup.db`。
   - say:
       en: |
-        A disk fails. Press `x` and choose **lose etcd data** for **master-3**. The etcd view (`7`) shows why that member cannot simply start again.
+        A disk fails. Press `esc x` and choose **lose etcd data** for **master-3**. The etcd view (`esc :etcd`) shows why that member cannot simply start again.
 
         **Your task:** remove the broken member. Its ID is the first column of the list.
 
             ssh master-1 etcdctl member remove …
       zh-Hant: |
-        有一顆磁碟壞了。按 `x`，對 **master-3** 選**遺失 etcd 資料**。etcd 畫面（`7`）會顯示這個成員為什麼無法直接重新啟動。
+        有一顆磁碟壞了。按 `esc x`，對 **master-3** 選**遺失 etcd 資料**。etcd 畫面（`esc :etcd`）會顯示這個成員為什麼無法直接重新啟動。
 
         **任務：**移除壞掉的成員。它的 ID 在成員清單每一筆的開頭。
 
             ssh master-1 etcdctl member remove …
       zh-Hans: |
-        有一块磁盘坏了。按 `x`，对 **master-3** 选**丢失 etcd 数据**。etcd 视图（`7`）会显示这个成员为什么无法直接重启。
+        有一块磁盘坏了。按 `esc x`，对 **master-3** 选**丢失 etcd 数据**。etcd 视图（`esc :etcd`）会显示这个成员为什么无法直接重启。
 
         **任务：**移除坏掉的成员。它的 ID 在成员列表每一行的开头。
 
@@ -113,11 +113,13 @@ spec:
         zh-Hans: master-3 已丢失数据并被移除
       parts:
       - expr: problems().exists(p, p.node == 'master-3' && p.kind == 'CannotStart')
+        met: {en: master-3's etcd cannot start, zh-Hant: master-3 的 etcd 無法啟動, zh-Hans: master-3 的 etcd 无法启动}
         unmet:
           en: master-3 has not lost its data.
           zh-Hant: master-3 還沒有遺失資料。
           zh-Hans: master-3 还没有丢失数据。
       - expr: etcd().members.exists(m, m.name == 'master-3' && !m.voter)
+        met: {en: master-3 is removed, zh-Hant: master-3 已移除, zh-Hans: master-3 已移除}
         unmet:
           en: master-3 is still a member.
           zh-Hant: master-3 仍然是成員。
@@ -157,24 +159,26 @@ spec:
         zh-Hans: 三个有投票权的成员都在运行
       parts:
       - expr: etcd().size == 3
+        met: {en: three members vote, zh-Hant: 三個成員有投票權, zh-Hans: 三个成员有投票权}
         unmet:
           en: etcd does not have three voting members.
           zh-Hant: etcd 有投票權的成員不是三個。
           zh-Hans: etcd 有投票权的成员不是三个。
       - expr: etcd().up == 3
+        met: {en: all three run, zh-Hant: 三個都在運作, zh-Hans: 三个都在运行}
         unmet:
-          en: Not all three members are running. The etcd view (`7`) says why.
-          zh-Hant: 三個成員沒有全部在運作。etcd 畫面（`7`）會說明原因。
-          zh-Hans: 三个成员没有全部在运行。etcd 画面（`7`）会说明原因。
+          en: Not all three members are running. The etcd view (`esc :etcd`) says why.
+          zh-Hant: 三個成員沒有全部在運作。etcd 畫面（`esc :etcd`）會說明原因。
+          zh-Hans: 三个成员没有全部在运行。etcd 画面（`esc :etcd`）会说明原因。
       - expr: problems().size() == 0
         unmet:
-          en: The etcd view (`7`) still lists a problem.
-          zh-Hant: etcd 畫面（`7`）仍列出問題。
-          zh-Hans: etcd 画面（`7`）仍列出问题。
+          en: The etcd view (`esc :etcd`) still lists a problem.
+          zh-Hant: etcd 畫面（`esc :etcd`）仍列出問題。
+          zh-Hans: etcd 画面（`esc :etcd`）仍列出问题。
     hints:
-    - en: If master-3 does not start, the etcd view (`7`) says why.
-      zh-Hant: 如果 master-3 沒有啟動，etcd 畫面（`7`）會說明原因。
-      zh-Hans: 如果 master-3 没有启动，etcd 视图（`7`）会说明原因。
+    - en: If master-3 does not start, the etcd view (`esc :etcd`) says why.
+      zh-Hant: 如果 master-3 沒有啟動，etcd 畫面（`esc :etcd`）會說明原因。
+      zh-Hans: 如果 master-3 没有启动，etcd 视图（`esc :etcd`）会说明原因。
     - en: Its old data must be gone (**lose etcd data**). If you added it with `--learner`, it also needs `member promote`.
       zh-Hant: 舊資料必須先清掉（**遺失 etcd 資料**）。如果加入時用了 `--learner`，還要執行 `member promote`。
       zh-Hans: 旧数据必须先清掉（**丢失 etcd 数据**）。如果加入时用了 `--learner`，还要运行 `member promote`。
@@ -187,19 +191,19 @@ spec:
 
             kubectl scale deployment web --replicas=3
 
-        Then choose **lose etcd data** (`x`) for both **master-2** and **master-3**, and try any kubectl command.
+        Then choose **lose etcd data** (`esc x`) for both **master-2** and **master-3**, and try any kubectl command.
       zh-Hant: |
         先做一個備份裡沒有的變更：
 
             kubectl scale deployment web --replicas=3
 
-        接著對 **master-2** 和 **master-3** 都選**遺失 etcd 資料**（`x`），再隨便試一個 kubectl 指令。
+        接著對 **master-2** 和 **master-3** 都選**遺失 etcd 資料**（`esc x`），再隨便試一個 kubectl 指令。
       zh-Hans: |
         先做一个备份里没有的变更：
 
             kubectl scale deployment web --replicas=3
 
-        接着对 **master-2** 和 **master-3** 都选**丢失 etcd 数据**（`x`），再随便试一个 kubectl 命令。
+        接着对 **master-2** 和 **master-3** 都选**丢失 etcd 数据**（`esc x`），再随便试一个 kubectl 命令。
     predict:
       ask:
         en: Can you then remove the two broken members, as before?
@@ -235,9 +239,9 @@ spec:
     - en: Apply the fault twice, and leave master-1 alone.
       zh-Hant: 這個故障要套用兩次，不要動 master-1。
       zh-Hans: 这个故障要应用两次，不要动 master-1。
-    - en: Press `x`, look for `lose etcd master-2` and choose it. Repeat for master-3.
-      zh-Hant: 按 `x`，找到 `etcd 資料 master-2` 並選擇它。對 master-3 再做一次。
-      zh-Hans: 按 `x`，找到 `etcd 数据 master-2` 并选择它。对 master-3 再做一次。
+    - en: Press `esc x`, look for `lose etcd master-2` and choose it. Repeat for master-3.
+      zh-Hant: 按 `esc x`，找到 `etcd 資料 master-2` 並選擇它。對 master-3 再做一次。
+      zh-Hans: 按 `esc x`，找到 `etcd 数据 master-2` 并选择它。对 master-3 再做一次。
   - say:
       en: |
         The quorum will not come back, so start a new etcd cluster on master-1. Restore the snapshot into a new directory, then point etcd's manifest at it:
@@ -274,6 +278,7 @@ spec:
         zh-Hans: etcd 又有 leader 了
       parts:
       - expr: etcd().quorum && etcd().leader != ''
+        met: {en: etcd has a leader, zh-Hant: etcd 有 leader, zh-Hans: etcd 有 leader}
         unmet:
           en: etcd has no leader. It starts anew only when its manifest changes.
           zh-Hant: etcd 沒有 leader。manifest 改變時它才會重新啟動。
@@ -320,26 +325,31 @@ spec:
         zh-Hans: 三个成员，web 有 4 个就绪的 Pod
       parts:
       - expr: etcd().size == 3
+        met: {en: three members vote, zh-Hant: 三個成員有投票權, zh-Hans: 三个成员有投票权}
         unmet:
           en: etcd does not have three voting members.
           zh-Hant: etcd 有投票權的成員不是三個。
           zh-Hans: etcd 有投票权的成员不是三个。
       - expr: etcd().up == 3
+        met: {en: all three run, zh-Hant: 三個都在運作, zh-Hans: 三个都在运行}
         unmet:
-          en: Not all three members are running. The etcd view (`7`) says why.
-          zh-Hant: 三個成員沒有全部在運作。etcd 畫面（`7`）會說明原因。
-          zh-Hans: 三个成员没有全部在运行。etcd 画面（`7`）会说明原因。
+          en: Not all three members are running. The etcd view (`esc :etcd`) says why.
+          zh-Hant: 三個成員沒有全部在運作。etcd 畫面（`esc :etcd`）會說明原因。
+          zh-Hans: 三个成员没有全部在运行。etcd 画面（`esc :etcd`）会说明原因。
       - expr: problems().size() == 0
+        met: {en: no problem is left, zh-Hant: 沒有其他問題, zh-Hans: 没有其他问题}
         unmet:
-          en: The etcd view (`7`) still lists a problem.
-          zh-Hant: etcd 畫面（`7`）仍列出問題。
-          zh-Hans: etcd 画面（`7`）仍列出问题。
+          en: The etcd view (`esc :etcd`) still lists a problem.
+          zh-Hant: etcd 畫面（`esc :etcd`）仍列出問題。
+          zh-Hans: etcd 画面（`esc :etcd`）仍列出问题。
       - expr: get('Deployment', 'default', 'web').spec.replicas == 4
+        met: {en: web asks for 4, zh-Hant: web 要求 4 個副本, zh-Hans: web 要求 4 个副本}
         unmet:
           en: "`web` does not ask for 4 replicas."
           zh-Hant: "`web` 要求的副本數不是 4。"
           zh-Hans: "`web` 要求的副本数不是 4。"
       - expr: pods('default', 'app=web').filter(p, p.node != '' && !p.deleting).size() >= 4
+        met: {en: 4 Pods are scheduled, zh-Hant: 4 個 Pod 已排程, zh-Hans: 4 个 Pod 已调度}
         unmet:
           en: The new Pods are not scheduled yet. After a restore without `--bump-revision`, the `kube-` containers on all control-plane nodes need a restart (`crictl stop`).
           zh-Hant: 新的 Pod 還沒有完成排程。還原時如果沒加 `--bump-revision`，所有控制平面節點上的 `kube-` 容器都需要重新啟動（`crictl stop`）。

@@ -55,17 +55,17 @@ spec:
   steps:
   - say:
       en: |
-        This cluster runs v1.31. Before you upgrade, check whether your manifests use an API that the next release removes. At the prompt (`;`), apply this one and read the warning:
+        This cluster runs v1.31. Before you upgrade, check whether your manifests use an API that the next release removes. Apply this one and read the warning:
 
             kubectl get nodes
             kubectl apply -f flow.yaml
       zh-Hant: |
-        這個叢集的版本是 v1.31。升級之前，先檢查 manifest 是否用到下一版會移除的 API。在命令列（`;`）套用這一份，並閱讀警告：
+        這個叢集的版本是 v1.31。升級之前，先檢查 manifest 是否用到下一版會移除的 API。套用這一份，並閱讀警告：
 
             kubectl get nodes
             kubectl apply -f flow.yaml
       zh-Hans: |
-        这个集群的版本是 v1.31。升级之前，先检查 manifest 是否用到下一版会移除的 API。在命令行（`;`）应用这一份，并阅读警告：
+        这个集群的版本是 v1.31。升级之前，先检查 manifest 是否用到下一版会移除的 API。应用这一份，并阅读警告：
 
             kubectl get nodes
             kubectl apply -f flow.yaml
@@ -139,6 +139,7 @@ spec:
       - expr: >-
           pods('kube-system', 'tier=control-plane').filter(p, p.ready &&
           p.spec.containers[0].image.contains(':v1.32.')).size() == 3
+        met: {en: the components run v1.32, zh-Hant: 元件已是 v1.32, zh-Hans: 组件已是 v1.32}
         unmet:
           en: The API server, the controller manager and the scheduler do not all run v1.32 yet.
           zh-Hant: API server、controller manager 和排程器還沒有全部執行 v1.32。
@@ -196,6 +197,7 @@ spec:
           (exists('FlowSchema', 'reports') &&
           get('FlowSchema', 'reports').created >= get('Pod', 'kube-system', 'kube-apiserver-master-1').created) ||
           (!file('flow.yaml').contains('v1beta3') && script('kubectl apply -f flow.yaml'))
+        met: {en: v1.32 accepts the file, zh-Hant: v1.32 接受這個檔案, zh-Hans: v1.32 接受这个文件}
         unmet:
           en: v1.32 does not accept `flow.yaml` as it is.
           zh-Hant: v1.32 不接受目前的 `flow.yaml`。
@@ -254,21 +256,25 @@ spec:
       parts:
       - expr: >-
           !pods('default', 'app=web').exists(p, p.node == 'node-1' && p.created < now() - since_arrival())
+        met: {en: node-1 was drained, zh-Hant: node-1 已 drain, zh-Hans: node-1 已 drain}
         unmet:
           en: "node-1 has not been drained: a Pod from before the upgrade is still on it."
           zh-Hant: node-1 還沒有排空：上面仍有升級之前的 Pod。
           zh-Hans: node-1 还没有排空：上面仍有升级之前的 Pod。
       - expr: get('Node', 'node-1').status.nodeInfo.kubeletVersion.startsWith('v1.32.')
+        met: {en: its kubelet is v1.32, zh-Hant: kubelet 是 v1.32, zh-Hans: kubelet 是 v1.32}
         unmet:
           en: The kubelet that runs on node-1 is not v1.32.
           zh-Hant: node-1 上執行的 kubelet 不是 v1.32。
           zh-Hans: node-1 上运行的 kubelet 不是 v1.32。
       - expr: get('Node', 'node-1').ready && get('Node', 'node-1').schedulable
+        met: {en: it takes Pods, zh-Hant: 可以接收 Pod, zh-Hans: 可以接收 Pod}
         unmet:
           en: node-1 is still cordoned, or not Ready.
           zh-Hant: node-1 仍處於 cordon 狀態，或不是 Ready。
           zh-Hans: node-1 仍处于 cordon 状态，或不是 Ready。
       - script: ssh node-1 kubeadm version -o short | grep -q ^v1.32
+        met: {en: its kubeadm is v1.32, zh-Hant: kubeadm 是 v1.32, zh-Hans: kubeadm 是 v1.32}
         unmet:
           en: node-1 still has the old kubeadm, so `kubeadm upgrade node` has not upgraded the kubelet's configuration.
           zh-Hant: node-1 上仍是舊版 kubeadm，所以 `kubeadm upgrade node` 還沒有升級 kubelet 的設定。
@@ -299,32 +305,38 @@ spec:
         zh-Hans: 所有节点都是 v1.32，web 正常响应
       parts:
       - expr: nodes().size() == 3
+        met: {en: three nodes exist, zh-Hant: 三個節點都在, zh-Hans: 三个节点都在}
         unmet:
           en: A node has been deleted. Restart its kubelet to register it again.
           zh-Hant: 有節點被刪除了。重新啟動它的 kubelet，它就會重新註冊。
           zh-Hans: 有节点被删除了。重启它的 kubelet，它就会重新注册。
       - expr: nodes().all(n, n.status.nodeInfo.kubeletVersion.startsWith('v1.32.'))
+        met: {en: all kubelets are v1.32, zh-Hant: kubelet 都是 v1.32, zh-Hans: kubelet 都是 v1.32}
         unmet:
           en: A kubelet is not v1.32 yet; `kubectl get nodes` shows which.
           zh-Hant: 還有 kubelet 不是 v1.32，`kubectl get nodes` 會顯示是哪一個。
           zh-Hans: 还有 kubelet 不是 v1.32，`kubectl get nodes` 会显示是哪一个。
       - expr: >-
           !pods('default', 'app=web').exists(p, p.created < now() - since_arrival())
+        met: {en: workers were drained, zh-Hant: 工作節點都已 drain, zh-Hans: 工作节点都已 drain}
         unmet:
           en: "A node was not drained: a Pod from before the upgrade is still on it."
           zh-Hant: 有節點沒有排空：上面仍有升級之前的 Pod。
           zh-Hans: 有节点没有排空：上面仍有升级之前的 Pod。
       - expr: nodes().all(n, n.ready && n.schedulable)
+        met: {en: all are schedulable, zh-Hant: 都可以排程, zh-Hans: 都可以调度}
         unmet:
           en: A node is still cordoned, or not Ready.
           zh-Hant: 仍有節點處於 cordon 狀態，或不是 Ready。
           zh-Hans: 仍有节点处于 cordon 状态，或不是 Ready。
       - expr: get('Deployment', 'default', 'web').readyReplicas >= 2 && load('shop').lostSince(5) == 0
+        met: {en: web answers, zh-Hant: web 有回應, zh-Hans: web 有响应}
         unmet:
           en: "`web` has fewer than its two ready Pods, or has just lost requests."
           zh-Hant: "`web` 就緒的 Pod 不到兩個，或剛剛有請求失敗。"
           zh-Hans: "`web` 就绪的 Pod 不到两个，或刚刚有请求失败。"
       - script: ssh node-2 kubeadm version -o short | grep -q ^v1.32
+        met: {en: node-2 has kubeadm v1.32, zh-Hant: node-2 的 kubeadm 是 v1.32, zh-Hans: node-2 的 kubeadm 是 v1.32}
         unmet:
           en: node-2 still has the old kubeadm, so `kubeadm upgrade node` has not upgraded the kubelet's configuration.
           zh-Hant: node-2 上仍是舊版 kubeadm，所以 `kubeadm upgrade node` 還沒有升級 kubelet 的設定。

@@ -77,17 +77,17 @@ spec:
   steps:
   - say:
       en: |
-        Your team runs an admission webhook in the namespace `policy`. It rejects images tagged `latest`. At the prompt (`;`), register it with the API server:
+        Your team runs an admission webhook in the namespace `policy`. It rejects images tagged `latest`. Register it with the API server:
 
             cat webhook.yaml
             kubectl apply -f webhook.yaml
       zh-Hant: |
-        你的團隊在 `policy` 命名空間執行一個 admission webhook，它會拒絕標籤為 `latest` 的映像。在命令列（`;`）把它註冊到 API server：
+        你的團隊在 `policy` 命名空間執行一個 admission webhook，它會拒絕標籤為 `latest` 的映像。把它註冊到 API server：
 
             cat webhook.yaml
             kubectl apply -f webhook.yaml
       zh-Hans: |
-        你的团队在 `policy` 命名空间运行一个 admission webhook，它会拒绝标签为 `latest` 的镜像。在命令行（`;`）把它注册到 API server：
+        你的团队在 `policy` 命名空间运行一个 admission webhook，它会拒绝标签为 `latest` 的镜像。把它注册到 API server：
 
             cat webhook.yaml
             kubectl apply -f webhook.yaml
@@ -154,6 +154,7 @@ spec:
       parts:
       - expr: >-
           !pods('policy', 'app=webhook').exists(p, p.ready)
+        met: {en: the webhook is down, zh-Hant: webhook 已停擺, zh-Hans: webhook 已停摆}
         unmet:
           en: The webhook is still running.
           zh-Hant: webhook 還在執行。
@@ -202,11 +203,13 @@ spec:
         zh-Hans: webhook 和 web 的 3 个 Pod 都已就绪
       parts:
       - expr: get('Deployment', 'policy', 'webhook').spec.replicas > 0
+        met: {en: webhook wants a Pod, zh-Hant: webhook 要求了 Pod, zh-Hans: webhook 要求了 Pod}
         unmet:
           en: No Deployment asks for a Pod of the webhook.
           zh-Hant: 沒有 Deployment 要求 webhook 的 Pod。
           zh-Hans: 没有 Deployment 要求 webhook 的 Pod。
       - expr: pods('policy', 'app=webhook').exists(p, p.ready)
+        met: {en: the webhook is ready, zh-Hant: webhook 已就緒, zh-Hans: webhook 已就绪}
         unmet:
           en: The webhook has no ready Pod.
           zh-Hant: webhook 沒有就緒的 Pod。
@@ -252,21 +255,25 @@ spec:
         zh-Hans: 规则仍强制执行，webhook 已停止
       parts:
       - expr: exists('ValidatingWebhookConfiguration', 'policy')
+        met: {en: the configuration exists, zh-Hant: 設定已存在, zh-Hans: 配置已存在}
         unmet:
           en: The webhook configuration `policy` does not exist.
           zh-Hant: webhook 設定 `policy` 不存在。
           zh-Hans: webhook 配置 `policy` 不存在。
       - expr: get('ValidatingWebhookConfiguration', 'policy').webhooks[0].failurePolicy == 'Fail'
+        met: {en: failurePolicy is Fail, zh-Hant: failurePolicy 是 Fail, zh-Hans: failurePolicy 是 Fail}
         unmet:
           en: Its `failurePolicy` is not `Fail`.
           zh-Hant: 它的 `failurePolicy` 不是 `Fail`。
           zh-Hans: 它的 `failurePolicy` 不是 `Fail`。
       - script: kubectl run probe -n policy -l app=webhook --image=nginx:latest --dry-run=server
+        met: {en: its namespace is skipped, zh-Hant: 略過自己的命名空間, zh-Hans: 跳过自己的命名空间}
         unmet:
           en: The webhook is still asked about its own Pods in `policy`.
           zh-Hant: "`policy` 裡 webhook 自己的 Pod 仍要經過它審查。"
           zh-Hans: "`policy` 里 webhook 自己的 Pod 仍要经过它审查。"
       - expr: pods('policy', 'app=webhook').size() == 0
+        met: {en: the webhook is stopped, zh-Hant: webhook 已停止, zh-Hans: webhook 已停止}
         unmet:
           en: The webhook has not been stopped.
           zh-Hant: webhook 還沒有停止。
@@ -306,16 +313,19 @@ spec:
         zh-Hans: 规则生效时，两个 webhook Pod 顺利启动
       parts:
       - expr: exists('ValidatingWebhookConfiguration', 'policy')
+        met: {en: the configuration exists, zh-Hant: 設定已存在, zh-Hans: 配置已存在}
         unmet:
           en: The webhook configuration `policy` does not exist.
           zh-Hant: webhook 設定 `policy` 不存在。
           zh-Hans: webhook 配置 `policy` 不存在。
       - expr: get('ValidatingWebhookConfiguration', 'policy').webhooks[0].failurePolicy == 'Fail'
+        met: {en: failurePolicy is Fail, zh-Hant: failurePolicy 是 Fail, zh-Hans: failurePolicy 是 Fail}
         unmet:
           en: Its `failurePolicy` is not `Fail`.
           zh-Hant: 它的 `failurePolicy` 不是 `Fail`。
           zh-Hans: 它的 `failurePolicy` 不是 `Fail`。
       - expr: get('Deployment', 'policy', 'webhook').readyReplicas >= 2
+        met: {en: two Pods are ready, zh-Hant: 兩個 Pod 就緒, zh-Hans: 两个 Pod 就绪}
         unmet:
           en: Fewer than two Pods of the webhook are ready.
           zh-Hant: 就緒的 webhook Pod 不到兩個。
@@ -450,9 +460,9 @@ spec:
     - kubectl delete deployment webhook -n policy
     detect: "!exists('Deployment', 'policy', 'webhook')"
     because:
-      en: The API server keeps calling the webhook as long as its configuration exists. Deleting the Deployment only ensures that nobody answers. Rewind (`r`) to get it back.
-      zh-Hant: 只要設定還在，API server 就會繼續呼叫 webhook。刪除 Deployment 只會讓它永遠得不到回應。請倒轉（`r`）把它找回來。
-      zh-Hans: 只要配置还在，API server 就会继续调用 webhook。删除 Deployment 只会让它永远得不到响应。请倒转（`r`）把它找回来。
+      en: The API server keeps calling the webhook as long as its configuration exists. Deleting the Deployment only ensures that nobody answers. Rewind (`esc [`, then `r`) to get it back.
+      zh-Hant: 只要設定還在，API server 就會繼續呼叫 webhook。刪除 Deployment 只會讓它永遠得不到回應。請倒轉（先按 `esc [`，再按 `r`）把它找回來。
+      zh-Hans: 只要配置还在，API server 就会继续调用 webhook。删除 Deployment 只会让它永远得不到响应。请倒转（先按 `esc [`，再按 `r`）把它找回来。
   debrief:
     en: |
       **A webhook must not be needed to start itself.** Exempt its own namespace and `kube-system`, run several replicas, and restrict who may create Pods in the exempt namespaces.
