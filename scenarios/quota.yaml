@@ -216,19 +216,19 @@ spec:
 
       A ReplicaSet retries with growing delays, so a raised quota may take a while to have an effect.
 
-      Look again: the picture shows how much of the quota is used. In **Messages** (`esc tab`), go back with the left arrow to
-      the creation of `web`, and find the 403 sent to the controller. Rewind to the start and try the other solution.
+      Look again: rewind to before your repair. The picture shows the refused Pods and who fills the quota, and the **Messages**
+      view (`esc tab`) shows the ReplicaSet's event `FailedCreate` with *exceeded quota*. Then try the other solution.
     zh-Hant: |
       **去問失敗的那個控制器**。Deployment → ReplicaSet → Pod：原因就在最後一個存在的環節上。
       配額是在物件*建立*時由 API server 檢查的，那時排程器還沒看到它。
 
       被拒絕的 ReplicaSet 會自己再試，間隔越來越長。所以提高配額之後，可能要等一下才看得到效果。
 
-      再看一次：圖中看得到配額用了多少；在**訊息**畫面（`esc tab`）用左方向鍵回到建立 `web` 的時候，可以看到 403 回到控制器。倒轉到開頭，試試另一個解法。
+      再看一次：倒轉到修好之前。圖上看得到被拒絕的 Pod，以及是誰占滿了配額；**訊息**畫面（`esc tab`）會顯示 ReplicaSet 的事件 `FailedCreate`，寫著 *exceeded quota*。再試試另一個解法。
     zh-Hans: |
       **去问失败的那个控制器**。Deployment → ReplicaSet → Pod：原因就在最后一个存在的环节上。
       配额是在对象*创建*时由 API server 检查的，那时调度器还没看到它。
 
       被拒绝的 ReplicaSet 会自己再试，间隔越来越长。所以提高配额之后，可能要等一下才看得到效果。
 
-      再看一次：图中看得到配额用了多少；在**消息**视图（`esc tab`）用左方向键回到创建 `web` 的时候，可以看到 403 回到控制器。倒回到开头，试试另一个解法。
+      再看一次：倒回到修好之前。图上看得到被拒绝的 Pod，以及是谁占满了配额；**消息**视图（`esc tab`）会显示 ReplicaSet 的事件 `FailedCreate`，写着 *exceeded quota*。再试试另一个解法。
