@@ -86,7 +86,7 @@ said-rewound = Rewound: everything after this moment is undone. Press esc and sp
 said-still = Time is paused. Press esc and space to resume
 said-rewind-where = First look back with esc and [, then press r to rewind to that moment
 limit-reached = podlab's own limit is reached: { $what }.
-limit-paused = Time is paused. Outside the prompt, {"{"} looks back to before your last action and r rewinds there; space goes on.
+limit-paused = Time is paused. After esc, {"{"} looks back to before your last action and r rewinds there; space goes on.
 limit-paused-plain = Time is paused. Type `rewind { $seconds }s` to go back to before your last action, or `resume` to go on.
 limit-pods = { $max } Pods. More are refused until you scale down or delete some
 limit-events = { $max } Events. More are dropped
@@ -100,7 +100,7 @@ said-forked = Forked: your changes now go to B, and A runs on without them. tab 
 said-swapped = Switched to the other branch
 said-dropped = The other branch was discarded
 author-watching = Reloads on save (version { $version })
-author-recording = Recording (version { $version }): solve it, then leave with q
+author-recording = Recording (version { $version }): solve it, then leave with esc q
 author-goal = goal of step { $step }
 author-more = { $count } more lines in a taller window
 author-not-loaded = Not reloaded:
@@ -109,9 +109,9 @@ author-share = { $matching } of { $total }
 said-goal = Goal reached: { $title }
 said-mistake = That won't solve it; the lesson explains why
 said-lost = This goal can no longer be reached; the lesson explains why
-said-solved = Solved! Go back with esc to read the summary
+said-solved = Solved! The summary is at the end of the story
 said-fault = Done:
-said-serving = Your own kubectl can connect: press !, or export KUBECONFIG={ $path }
+said-serving = Your own kubectl can connect: press esc and !, or export KUBECONFIG={ $path }
 shell-greeting = podlab: kubectl now talks to the simulated cluster. Type `exit` to go back.
 said-written = Saved:
 said-leave = Press q to go back to the list of lessons
@@ -445,6 +445,7 @@ lesson-no-hints = No more hints for this step
 lesson-solved = Solved in { $time } with { $hints ->
     [one] { $hints } hint
    *[other] { $hints } hints
+}
 sheet-label = ONE KEY
 sheet-rule = and then the shell has the keyboard again. Other letters are typed.
 story-more = enter reads on
@@ -460,7 +461,6 @@ task-paged = PAGE
 task-sandbox = There is nothing to solve. Break what you like.
 task-reading = Read this step, and look at the picture.
 task-quiet = The pager is quiet.
-}
 events-time = TIME
 events-reason = REASON
 events-object = OBJECT
@@ -691,10 +691,10 @@ sign-broken = broken
 sign-missing = missing
 sign-unknown = unknown
 help-concepts =
-    - **Undo.** Press `esc {"{"}` to see the moment before your last command, then `r` to rewind to it. `:restart` starts the lesson over.
-    - **Time.** The cluster is simulated, so you control its clock. `space` pauses, `.` steps to the next event, `[` looks back without changing anything, `r` rewinds to the moment you are looking at, and `f` forks the cluster so that you can compare two outcomes.
+    - **Undo.** Press `esc {"{"}` to see the moment before your last command, then `r` to rewind to it. `esc :restart` starts the lesson over.
+    - **Time.** The cluster is simulated, so you control its clock. After `esc`, `space` pauses, `.` steps to the next event, `[` looks back without changing anything, `r` rewinds to the moment you are looking at, and `f` forks the cluster so that you can compare two outcomes.
     - **It behaves like Kubernetes.** Objects, messages and timings follow the real thing, and the prompt takes the kubectl commands you would use at work.
-    - **Why.** Every change records its cause. Press `w` on an object to follow that chain. For a pending Pod, it also says what would get it scheduled.
+    - **Why.** Every change records its cause. Select an object with `esc` and the arrows, and press `w` to follow that chain. For a pending Pod, it also says what would get it scheduled.
 help-shell = In the shell
 help-after-esc = Keys: outside the first group, press esc first
 prompt-empty = This is bash, with kubectl (or k), helm, jq, nano and vim. Tab completes.
@@ -720,8 +720,8 @@ fault-targets = one of { $count }
 fault-then-target = After enter you choose which one.
 fault-choose = Choose one with down and up, or type its name. Then press enter.
 fault-hits = Affects:
-fault-undo = To undo: x, then "{ $repair }"
-fault-undo-rewind = To undo: rewind with {"{"}, then r
+fault-undo = To undo: esc x, then "{ $repair }"
+fault-undo-rewind = To undo: rewind with esc {"{"}, then r
 effect-node-down = Everything on this machine stops at once. Its disk is kept.
 effect-node-shutdown = The Pods are told to stop, then the machine powers off.
 effect-partition = The machine keeps running, but the others cannot reach it.
@@ -861,7 +861,6 @@ key-scroll-shell = scroll output
 key-steps = event, second
 key-scrub = back, ahead
 key-back-to-shell = back to the shell
-key-unfold = unfold
 key-next-tab-view = next view
 key-next-task = next task
 key-all = all keys
@@ -1329,7 +1328,7 @@ exam-task = Task { $number }
 exam-points = { $points } points
 exam-not-now = Not while the clock runs. It works again once you have handed in.
 exam-hand-in = Hand in now? Only what already works counts, so give your last change a few seconds.
-exam-over = It is over. Press esc for your report.
+exam-over = It is over. Your report is in the story.
 exam-report = Report
 exam-passed = Passed: { $points } of { $most } points in { $time }. The pass mark is { $mark } %.
 exam-failed = Not passed yet: { $points } of { $most } points in { $time }. The pass mark is { $mark } %.

@@ -70,7 +70,7 @@ time-paused = 暂停
 time-past = 过去
 time-future = 分支
 author-watching = 保存即重新加载（第 { $version } 版）
-author-recording = 录制中（第 { $version } 版）：完成后按 q 退出
+author-recording = 录制中（第 { $version } 版）：完成后按 esc q 离开
 author-goal = 第 { $step } 步的目标
 author-more = 拉高窗口可再看到 { $count } 行
 author-not-loaded = 未重新加载：
@@ -81,7 +81,7 @@ said-rewound = 已回退：这一刻之后的事都撤销了。按 esc 再按空
 said-still = 时间已暂停。按 esc 再按空格键继续
 said-rewind-where = 先按 esc 和 [ 往回看，再按 r 回退到那一刻
 limit-reached = 已达到 podlab 自身的上限：{ $what }。
-limit-paused = 时间已暂停。在命令行之外按 {"{"} 回看上一次操作之前，再按 r 倒转；按 space 继续。
+limit-paused = 时间已暂停。按 esc 之后，按 {"{"} 回看上一次操作之前，再按 r 倒回；按 space 继续。
 limit-paused-plain = 时间已暂停。输入 `rewind { $seconds }s` 回到上一次操作之前，或输入 `resume` 继续。
 limit-pods = { $max } 个 Pod。缩容或删除一些之前，不再接受新的
 limit-events = { $max } 个 Event。更多的会被丢弃
@@ -97,9 +97,9 @@ said-dropped = 另一个未来已舍弃
 said-goal = 达成目标：{ $title }
 said-mistake = 这样解决不了问题；课程里有说明
 said-lost = 这个目标已经无法达成；课程里有说明
-said-solved = 完成了！按 esc 回去看总结
+said-solved = 完成了！总结在故事的最后
 said-fault = 完成：
-said-serving = kubectl 可以连进来了：按 !，或 export KUBECONFIG={ $path }
+said-serving = kubectl 可以连进来了：按 esc 和 !，或 export KUBECONFIG={ $path }
 shell-greeting = podlab：在这里 kubectl 连的就是画面上的集群；输入 `exit` 回去。
 said-written = 已写入：
 said-leave = 按 q 回到课程列表
@@ -656,10 +656,10 @@ sign-broken = 故障
 sign-missing = 不存在
 sign-unknown = 不明
 help-concepts =
-    - **撤销。**`{"{"}` 回到你上一个命令之前，再按 `r` 就从那里重来，那个命令等于没打过。`:restart` 从头开始这一课。
-    - **时间。**集群是模拟的：空格键让时间停止，`.` 前进到下一件发生的事，`[` 往回看而不改变任何事，`r` 把你看的那一刻变成现在，`f` 把未来分成两个。
+    - **撤销。**`esc {"{"}` 回到你上一个命令之前，再按 `r` 就从那里重来，那个命令等于没打过。`esc :restart` 从头开始这一课。
+    - **时间。**集群是模拟的。按 `esc` 之后，空格键让时间停止，`.` 前进到下一件发生的事，`[` 往回看而不改变任何事，`r` 把你看的那一刻变成现在，`f` 把未来分成两个。
     - **全都是真正的 Kubernetes。**对象、文字、时间都与 Kubernetes 相同。提示行的 kubectl 接受与你平常相同的命令。
-    - **为什么。**每个变化都记得起因。在对象上按 `w` 会沿着这条链往上走；对等待中的 Pod，还会说明怎样才排得进去。
+    - **为什么。**每个变化都记得起因。用 `esc` 和方向键选中对象，再按 `w` 会沿着这条链往上走；对等待中的 Pod，还会说明怎样才排得进去。
 help-shell = 在 shell 里
 help-after-esc = 按键：第一组以外的，先按 esc
 prompt-empty = 这是 bash，有 kubectl（或 k）、helm、jq、nano 和 vim。按 tab 补全。
@@ -682,8 +682,8 @@ fault-targets = { $count } 个选一个
 fault-then-target = 按 enter 后再选择对象。
 fault-choose = 用上下键选一个，或输入它的名称，再按 enter。
 fault-hits = 影响：
-fault-undo = 撤销：按 x，选“{ $repair }”
-fault-undo-rewind = 撤销：按 {"{"} 再按 r，回到之前
+fault-undo = 撤销：按 esc x，选“{ $repair }”
+fault-undo-rewind = 撤销：按 esc {"{"} 再按 r，回到之前
 effect-node-down = 这台机器上的一切立刻停止，磁盘内容会保留。
 effect-node-shutdown = 先通知 Pod 停止，然后机器关机。
 effect-partition = 机器继续运行，但其他机器连不到它。
@@ -823,7 +823,6 @@ key-scroll-shell = 滚动输出
 key-steps = 一个事件、一秒
 key-scrub = 往回看、往前看
 key-back-to-shell = 回到 shell
-key-unfold = 展开
 key-next-tab-view = 下个视图
 key-next-task = 下一题
 key-all = 所有按键
@@ -1285,7 +1284,7 @@ exam-task = 第 { $number } 题
 exam-points = { $points } 分
 exam-not-now = 计时期间不能使用，交卷之后就可以了。
 exam-hand-in = 现在交卷吗？只有已经生效的才算分，请先给最后的修改几秒钟。
-exam-over = 结束了。按 esc 查看报告。
+exam-over = 结束了。报告在故事栏里。
 exam-report = 报告
 exam-passed = 及格：用时 { $time }，{ $most } 分中得到 { $points } 分。及格线是 { $mark }%。
 exam-failed = 还没及格：用时 { $time }，{ $most } 分中得到 { $points } 分。及格线是 { $mark }%。

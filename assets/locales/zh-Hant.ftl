@@ -70,7 +70,7 @@ time-paused = 暫停
 time-past = 過去
 time-future = 分支
 author-watching = 存檔即重新載入（第 { $version } 版）
-author-recording = 錄製中（第 { $version } 版）：完成後按 q 離開
+author-recording = 錄製中（第 { $version } 版）：完成後按 esc q 離開
 author-goal = 第 { $step } 步的目標
 author-more = 拉高視窗可再看到 { $count } 行
 author-not-loaded = 未重新載入：
@@ -81,7 +81,7 @@ said-rewound = 已倒帶：這一刻之後的事都撤銷了。按 esc 再按空
 said-still = 時間已暫停。按 esc 再按空白鍵繼續
 said-rewind-where = 先按 esc 和 [ 往回看，再按 r 倒帶到那一刻
 limit-reached = 已達到 podlab 自身的上限：{ $what }。
-limit-paused = 時間已暫停。在命令列之外按 {"{"} 回看上一次操作之前，再按 r 倒轉；按 space 繼續。
+limit-paused = 時間已暫停。按 esc 之後，按 {"{"} 回看上一次操作之前，再按 r 倒轉；按 space 繼續。
 limit-paused-plain = 時間已暫停。輸入 `rewind { $seconds }s` 回到上一次操作之前，或輸入 `resume` 繼續。
 limit-pods = { $max } 個 Pod。縮減或刪除一些之前，不再接受新的
 limit-events = { $max } 個 Event。更多的會被丟棄
@@ -97,9 +97,9 @@ said-dropped = 另一個未來已捨棄
 said-goal = 達成目標：{ $title }
 said-mistake = 這樣解決不了問題；課程裡有說明
 said-lost = 這個目標已經無法達成；課程裡有說明
-said-solved = 完成了！按 esc 回去看總結
+said-solved = 完成了！總結在故事的最後
 said-fault = 完成：
-said-serving = kubectl 可以連進來了：按 !，或 export KUBECONFIG={ $path }
+said-serving = kubectl 可以連進來了：按 esc 和 !，或 export KUBECONFIG={ $path }
 shell-greeting = podlab：在這裡 kubectl 連的就是畫面上的叢集；輸入 `exit` 回去。
 said-written = 已寫入：
 said-leave = 按 q 回到課程列表
@@ -656,10 +656,10 @@ sign-broken = 故障
 sign-missing = 不存在
 sign-unknown = 不明
 help-concepts =
-    - **復原。**`{"{"}` 回到你上一個指令之前，再按 `r` 就從那裡重來，那個指令等於沒打過。`:restart` 從頭開始這一課。
-    - **時間。**叢集是模擬的：空白鍵讓時間停止，`.` 前進到下一件發生的事，`[` 往回看而不改變任何事，`r` 把你看的那一刻變成現在，`f` 把未來分成兩個。
+    - **復原。**`esc {"{"}` 回到你上一個指令之前，再按 `r` 就從那裡重來，那個指令等於沒打過。`esc :restart` 從頭開始這一課。
+    - **時間。**叢集是模擬的。按 `esc` 之後，空白鍵讓時間停止，`.` 前進到下一件發生的事，`[` 往回看而不改變任何事，`r` 把你看的那一刻變成現在，`f` 把未來分成兩個。
     - **全都是真正的 Kubernetes。**物件、文字、時間都與 Kubernetes 相同。提示列的 kubectl 接受與你平常相同的指令。
-    - **為什麼。**每個變化都記得起因。在物件上按 `w` 會沿著這條鏈往上走；對等待中的 Pod，還會說明怎樣才排得進去。
+    - **為什麼。**每個變化都記得起因。用 `esc` 和方向鍵選取物件，再按 `w` 會沿著這條鏈往上走；對等待中的 Pod，還會說明怎樣才排得進去。
 help-shell = 在 shell 裡
 help-after-esc = 按鍵：第一組以外的，先按 esc
 prompt-empty = 這是 bash，有 kubectl（或 k）、helm、jq、nano 和 vim。按 tab 補全。
@@ -682,8 +682,8 @@ fault-targets = { $count } 個選一個
 fault-then-target = 按 enter 後再選擇對象。
 fault-choose = 用上下鍵選一個，或輸入它的名稱，再按 enter。
 fault-hits = 影響：
-fault-undo = 復原：按 x，選「{ $repair }」
-fault-undo-rewind = 復原：按 {"{"} 再按 r，回到之前
+fault-undo = 復原：按 esc x，選「{ $repair }」
+fault-undo-rewind = 復原：按 esc {"{"} 再按 r，回到之前
 effect-node-down = 這台機器上的一切立刻停止，磁碟內容會保留。
 effect-node-shutdown = 先通知 Pod 停止，然後機器關機。
 effect-partition = 機器繼續運行，但其他機器連不到它。
@@ -823,7 +823,6 @@ key-scroll-shell = 捲動輸出
 key-steps = 一個事件、一秒
 key-scrub = 往回看、往前看
 key-back-to-shell = 回到 shell
-key-unfold = 展開
 key-next-tab-view = 下個畫面
 key-next-task = 下一題
 key-all = 所有按鍵
@@ -1285,7 +1284,7 @@ exam-task = 第 { $number } 題
 exam-points = { $points } 分
 exam-not-now = 計時期間不能使用，交卷之後就可以了。
 exam-hand-in = 現在交卷嗎？只有已經生效的才算分，請先給最後的修改幾秒鐘。
-exam-over = 結束了。按 esc 查看報告。
+exam-over = 結束了。報告在故事欄裡。
 exam-report = 報告
 exam-passed = 及格：用時 { $time }，{ $most } 分中得到 { $points } 分。及格線是 { $mark }%。
 exam-failed = 還沒及格：用時 { $time }，{ $most } 分中得到 { $points } 分。及格線是 { $mark }%。

@@ -87,9 +87,9 @@ const GREY: Shade =
     Shade { rgb: Color::Rgb(154, 162, 182), indexed: 248, sixteen: Color::DarkGray };
 const BLUE: Shade = Shade { rgb: Color::Rgb(108, 182, 255), indexed: 75, sixteen: Color::Blue };
 const GREEN: Shade = Shade { rgb: Color::Rgb(111, 212, 154), indexed: 114, sixteen: Color::Green };
-const YELLOW: Shade = Shade { rgb: Color::Rgb(242, 189, 98), indexed: 221, sixteen: Color::Yellow };
-const ORANGE: Shade =
-    Shade { rgb: Color::Rgb(240, 160, 96), indexed: 215, sixteen: Color::LightYellow };
+/// The yellow of the sixteen colours cannot be read on white.
+const YELLOW: Shade = Shade { rgb: Color::Rgb(242, 189, 98), indexed: 221, sixteen: Color::Reset };
+const ORANGE: Shade = Shade { rgb: Color::Rgb(240, 160, 96), indexed: 215, sixteen: Color::Red };
 const RED: Shade = Shade { rgb: Color::Rgb(255, 122, 133), indexed: 210, sixteen: Color::Red };
 const VIOLET: Shade =
     Shade { rgb: Color::Rgb(195, 166, 255), indexed: 183, sixteen: Color::Magenta };
@@ -170,6 +170,10 @@ impl Theme {
             }
             if cell.fg == Color::Reset {
                 cell.fg = ink;
+            }
+            // tmux drops the blanks at the end of a row when it captures it, with their colours.
+            if position.x + 1 == area.right() && cell.symbol() == " " {
+                cell.set_symbol(self.pick("\u{a0}", " "));
             }
         }
     }

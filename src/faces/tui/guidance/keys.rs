@@ -226,7 +226,7 @@ fn own_keys(
         Action::Logs | Action::PreviousLogs | Action::Shell | Action::Decision => is_pod,
         Action::Route => selected.is_some(),
         Action::Enter | Action::Back | Action::NextPane if has_shell => false,
-        Action::Hint | Action::Flag | Action::HandIn | Action::Help => false,
+        Action::Hint | Action::Flag | Action::HandIn | Action::Help | Action::Interrupt => false,
         _ => {
             let is_everywhere = matches!(entry.scope, keymap::Scope::Session);
             !is_everywhere && matches!(Topic::of(entry), Topic::Here | Topic::Selected)

@@ -20,6 +20,13 @@ pub(crate) struct BlockCommand {
     pub(crate) node: Option<String>,
 }
 
+impl BlockCommand {
+    /// A suggestion is the first line of a command, up to an ellipsis.
+    pub(crate) fn is(&self, suggestion: &str) -> bool {
+        self.text.split(['\n', '…']).next() == Some(suggestion)
+    }
+}
+
 pub(crate) fn commands_in_block(code: &str) -> Vec<BlockCommand> {
     let mut commands: Vec<BlockCommand> = Vec::new();
     let mut node: Option<String> = None;

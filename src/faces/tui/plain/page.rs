@@ -113,7 +113,7 @@ fn code(code: &str, locale: &Locale) -> Piece {
             }
             format!("keys : '{}' enter", view.word())
         }
-        _ => format!("keys {code}"),
+        _ => format!("keys {}", code.trim_start_matches("esc ")),
     };
     Piece::Key { label, line }
 }

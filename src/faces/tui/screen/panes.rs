@@ -87,7 +87,7 @@ pub(super) fn paint_ground(context: &ScreenContext<'_>, area: Rect, buffer: &mut
     let theme = context.theme;
     let inside = Rect { width: area.width.saturating_sub(1), ..area };
 
-    buffer.set_style(area, theme.surface(Surface::Story));
+    buffer.set_style(inside, theme.surface(Surface::Story));
     if !theme.has_tints() && area.right() < buffer.area.right() {
         for row in 0..area.height {
             let edge = theme.pick("│", "|");

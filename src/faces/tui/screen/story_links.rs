@@ -45,7 +45,7 @@ pub(super) fn paint(
             buffer.set_style(row, theme.surface(Surface::Shell));
         }
         for command in commands_in_block(&code.text) {
-            let mark = if next.as_ref().is_some_and(|next| is_same(&command, next)) {
+            let mark = if next.as_ref().is_some_and(|next| command.is(next)) {
                 Some((theme.pick("▸", ">"), Meaning::Key))
             } else {
                 let has_run = story_commands::has_run(context, &command.text);
@@ -69,19 +69,23 @@ pub(super) fn paint(
     }
 }
 
-/// The rows of the first command in a block `within` some rows that is `line`.
-pub(super) fn rows_of(code: &[Code], line: &str, within: &Range<usize>) -> Option<Range<usize>> {
-    let is_within = |code: &&Code| code.places.first().is_some_and(|it| within.contains(&it.row));
-    code.iter().filter(|code| code.is_block).filter(is_within).find_map(|code| {
-        let command = commands_in_block(&code.text).into_iter().find(|it| is_same(it, line))?;
-        let rows: Vec<usize> = places_of(code, &command).map(|place| place.row).collect();
-        Some(*rows.first()?..rows.last()? + 1)
-    })
+pub(super) struct PlacedCommand {
+    pub(super) command: BlockCommand,
+    pub(super) rows: Range<usize>,
 }
 
-/// A suggestion is the first line of a command, up to an ellipsis.
-fn is_same(command: &BlockCommand, suggestion: &str) -> bool {
-    command.text.split(['\n', '…']).next() == Some(suggestion)
+/// The commands of the blocks that begin within some rows.
+pub(super) fn commands_within(code: &[Code], rows: &Range<usize>) -> Vec<PlacedCommand> {
+    let is_within = |code: &&Code| code.places.first().is_some_and(|it| rows.contains(&it.row));
+    let mut commands = Vec::new();
+    for code in code.iter().filter(|code| code.is_block).filter(is_within) {
+        for command in commands_in_block(&code.text) {
+            let rows: Vec<usize> = places_of(code, &command).map(|place| place.row).collect();
+            let rows = rows.first().zip(rows.last()).map(|(first, last)| *first..last + 1);
+            commands.extend(rows.map(|rows| PlacedCommand { command, rows }));
+        }
+    }
+    commands
 }
 
 fn places_of<'c>(code: &'c Code, command: &BlockCommand) -> impl Iterator<Item = &'c Place> {

@@ -8,6 +8,7 @@ use ratatui::layout::Rect;
 use podlab_scenario::Lesson;
 
 use super::story::{RenderedStory, Story, Typeset};
+use super::story_links::PlacedCommand;
 use super::ui_command::UiCommand;
 use super::{panes, story_links};
 use crate::action::Action;
@@ -123,17 +124,25 @@ impl Page {
         }
     }
 
-    /// Once the learner has run a command in this step: the rows of the next one, or else the end
-    /// of the step.
+    /// Once the learner has run a command in this step: the rows of the story's next one, or else
+    /// what follows its last.
     fn next_part(&self, context: &ScreenContext<'_>, lesson: &Lesson) -> Option<Range<usize>> {
         if context.active?.shell.step_of_last_command? != lesson.shown() {
             return None;
         }
 
-        let task = &self.story.task;
-        let command = story_commands::suggested(context);
-        let rows = command.and_then(|it| story_links::rows_of(&self.code, &it, task));
-        rows.or_else(|| self.story.question.clone()).or(Some(task.end.saturating_sub(1)..task.end))
+        let mut commands = story_links::commands_within(&self.code, &self.story.task);
+        let suggested = story_commands::suggested(context);
+        let is_next =
+            |it: &PlacedCommand| suggested.as_ref().is_some_and(|line| it.command.is(line));
+        if let Some(next) = commands.iter().position(is_next) {
+            return Some(commands.swap_remove(next).rows);
+        }
+
+        let last =
+            commands.pop().filter(|it| story_commands::has_run(context, &it.command.text))?;
+        let question = self.story.question.clone().filter(|_| lesson.is_behind());
+        question.or(Some(last.rows.start..self.story.task.end))
     }
 }
 

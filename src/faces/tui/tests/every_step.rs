@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use podlab_engine::SimDuration;
-use podlab_scenario::{Language, LessonAction, Scenario, Size, catalog};
+use podlab_scenario::{Language, Lesson, Scenario, Size, catalog};
 
 use super::learner::Learner;
 use super::{LARGE, SMALL};
@@ -19,6 +19,7 @@ use crate::widget::text;
 pub(super) fn play(scenario: &Arc<Scenario>, look: &mut dyn FnMut(&mut Learner, Option<&str>)) {
     let mut learner = Learner::of(scenario.in_size(Size::Small).unwrap(), LARGE);
     look(&mut learner, None);
+    go_on(&mut learner, 0, look);
 
     for line in &scenario.spec().solutions[0].run {
         let shown = learner.session().lesson().shown();
@@ -28,15 +29,9 @@ pub(super) fn play(scenario: &Arc<Scenario>, look: &mut dyn FnMut(&mut Learner, 
     }
 
     for _ in 0..600 {
-        let lesson = learner.session().lesson();
-        let (shown, is_finished, is_reading) =
-            (lesson.shown(), lesson.is_finished(), lesson.awaits_reading());
-        if is_finished {
+        let shown = learner.session().lesson().shown();
+        if learner.session().lesson().is_finished() {
             return;
-        }
-        if is_reading {
-            answer(&mut learner);
-            learner.session_mut().perform(LessonAction::Advance);
         }
         learner.wait(SimDuration::from_secs(1));
         go_on(&mut learner, shown, look);
@@ -44,24 +39,21 @@ pub(super) fn play(scenario: &Arc<Scenario>, look: &mut dyn FnMut(&mut Learner, 
     panic!("{} was not finished\n{}", scenario.name(), learner.screen());
 }
 
-fn answer(learner: &mut Learner) {
-    let lesson = learner.session().lesson();
-    if let Some(action) = lesson.shown_question().map(|it| lesson.answer_action(it.answer)) {
-        learner.session_mut().perform(action);
-    }
-}
-
 /// Leaves the steps that are done. `shown` is the one that was looked at last.
 fn go_on(learner: &mut Learner, shown: usize, look: &mut dyn FnMut(&mut Learner, Option<&str>)) {
     if learner.session().lesson().shown() != shown {
         look(learner, None);
     }
-    while learner.session().lesson().is_behind() {
-        answer(learner);
-        learner.session_mut().perform(LessonAction::Continue);
-        learner.app.settle();
+    while is_done(learner.session().lesson()) {
+        learner.leave_step();
+        learner.wait(SimDuration::from_millis(1));
         look(learner, None);
     }
+}
+
+/// A solution says nothing about a step that only tells or asks.
+fn is_done(lesson: &Lesson) -> bool {
+    lesson.is_behind() || lesson.awaits_reading()
 }
 
 /// Wrapping moves blanks, and nothing else.

@@ -2,15 +2,23 @@
 
 use podlab_model::{Kind, Meta};
 use podlab_scenario::{Language, catalog};
+use podlab_session::Session;
 
 use super::learner::Learner;
-use super::{LARGE, SMALL, plain, sandbox};
+use super::{LARGE, SMALL, app, plain, sandbox};
+use crate::app::App;
 use crate::screen::ScreenName;
 
 fn in_sandbox(size: (u16, u16)) -> Learner {
     let mut learner = Learner::with(sandbox(plain(), Language::English), size);
     learner.session_mut().pace_mut().resume();
     learner
+}
+
+fn app_at(session: &Session) -> App {
+    let mut app = app(Language::English, plain());
+    app.attach(session.clone());
+    app
 }
 
 fn typed(learner: &Learner) -> String {
@@ -22,15 +30,15 @@ fn typed(learner: &Learner) -> String {
 fn letters_are_text_with_or_without_a_stray_esc() {
     let lines =
         ["history", "find .", "helm ls", "rm -r a", "ls", "echo a", "k get po", "cd", "date"];
+    let opened = Learner::at("service", LARGE).session().clone();
     for before in ["", "esc", "esc esc", "esc esc esc", "esc d wait:1s"] {
-        let mut learner = Learner::at("pending-cpu", LARGE);
         for line in lines {
+            let mut learner = Learner::with(app_at(&opened), LARGE);
             learner.press(&format!("{before} '{line}'"));
             assert_eq!(typed(&learner), line, "after {before:?}\n{}", learner.screen());
-            learner.press("ctrl-u");
+            assert_eq!(learner.session().lesson().hints_taken(), 0);
+            assert!(learner.app.ui.active.as_ref().unwrap().other.is_none());
         }
-        assert_eq!(learner.session().lesson().hints_taken(), 0);
-        assert!(learner.app.ui.active.as_ref().unwrap().other.is_none());
     }
 }
 
@@ -67,8 +75,7 @@ fn the_habits_of_vim_delete_and_break_nothing() {
 
 #[test]
 fn a_key_of_the_sheet_works_once_and_then_the_shell_has_the_keyboard() {
-    let mut learner = Learner::at("pending-cpu", LARGE);
-    learner.press("1 enter");
+    let mut learner = Learner::at("service", LARGE);
     assert!(learner.press("esc").contains("ONE KEY"));
 
     let screen = learner.press("h");
@@ -174,13 +181,13 @@ fn a_narrow_terminal_has_the_story_as_a_view() {
 #[test]
 fn the_answer_of_why_unfolds_by_number_and_its_fix_costs_a_hint() {
     let mut learner = Learner::at("pending-cpu", LARGE);
-    learner.press("1 enter 'why deployment/web' enter");
+    learner.press("2 enter enter 'why deployment/web' enter");
     let panes = learner.panes();
     assert!(panes.story.contains("WHY") && panes.side.contains("node-1"), "{}", learner.screen());
-    assert!(!learner.screen().contains("kubectl set resources"));
+    assert!(!learner.screen().contains("kubectl patch"));
 
     learner.press("2 enter");
-    assert!(learner.panes().story.contains("kubectl set"), "{}", learner.screen());
+    assert!(learner.panes().story.contains("kubectl patch"), "{}", learner.screen());
     assert_eq!(learner.session().lesson().hints_taken(), 1);
 
     assert!(!learner.press("enter").contains("WHY"));
@@ -197,7 +204,7 @@ fn a_lesson_that_is_only_read_has_an_empty_journal() {
 
 #[test]
 fn the_footer_has_six_keys_at_most_and_the_help_fits_on_the_screen() {
-    let mut learner = in_sandbox((200, 50));
+    let mut learner = Learner::at("service", (200, 50));
     let screen = learner.screen();
     assert_eq!(screen.lines().last().unwrap().split("    ").count(), 6, "{screen}");
 

@@ -7,7 +7,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
 use podlab_engine::SimDuration;
-use podlab_scenario::{Language, Scenario, catalog};
+use podlab_scenario::{Command, Language, Scenario, catalog};
 use podlab_session::Session;
 
 use super::{app, plain};
@@ -76,7 +76,12 @@ impl Learner {
 
     /// Enters a command, and waits until it has ended.
     pub(super) fn run(&mut self, line: &str) {
-        self.app.on(Event::Paste(line.to_owned()));
+        // A solution's `write` reads the lines after it, which a terminal would end with ctrl-d.
+        let line = match Command::parse(line) {
+            Ok(Command::Write { name, text }) => format!("cat > {name} <<'END'\n{text}END"),
+            _ => line.to_owned(),
+        };
+        self.app.on(Event::Paste(line.clone()));
         self.app.on(Event::Key(KeyEvent::new(KeyCode::Enter, KeyModifiers::NONE)));
         for _ in 0..20_000 {
             self.wait(SimDuration::from_millis(100));
@@ -86,6 +91,18 @@ impl Learner {
             }
         }
         panic!("{line} does not end\n{}", self.screen());
+    }
+
+    /// Answers the question of the step, and goes on if nothing else is left to do.
+    pub(super) fn leave_step(&mut self) {
+        let lesson = self.session().lesson();
+        if let Some(action) = lesson.shown_question().map(|it| lesson.answer_action(it.answer)) {
+            self.session_mut().perform(action);
+        }
+        if let Some(action) = self.session().lesson().next_action() {
+            self.session_mut().perform(action);
+        }
+        self.app.settle();
     }
 
     pub(super) fn wait(&mut self, span: SimDuration) {
