@@ -44,7 +44,7 @@ pub struct Band {
     pub more_services: usize,
 }
 
-/// Services, and below them the workloads that they pick.
+/// Services, and below them the workloads that they pick or that are named after them.
 #[derive(Clone, Debug, Serialize)]
 pub struct Group {
     pub services: Vec<Service>,
@@ -79,7 +79,8 @@ pub(crate) fn all(source: &Source<'_>, calls: &mut Calls) -> Vec<Band> {
     let http_routes = entrance::http_routes(source);
     let mut entrances: Vec<Vec<Entrance>> =
         names.iter().map(|name| entrance::all(source, name, &http_routes)).collect();
-    entrance::admit(entrances.iter_mut().flatten().collect(), calls);
+    let strays = entrance::admit(entrances.iter_mut().flatten().collect(), calls);
+    calls.add_strays(strays);
 
     let mut room = PICTURE_ROWS_MAX;
     let mut bands = Vec::new();
@@ -245,13 +246,21 @@ fn plans<'p, 'a>(
     let alone = |family| Plan { services: Vec::new(), families: vec![family] };
     let mut plans: Vec<Plan<'_, '_>> = families.iter().map(alone).collect();
 
-    for id in services {
+    let is_picked = |id: &Id, family: &Family<'_>| {
         let object = source.get::<core::Service>(&id.namespace, &id.name);
-        let is_picked = |family: &Family<'_>| object.is_some_and(|it| picks_from(it, family));
-        // A Service that picks nothing stands where it will be once it is mended.
-        let picks_any = families.iter().any(is_picked);
+        object.is_some_and(|it| picks_from(it, family))
+    };
+    let serves =
+        |id: &Id, family: &Family<'_>| family.head.name() == &*id.name || is_picked(id, family);
+
+    for id in services {
+        // Names stay while selectors change, so `shop` also stands above `shop-blue`, unless that
+        // has a Service of its own.
         let belongs = |family: &&Family<'_>| {
-            if picks_any { is_picked(family) } else { family.head.name() == &*id.name }
+            let rest = family.head.name().strip_prefix(&*id.name);
+            let is_taken = || services.iter().any(|other| other != id && serves(other, family));
+            is_picked(id, family)
+                || rest.is_some_and(|it| it.is_empty() || it.starts_with('-')) && !is_taken()
         };
 
         let is_joined = |plan: &Plan<'_, '_>| plan.families.iter().any(belongs);
@@ -289,6 +298,8 @@ impl Plan<'_, '_> {
             let mut service = Service::missing((*id).clone(), calls.take_for_service(id), routed);
             let object = source.find(Kind::Service, &id.namespace, &id.name);
             if let Some(object) = object.and_then(core::Service::of) {
+                let picked = self.families.iter().filter(|family| picks_from(object, family));
+                service.picked = picked.map(|family| Id::of(family.head)).collect();
                 service.connect(source, object, &workloads, &pods);
             }
             service

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
+use podlab_engine::Sort;
 use podlab_explain::volume_chain::{ChainStart, Stage, VolumeChain};
 use podlab_explain::volume_problem::VolumeProblem;
 use podlab_model::core::{PersistentVolume, PersistentVolumeClaim};
@@ -48,6 +49,8 @@ pub struct Mount {
 pub enum DiskFault {
     NoClaim,
     NoVolume,
+    /// The volume that it names still belongs to a claim that was deleted.
+    Released,
     NoClass,
     NoDriver,
     NoDisk,
@@ -63,7 +66,8 @@ impl DiskFault {
     fn of(problem: VolumeProblem) -> Option<Self> {
         Some(match problem {
             VolumeProblem::ClaimMissing => Self::NoClaim,
-            VolumeProblem::NoVolume | VolumeProblem::Released => Self::NoVolume,
+            VolumeProblem::NoVolume => Self::NoVolume,
+            VolumeProblem::Released => Self::Released,
             VolumeProblem::ClassMissing(_) => Self::NoClass,
             VolumeProblem::Removed(_) | VolumeProblem::DriverMissing(_) => Self::NoDriver,
             VolumeProblem::DiskMissing => Self::NoDisk,
@@ -81,7 +85,7 @@ impl DiskFault {
     }
 }
 
-/// The claims that these Pods name.
+/// The claims that these Pods name. Shorter names come first, so `data-9` is before `data-10`.
 pub(crate) fn of_pods(source: &Source<'_>, pods: &[&Arc<Pod>]) -> Vec<Claim> {
     let mut claims: Vec<Claim> = Vec::new();
     for pod in pods.iter().filter(|pod| !pod.is_terminal()) {
@@ -98,6 +102,7 @@ pub(crate) fn of_pods(source: &Source<'_>, pods: &[&Arc<Pod>]) -> Vec<Claim> {
             claims[known].add_mount(source, pod, &volume.name, chain.problem());
         }
     }
+    claims.stable_sort_by_key(|claim| (claim.id.name.len(), claim.id.name.clone()));
     claims
 }
 
@@ -108,7 +113,7 @@ pub(crate) fn spare(source: &Source<'_>, object: &Arc<PersistentVolumeClaim>) ->
 
     let mut claim = Claim::new(source, object.metadata.namespace(), object.metadata.name(), &chain);
     claim.lanes.extend(chain.link(Stage::Node).and_then(|node| source.seating.lane_of(&node.name)));
-    claim.fault = chain.problem().and_then(DiskFault::of);
+    claim.fault = claim.fault_of(source, chain.problem());
     claim
 }
 
@@ -150,6 +155,22 @@ impl Claim {
         }
     }
 
+    /// A claim that names a free volume only waits for the controller's next round.
+    fn fault_of(&self, source: &Source<'_>, problem: Option<VolumeProblem>) -> Option<DiskFault> {
+        let fault = DiskFault::of(problem?)?;
+        let volume =
+            self.volume.as_ref().and_then(|id| source.get::<PersistentVolume>("", &id.name));
+        let Some(volume) =
+            volume.filter(|_| matches!(fault, DiskFault::NoVolume | DiskFault::Released))
+        else {
+            return Some(fault);
+        };
+
+        volume.spec.as_ref()?.claim_ref.as_ref()?;
+        let phase = volume.status.as_ref().and_then(|status| status.phase.as_deref());
+        Some(if phase == Some("Released") { DiskFault::Released } else { fault })
+    }
+
     fn add_mount(
         &mut self,
         source: &Source<'_>,
@@ -173,7 +194,7 @@ impl Claim {
         };
         self.lanes.extend(attached.filter(|lane| !self.lanes.contains(lane)));
 
-        let fault = problem.and_then(DiskFault::of);
+        let fault = self.fault_of(source, problem);
         if let Some(fault) = fault.as_ref().filter(|fault| !fault.concerns_one_pod()) {
             self.fault = Some(fault.clone());
         }

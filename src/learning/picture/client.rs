@@ -138,6 +138,10 @@ impl Calls {
         taken.map(|(client, _)| client).collect()
     }
 
+    pub(crate) fn add_strays(&mut self, clients: Vec<Client>) {
+        self.0.extend(clients.into_iter().map(|client| (client, Callee::Unknown)));
+    }
+
     pub(crate) fn into_strays(self) -> Vec<Client> {
         self.0.into_iter().map(|(client, _)| client).collect()
     }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use podlab_cluster::view::ComponentState;
-use podlab_cluster::{Cluster, ComponentName};
+use podlab_cluster::{Cluster, ComponentName, ControlPlaneNode, ControlPlaneProblem};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::coordination::Lease;
 use podlab_model::{Kind, ObjectKey, time};
@@ -22,6 +22,9 @@ pub const PARTS: [ComponentName; 4] = [
     ComponentName::KubeScheduler,
 ];
 
+/// The priority levels that unrelated clients share. A level of its own may be full by design.
+const SHARED_LEVELS: [&str; 4] = ["workload-high", "workload-low", "global-default", "catch-all"];
+
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ControlPlane {
@@ -34,6 +37,63 @@ pub struct Machine {
     pub name: Arc<str>,
     pub power: Power,
     pub parts: [Duty; 4],
+    pub ailments: [Option<Ailment>; 4],
+}
+
+/// What is wrong with a part that runs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Ailment {
+    /// The API server can neither read nor write, since etcd has no quorum.
+    NoEtcd,
+    ExpiredCertificate,
+    /// Requests wait in the queues of the API server.
+    Overloaded,
+    SlowDisk,
+    /// The database of etcd has taken nine tenths of its quota.
+    NearlyFull,
+    /// etcd has raised the alarm NOSPACE, and takes no writes.
+    NoSpace,
+    /// Any of these, in a picture that shows only symptoms.
+    Unnamed,
+}
+
+impl Ailment {
+    #[must_use]
+    pub fn mark(self) -> Mark {
+        match self {
+            Self::NoEtcd | Self::ExpiredCertificate | Self::NoSpace => Mark::Broken,
+            _ => Mark::Starting,
+        }
+    }
+
+    fn of(
+        node: &ControlPlaneNode,
+        part: ComponentName,
+        problems: &[ControlPlaneProblem],
+    ) -> Option<Self> {
+        use ComponentName::{Etcd, KubeApiserver};
+        let known = problems.iter().find_map(|problem| match (problem, part) {
+            (ControlPlaneProblem::NoQuorum { .. }, KubeApiserver) => Some(Self::NoEtcd),
+            (ControlPlaneProblem::NoSpace { .. }, Etcd) => Some(Self::NoSpace),
+            (ControlPlaneProblem::SlowDisk { node: name, .. }, Etcd) => {
+                (*name == node.name).then_some(Self::SlowDisk)
+            }
+            (ControlPlaneProblem::ExpiredCertificate { component, node: name, .. }, _) => {
+                (*component == part && *name == node.name).then_some(Self::ExpiredCertificate)
+            }
+            _ => None,
+        });
+
+        let database = node.etcd.store().backend();
+        let levels = node.server.flow_control().levels();
+        let mut shared = SHARED_LEVELS.into_iter().filter_map(|name| levels.get(name));
+        known.or(match part {
+            Etcd if database.size() > database.quota() / 10 * 9 => Some(Self::NearlyFull),
+            KubeApiserver if shared.any(|it| it.waiting() > 0) => Some(Self::Overloaded),
+            _ => None,
+        })
+    }
 }
 
 /// The members of etcd that may vote.
@@ -62,6 +122,8 @@ pub enum Duty {
         until: SimTime,
     },
     StandsBy,
+    /// It is no member of etcd any more.
+    Removed,
     Down,
 }
 
@@ -72,6 +134,7 @@ impl Duty {
             Self::Serves | Self::Leader | Self::Follower | Self::HoldsLease | Self::StandsBy => {
                 Mark::Ready
             }
+            Self::Removed => Mark::Done,
             Self::Leaderless | Self::StaleLease { .. } => Mark::Waiting,
             Self::TakenOut | Self::Down => Mark::Broken,
         }
@@ -89,6 +152,7 @@ impl Machine {
     #[must_use]
     pub fn mark(&self) -> Mark {
         let parts = self.parts.iter().map(|duty| duty.mark());
+        let parts = parts.chain(self.ailments.iter().flatten().map(|ailment| ailment.mark()));
         parts.fold(if self.power == Power::On { Mark::Ready } else { Mark::Broken }, Mark::max)
     }
 }
@@ -98,6 +162,12 @@ impl ControlPlane {
     pub fn duties(&self, part: ComponentName) -> impl Iterator<Item = Duty> {
         let index = PARTS.iter().position(|other| *other == part);
         self.machines.iter().filter_map(move |machine| Some(machine.parts[index?]))
+    }
+
+    /// What is wrong with one part on each machine.
+    pub fn ailments(&self, part: ComponentName) -> impl Iterator<Item = Option<Ailment>> {
+        let index = PARTS.iter().position(|other| *other == part);
+        self.machines.iter().map(move |machine| machine.ailments[index?])
     }
 
     /// Whether a part does its work on any machine.
@@ -129,13 +199,16 @@ impl ControlPlane {
         let mut states = cluster.components();
         states.truncate(cluster.control_plane_nodes().len() * PARTS.len());
 
+        let problems = cluster.control_plane_problems();
         let nodes = cluster.control_plane_nodes().iter().enumerate();
         let machines = nodes.filter(|(_, node)| node.is_installed()).map(|(index, node)| {
             let power = Power::of(cluster, &node.name);
             let duty = |part| {
                 let own = states.iter().find(|it| it.component == part && it.node == node.name);
                 let Some(own) = own else { return Duty::Down };
+                let is_member = summary.configuration.members().any(|it| it == node.etcd.id());
                 match part {
+                    ComponentName::Etcd if !is_member => Duty::Removed,
                     ComponentName::KubeApiserver | ComponentName::Etcd if !own.is_up => Duty::Down,
                     ComponentName::KubeApiserver if cluster.is_in_rotation(index) => Duty::Serves,
                     ComponentName::KubeApiserver => Duty::TakenOut,
@@ -146,7 +219,12 @@ impl ControlPlane {
                     _ => elected_duty(cluster, own),
                 }
             };
-            Machine { name: Arc::clone(&node.name), power, parts: PARTS.map(duty) }
+            let parts = PARTS.map(duty);
+            let ailments = std::array::from_fn(|index| match parts[index] {
+                Duty::Down | Duty::Removed => None,
+                _ => Ailment::of(node, PARTS[index], &problems),
+            });
+            Machine { name: Arc::clone(&node.name), power, parts, ailments }
         });
         Some(Self { machines: machines.collect(), quorum })
     }

@@ -23,11 +23,23 @@ pub struct Entrance {
     pub clients: Vec<Client>,
     /// The Gateways that a route names.
     pub gateways: Vec<String>,
+    pub acceptance: Acceptance,
     /// The address of an Ingress, once a controller has given it one.
     pub address: Option<String>,
     /// The Pods behind that address.
     pub controllers: Vec<PodCard>,
     pub routes: Vec<Route>,
+}
+
+/// What the Gateways of a route say to it. An Ingress counts as accepted.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Acceptance {
+    Accepted,
+    /// None has accepted it, and no reason is known.
+    Open,
+    /// With the reason of the condition, such as `NotAllowedByListeners`.
+    Refused(String),
 }
 
 #[derive(Clone, Debug, Serialize)]
@@ -55,20 +67,26 @@ pub(crate) fn all(source: &Source<'_>, namespace: &str, http_routes: &[Object]) 
     ingresses.chain(routes).take(ENTRANCES_MAX).collect()
 }
 
-/// Gives each client of a known host to the entrance with the longest path for it, in whichever
-/// namespace that is.
-pub(crate) fn admit(mut entrances: Vec<&mut Entrance>, calls: &mut Calls) {
+/// Gives each client of a known host to the accepted entrance with the longest path for it, in
+/// whichever namespace that is. Returns those for which there is none.
+pub(crate) fn admit(mut entrances: Vec<&mut Entrance>, calls: &mut Calls) -> Vec<Client> {
     let serves = |entrance: &Entrance, host: &str| entrance.routes.iter().any(|it| it.serves(host));
+    let mut strays = Vec::new();
     for client in calls.take_for_host(|host| entrances.iter().any(|it| serves(it, host))) {
-        let serving = entrances.iter_mut().rev().filter(|it| serves(it, &client.host));
-        if let Some(entrance) = serving.max_by_key(|it| longest_match(&it.routes, &client)) {
-            // These fail before any path is looked at.
-            if !matches!(client.traffic.total_loss(), Some(Loss::NoName | Loss::Untrusted)) {
-                add_traffic(&mut entrance.routes, &client);
-            }
-            entrance.clients.push(client);
+        let open = entrances.iter_mut().rev().filter(|it| it.acceptance == Acceptance::Accepted);
+        let matching = open.filter_map(|it| Some((longest_match(&it.routes, &client)?, it)));
+        let Some((_, entrance)) = matching.max_by_key(|(length, _)| *length) else {
+            strays.push(client);
+            continue;
+        };
+
+        // These fail before any path is looked at.
+        if !matches!(client.traffic.total_loss(), Some(Loss::NoName | Loss::Untrusted)) {
+            add_traffic(&mut entrance.routes, &client);
         }
+        entrance.clients.push(client);
     }
+    strays
 }
 
 impl Route {
@@ -127,6 +145,7 @@ fn of_ingress(source: &Source<'_>, ingress: &Ingress) -> Entrance {
         id: Id::new(Kind::Ingress, namespace, ingress.metadata.name()),
         clients: Vec::new(),
         gateways: Vec::new(),
+        acceptance: Acceptance::Accepted,
         controllers: address.as_ref().map_or_else(Vec::new, |it| pods_behind(source, it)),
         address,
         routes,
@@ -171,8 +190,22 @@ fn of_route(object: &Object) -> Entrance {
         id: Id::of(object),
         clients: Vec::new(),
         gateways: spec.parent_refs.into_iter().map(|parent| parent.name).collect(),
+        acceptance: acceptance(object),
         address: None,
         controllers: Vec::new(),
         routes,
     }
+}
+
+fn acceptance(route: &Object) -> Acceptance {
+    let Object::Custom(route) = route else { return Acceptance::Open };
+    let parents = route.get_path("status.parents").and_then(|it| it.as_array());
+    let conditions = parents.into_iter().flatten().filter_map(|it| it["conditions"].as_array());
+    let mut verdicts = conditions.flatten().filter(|it| it["type"] == "Accepted");
+
+    if verdicts.clone().any(|it| it["status"] == "True") {
+        return Acceptance::Accepted;
+    }
+    let reason = verdicts.find_map(|it| it["reason"].as_str());
+    reason.map_or(Acceptance::Open, |reason| Acceptance::Refused(reason.to_owned()))
 }

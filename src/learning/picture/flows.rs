@@ -39,6 +39,8 @@ pub struct Flows {
     /// In the order of [`Cluster::loads`].
     pub by_load: Vec<Flow>,
     by_endpoint: SortedMap<IpAddr, Flow>,
+    /// The same without those that a policy or a handshake has stopped on the way.
+    arrived: SortedMap<IpAddr, Flow>,
     /// By client: where its last lost request was sent.
     lost_at: Vec<Option<IpAddr>>,
 }
@@ -48,6 +50,7 @@ impl Flows {
         let mut flows = Self {
             by_load: vec![Flow::default(); cluster.loads().len()],
             by_endpoint: SortedMap::new(),
+            arrived: SortedMap::new(),
             lost_at: vec![None; cluster.loads().len()],
         };
 
@@ -55,6 +58,9 @@ impl Flows {
             flows.by_load[request.load].count(request);
             if let Some(endpoint) = request.endpoint {
                 flows.by_endpoint.entry(endpoint).or_default().count(request);
+                if !matches!(request.outcome, Outcome::Denied | Outcome::Untrusted) {
+                    flows.arrived.entry(endpoint).or_default().count(request);
+                }
             }
             if request.outcome != Outcome::Ok {
                 flows.lost_at[request.load] = request.endpoint;
@@ -66,6 +72,11 @@ impl Flows {
     pub fn to(&self, pod: &Pod) -> Flow {
         let flow = address(pod).and_then(|address| self.by_endpoint.get(&address));
         flow.copied().unwrap_or_default()
+    }
+
+    /// The requests for whose end the Pod or its node is responsible.
+    pub(crate) fn arrived_at(&self, pod: &Pod) -> Flow {
+        address(pod).and_then(|address| self.arrived.get(&address)).copied().unwrap_or_default()
     }
 
     /// Whether the last lost request of a client was sent to this Pod.

@@ -134,6 +134,7 @@ impl Picture {
         secrecy::apply(&mut picture, options);
         picture.show_what_explains();
         picture.news = News::of(&picture);
+        picture.news.iter_mut().for_each(|news| secrecy::apply_to_news(news, options));
         picture
     }
 

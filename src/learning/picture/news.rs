@@ -4,14 +4,14 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
-use podlab_cluster::ComponentName;
+use podlab_cluster::{ComponentName, EndedRequest};
 use podlab_engine::SimTime;
 
 use crate::Picture;
 use crate::access::Subject;
 use crate::claim::DiskFault;
 use crate::client::Loss;
-use crate::control_plane::Quorum;
+use crate::control_plane::{Ailment, PARTS, Quorum};
 use crate::forbidden::Forbidden;
 use crate::lane::{NodeState, Power};
 use crate::mark::{Id, Mark};
@@ -33,11 +33,16 @@ pub enum Headline {
     NoQuorum(Quorum),
     /// This part of the control plane works on no machine.
     Idle(ComponentName),
+    Ailing {
+        part: ComponentName,
+        machine: Arc<str>,
+        ailment: Ailment,
+    },
     Losing {
         client: Arc<str>,
-        lost: u64,
-        of: u64,
-        loss: Loss,
+        extent: Extent,
+        /// `None` in a picture that keeps a secret.
+        loss: Option<Loss>,
         obstacle: Option<Obstacle>,
     },
     Forbidden {
@@ -99,6 +104,20 @@ pub enum Headline {
     },
 }
 
+/// How many of its requests a client loses.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Extent {
+    All,
+    /// In each second.
+    Part {
+        lost: u64,
+        of: u64,
+    },
+    /// It sends too few to tell more.
+    Some,
+}
+
 impl News {
     pub(crate) fn of(picture: &Picture) -> Option<Self> {
         let sources = [
@@ -126,8 +145,13 @@ fn control_plane(picture: &Picture) -> Option<News> {
     if !plane.quorum.holds() {
         return Some(undated(Headline::NoQuorum(plane.quorum)));
     }
-    let idle = crate::control_plane::PARTS.into_iter().find(|part| !plane.works(*part))?;
-    Some(undated(Headline::Idle(idle)))
+    PARTS.into_iter().find_map(|part| {
+        let mut ailments = plane.machines.iter().zip(plane.ailments(part));
+        let ailing = ailments.find_map(|(machine, ailment)| {
+            Some(Headline::Ailing { part, machine: Arc::clone(&machine.name), ailment: ailment? })
+        });
+        ailing.or((!plane.works(part)).then_some(Headline::Idle(part))).map(undated)
+    })
 }
 
 fn loss(picture: &Picture) -> Option<News> {
@@ -138,7 +162,15 @@ fn loss(picture: &Picture) -> Option<News> {
     let of = u64::from(client.rate);
     let lost = (client.traffic.lost * of).div_ceil(client.traffic.total().max(1));
     let obstacle = client.obstacle.clone();
-    let what = Headline::Losing { client: Arc::clone(&client.name), lost, of, loss, obstacle };
+    let has_lasted =
+        client.losing_since.is_some_and(|at| at + EndedRequest::KEPT_FOR <= picture.now);
+    let extent = match client.traffic.answered {
+        0 if has_lasted || client.traffic.lost > 1 => Extent::All,
+        _ if lost < of => Extent::Part { lost, of },
+        _ => Extent::Some,
+    };
+    let what =
+        Headline::Losing { client: Arc::clone(&client.name), extent, loss: Some(loss), obstacle };
     Some(News { at: client.losing_since, what })
 }
 
@@ -181,7 +213,12 @@ fn forbidden(picture: &Picture) -> Option<News> {
 }
 
 fn failing_pod(picture: &Picture) -> Option<News> {
-    let unwell = picture.workloads().filter(|it| !it.mark.is_well()).flat_map(|it| &it.pods);
+    let unwell = picture.workloads().filter(|it| !it.mark.is_well()).flat_map(|workload| {
+        // A Pod that has failed stays listed, but is old news once it has been replaced.
+        let is_whole =
+            matches!(workload.progress, Progress::Ready { ready, wanted } if ready >= wanted);
+        workload.pods.iter().filter(move |pod| !(pod.has_ended && is_whole))
+    });
     let stuck = unwell.filter(|pod| matches!(pod.mark, Mark::Broken | Mark::Waiting));
     let pod = stuck.max_by_key(|pod| pod.since)?;
 

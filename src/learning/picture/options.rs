@@ -9,8 +9,8 @@ pub struct Options {
     /// What the picture is about. It never folds, and its namespace is open.
     pub subject: Vec<ObjectKey>,
     pub show: Show,
-    /// Workloads, Pods and Services whose state is hidden, and NetworkPolicies, ServiceAccounts,
-    /// bindings and roles that are left out.
+    /// Workloads, Pods and Services whose state is hidden, and namespaces, NetworkPolicies,
+    /// ServiceAccounts, bindings and roles that are left out.
     pub veil: Vec<ObjectKey>,
     /// For exams and puzzles: that something fails, but not why.
     pub symptoms_only: bool,

@@ -7,7 +7,7 @@ use serde::Serialize;
 use podlab_engine::SimTime;
 use podlab_machine::kernel::Sandbox;
 use podlab_model::core::{Container, ContainerStatus, PodSpec};
-use podlab_model::resources::{is_sidecar, pod_requests};
+use podlab_model::resources::{is_sidecar, pod_limits, pod_requests};
 use podlab_model::{Kind, Meta, Pod, PodPhase, time, well_known};
 use podlab_printers::PodSummary;
 
@@ -32,8 +32,10 @@ pub struct PodCard {
     /// When the scheduler chose its node.
     pub placed_at: Option<SimTime>,
     pub mark: Mark,
-    /// The STATUS column of kubectl.
+    /// The STATUS column of kubectl; or the reason of a Pod that was made to fail, such as `Evicted`.
     pub status: String,
+    /// Whether it will never run again.
+    pub has_ended: bool,
     /// When it got this mark, as far as its object tells.
     pub since: SimTime,
     pub hindrance: Option<Hindrance>,
@@ -45,6 +47,8 @@ pub struct PodCard {
     pub cpu_request: i64,
     /// In bytes.
     pub memory_request: i64,
+    /// In bytes; 0 without one.
+    pub memory_limit: i64,
     /// The init containers first.
     pub containers: Vec<ContainerLine>,
     pub traffic: Traffic,
@@ -118,7 +122,8 @@ impl PodCard {
 
         let ready = pod.condition("Ready").and_then(|it| it.last_transition_time.as_ref());
         let since = grace.map(|grace| grace.from).or(ready.map(|at| time::sim_time(at.0)));
-        let listeners = sandbox_of(source, pod).map(|sandbox| sandbox.listeners.keys());
+        let sandbox = sandbox_of(source, pod);
+        let listeners = sandbox.map(|sandbox| sandbox.listeners.keys());
 
         Self {
             id: Id::new(Kind::Pod, meta.namespace(), meta.name()),
@@ -129,7 +134,8 @@ impl PodCard {
             slot: 0,
             placed_at: placed_at(source, pod),
             mark,
-            status: summary.status,
+            status: forced_end(pod).map_or(summary.status, str::to_owned),
+            has_ended: pod.is_terminal(),
             since: since.unwrap_or(meta.created_at()),
             hindrance: hindrance(pod, mark),
             restarts: summary.restarts,
@@ -137,9 +143,10 @@ impl PodCard {
             listens: listeners.into_iter().flatten().copied().collect(),
             cpu_request: requests.milli_cpu,
             memory_request: requests.memory,
-            containers: containers(pod),
-            traffic: source.flows.to(pod).into(),
-            grace,
+            memory_limit: pod_limits(&pod.spec).memory,
+            containers: containers(pod, sandbox),
+            traffic: source.flows.arrived_at(pod).into(),
+            grace: grace.filter(|_| !pod.is_terminal()),
             refusals: placement::refusals(source, pod),
         }
     }
@@ -165,7 +172,7 @@ pub(crate) fn own_mark(pod: &Pod) -> Mark {
         Mark::Broken
     } else if pod.node_name().is_empty() {
         Mark::Waiting
-    } else if containers(pod).iter().any(|container| container.mark == Mark::Broken) {
+    } else if containers(pod, None).iter().any(|container| container.mark == Mark::Broken) {
         Mark::Broken
     } else {
         Mark::Starting
@@ -202,7 +209,14 @@ fn statuses(pod: &Pod) -> impl Iterator<Item = &ContainerStatus> {
     pod.status.expanded().init_container_statuses.iter().flatten().chain(pod.container_statuses())
 }
 
-fn containers(pod: &Pod) -> Vec<ContainerLine> {
+/// How the containers of such a Pod have exited says nothing about why.
+fn forced_end(pod: &Pod) -> Option<&str> {
+    pod.has_phase(PodPhase::Failed).then(|| pod.status.expanded().reason.as_deref())?
+}
+
+/// The status of a deleted Pod is not written until all of its containers have ended, so their
+/// exits are read from the `sandbox`.
+fn containers(pod: &Pod, sandbox: Option<&Sandbox>) -> Vec<ContainerLine> {
     let init = pod.spec.init_containers.iter().flatten().map(|container| {
         (
             container,
@@ -213,12 +227,20 @@ fn containers(pod: &Pod) -> Vec<ContainerLine> {
 
     let line = |(container, role): (&Container, _)| {
         let status = statuses(pod).find(|status| status.name == container.name);
-        let will_restart = role != ContainerRole::Init && !pod.is_terminal();
+        let is_deleted = pod.metadata.is_terminating();
+        let will_restart = role != ContainerRole::Init && !pod.is_terminal() && !is_deleted;
+        let runs = sandbox.filter(|_| is_deleted).into_iter().flat_map(|it| it.containers.values());
+        let last = runs.filter(|it| *it.config.name == container.name).last();
+        let mark = match last.and_then(|it| it.exit.as_ref()) {
+            Some(exit) if exit.code == 0 => Mark::Done,
+            Some(_) => Mark::Broken,
+            None => status.map_or(Mark::Waiting, |it| container_mark(it, pod, will_restart)),
+        };
         ContainerLine {
             name: container.name.clone(),
             image: container.image.clone().unwrap_or_default(),
             role,
-            mark: status.map_or(Mark::Waiting, |it| container_mark(it, pod, will_restart)),
+            mark,
             probes: probes_of(container),
         }
     };
@@ -259,6 +281,7 @@ fn hindrance(pod: &Pod, mark: Mark) -> Option<Hindrance> {
             let is_held = pod.is_terminal() && finalizers.is_some_and(|all| !all.is_empty());
             is_held.then_some(Hindrance::Finalizer)
         }
+        Mark::Broken if forced_end(pod).is_some() => None,
         Mark::Broken => statuses(pod).filter(|status| !status.ready).find_map(|status| {
             let states = [&status.state, &status.last_state];
             let ended = states.into_iter().find_map(|state| state.as_ref()?.terminated.as_ref())?;

@@ -58,8 +58,8 @@ impl Ruler {
         let due =
             sleep.map(|it| grace.from + SimDuration::from_secs(it.min(grace.until.as_secs())));
 
-        let containers =
-            pod::sandbox_of(source, pod).into_iter().flat_map(|it| it.containers.values());
+        // Without a sandbox, nothing is left that could get a signal.
+        let containers = pod::sandbox_of(source, pod)?.containers.values();
         let sent = containers.flat_map(|container| &container.signal_records).find(|record| {
             record.sender == SignalSender::Runtime
                 && record.signal != Signal::Kill

@@ -6,7 +6,10 @@ use crate::access::{Access, Subject};
 use crate::band::{Band, Group};
 use crate::claim::Claim;
 use crate::client::{Client, Loss, Traffic};
+use crate::control_plane::Ailment;
+use crate::entrance::Acceptance;
 use crate::mark::{Id, Mark, Spread};
+use crate::news::{Headline, News};
 use crate::obstacle::Obstacle;
 use crate::options::Options;
 use crate::pod::{Hindrance, PodCard};
@@ -25,6 +28,7 @@ pub(crate) fn apply(picture: &mut Picture, options: &Options) {
     }
 
     let is_veiled = |id: &Id| options.veil.contains(id);
+    picture.bands.retain(|band| !is_veiled(&band.id));
     for group in picture.bands.iter_mut().flat_map(|band| &mut band.groups) {
         veil(group, is_veiled);
     }
@@ -51,6 +55,15 @@ pub(crate) fn apply(picture: &mut Picture, options: &Options) {
     veil_access(&mut picture.access, |id| is_veiled(id) || hidden.contains(id));
 }
 
+/// How requests fail is often what a question asks.
+pub(crate) fn apply_to_news(news: &mut News, options: &Options) {
+    if let Headline::Losing { loss, .. } = &mut news.what
+        && (options.symptoms_only || !options.veil.is_empty())
+    {
+        *loss = None;
+    }
+}
+
 fn clients(picture: &mut Picture) -> impl Iterator<Item = &mut Client> {
     let in_bands = picture.bands.iter_mut().flat_map(|band| {
         let services = band.groups.iter_mut().flat_map(|group| &mut group.services);
@@ -66,6 +79,13 @@ fn keep_symptoms(picture: &mut Picture) {
     picture.show.labels = false;
     picture.show.taints = false;
     picture.lanes.iter_mut().for_each(|lane| lane.taints.clear());
+    let machines = picture.control_plane.iter_mut().flat_map(|plane| &mut plane.machines);
+    for ailment in machines.flat_map(|machine| &mut machine.ailments).flatten() {
+        // The quorum is drawn anyway.
+        if *ailment != Ailment::NoEtcd {
+            *ailment = Ailment::Unnamed;
+        }
+    }
     clients(picture).for_each(client_symptoms);
     access_symptoms(&mut picture.access);
     if let Some(Stop::Sent { is_ignored, .. }) = picture.ruler.as_mut().map(|it| &mut it.stop) {
@@ -92,6 +112,9 @@ fn band_symptoms(band: &mut Band) {
     }
     for entrance in &mut band.entrances {
         entrance.routes.iter_mut().for_each(|route| as_clients_see(&mut route.traffic));
+        if entrance.acceptance != Acceptance::Accepted {
+            entrance.acceptance = Acceptance::Open;
+        }
         entrance.controllers.iter_mut().for_each(pod_symptoms);
     }
     for group in &mut band.groups {
@@ -115,6 +138,7 @@ fn as_clients_see(traffic: &mut Traffic) {
 
 fn service_symptoms(service: &mut Service, workloads: &[Workload]) {
     service.selector.clear();
+    service.stale_endpoints = 0;
     as_clients_see(&mut service.traffic);
     service.gap = match service.gap {
         Some(Gap::PicksNoPod | Gap::NoneReady) => Some(Gap::NoEndpoints),
@@ -190,6 +214,7 @@ fn veil(group: &mut Group, is_veiled: impl Fn(&Id) -> bool) {
         if is_whole || pods().any(|pod| pod.mark == Mark::Veiled) {
             service.selector.clear();
             service.gap = None;
+            service.stale_endpoints = 0;
         }
     }
 }

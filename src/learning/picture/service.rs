@@ -3,8 +3,9 @@
 use serde::Serialize;
 
 use podlab_explain::{Backend, PortState, service_backends};
+use podlab_model::discovery::EndpointSlice;
 use podlab_model::selector::Labels;
-use podlab_model::{Kind, Object, core};
+use podlab_model::{Kind, Meta, Object, core};
 
 use crate::client::{Client, Loss, Traffic};
 use crate::mark::{Id, Mark};
@@ -14,6 +15,7 @@ use crate::workload::Workload;
 
 /// The name of the Service of the cluster's DNS, and the label `k8s-app` of its Pods.
 pub(crate) const DNS_NAME: &str = "kube-dns";
+const SERVICE_NAME_LABEL: &str = "kubernetes.io/service-name";
 
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -24,6 +26,8 @@ pub struct Service {
     pub ports: Vec<u16>,
     /// As `key=value`.
     pub selector: Vec<String>,
+    /// The workloads of its group whose Pods it picks, or would pick if they had any.
+    pub picked: Vec<Id>,
     /// Those that call it directly, and not through an Ingress or a route.
     pub clients: Vec<Client>,
     pub traffic: Traffic,
@@ -31,6 +35,8 @@ pub struct Service {
     pub links: Vec<Link>,
     /// Why it leads to no Pod.
     pub gap: Option<Gap>,
+    /// While it loses requests: the number of its endpoints whose Pods no longer exist.
+    pub stale_endpoints: usize,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -120,10 +126,12 @@ impl Service {
             exposure: Exposure::ClusterIp,
             ports: Vec::new(),
             selector: Vec::new(),
+            picked: Vec::new(),
             clients,
             traffic,
             links: Vec::new(),
             gap: Some(Gap::Missing),
+            stale_endpoints: 0,
         }
     }
 
@@ -163,12 +171,20 @@ impl Service {
             self.links.extend(card.and_then(|card| self.link(backend, card, port)));
         }
 
-        let has_counted_pods =
-            workloads.iter().any(|it| !it.has_all_cards() && it.spread.all.well > 0);
+        let picked = || workloads.iter().filter(|it| self.picked.contains(&it.id));
+        let has_counted_pods = picked().any(|it| !it.has_all_cards() && it.spread.all.well > 0);
+        // Nodes that are cut off from the API server keep their rules, and their Pods answer.
+        let is_served_unseen =
+            self.traffic.answered > 0 && picked().any(|it| it.mark == Mark::Unknown);
+        let leads_on = !self.links.is_empty() || has_counted_pods || is_served_unseen;
+        if self.traffic.lost > 0 && picked().all(Workload::has_all_cards) {
+            self.stale_endpoints = stale_endpoints(source, &self.id);
+        }
+
         self.gap = match called {
             Some(called) if forwards && !ports.iter().any(is_called) => Some(Gap::NoPort(called)),
-            _ if self.selector.is_empty() || !self.links.is_empty() || has_counted_pods => None,
-            _ if backends.pods.is_empty() => Some(Gap::PicksNoPod),
+            _ if self.selector.is_empty() || leads_on => None,
+            _ if self.picked.is_empty() => Some(Gap::PicksNoPod),
             _ => Some(Gap::NoneReady),
         };
     }
@@ -176,7 +192,8 @@ impl Service {
     fn link(&self, backend: &Backend, card: &PodCard, port: Option<usize>) -> Option<Link> {
         // A Pod that has left the endpoints gets requests until every node knows of it.
         let traffic = if self.traffic.total() > 0 { card.traffic } else { Traffic::default() };
-        if !backend.is_ready && traffic.total_loss().is_none() {
+        let answers_unseen = card.mark == Mark::Unknown && traffic.answered > 0;
+        if !backend.is_ready && traffic.total_loss().is_none() && !answers_unseen {
             return None;
         }
 
@@ -196,6 +213,19 @@ impl Service {
         };
         Some(Link { pod: card.id.clone(), lane: card.lane, port, state })
     }
+}
+
+fn stale_endpoints(source: &Source<'_>, service: &Id) -> usize {
+    let slices = source.all::<EndpointSlice>(&service.namespace);
+    let own = slices.filter(|it| it.metadata.label(SERVICE_NAME_LABEL) == Some(&*service.name));
+    let ready = own
+        .flat_map(|slice| slice.endpoints.iter().flatten())
+        .filter(|it| it.conditions.as_ref().and_then(|it| it.ready) != Some(false));
+
+    // The cluster is asked, since a Pod that the user may not list is not missing.
+    let names = ready.filter_map(|endpoint| endpoint.target_ref.as_ref()?.name.as_deref());
+    let pods = names.map(|name| Id::new(Kind::Pod, &service.namespace, name));
+    pods.filter(|pod| source.cluster.object(pod).is_none()).count()
 }
 
 fn exposure(service: &core::Service, spec: &core::ServiceSpec) -> Exposure {

@@ -203,7 +203,11 @@ impl<'a> Family<'a> {
             Object::StatefulSet(it) => it.spec.as_ref().and_then(|spec| spec.replicas),
             Object::ReplicaSet(it) => it.spec.as_ref().and_then(|spec| spec.replicas),
             Object::ReplicationController(it) => it.spec.as_ref().and_then(|spec| spec.replicas),
-            Object::DaemonSet(it) => it.status.as_ref().map(|it| it.desired_number_scheduled),
+            // It wants no Pod on a node that is not ready, but keeps the one that is there.
+            Object::DaemonSet(it) => {
+                let desired = count(it.status.as_ref().map(|it| it.desired_number_scheduled));
+                return Progress::Ready { ready: self.ready, wanted: desired.max(self.active) };
+            }
             Object::CronJob(it) => return Progress::Schedule(it.spec.schedule.clone()),
             Object::Job(job) => {
                 let status = job.status.as_ref();

@@ -47,7 +47,10 @@ pub(super) fn draw(pen: &mut Pen<'_>, window: u16) {
         }
     }
 
-    if own().next().is_none() && picture.stray_clients.is_empty() {
+    if own().next().is_none()
+        && picture.workloads().next().is_none()
+        && picture.stray_clients.is_empty()
+    {
         pen.gap();
         let is_limited = picture.lanes.iter().any(|lane| lane.state == NodeState::Forbidden);
         let text = if is_limited { "picture-none-listed" } else { "picture-empty" };

@@ -48,27 +48,32 @@ fn draw_row(pen: &mut Pen<'_>, claims: &[Claim], sockets: &[Socket<'_>]) {
     let mut next = vec![top; pen.picture.lanes.len()];
 
     for claim in claims {
+        let row = pen.y;
         let is_brief = claims.len() > 2 && claim.mark.is_well() && claim.fault.is_none();
-        let area = draw_claim(pen, claim, if is_brief { 1 } else { lines });
-        pen.y = area.bottom();
+        let lines = if is_brief { 1 } else { lines };
+        let area = draw_claim(pen, claim, lines);
 
+        // Only the first thing in a lane has a free way up to its Pod.
+        let sockets_of = |lane: usize, next: &[u16]| if next[lane] == top { sockets } else { &[] };
         for lane in &claim.lanes {
-            let disk = draw_disk(pen, claim, pen.lane_card(*lane, next[*lane]), lines);
-            let mount = claim.mounts.iter().find(|it| it.lane == Some(*lane) && !is_cut(it));
-            if let Some(mount) = mount.filter(|_| next[*lane] == top) {
-                draw_wire(pen, mount, sockets, top - 1, Wire::Idle);
+            let disk = draw_disk(pen, claim, pen.lane_card(*lane, row), lines);
+            if let Some(mount) =
+                claim.mounts.iter().find(|it| it.lane == Some(*lane) && !is_cut(it))
+            {
+                draw_wire(pen, mount, sockets_of(*lane, &next), row.saturating_sub(1), Wire::Idle);
             }
             next[*lane] = disk.bottom();
         }
+        for mount in claim.mounts.iter().filter(|mount| is_cut(mount)) {
+            if let Some(lane) = mount.lane.filter(|lane| next[*lane] <= row) {
+                next[lane] = draw_break(pen, claim, mount, sockets_of(lane, &next), row);
+            }
+        }
+        if claims.len() == 1 {
+            draw_reach(pen, claim, top, &mut next);
+        }
+        pen.y = next.iter().copied().fold(area.bottom(), u16::max);
     }
-
-    for claim in claims {
-        draw_breaks(pen, claim, sockets, top, &mut next);
-    }
-    if let [claim] = claims {
-        draw_reach(pen, claim, top, &mut next);
-    }
-    pen.y = next.into_iter().fold(pen.y, u16::max);
 }
 
 /// A full disk is still mounted.
@@ -156,35 +161,32 @@ fn draw_wire(
 }
 
 /// The wire of a Pod that does not reach its disk stops short, on its way to where that is.
-fn draw_breaks(
+/// Returns the row below what it says.
+fn draw_break(
     pen: &mut Pen<'_>,
     claim: &Claim,
+    mount: &Mount,
     sockets: &[Socket<'_>],
-    top: u16,
-    next: &mut [u16],
-) {
+    row: u16,
+) -> u16 {
     let look = pen.look;
     let dashed = Wire::Dashed(Ink::Bad);
+    let (Some(lane), Some(fault)) = (mount.lane, &mount.fault) else { return row };
+    let Some(x) = draw_wire(pen, mount, sockets, row, dashed) else {
+        return write_lines(pen, lane, row, vec![look.broken(look.disk_fault(fault))]);
+    };
 
-    for mount in claim.mounts.iter().filter(|mount| is_cut(mount)) {
-        let (Some(lane), Some(fault)) = (mount.lane, &mount.fault) else { continue };
-        if next[lane] > top {
-            continue;
-        }
-        let Some(x) = draw_wire(pen, mount, sockets, top, dashed) else { continue };
+    let area = pen.plan.lane(lane, row);
+    let is_to_the_right = claim.lanes.first().is_some_and(|other| *other > lane);
+    let end = if is_to_the_right { area.right() - 1 } else { area.x };
+    pen.sheet.across(row, x.min(end), x.max(end), dashed);
+    pen.write_at(end, row, look.mark(Mark::Broken));
 
-        let area = pen.plan.lane(lane, top);
-        let is_to_the_right = claim.lanes.first().is_some_and(|other| *other > lane);
-        let end = if is_to_the_right { area.right() - 1 } else { area.x };
-        pen.sheet.across(top, x.min(end), x.max(end), dashed);
-        pen.write_at(end, top, look.mark(Mark::Broken));
-
-        let mut lines = vec![Ink::Alarm.say(look.disk_fault(fault))];
-        if matches!(fault, DiskFault::HeldBy(_)) && pen.plan.density.has_details() {
-            lines.push(Ink::Bad.say("Multi-Attach"));
-        }
-        next[lane] = write_lines(pen, lane, top + 1, lines);
+    let mut lines = vec![Ink::Alarm.say(look.disk_fault(fault))];
+    if matches!(fault, DiskFault::HeldBy(_)) && pen.plan.density.has_details() {
+        lines.push(Ink::Bad.say("Multi-Attach"));
     }
+    write_lines(pen, lane, row + 1, lines)
 }
 
 /// The lanes of other zones say that the disk cannot come there.

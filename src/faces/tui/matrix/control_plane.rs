@@ -6,7 +6,7 @@ use ratatui::layout::Rect;
 
 use podlab_engine::{SimDuration, SimTime};
 use podlab_picture::Mark;
-use podlab_picture::control_plane::{ControlPlane, Duty, Machine, PARTS};
+use podlab_picture::control_plane::{Ailment, ControlPlane, Duty, Machine, PARTS};
 use podlab_picture::lane::Power;
 use podlab_session::ComponentName;
 
@@ -215,20 +215,21 @@ fn draw_part(pen: &mut Pen<'_>, plan: Plan, plane: &ControlPlane, part: Componen
     }
 
     let mut areas = Vec::new();
-    for (index, (machine, duty)) in plane.machines.iter().zip(plane.duties(part)).enumerate() {
+    let states = plane.duties(part).zip(plane.ailments(part));
+    for (index, (machine, (duty, ailment))) in plane.machines.iter().zip(states).enumerate() {
         let cell = duty_cell(plan, index, y);
-        let line = duty_words(look, duty);
+        let line = ailment.map_or_else(|| duty_words(look, duty), |it| ailing(look, duty, it));
         let card = Rect { x: cell.x.saturating_sub(1), width: (cell.width + 1).min(22), ..cell };
         let area = match duty {
             Duty::Leader | Duty::HoldsLease if cell.width >= 10 => {
-                pen.card(card, Tint::Good, vec![line])
+                pen.card(card, Tint::of(ailment.map_or(Mark::Ready, Ailment::mark)), vec![line])
             }
             Duty::StaleLease { from, until } if cell.width >= 10 => {
                 let left = until.since(pen.picture.now);
                 let seconds = Ink::Busy.say(format!("{}s", left.as_millis().div_ceil(1_000)));
                 let (left, whole) = (left.as_millis() as i64, until.since(from).as_millis() as i64);
                 let meter = look.meter(left, whole, card.width - 6, Ink::Busy).and(seconds.clone());
-                let short = Ink::Busy.say(look.theme.pick("★", "L")).and(seconds);
+                let short = Ink::Busy.say(stale_star(look)).and(seconds);
                 let lines = if has_second_row { vec![line, meter] } else { vec![short] };
                 pen.card(card, Tint::Busy, lines)
             }
@@ -293,7 +294,9 @@ fn summary(
     let quorum = plane.quorum;
     match part {
         ComponentName::KubeApiserver => {
-            let serving = plane.duties(part).filter(|duty| *duty == Duty::Serves).count();
+            let is_broken = |it: Option<Ailment>| it.is_some_and(|it| it.mark() == Mark::Broken);
+            let states = plane.duties(part).zip(plane.ailments(part));
+            let serving = states.filter(|it| it.0 == Duty::Serves && !is_broken(it.1)).count();
             (of(Ink::Muted, serving, plane.machines.len()), None)
         }
         ComponentName::Etcd => {
@@ -320,10 +323,37 @@ pub(super) fn duty_text(duty: Duty) -> &'static str {
         Duty::Leader => "picture-duty-leader",
         Duty::Follower => "picture-duty-follower",
         Duty::Leaderless => "picture-duty-leaderless",
-        Duty::HoldsLease | Duty::StaleLease { .. } => "picture-duty-lease",
+        Duty::HoldsLease => "picture-duty-lease",
+        Duty::StaleLease { .. } => "picture-duty-stale",
+        Duty::Removed => "picture-duty-removed",
         Duty::StandsBy => "picture-duty-standby",
         Duty::Down => "picture-duty-down",
     }
+}
+
+pub(super) fn ailment_text(ailment: Ailment) -> &'static str {
+    match ailment {
+        Ailment::NoEtcd => "picture-ailment-etcd",
+        Ailment::ExpiredCertificate => "picture-ailment-expired",
+        Ailment::Overloaded => "picture-ailment-overloaded",
+        Ailment::SlowDisk => "picture-ailment-slow",
+        Ailment::NearlyFull => "picture-ailment-full",
+        Ailment::NoSpace => "picture-ailment-nospace",
+        Ailment::Unnamed => "picture-ailment-unnamed",
+    }
+}
+
+/// The ailment takes the place of the duty, but a leader keeps its star.
+fn ailing(look: &Look<'_>, duty: Duty, ailment: Ailment) -> Phrase {
+    let ink = Ink::of(ailment.mark());
+    let mark = look.mark(ailment.mark());
+    let lead =
+        if duty == Duty::Leader { ink.say(look.theme.pick("★", "L")) } else { mark.clone() };
+    lead.and(ink.say(look.word(ailment_text(ailment)))).or(mark)
+}
+
+fn stale_star(look: &Look<'_>) -> &'static str {
+    look.theme.pick("☆", "l")
 }
 
 fn duty_words(look: &Look<'_>, duty: Duty) -> Phrase {
@@ -333,12 +363,13 @@ fn duty_words(look: &Look<'_>, duty: Duty) -> Phrase {
         Duty::TakenOut | Duty::Down => (look.mark(Mark::Broken), Ink::Bad),
         Duty::Leader | Duty::HoldsLease => (Ink::Good.say(star), Ink::Strong),
         Duty::Leaderless => (look.mark(Mark::Waiting), Ink::Busy),
-        Duty::StaleLease { .. } => (Ink::Busy.say(star), Ink::Strong),
+        Duty::StaleLease { .. } => (Ink::Busy.say(stale_star(look)), Ink::Busy),
+        Duty::Removed => (Ink::Muted.say("-"), Ink::Muted),
         Duty::StandsBy => (Ink::Muted.say(look.theme.pick("○", "o")), Ink::Muted),
     };
 
     let mut words = mark.clone().and(ink.say(look.word(duty_text(duty))));
-    if matches!(duty, Duty::HoldsLease | Duty::StaleLease { .. }) {
+    if duty == Duty::HoldsLease {
         words = words.or(mark.clone().and(ink.say(look.word("picture-lease"))));
     }
     if duty == Duty::StandsBy {

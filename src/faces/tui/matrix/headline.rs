@@ -3,14 +3,14 @@
 use podlab_picture::claim::DiskFault;
 use podlab_picture::client::Loss;
 use podlab_picture::lane::Power;
-use podlab_picture::news::Headline;
+use podlab_picture::news::{Extent, Headline};
 use podlab_picture::obstacle::{LookupFault, Obstacle};
 use podlab_picture::{Id, Picture};
 use podlab_session::ComponentName;
 
 use super::palette::Ink;
 use super::phrase::Phrase;
-use super::{Look, gates};
+use super::{Look, control_plane, gates};
 use crate::locale::minutes_and_seconds;
 
 pub(super) fn of(picture: &Picture, look: &Look<'_>) -> Phrase {
@@ -39,7 +39,7 @@ pub(super) fn of(picture: &Picture, look: &Look<'_>) -> Phrase {
 /// A shorter fact, for those that have a reason behind them.
 fn terse(what: &Headline, picture: &Picture, look: &Look<'_>) -> Option<String> {
     let (text, name) = match what {
-        Headline::Losing { client, lost, of, .. } if lost == of => {
+        Headline::Losing { client, extent: Extent::All, .. } => {
             ("news-terse-all", client.to_string())
         }
         Headline::Losing { client, .. } => ("news-terse-some", client.to_string()),
@@ -95,11 +95,25 @@ fn sentence(
             };
             (look.word(fact), Ink::Busy, look.word(more))
         }
-        Headline::Losing { client, lost, of, loss, obstacle } => {
-            let values =
-                [("name", (&**client).into()), ("lost", (*lost).into()), ("of", (*of).into())];
-            let text = if lost == of { "news-losing-all" } else { "news-losing" };
-            (look.locale.with(text, &values), Ink::Alarm, reason(look, *loss, obstacle.as_ref()))
+        Headline::Ailing { part, machine, ailment } => {
+            let (part, what) = (
+                control_plane::part_name(look, *part),
+                look.word(control_plane::ailment_text(*ailment)),
+            );
+            let values = [("name", &*part), ("node", machine), ("what", &what)];
+            (look.with("news-ailing", &values), Ink::Alarm, String::new())
+        }
+        Headline::Losing { client, extent, loss, obstacle } => {
+            let fact = match *extent {
+                Extent::All => look.with("news-losing-all", &[("name", client)]),
+                Extent::Some => look.with("news-losing-some", &[("name", client)]),
+                Extent::Part { lost, of } => look.locale.with(
+                    "news-losing",
+                    &[("name", (&**client).into()), ("lost", lost.into()), ("of", of.into())],
+                ),
+            };
+            let more = loss.map(|loss| reason(look, loss, obstacle.as_ref()));
+            (fact, Ink::Alarm, more.unwrap_or_default())
         }
         Headline::Forbidden { subject, forbidden } => {
             let values = [("name", subject.name()), ("refusal", &look.may_not(forbidden))];

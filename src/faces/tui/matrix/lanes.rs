@@ -33,9 +33,17 @@ pub(super) fn draw_headers(pen: &mut Pen<'_>) -> u16 {
         draw_zones(pen);
     }
 
-    let y = pen.y;
     let lanes = &pen.picture.lanes;
     let prefix = shared_prefix(pen);
+    let mut names: Vec<&str> = lanes.iter().map(|lane| &lane.name[prefix.len()..]).collect();
+    let is_narrow = pen.plan.cell(0, 0).width < WORDS_WIDTH_MIN;
+    // A mark needs a column too.
+    let is_long = |name: &&str| name.contains('-') && name.len() + 1 >= pen.plan.pitch.into();
+    if is_narrow && names.iter().any(is_long) {
+        draw_stems(pen, &mut names);
+    }
+
+    let y = pen.y;
     let caption = match pen.picture.lane_unit {
         LaneUnit::Racks => pen.look.word("picture-racks"),
         LaneUnit::Zone => pen.look.word("picture-zones"),
@@ -43,15 +51,21 @@ pub(super) fn draw_headers(pen: &mut Pen<'_>) -> u16 {
         LaneUnit::Node if prefix.is_empty() => pen.look.word("picture-nodes"),
         LaneUnit::Node => prefix.to_owned(),
     };
+    let mut caption = Ink::Muted.say(caption);
+    if is_narrow && lanes.iter().any(|lane| lane.state == NodeState::Cordoned) {
+        let key = format!("({} {})", cordon_symbol(pen.look), pen.look.word("picture-cordoned"));
+        let (key, bare) = (Ink::Busy.say(key), caption.clone());
+        caption = if prefix.is_empty() { caption.and(key) } else { key.and(caption) }.or(bare);
+    }
     if prefix.is_empty() {
-        pen.write(pen.label(y), Ink::Muted.say(caption));
+        pen.write(pen.label(y), caption);
     } else {
-        pen.write_right(pen.label(y), Ink::Muted.say(caption));
+        pen.write_right(pen.label(y), caption);
     }
 
     let mut note_rows = 0;
     for (index, lane) in lanes.iter().enumerate() {
-        let notes = draw_header(pen, index, lane, &lane.name[prefix.len()..]);
+        let notes = draw_header(pen, index, lane, names[index]);
         for (row, note) in (1..).zip(notes.into_iter().take(NOTES_MAX)) {
             pen.write(pen.plan.cell(index, y + row), note);
             note_rows = note_rows.max(row);
@@ -80,6 +94,26 @@ fn shared_prefix<'a>(pen: &Pen<'a>) -> &'a str {
     prefixes.find(|prefix| lanes.iter().all(|lane| lane.name.starts_with(prefix))).unwrap_or("")
 }
 
+/// Writes `r115` once above the lanes of `r115-1` and `r115-2`, and leaves the ends in `names`.
+fn draw_stems(pen: &mut Pen<'_>, names: &mut [&str]) {
+    let stem = |name: &str| name.rsplit_once('-').map_or("", |it| it.0).to_owned();
+    let mut first = 0;
+    for run in names.chunk_by_mut(|one, next| stem(one) == stem(next)) {
+        let last = pen.plan.lane(first + run.len() - 1, pen.y);
+        let area = pen.plan.lane(first, pen.y).union(last);
+        pen.sheet.fills.push((area, Tint::Header));
+        pen.write_centred(area, Ink::Muted.say(stem(run[0])));
+
+        first += run.len();
+        run.iter_mut().for_each(|name| *name = name.rsplit('-').next().unwrap_or(name));
+    }
+    pen.y += 1;
+}
+
+fn cordon_symbol(look: &Look<'_>) -> &'static str {
+    look.theme.pick("◔", "~")
+}
+
 fn is_dead(lane: &Lane) -> bool {
     lane.nodes.well == 0 || lane.nodes.count == 1 && lane.power != Power::On
 }
@@ -96,10 +130,14 @@ fn draw_header(pen: &mut Pen<'_>, index: usize, lane: &Lane, name: &str) -> Vec<
     let cross = if is_ill { look.mark(Mark::Broken) } else { Phrase::default() };
     let head = cross.clone().and(Ink::Strong.say(name));
     if cell.width < WORDS_WIDTH_MIN {
-        // The end of a name is what tells it from the others.
-        let end = &name[name.ceil_char_boundary(name.len().saturating_sub(cell.width.into()))..];
+        let sign = match lane.state {
+            _ if is_ill => cross,
+            NodeState::Cordoned => Ink::Busy.say(cordon_symbol(look)),
+            NodeState::Pressure(_) => Ink::Busy.say("!"),
+            _ => Phrase::default(),
+        };
         let ink = if is_ill { Ink::Alarm } else { Ink::Strong };
-        pen.write_centred(cell, cross.join(ink.say(name)).or(ink.say(end)));
+        pen.write_centred(area, sign.join(ink.say(name)));
         return Vec::new();
     }
 
@@ -192,12 +230,20 @@ fn draw_zones(pen: &mut Pen<'_>) {
 pub(super) fn is_about_memory(pen: &Pen<'_>) -> bool {
     let picture = pen.picture;
     let lacks = |misfit| picture.pods().flat_map(|pod| &pod.refusals).any(|it| it.why == misfit);
-    let asks_for_cpu = picture.pods().any(|pod| pod.cpu_request > 0);
-    let asks_for_memory = picture.pods().any(|pod| pod.memory_request > 0);
-    // A Pod that has run out of memory says so only until it is started again.
-    let has_restarts = picture.pods().any(|pod| pod.restarts > 0);
-    let is_likelier = asks_for_memory && (has_restarts || !asks_for_cpu);
-    !lacks(Misfit::NoCpu) && (lacks(Misfit::NoMemory) || is_likelier)
+    let is_pressed = |lane: &Lane| lane.state == NodeState::Pressure("MemoryPressure".to_owned());
+
+    // Otherwise it is what the Pods may take more of. That changes only with their manifests.
+    let Some(lane) = picture.lanes.first() else { return false };
+    let cpu: i128 = picture.pods().map(|pod| i128::from(pod.cpu_request)).sum();
+    let memory = picture.pods().map(|pod| i128::from(pod.memory_request.max(pod.memory_limit)));
+    let is_likelier = memory.sum::<i128>().saturating_mul(lane.cpu.allocatable.into())
+        > cpu.saturating_mul(lane.memory.allocatable.into());
+    // With CPU to spare, a memory limit is the only thing that a Pod can run into.
+    let is_likelier = is_likelier
+        || picture.pods().any(|pod| pod.memory_limit > 0)
+            && picture.lanes.iter().all(|lane| lane.cpu.requested < lane.cpu.allocatable / 4);
+    !lacks(Misfit::NoCpu)
+        && (lacks(Misfit::NoMemory) || picture.lanes.iter().any(is_pressed) || is_likelier)
 }
 
 fn gauges(pen: &Pen<'_>) -> Vec<Gauge> {

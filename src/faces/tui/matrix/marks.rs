@@ -21,6 +21,8 @@ use super::{Look, claims, gates, requests, words};
 
 /// From this width on, a cell is read from the left and may hold words.
 const WORDS_WIDTH_MIN: u16 = 7;
+/// So many Pods that are in no lane have a mark on the left.
+const ABSENT_MAX: usize = 3;
 
 /// Writes a label, and a figure at the right end of the left column.
 pub(super) fn draw_label(pen: &mut Pen<'_>, label: Phrase, figure: Phrase, id: Option<&Id>) {
@@ -151,12 +153,13 @@ pub(super) fn draw_entrance(pen: &mut Pen<'_>, entrance: &Entrance) {
         rate(pen.look, traffic),
         Some(&entrance.id),
     );
+    pen.write(pen.plan.across(pen.y), requests::gateways(pen.look, entrance).unwrap_or_default());
     pen.y += 1;
 }
 
 pub(super) fn draw_group(pen: &mut Pen<'_>, group: &Group) {
     for service in &group.services {
-        draw_service(pen, service);
+        draw_service(pen, service, group);
     }
     for workload in &group.workloads {
         gates::draw(pen, workload, Direction::In);
@@ -168,7 +171,7 @@ pub(super) fn draw_group(pen: &mut Pen<'_>, group: &Group) {
     }
 }
 
-fn draw_service(pen: &mut Pen<'_>, service: &Service) {
+fn draw_service(pen: &mut Pen<'_>, service: &Service, group: &Group) {
     let look = pen.look;
     let y = pen.y;
     let id = Some(&service.id).filter(|_| service.gap != Some(Gap::Missing));
@@ -197,7 +200,7 @@ fn draw_service(pen: &mut Pen<'_>, service: &Service) {
             }
         };
         let used = write_cell(pen, cell, end);
-        pen.sheet.across(y, pen.plan.left - 1, used.x, requests::wire_for(service.traffic));
+        pen.sheet.across(y, pen.plan.left - 1, used.x, requests::wire_to_pods(service, group));
     }
 }
 
@@ -225,8 +228,10 @@ fn draw_workload(pen: &mut Pen<'_>, workload: &Workload) {
     };
     // What is in no lane has its mark on the left.
     let waiting = workload.pods.iter().find(|pod| pod.node.is_none());
-    let absent = waiting.map(|pod| pod.mark).or((workload.missing > 0).then_some(Mark::Missing));
-    let marked = absent.map(|mark| look.mark(mark)).unwrap_or_default().and(figure.clone());
+    let homeless = workload.pods.iter().filter(|pod| pod.node.is_none()).map(|pod| pod.mark);
+    let absent = homeless.chain(std::iter::repeat_n(Mark::Missing, workload.missing as usize));
+    let marks = absent.take(ABSENT_MAX).fold(Phrase::default(), |all, it| all.join(look.mark(it)));
+    let marked = marks.and(figure.clone());
     let width = marked.width();
 
     let label = pen.label(y);

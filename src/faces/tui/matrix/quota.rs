@@ -2,7 +2,6 @@
 
 use ratatui::layout::Rect;
 
-use podlab_engine::Sort;
 use podlab_picture::Mark;
 use podlab_picture::quota::{Quota, QuotaMeter, Share};
 
@@ -71,9 +70,7 @@ pub(super) fn draw(pen: &mut Pen<'_>, quota: &Quota) {
             .filter(|other| (urgency(other), &other.resource) > (urgency(meter), &meter.resource));
         ahead.count() < count
     };
-    let mut meters: Vec<&QuotaMeter> = quota.meters.iter().filter(is_shown).collect();
-    // The Pod that did not fit takes a row below its meter.
-    meters.stable_sort_by_key(|meter| meter.next.is_some());
+    let meters: Vec<&QuotaMeter> = quota.meters.iter().filter(is_shown).collect();
 
     let longest = meters.iter().map(|meter| figure(look, meter).width()).max().unwrap_or(0);
     let figures = (longest + 3).min(across.width / 2);

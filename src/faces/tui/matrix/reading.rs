@@ -5,7 +5,7 @@ use podlab_picture::band::Band;
 use podlab_picture::claim::Claim;
 use podlab_picture::client::Client;
 use podlab_picture::control_plane::{ControlPlane, PARTS};
-use podlab_picture::entrance::Entrance;
+use podlab_picture::entrance::{Acceptance, Entrance};
 use podlab_picture::lane::{Lane, LaneUnit};
 use podlab_picture::pod::PodCard;
 use podlab_picture::quota::Quota;
@@ -82,9 +82,11 @@ impl Reader<'_> {
         let is_open = !plane.is_well() || self.picture.show.control_plane;
         for machine in plane.machines.iter().filter(|_| is_open) {
             let power = lanes::power(look, machine.power).map(|it| it.to_string());
-            let duties = PARTS.into_iter().zip(machine.parts).map(|(part, duty)| {
-                let duty = look.word(control_plane::duty_text(duty));
-                format!("{} {duty}", control_plane::part_name(look, part))
+            let states = machine.parts.into_iter().zip(machine.ailments);
+            let duties = PARTS.into_iter().zip(states).map(|(part, (duty, ailment))| {
+                let text =
+                    ailment.map_or(control_plane::duty_text(duty), control_plane::ailment_text);
+                format!("{} {}", control_plane::part_name(look, part), look.word(text))
             });
             self.tell(&machine.name, power.into_iter().chain(duties));
         }
@@ -192,7 +194,13 @@ impl Reader<'_> {
             let leads = self.about("picture-read-leads", &title(&route.service));
             format!("{path} {leads}{share}")
         });
-        let facts: Vec<String> = entrance.address.iter().cloned().chain(routes).collect();
+        let text = match entrance.acceptance {
+            Acceptance::Accepted => "picture-accepted",
+            _ => "picture-not-accepted",
+        };
+        let gateways = entrance.gateways.iter().map(|it| self.look.with(text, &[("name", it)]));
+        let facts = entrance.address.iter().cloned().chain(gateways);
+        let facts: Vec<String> = facts.chain(routes).collect();
         self.begin();
         self.tell(&title(&entrance.id), facts);
     }
@@ -208,6 +216,9 @@ impl Reader<'_> {
             facts.push(format!("{} {}", look.word("picture-picks"), service.selector.join(",")));
         }
         facts.extend(service.gap.map(|gap| look.gap(gap)));
+        if service.stale_endpoints > 0 {
+            facts.push(look.counted("picture-stale-endpoints", service.stale_endpoints as u64));
+        }
         for link in &service.links {
             let port = link.port.filter(|_| show.ports).map(|port| format!(":{port}"));
             let leads = self.about(

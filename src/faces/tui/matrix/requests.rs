@@ -5,7 +5,7 @@ use ratatui::layout::Rect;
 use podlab_picture::Mark;
 use podlab_picture::band::{Band, Group};
 use podlab_picture::client::{Client, Loss, Traffic};
-use podlab_picture::entrance::{Entrance, Route};
+use podlab_picture::entrance::{Acceptance, Entrance, Route};
 use podlab_picture::obstacle::{LookupFault, Obstacle};
 use podlab_picture::service::{Exposure, Gap, Link, LinkState, Service};
 
@@ -29,6 +29,14 @@ pub(super) fn wire_for(traffic: Traffic) -> Wire {
     }
 }
 
+/// Requests that are lost before they come to any Pod, as in a lookup, do not move along it.
+pub(super) fn wire_to_pods(service: &Service, group: &Group) -> Wire {
+    let mut picked = group.workloads.iter().filter(|it| service.picked.contains(&it.id));
+    let may_arrive = service.traffic.answered > 0
+        || picked.any(|it| !it.has_all_cards() || it.pods.iter().any(|pod| pod.traffic.lost > 0));
+    if may_arrive { wire_for(service.traffic) } else { Wire::Idle }
+}
+
 pub(super) fn arrow(look: &Look<'_>) -> Phrase {
     Ink::Link.say(look.theme.pick("▸", ">"))
 }
@@ -50,8 +58,17 @@ pub(super) fn draw_stray(pen: &mut Pen<'_>, client: &Client) {
     pen.write(pen.plan.across(y), address.and(fate.clone()).or(fate));
 }
 
+/// What a client calls.
+#[derive(Clone, Copy, PartialEq)]
+enum Callee {
+    Entrance,
+    Service,
+    /// A Service to which an Ingress or a route leads too.
+    RoutedService,
+}
+
 /// The clients above the card that they call.
-fn draw_clients(pen: &mut Pen<'_>, clients: &[Client], names_host: bool) {
+fn draw_clients(pen: &mut Pen<'_>, clients: &[Client], callee: Callee) {
     let look = pen.look;
     let density = pen.plan.density;
     let down = Ink::Link.say(look.theme.pick(" ▼", " v"));
@@ -87,7 +104,11 @@ fn draw_clients(pen: &mut Pen<'_>, clients: &[Client], names_host: bool) {
             if density == Density::Airy && clients.len() == 1 {
                 pen.line(Ink::Link.say(look.theme.pick(" ┃", " |")).and(traffic), None);
                 let host = down.clone().and(Ink::Muted.say(&*client.host));
-                let short = if names_host { host.clone() } else { down.clone().and(port.clone()) };
+                let short = if callee == Callee::Entrance {
+                    host.clone()
+                } else {
+                    down.clone().and(port.clone())
+                };
                 pen.line(host.join(port).or(short), None);
             } else {
                 let with_port = down.clone().and(port).and(traffic.clone());
@@ -105,7 +126,12 @@ fn draw_clients(pen: &mut Pen<'_>, clients: &[Client], names_host: bool) {
                 pen.line(head.and(traffic.whole(room).or(cross).unwrap_or_default()), None);
             }
         }
-        pen.write(pen.plan.across(pen.y - 1), beside.unwrap_or_default());
+        let mut beside = beside.unwrap_or_default();
+        if callee == Callee::RoutedService {
+            let note = Ink::Muted.say(look.word("picture-direct"));
+            beside = beside.clone().each(|it| it.and(note.clone())).or(beside);
+        }
+        pen.write(pen.plan.across(pen.y - 1), beside);
         pen.place_spot(Rect { height: pen.y - top, ..pen.label(top) }, Spot::Client);
     }
 }
@@ -113,15 +139,16 @@ fn draw_clients(pen: &mut Pen<'_>, clients: &[Client], names_host: bool) {
 /// Returns the row in which its wire to the Services begins.
 pub(super) fn draw_entrance(pen: &mut Pen<'_>, entrance: &Entrance) -> u16 {
     let look = pen.look;
-    draw_clients(pen, &entrance.clients, true);
+    draw_clients(pen, &entrance.clients, Callee::Entrance);
 
     let y = pen.y;
     let mut lines = vec![words::title(&entrance.id, Ink::Link)];
     if pen.plan.density.has_details() {
-        let gateways = entrance.gateways.iter().map(|it| look.with("picture-via", &[("name", it)]));
-        lines.extend(entrance.address.iter().cloned().chain(gateways).map(|it| Ink::Muted.say(it)));
+        lines.extend(entrance.address.iter().map(|it| Ink::Muted.say(it)));
     }
-    let area = pen.card(pen.left_card(y), Tint::Link, lines);
+    let tint = if entrance.acceptance == Acceptance::Accepted { Tint::Link } else { Tint::Bad };
+    let area = pen.card(pen.left_card(y), tint, lines);
+    pen.write(pen.plan.across(y), gateways(look, entrance).unwrap_or_default());
     pen.place(area, &entrance.id);
     pen.y = area.bottom();
 
@@ -144,25 +171,51 @@ pub(super) fn draw_entrance(pen: &mut Pen<'_>, entrance: &Entrance) -> u16 {
     area.bottom()
 }
 
+/// `accepted by Gateway door`. An Ingress has none.
+pub(super) fn gateways(look: &Look<'_>, entrance: &Entrance) -> Option<Phrase> {
+    let names = Some(entrance.gateways.join(",")).filter(|names| !names.is_empty())?;
+    let by = |text| look.with(text, &[("name", &names)]);
+    let refused = look.broken(by("picture-not-accepted"));
+    Some(match &entrance.acceptance {
+        Acceptance::Accepted => Ink::Muted.say(by("picture-accepted")),
+        Acceptance::Open => refused,
+        Acceptance::Refused(reason) => {
+            let terse = look.broken(format!("Gateway {names}: {reason}"));
+            refused.clone().and(Ink::Bad.say(format!("({reason})"))).or(terse).or(refused)
+        }
+    })
+}
+
 /// `trunk` is the row from which the wire of an Ingress comes down to this group.
 pub(super) fn draw_group(pen: &mut Pen<'_>, band: &Band, group: &Group, trunk: Option<u16>) {
     pen.indent = if trunk.is_some() { TRUNK_INDENT } else { 0 };
 
     let mut rows = Vec::new();
     for service in &group.services {
+        let leads_here = |route: &&Route| route.service == service.id;
         let routes = band.entrances.iter().flat_map(|entrance| &entrance.routes);
-        let routes: Vec<&Route> = routes.filter(|route| route.service == service.id).collect();
-        draw_clients(pen, &service.clients, false);
+        let routes: Vec<&Route> = routes.filter(leads_here).collect();
         draw_routes(pen, &routes);
+        let callee = if trunk.is_some() { Callee::RoutedService } else { Callee::Service };
+        draw_clients(pen, &service.clients, callee);
         if service.is_dns() && pen.plan.density <= Density::Brief {
             draw_lookups(pen);
         }
 
         if let Some(top) = trunk.filter(|_| !routes.is_empty()) {
-            let wire = wire_for(service.traffic);
+            let mut traffic = Traffic::default();
+            routes.iter().for_each(|route| traffic.add(route.traffic));
+            let accepted = band.entrances.iter().filter(|it| it.acceptance == Acceptance::Accepted);
+            let is_open = accepted.flat_map(|it| &it.routes).any(|route| leads_here(&route));
+
+            let wire = if is_open { wire_for(traffic) } else { Wire::Dashed(Ink::Bad) };
             pen.sheet.down(0, top, pen.y, wire);
             pen.sheet.across(pen.y, 0, 1, wire);
-            pen.write_at(1, pen.y, arrow(pen.look));
+            pen.write_at(
+                1,
+                pen.y,
+                if is_open { arrow(pen.look) } else { pen.look.mark(Mark::Broken) },
+            );
         }
         rows.push(pen.y);
         draw_service(pen, service);
@@ -177,8 +230,9 @@ pub(super) fn draw_group(pen: &mut Pen<'_>, band: &Band, group: &Group, trunk: O
     }
 
     for (service, y) in group.services.iter().zip(rows).filter(|(it, _)| it.gap.is_none()) {
+        let wire = wire_to_pods(service, group);
         for lane in 0..pen.picture.lanes.len() {
-            draw_drop(pen, service, y, lane, &sockets);
+            draw_drop(pen, service, wire, y, lane, &sockets);
         }
     }
     pen.indent = 0;
@@ -244,6 +298,10 @@ fn draw_service(pen: &mut Pen<'_>, service: &Service) {
                 .and(Ink::Strong.say(words::ports(&service.ports))),
         );
     }
+    if service.stale_endpoints > 0 {
+        let stale = |text| look.broken(look.counted(text, service.stale_endpoints as u64));
+        lines.push(stale("picture-stale-endpoints").or(stale("picture-stale-count")));
+    }
     lines.extend(exposure(look, &service.exposure).filter(|_| density <= Density::Brief));
 
     let area = pen.card(pen.left_card(y), if is_missing { Tint::Bad } else { Tint::Link }, lines);
@@ -295,13 +353,19 @@ pub(super) fn stub(service: &Service, lane: usize) -> Option<LinkState> {
 }
 
 /// The wire from the card of a Service in the row `y` into one lane.
-fn draw_drop(pen: &mut Pen<'_>, service: &Service, y: u16, lane: usize, sockets: &[Socket<'_>]) {
+fn draw_drop(
+    pen: &mut Pen<'_>,
+    service: &Service,
+    wire: Wire,
+    y: u16,
+    lane: usize,
+    sockets: &[Socket<'_>],
+) {
     let look = pen.look;
     let x = pen.plan.wire(lane);
     let state_at = |socket: &Socket<'_>| match socket.pod {
         Some(pod) => links_in(service, lane).find(|it| it.pod == pod.id).map(|link| link.state),
-        None => Some(LinkState::Open)
-            .filter(|_| !service.selector.is_empty() || !service.links.is_empty()),
+        None => service.picked.contains(socket.workload).then_some(LinkState::Open),
     };
     let here = sockets.iter().filter(|socket| socket.lane == lane);
     let ends: Vec<(&Socket<'_>, LinkState)> =
@@ -311,7 +375,7 @@ fn draw_drop(pen: &mut Pen<'_>, service: &Service, y: u16, lane: usize, sockets:
     }
 
     let stub = stub(service, lane);
-    let wire = if stub == Some(LinkState::Veiled) { Wire::Thin } else { wire_for(service.traffic) };
+    let wire = if stub == Some(LinkState::Veiled) { Wire::Thin } else { wire };
     pen.sheet.across(y, pen.left_card(y).right(), x, wire);
 
     let beside = |pen: &Pen<'_>, x: u16, y| Rect::new(x, y, pen.plan.lane(lane, y).right() - x, 1);

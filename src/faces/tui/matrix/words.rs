@@ -194,6 +194,7 @@ impl Look<'_> {
         self.word(match fault {
             DiskFault::NoClaim => "picture-disk-claim",
             DiskFault::NoVolume => "picture-disk-volume",
+            DiskFault::Released => "picture-disk-released",
             DiskFault::NoClass => "picture-disk-class",
             DiskFault::NoDriver => "picture-disk-driver",
             DiskFault::NoDisk => "picture-disk-none",

@@ -1,10 +1,11 @@
 //! Draws the row of a workload: what it asks for on the left, and its Pods in their lanes.
 
+use std::cmp::Ordering;
+
 use ratatui::layout::Rect;
 
 use podlab_engine::Sort;
 use podlab_model::Kind;
-use podlab_picture::Mark;
 use podlab_picture::attachment::Attachment;
 use podlab_picture::band::Group;
 use podlab_picture::gate::Direction;
@@ -12,6 +13,7 @@ use podlab_picture::placement::Misfit;
 use podlab_picture::pod::PodCard;
 use podlab_picture::service::Gap;
 use podlab_picture::workload::{Autoscaler, Progress, Workload};
+use podlab_picture::{Id, Mark};
 
 use super::palette::{Ink, Tint};
 use super::pen::Pen;
@@ -28,6 +30,7 @@ const ATTACHMENTS_MAX: usize = 4;
 
 /// Where a wire can end.
 pub(super) struct Socket<'p> {
+    pub(super) workload: &'p Id,
     /// `None` for a row of marks.
     pub(super) pod: Option<&'p PodCard>,
     pub(super) lane: usize,
@@ -52,13 +55,19 @@ pub(super) fn draw<'p>(
         for (lane, tally) in workload.spread.lanes.iter().enumerate() {
             marks::draw_cell(pen, workload, lane, pen.lane_card(lane, top));
             if tally.well > 0 {
-                sockets.push(Socket { pod: None, lane, y: top, bottom: top + 1 });
+                sockets.push(Socket {
+                    workload: &workload.id,
+                    pod: None,
+                    lane,
+                    y: top,
+                    bottom: top + 1,
+                });
             }
         }
         draw_waiting(pen, workload.pods.iter(), pen.y);
     } else if workload.sets.is_empty() {
         // The card of a Pod without a controller comes first, since it is where that Pod is.
-        let bottom = draw_stacks(pen, workload.pods.iter(), group, &mut sockets);
+        let bottom = draw_stacks(pen, workload, workload.pods.iter(), group, &mut sockets);
         draw_labels(pen, workload);
         draw_waiting(pen, workload.pods.iter(), bottom);
     } else {
@@ -75,6 +84,7 @@ pub(super) fn draw<'p>(
 /// Stacks Pods in their lanes from the pen's row on, and returns the row below the lowest.
 fn draw_stacks<'p>(
     pen: &mut Pen<'_>,
+    workload: &'p Workload,
     pods: impl Iterator<Item = &'p PodCard>,
     group: &Group,
     sockets: &mut Vec<Socket<'p>>,
@@ -93,7 +103,13 @@ fn draw_stacks<'p>(
         slots[lane] = pod.slot + 1;
 
         let area = card::draw(pen, pod, pen.lane_card(lane, next[lane]), &group.services);
-        sockets.push(Socket { pod: Some(pod), lane, y: area.y, bottom: area.bottom() });
+        sockets.push(Socket {
+            workload: &workload.id,
+            pod: Some(pod),
+            lane,
+            y: area.y,
+            bottom: area.bottom(),
+        });
         next[lane] = area.bottom() + gap;
         bottom = bottom.max(area.bottom());
     }
@@ -220,7 +236,7 @@ fn draw_sets<'p>(
             pen.y += 1;
         }
         let pods = workload.pods.iter().filter(|pod| pod.set.unwrap_or(0) == index);
-        let bottom = draw_stacks(pen, pods.clone(), group, sockets);
+        let bottom = draw_stacks(pen, workload, pods.clone(), group, sockets);
         pen.sheet.down(x, top - 1, pen.y, Wire::Thin);
         pen.sheet.across(pen.y, x, x + 1, Wire::Thin);
 
@@ -233,10 +249,13 @@ fn draw_sets<'p>(
         pen.line(long.or(kind(Kind::ReplicaSet.name())).or(kind("rs")), Some(&set.id));
 
         if pen.plan.density <= Density::Brief {
-            let trend = if index == 0 {
-                Ink::Good.say(theme.pick("↑", "^"))
-            } else {
-                Ink::Busy.say(theme.pick("↓", "v"))
+            let has = |mark| pods.clone().any(|pod| pod.mark == mark);
+            let trend = match pods.clone().count().cmp(&(set.wanted as usize)) {
+                _ if has(Mark::Terminating) => Ink::Busy.say(theme.pick("↓", "v")),
+                Ordering::Greater => Ink::Busy.say(theme.pick("↓", "v")),
+                Ordering::Equal if !has(Mark::Starting) => Phrase::default(),
+                _ if index == 0 => Ink::Good.say(theme.pick("↑", "^")),
+                _ => Phrase::default(),
             };
             pen.line(
                 Ink::Muted.say(look.counted("picture-wants", set.wanted.into())).and(trend),
