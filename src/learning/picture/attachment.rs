@@ -21,6 +21,16 @@ pub struct Attachment {
     /// [`Mark::Missing`] if the Pods need it and it does not exist; [`Mark::Waiting`] for a budget
     /// that allows no eviction.
     pub mark: Mark,
+    pub budget: Option<Budget>,
+}
+
+/// The status of a PodDisruptionBudget, in Pods.
+#[derive(Clone, Copy, Debug, Serialize)]
+pub struct Budget {
+    pub healthy: i32,
+    pub needed: i32,
+    /// So many may be evicted now.
+    pub allowed: i32,
 }
 
 impl Attachment {
@@ -44,9 +54,9 @@ pub(crate) fn all(
         }
         // The cluster is asked, since an object that the user may not list is not missing.
         match source.cluster.object(&id) {
-            Some(_) => all.push(Attachment { id, mark: Mark::Ready }),
+            Some(_) => all.push(Attachment { id, mark: Mark::Ready, budget: None }),
             None if optional == Some(true) => {}
-            None => all.push(Attachment { id, mark: Mark::Missing }),
+            None => all.push(Attachment { id, mark: Mark::Missing, budget: None }),
         }
     }
 
@@ -55,10 +65,15 @@ pub(crate) fn all(
     };
     for budget in source.all::<PodDisruptionBudget>(namespace) {
         if selects(budget.spec.as_ref().and_then(|spec| spec.selector.as_ref())) {
-            let allowed = budget.status.as_ref().and_then(|status| status.disruptions_allowed);
             let id = Id::new(Kind::PodDisruptionBudget, namespace, budget.metadata.name());
-            let mark = if allowed.unwrap_or(0) > 0 { Mark::Ready } else { Mark::Waiting };
-            all.push(Attachment { id, mark });
+            let budget = budget.status.as_ref().map(|status| Budget {
+                healthy: status.current_healthy.unwrap_or(0),
+                needed: status.desired_healthy.unwrap_or(0),
+                allowed: status.disruptions_allowed.unwrap_or(0),
+            });
+            let mark =
+                if budget.is_some_and(|it| it.allowed > 0) { Mark::Ready } else { Mark::Waiting };
+            all.push(Attachment { id, mark, budget });
         }
     }
     all

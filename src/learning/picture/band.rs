@@ -32,6 +32,8 @@ pub struct Band {
     /// the subject.
     pub is_system: bool,
     pub has_subject: bool,
+    /// If it is deleted: the finalizers that keep its objects.
+    pub ending: Option<Vec<String>>,
     pub quotas: Vec<Quota>,
     pub entrances: Vec<Entrance>,
     /// Those to which an entrance leads come first.
@@ -103,6 +105,7 @@ impl Band {
     #[must_use]
     pub fn has_rows(&self) -> bool {
         !(self.groups.is_empty()
+            && self.ending.is_none()
             && self.entrances.is_empty()
             && self.quotas.is_empty()
             && self.spare_claims.is_empty())
@@ -150,6 +153,7 @@ impl Band {
             id: Id::new(Kind::Namespace, "", namespace),
             is_system: is_system(namespace),
             has_subject,
+            ending: ending(source, namespace),
             quotas,
             entrances,
             groups,
@@ -172,6 +176,18 @@ impl Band {
         let spare = source.all(&self.id.name).filter(|claim| !is_used(claim));
         spare.take(SPARE_CLAIMS_MAX).map(|claim| claim::spare(source, claim)).collect()
     }
+}
+
+/// Reads `Some content in the namespace has finalizers remaining: a in 1 resource instances, …`.
+fn ending(source: &Source<'_>, name: &str) -> Option<Vec<String>> {
+    let namespace =
+        source.get::<core::Namespace>("", name).filter(|it| it.metadata.is_terminating())?;
+    let conditions = namespace.status.iter().flat_map(|it| it.conditions.iter().flatten());
+    let held =
+        conditions.filter(|it| it.type_ == "NamespaceFinalizersRemaining" && it.status == "True");
+    let lists = held.filter_map(|it| Some(it.message.as_deref()?.split_once(": ")?.1));
+    let entries = lists.flat_map(|list| list.split(", "));
+    Some(entries.filter_map(|entry| Some(entry.split_once(" in ")?.0.to_owned())).collect())
 }
 
 /// The Services that get a row, and the number of the others. Those that are `wanted` always do.

@@ -13,6 +13,8 @@ use podlab_model::{Kind, Meta, Pod};
 use crate::mark::{Id, Mark};
 use crate::source::Source;
 
+const UNBOUND_MAX: usize = 4;
+
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Claim {
@@ -23,8 +25,8 @@ pub struct Claim {
     pub access_modes: Vec<String>,
     pub class: Option<String>,
     pub size: Option<String>,
-    /// The PersistentVolume that it is bound to.
-    pub volume: Option<Id>,
+    /// The PersistentVolume that it is bound to, or that it asks for.
+    pub volume: Option<Volume>,
     /// The lanes in which its disk is attached.
     pub lanes: Vec<usize>,
     /// The only zone in which its disk can be attached.
@@ -34,6 +36,34 @@ pub struct Claim {
     /// What is wrong with it, whoever mounts it.
     pub fault: Option<DiskFault>,
     pub mounts: Vec<Mount>,
+}
+
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Volume {
+    pub id: Id,
+    /// The STATUS column of kubectl.
+    pub phase: String,
+    /// `Retain` or `Delete`.
+    pub reclaim_policy: String,
+}
+
+impl Volume {
+    fn of(volume: &PersistentVolume) -> Option<Self> {
+        Some(Self {
+            id: Id::new(Kind::PersistentVolume, "", volume.metadata.name()),
+            phase: volume.status.as_ref()?.phase.clone()?,
+            reclaim_policy: volume.spec.as_ref()?.persistent_volume_reclaim_policy.clone()?,
+        })
+    }
+}
+
+pub(crate) fn unbound_volumes(source: &Source<'_>) -> Vec<Volume> {
+    let is_bound = |it: &PersistentVolume| {
+        it.status.as_ref().is_some_and(|status| status.phase.as_deref() == Some("Bound"))
+    };
+    let unbound = source.all::<PersistentVolume>("").filter(|volume| !is_bound(volume));
+    unbound.filter_map(|volume| Volume::of(volume)).take(UNBOUND_MAX).collect()
 }
 
 #[derive(Clone, Debug, Serialize)]
@@ -146,7 +176,7 @@ impl Claim {
             access_modes: spec.and_then(|spec| spec.access_modes.clone()).unwrap_or_default(),
             class: class.filter(|class| !class.is_empty()),
             size: size.map(|size| size.0.clone()),
-            volume: volume.map(|it| Id::new(Kind::PersistentVolume, "", it.metadata.name())),
+            volume: volume.and_then(|volume| Volume::of(volume)),
             lanes: Vec::new(),
             zone: volume.and_then(|volume| zone_of(volume)),
             fill: chain.usage().and_then(|(used, size)| used.saturating_mul(100).checked_div(size)),
@@ -159,7 +189,7 @@ impl Claim {
     fn fault_of(&self, source: &Source<'_>, problem: Option<VolumeProblem>) -> Option<DiskFault> {
         let fault = DiskFault::of(problem?)?;
         let volume =
-            self.volume.as_ref().and_then(|id| source.get::<PersistentVolume>("", &id.name));
+            self.volume.as_ref().and_then(|it| source.get::<PersistentVolume>("", &it.id.name));
         let Some(volume) =
             volume.filter(|_| matches!(fault, DiskFault::NoVolume | DiskFault::Released))
         else {

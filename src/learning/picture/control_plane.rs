@@ -8,6 +8,7 @@ use podlab_cluster::view::ComponentState;
 use podlab_cluster::{Cluster, ComponentName, ControlPlaneNode, ControlPlaneProblem};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::coordination::Lease;
+use podlab_model::flowcontrol::FlowSchema;
 use podlab_model::{Kind, ObjectKey, time};
 
 use crate::lane::Power;
@@ -21,9 +22,6 @@ pub const PARTS: [ComponentName; 4] = [
     ComponentName::KubeControllerManager,
     ComponentName::KubeScheduler,
 ];
-
-/// The priority levels that unrelated clients share. A level of its own may be full by design.
-const SHARED_LEVELS: [&str; 4] = ["workload-high", "workload-low", "global-default", "catch-all"];
 
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -68,6 +66,7 @@ impl Ailment {
     }
 
     fn of(
+        cluster: &Cluster,
         node: &ControlPlaneNode,
         part: ComponentName,
         problems: &[ControlPlaneProblem],
@@ -86,11 +85,9 @@ impl Ailment {
         });
 
         let database = node.etcd.store().backend();
-        let levels = node.server.flow_control().levels();
-        let mut shared = SHARED_LEVELS.into_iter().filter_map(|name| levels.get(name));
         known.or(match part {
             Etcd if database.size() > database.quota() / 10 * 9 => Some(Self::NearlyFull),
-            KubeApiserver if shared.any(|it| it.waiting() > 0) => Some(Self::Overloaded),
+            KubeApiserver if is_overloaded(cluster, node) => Some(Self::Overloaded),
             _ => None,
         })
     }
@@ -222,12 +219,27 @@ impl ControlPlane {
             let parts = PARTS.map(duty);
             let ailments = std::array::from_fn(|index| match parts[index] {
                 Duty::Down | Duty::Removed => None,
-                _ => Ailment::of(node, PARTS[index], &problems),
+                _ => Ailment::of(cluster, node, PARTS[index], &problems),
             });
             Machine { name: Arc::clone(&node.name), power, parts, ailments }
         });
         Some(Self { machines: machines.collect(), quorum })
     }
+}
+
+/// Whether requests wait in a priority level that several users share. The level of a single user
+/// may be full by design.
+fn is_overloaded(cluster: &Cluster, node: &ControlPlaneNode) -> bool {
+    let flows = node.server.flow_control();
+    let leads_to = |schema: &str, level: &str| {
+        let object = cluster.object(&ObjectKey::new(Kind::FlowSchema, "", schema));
+        let spec = object.as_ref().and_then(|it| it.get::<FlowSchema>()?.spec.as_ref());
+        spec.is_some_and(|spec| spec.priority_level_configuration.name == level)
+    };
+    let mut queued = flows.levels().iter().filter(|(_, level)| level.waiting() > 0);
+    queued.any(|(name, _)| {
+        flows.usage().values().filter(|it| leads_to(&it.schema, name)).nth(1).is_some()
+    })
 }
 
 fn elected_duty(cluster: &Cluster, state: &ComponentState) -> Duty {

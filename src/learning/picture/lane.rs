@@ -42,6 +42,8 @@ pub struct Lane {
     /// When that node last became ready, or stopped being so.
     pub since: Option<SimTime>,
     pub zone: Option<String>,
+    /// That of its only kubelet, while the kubelets and API servers have several.
+    pub version: Option<String>,
     /// As `key=value:Effect`, without those that only repeat the state.
     pub taints: Vec<String>,
     /// In thousandths of a core.
@@ -168,6 +170,7 @@ fn idle_control_plane<'a>(
 ) -> Vec<&'a str> {
     let names = cluster.control_plane_nodes().iter().map(|node| &*node.name);
     let mut idle: Vec<&str> = names.filter(|name| cluster.node(name).is_some()).collect();
+    idle.retain(|name| !options.is_subject(Kind::Node, "", name));
     if idle.is_empty() {
         return idle;
     }
@@ -232,6 +235,13 @@ pub(crate) fn all(source: &Source<'_>) -> Vec<Lane> {
     let mut lanes: Vec<Lane> =
         named_members.map(|(name, seats)| lane(source, name, seats)).collect();
 
+    let servers = source.cluster.control_plane_nodes().iter().filter(|node| node.is_installed());
+    let versions = servers.map(|node| node.server_version().to_string());
+    let kubelets = lanes.iter().filter_map(|lane| lane.version.clone());
+    if versions.chain(kubelets).collect::<FastSet<_>>().len() < 2 {
+        lanes.iter_mut().for_each(|lane| lane.version = None);
+    }
+
     let mut requests = Requests::default();
     let pods = (source.list)(Kind::Pod).iter().filter_map(Pod::of);
     for pod in pods.filter(|pod| !pod.is_terminal()) {
@@ -272,6 +282,9 @@ fn lane(source: &Source<'_>, name: &Arc<str>, seats: &[&Seat<'_>]) -> Lane {
         state: worst.node.map_or_else(|| absent_state(source, worst), state_of),
         since: ready.and_then(|it| it.last_transition_time.as_ref()).map(|at| time::sim_time(at.0)),
         zone: only.and_then(|seat| zone_of(seat.node?)).map(str::to_owned),
+        version: only.and_then(|seat| {
+            Some(seat.node?.status.as_ref()?.node_info.as_ref()?.kubelet_version.clone())
+        }),
         taints: only.and_then(|seat| seat.node).map_or_else(Vec::new, taints_of),
         cpu: meter(each.milli_cpu, usage.as_ref().map(|usage| usage.cpu_milli)),
         memory: meter(each.memory, usage.as_ref().map(|usage| usage.memory_bytes)),

@@ -20,7 +20,7 @@
 //! | [`claim`] [`quota`] | disks, and limits |
 //! | [`ruler`] [`news`] | the end of a Pod; the sentence below the picture |
 //! | [`rejection`] | the last command that the API has refused |
-//! | `source` `secrecy` | reading the cluster; leaving out what would give an answer away |
+//! | `source` `warning` `secrecy` | reading the cluster and its Events; leaving out what would give an answer away |
 
 pub mod access;
 pub mod attachment;
@@ -46,6 +46,7 @@ mod secrecy;
 pub mod service;
 pub mod slots;
 mod source;
+mod warning;
 pub mod workload;
 
 use std::cell::OnceCell;
@@ -62,6 +63,7 @@ pub use slots::Slots;
 
 use access::Access;
 use band::Band;
+use claim::Volume;
 use client::Client;
 use control_plane::ControlPlane;
 use lane::{Lane, LaneUnit};
@@ -86,6 +88,8 @@ pub struct Picture {
     /// The clients whose requests lead to no Service, Ingress or route.
     pub stray_clients: Vec<Client>,
     pub bands: Vec<Band>,
+    /// The PersistentVolumes that no claim has.
+    pub volumes: Vec<Volume>,
     pub access: Access,
     pub ruler: Option<Ruler>,
     pub news: Option<News>,
@@ -121,6 +125,7 @@ impl Picture {
             lanes: lane::all(&source),
             stray_clients: calls.into_strays(),
             bands,
+            volumes: claim::unbound_volumes(&source),
             access: Access::default(),
             ruler: None,
             news: None,

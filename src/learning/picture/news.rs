@@ -16,7 +16,7 @@ use crate::forbidden::Forbidden;
 use crate::lane::{NodeState, Power};
 use crate::mark::{Id, Mark};
 use crate::obstacle::Obstacle;
-use crate::pod::PodCard;
+use crate::pod::{Hindrance, PodCard};
 use crate::service::Gap;
 use crate::workload::{Denial, Progress, Workload};
 
@@ -76,6 +76,17 @@ pub enum Headline {
         pod: Id,
         has_reasons: bool,
     },
+    JobFailed {
+        job: Id,
+        reason: Option<String>,
+    },
+    /// A deleted namespace waits for finalizers.
+    Held {
+        namespace: Id,
+    },
+    Preempted {
+        pod: Id,
+    },
     LeadsNowhere {
         service: Id,
     },
@@ -127,7 +138,9 @@ impl News {
             node,
             denial,
             forbidden,
+            failed_job,
             failing_pod,
+            held_namespace,
             gap,
             lack,
             latest_change,
@@ -212,12 +225,32 @@ fn forbidden(picture: &Picture) -> Option<News> {
     })
 }
 
+fn failed_job(picture: &Picture) -> Option<News> {
+    let has_failed =
+        |it: &&Workload| matches!(it.progress, Progress::Done { has_failed: true, .. });
+    let job = picture.workloads().find(has_failed)?;
+
+    // It stays failed, so it is news only until another Pod changes.
+    let at = job.pods.iter().map(|pod| pod.since).max();
+    let what = Headline::JobFailed { job: job.id.clone(), reason: job.failure.clone() };
+    picture.pods().all(|pod| Some(pod.since) <= at).then_some(News { at, what })
+}
+
+fn held_namespace(picture: &Picture) -> Option<News> {
+    let band =
+        picture.bands.iter().find(|it| it.ending.as_ref().is_some_and(|it| !it.is_empty()))?;
+    Some(undated(Headline::Held { namespace: band.id.clone() }))
+}
+
 fn failing_pod(picture: &Picture) -> Option<News> {
     let unwell = picture.workloads().filter(|it| !it.mark.is_well()).flat_map(|workload| {
-        // A Pod that has failed stays listed, but is old news once it has been replaced.
-        let is_whole =
-            matches!(workload.progress, Progress::Ready { ready, wanted } if ready >= wanted);
-        workload.pods.iter().filter(move |pod| !(pod.has_ended && is_whole))
+        // A Pod that has failed stays listed, but is old news once it is replaced or given up.
+        let is_settled = match workload.progress {
+            Progress::Ready { ready, wanted } => ready >= wanted,
+            Progress::Done { has_failed, .. } => has_failed,
+            _ => false,
+        };
+        workload.pods.iter().filter(move |pod| !(pod.has_ended && is_settled))
     });
     let stuck = unwell.filter(|pod| matches!(pod.mark, Mark::Broken | Mark::Waiting));
     let pod = stuck.max_by_key(|pod| pod.since)?;
@@ -250,6 +283,7 @@ fn latest_change(picture: &Picture) -> Option<News> {
 
     let pod = card.id.clone();
     let what = match card.mark {
+        _ if card.hindrance == Some(Hindrance::Preempted) => Headline::Preempted { pod },
         Mark::Terminating => match successor(workload, card) {
             Some(new) => Headline::Replaced { old: pod, new: new.id.clone() },
             None => Headline::Stopping { pod },

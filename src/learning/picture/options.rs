@@ -6,7 +6,7 @@ use podlab_model::{Kind, ObjectKey};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Options {
-    /// What the picture is about. It never folds, and its namespace is open.
+    /// What the picture is about. It never folds, its namespace is open, and a node has a lane.
     pub subject: Vec<ObjectKey>,
     pub show: Show,
     /// Workloads, Pods and Services whose state is hidden, and namespaces, NetworkPolicies,

@@ -8,7 +8,7 @@ use podlab_engine::SimTime;
 use podlab_machine::kernel::Sandbox;
 use podlab_model::core::{Container, ContainerStatus, PodSpec};
 use podlab_model::resources::{is_sidecar, pod_limits, pod_requests};
-use podlab_model::{Kind, Meta, Pod, PodPhase, time, well_known};
+use podlab_model::{Kind, Meta, Pod, PodPhase, Resources, time, well_known};
 use podlab_printers::PodSummary;
 
 use crate::client::Traffic;
@@ -68,7 +68,13 @@ pub enum Hindrance {
     LacksConfig,
     /// A container runs, and this probe has not succeeded.
     Probe(Probe),
-    OutOfMemory,
+    /// This probe has failed since a container was last started.
+    Fails(Probe),
+    FailedMount,
+    /// With the limit of the container in bytes, if it has one.
+    OutOfMemory(Option<i64>),
+    /// The scheduler has deleted it, to make room for a Pod with a higher priority.
+    Preempted,
     /// A container last ended with this code.
     Exited(i32),
     /// It is deleted, and a finalizer keeps its object.
@@ -279,14 +285,16 @@ fn hindrance(pod: &Pod, mark: Mark) -> Option<Hindrance> {
         Mark::Terminating => {
             let finalizers = pod.metadata.common().finalizers.as_ref();
             let is_held = pod.is_terminal() && finalizers.is_some_and(|all| !all.is_empty());
-            is_held.then_some(Hindrance::Finalizer)
+            let reason = pod.condition("DisruptionTarget").and_then(|it| it.reason.as_deref());
+            let is_preempted = reason == Some("PreemptionByScheduler");
+            is_held.then_some(Hindrance::Finalizer).or(is_preempted.then_some(Hindrance::Preempted))
         }
         Mark::Broken if forced_end(pod).is_some() => None,
         Mark::Broken => statuses(pod).filter(|status| !status.ready).find_map(|status| {
             let states = [&status.state, &status.last_state];
             let ended = states.into_iter().find_map(|state| state.as_ref()?.terminated.as_ref())?;
             Some(match ended.reason.as_deref() {
-                Some("OOMKilled") => Hindrance::OutOfMemory,
+                Some("OOMKilled") => Hindrance::OutOfMemory(memory_limit(pod, &status.name)),
                 _ => Hindrance::Exited(ended.exit_code),
             })
         }),
@@ -299,6 +307,11 @@ fn hindrance(pod: &Pod, mark: Mark) -> Option<Hindrance> {
         }),
         _ => None,
     }
+}
+
+fn memory_limit(pod: &Pod, container: &str) -> Option<i64> {
+    let container = pod.spec.containers.iter().find(|it| it.name == container)?;
+    Some(Resources::of(container.resources.as_ref()?.limits.as_ref()).memory).filter(|it| *it > 0)
 }
 
 /// Reads the requests of many Pods. Siblings share their spec and follow each other in a list, so

@@ -106,6 +106,7 @@ fn access_symptoms(access: &mut Access) {
 }
 
 fn band_symptoms(band: &mut Band) {
+    band.ending.iter_mut().for_each(Vec::clear);
     for meter in band.quotas.iter_mut().flat_map(|quota| &mut quota.meters) {
         meter.shares.clear();
         meter.next = None;
@@ -158,7 +159,11 @@ fn service_symptoms(service: &mut Service, workloads: &[Workload]) {
 fn workload_symptoms(workload: &mut Workload) {
     workload.labels.clear();
     workload.denial = None;
+    workload.failure = None;
     workload.attachments.clear();
+    workload.empty_dirs.clear();
+    workload.autoscaler.iter_mut().for_each(|autoscaler| autoscaler.blindness = None);
+    workload.sets.iter_mut().for_each(|set| set.image = None);
     workload.gates.clear();
     workload.pods.iter_mut().for_each(pod_symptoms);
     workload.claims.iter_mut().for_each(claim_symptoms);
@@ -198,6 +203,7 @@ fn veil(group: &mut Group, is_veiled: impl Fn(&Id) -> bool) {
             workload.missing = 0;
             workload.claims.clear();
             veil_spread(&mut workload.spread);
+            workload.sets.iter_mut().for_each(|set| veil_spread(&mut set.spread));
         }
     }
 

@@ -1,8 +1,10 @@
 //! What all parts of a picture read: the cluster, its lists, its requests, and the lane of each node.
 
+use std::cell::OnceCell;
 use std::sync::Arc;
 
 use podlab_cluster::Cluster;
+use podlab_model::core::Event;
 use podlab_model::{Kind, Object, Resource};
 use podlab_network::Outcome;
 
@@ -35,6 +37,8 @@ pub(crate) struct Source<'a> {
     /// Whether the DNS servers get a row, even while their Pods are well.
     pub(crate) shows_dns: bool,
     pub(crate) seating: Seating<'a>,
+    /// The latest, once a Pod has needed them.
+    pub(crate) events: OnceCell<Vec<Arc<Event>>>,
 }
 
 impl<'a> Source<'a> {
@@ -53,7 +57,16 @@ impl<'a> Source<'a> {
         let shows_dns = options.show.dns || fails_lookups && secrecy::tells_reasons(options);
 
         let seating = Seating::new(cluster, list, options, shows_dns);
-        Self { cluster, list, options, flows, obstacles, shows_dns, seating }
+        Self {
+            cluster,
+            list,
+            options,
+            flows,
+            obstacles,
+            shows_dns,
+            seating,
+            events: OnceCell::new(),
+        }
     }
 
     pub(crate) fn objects(&self, kind: Kind, namespace: &str) -> &'a [Object] {

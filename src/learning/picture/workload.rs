@@ -19,6 +19,7 @@ use crate::gate::{self, Gate};
 use crate::mark::{Id, Mark, Spread};
 use crate::pod::{self, Hindrance, PodCard};
 use crate::source::Source;
+use crate::warning;
 
 /// Owners come before what they own.
 const KINDS: [Kind; 7] = [
@@ -43,6 +44,10 @@ pub struct Workload {
     pub mark: Mark,
     pub is_subject: bool,
     pub progress: Progress,
+    /// The object that has made it, if that has no row: `Website blog`.
+    pub owner: Option<String>,
+    /// Why a Job has failed, such as `BackoffLimitExceeded`.
+    pub failure: Option<String>,
     /// Those of its Pods, as `key=value`.
     pub labels: Vec<String>,
     pub spread: Spread,
@@ -56,6 +61,8 @@ pub struct Workload {
     pub denial: Option<Denial>,
     pub autoscaler: Option<Autoscaler>,
     pub attachments: Vec<Attachment>,
+    /// The names of its volumes of the type `emptyDir`.
+    pub empty_dirs: Vec<String>,
     pub gates: Vec<Gate>,
     pub claims: Vec<Claim>,
 }
@@ -83,6 +90,9 @@ pub enum Progress {
 pub struct Set {
     pub id: Id,
     pub hash: String,
+    /// The image that tells it from the other sets, if one does.
+    pub image: Option<String>,
+    pub spread: Spread,
     pub wanted: u32,
 }
 
@@ -109,6 +119,16 @@ pub struct Autoscaler {
     /// The utilisation that it measures, and the one that it aims at, in percent.
     pub current: Option<i32>,
     pub target: Option<i32>,
+    /// Why it measures nothing.
+    pub blindness: Option<Blindness>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Blindness {
+    NoMetrics,
+    /// A utilisation is a share of a request, which a container lacks.
+    NoRequest,
 }
 
 /// A workload and its Pods, before it is decided whether it gets a row.
@@ -315,11 +335,21 @@ impl Workload {
             if pod.phase() == "Pending" && card.hindrance.is_none() {
                 card.hindrance = lack(&card, &claims, &attachments);
             }
+            card.hindrance = warning::hindrance(source, pod, &card).or(card.hindrance);
             card
         };
 
         let labels = family.labels().iter().filter(|(key, _)| !is_generated(key));
+        let owner =
+            family.head.meta().owner_references.iter().flatten().find(|it| it.kind != "Node");
+        let volumes = family.pod_spec().into_iter().flat_map(|it| it.volumes.iter().flatten());
         Self {
+            owner: owner.map(|owner| format!("{} {}", owner.kind, owner.name)),
+            failure: failure(family.head),
+            empty_dirs: volumes
+                .filter(|it| it.empty_dir.is_some())
+                .map(|it| it.name.clone())
+                .collect(),
             mark: family.mark(),
             is_subject: family.is_subject,
             progress: family.progress(),
@@ -342,6 +372,12 @@ impl Workload {
     pub fn has_all_cards(&self) -> bool {
         self.pods.len() == self.spread.all.count as usize
     }
+}
+
+fn failure(head: &Object) -> Option<String> {
+    let Object::Job(job) = head else { return None };
+    let mut conditions = job.status.as_ref()?.conditions.iter().flatten();
+    conditions.find(|it| it.type_ == "Failed" && it.status == "True")?.reason.clone()
 }
 
 fn is_generated(label: &str) -> bool {
@@ -378,13 +414,29 @@ fn sets(source: &Source<'_>, family: &Family<'_>, pods: &[&Arc<Pod>]) -> Vec<Set
     });
     let set = |set: &Arc<ReplicaSet>| {
         let meta = &set.metadata;
+        let mut spread = Spread::over(source.seating.count());
+        for pod in pods
+            .iter()
+            .filter(|pod| pod.metadata.controller().is_some_and(|it| it.uid == meta.uid()))
+        {
+            let (lane, mark) = pod::place(source, pod);
+            spread.count(lane, mark);
+        }
+        let differs = |image: &&str| sets.iter().any(|other| images(other).all(|it| it != *image));
         Set {
+            image: images(set).find(differs).map(str::to_owned),
+            spread,
             id: Id::new(Kind::ReplicaSet, meta.namespace(), meta.name()),
             hash: meta.label(well_known::POD_TEMPLATE_HASH_LABEL).unwrap_or(meta.name()).to_owned(),
             wanted: count(set.spec.as_ref().and_then(|spec| spec.replicas)),
         }
     };
-    sets.into_iter().map(set).collect()
+    sets.iter().copied().map(set).collect()
+}
+
+fn images(set: &ReplicaSet) -> impl Iterator<Item = &str> {
+    let spec = set.spec.as_ref().and_then(|spec| spec.template.as_ref()?.spec.as_ref());
+    spec.into_iter().flat_map(|spec| &spec.containers).filter_map(|it| it.image.as_deref())
 }
 
 impl Denial {
@@ -416,10 +468,24 @@ impl Autoscaler {
             let mut measured = measured.filter_map(|metric| metric.resource.as_ref());
             let mut aimed = spec.metrics.iter().flatten().filter_map(|it| it.resource.as_ref());
             let name = autoscaler.metadata.name();
+            let mut conditions =
+                autoscaler.status.iter().flat_map(|it| it.conditions.iter().flatten());
+            let failed = conditions.find(|it| {
+                it.type_ == "ScalingActive"
+                    && it.reason.as_deref() == Some("FailedGetResourceMetric")
+            });
+            let blindness = failed.and_then(|it| it.message.as_deref()).map(|message| {
+                if message.contains("missing request") {
+                    Blindness::NoRequest
+                } else {
+                    Blindness::NoMetrics
+                }
+            });
             Some(Self {
                 id: Id::new(Kind::HorizontalPodAutoscaler, &workload.namespace, name),
                 min: spec.min_replicas.unwrap_or(1),
                 max: spec.max_replicas,
+                blindness,
                 current: measured.next().and_then(|metric| metric.current.average_utilization),
                 target: aimed.next().and_then(|metric| metric.target.average_utilization),
             })

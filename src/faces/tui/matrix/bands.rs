@@ -3,13 +3,15 @@
 use ratatui::layout::Rect;
 
 use podlab_model::Kind;
+use podlab_picture::Mark;
 use podlab_picture::band::{Band, Group, Rest};
 use podlab_picture::lane::NodeState;
 
 use super::palette::{Ink, Tint};
 use super::pen::Pen;
+use super::phrase::Phrase;
 use super::plan::Density;
-use super::{claims, marks, quota, requests};
+use super::{Look, claims, marks, quota, requests, words};
 use crate::topology_item::TopologyItem;
 
 /// Gives up once the rows have outgrown `window`, unless they are going to scroll.
@@ -41,10 +43,20 @@ pub(super) fn draw(pen: &mut Pen<'_>, window: u16) {
         was_open = is_open;
         if is_open {
             let is_alone = own().count() == 1 && &*band.id.name == "default";
-            draw_open(pen, band, !is_alone || !band.quotas.is_empty(), limit);
+            draw_open(
+                pen,
+                band,
+                !is_alone || !band.quotas.is_empty() || band.ending.is_some(),
+                limit,
+            );
         } else {
             draw_folded(pen, band);
         }
+    }
+
+    if !picture.volumes.is_empty() {
+        pen.gap();
+        picture.volumes.iter().for_each(|volume| claims::draw_volume(pen, volume));
     }
 
     if own().next().is_none()
@@ -119,6 +131,7 @@ fn draw_header(pen: &mut Pen<'_>, band: &Band) {
     let name = Ink::Strong.say(&*band.id.name);
 
     if !pen.plan.has_cards {
+        pen.write(pen.plan.across(top), ending(look, band));
         pen.line(Ink::Muted.say(look.theme.pick("▾", "v")).and(name), Some(&band.id));
         band.quotas.iter().for_each(|quota| quota::draw_line(pen, quota));
         return;
@@ -126,11 +139,19 @@ fn draw_header(pen: &mut Pen<'_>, band: &Band) {
 
     let first_fill = pen.sheet.fills.len();
     let long = Ink::Muted.say(look.word("picture-namespace")).and(name.clone());
-    let width = if band.quotas.is_empty() { pen.plan.width } else { pen.plan.left };
+    let width = if band.quotas.is_empty() && band.ending.is_none() {
+        pen.plan.width
+    } else {
+        pen.plan.left
+    };
     let label = Rect::new(1, top, width.saturating_sub(1), 1);
     let used = pen.write(label, long.or(Ink::Muted.say("ns").and(name.clone())).or(name));
     pen.place(used, &band.id);
 
+    if band.ending.is_some() {
+        pen.write(pen.plan.across(top), ending(look, band));
+        pen.y += 1;
+    }
     band.quotas.iter().for_each(|quota| quota::draw(pen, quota));
     pen.y = pen.y.max(top + 1);
     pen.sheet
@@ -139,6 +160,18 @@ fn draw_header(pen: &mut Pen<'_>, band: &Band) {
     if pen.plan.density.has_details() {
         pen.y += 1;
     }
+}
+
+/// `▼ Terminating, waits for finalizer example.com/disk`.
+fn ending(look: &Look<'_>, band: &Band) -> Phrase {
+    let Some(finalizers) = &band.ending else { return Phrase::default() };
+    let state = look.mark(Mark::Terminating).and(Ink::Busy.say("Terminating"));
+    if finalizers.is_empty() {
+        return state;
+    }
+    let names = words::first_of(finalizers);
+    let long = Ink::Plain.say(look.with("picture-waits-for", &[("names", &names)]));
+    state.clone().and(long).or(state.clone().and(Ink::Plain.say(names))).or(state)
 }
 
 /// The groups that keep their rows, and the count of all others.

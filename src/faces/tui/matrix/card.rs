@@ -3,8 +3,8 @@
 use ratatui::layout::Rect;
 
 use podlab_picture::Mark;
-use podlab_picture::pod::{ContainerLine, ContainerRole, PodCard};
-use podlab_picture::service::Service;
+use podlab_picture::pod::{ContainerLine, ContainerRole, Hindrance, PodCard};
+use podlab_picture::service::{Gap, Service};
 
 use super::palette::{self, Ink, Tint};
 use super::pen::Pen;
@@ -138,6 +138,14 @@ fn troubles(pen: &Pen<'_>, pod: &PodCard, width: u16) -> Vec<Phrase> {
         _ => facts.push(look.pod_status(pod, ink)),
     }
     facts.extend(pod.hindrance.map(|hindrance| look.hindrance(hindrance)));
+    // With room for one fact, these tell more than the status, which the mark repeats.
+    let tells_more = matches!(
+        pod.hindrance,
+        Some(Hindrance::Fails(_) | Hindrance::FailedMount | Hindrance::Preempted)
+    );
+    if tells_more && pen.plan.density >= Density::Tight {
+        facts.reverse();
+    }
 
     if let Some(grace) =
         pod.grace.filter(|it| pod.mark == Mark::Terminating && it.until > pen.picture.now)
@@ -182,10 +190,13 @@ fn details(pen: &Pen<'_>, pod: &PodCard, is_behind_service: bool, corner: Corner
         let amount =
             if is_memory { words::memory(pod.memory_request) } else { words::cpu(pod.cpu_request) };
         let bare = Ink::Strong.say(amount.clone());
+        let request = labelled("picture-request", amount.clone());
+        let short = labelled("picture-req", amount);
+        let limit = labelled("picture-limit", words::memory(pod.memory_limit));
+        let both =
+            short.clone().and(limit).whole(u16::MAX).filter(|_| is_memory && pod.memory_limit > 0);
         facts.push(
-            labelled("picture-request", amount.clone())
-                .or(labelled("picture-req", amount))
-                .or(bare),
+            both.into_iter().chain([request, short, bare]).reduce(Phrase::or).unwrap_or_default(),
         );
     }
     if pod.restarts > 0 {
@@ -197,18 +208,27 @@ fn details(pen: &Pen<'_>, pod: &PodCard, is_behind_service: bool, corner: Corner
         facts.push(Ink::Muted.say(words::per_second(pod.traffic.answered)));
     }
 
+    let image_at = facts.len();
     if let [only] = &pod.containers[..]
         && !only.image.is_empty()
         && !(show.ports && is_behind_service)
     {
-        let short = only.image.rsplit('/').next().unwrap_or(&only.image);
+        let short = words::short_image(&only.image);
         facts.push(Ink::Muted.say(&only.image).or(Ink::Muted.say(short)));
     }
-    facts.extend(pod.ip.iter().map(|ip| Ink::Muted.say(ip)));
+    if let Some(ip) = &pod.ip {
+        // Without a Service, the address is the only way to a Pod. A ReplicaSet names its image.
+        let is_first = is_behind_service && (pod.set.is_some() || lacks_service(pen));
+        facts.insert(if is_first { image_at } else { facts.len() }, Ink::Muted.say(ip));
+    }
     if pod.mark == Mark::Ready && corner != Corner::Status {
         facts.push(Ink::Muted.say(&pod.status));
     }
     facts
+}
+
+fn lacks_service(pen: &Pen<'_>) -> bool {
+    pen.picture.services().any(|service| service.gap == Some(Gap::Missing))
 }
 
 /// `● nginx`, with its role or its probes if there is room.

@@ -3,7 +3,7 @@
 use ratatui::layout::Rect;
 
 use podlab_picture::Mark;
-use podlab_picture::claim::{Claim, DiskFault, Mount};
+use podlab_picture::claim::{Claim, DiskFault, Mount, Volume};
 
 use super::palette::{Ink, Tint};
 use super::pen::Pen;
@@ -25,6 +25,26 @@ pub(super) fn draw_spare(pen: &mut Pen<'_>, claims: &[Claim]) {
         draw_row(pen, claims, &[]);
     } else {
         marks::draw_claims(pen, claims);
+    }
+}
+
+/// A volume that no claim has.
+pub(super) fn draw_volume(pen: &mut Pen<'_>, volume: &Volume) {
+    let look = pen.look;
+    let phase = if volume.phase == "Available" { Ink::Plain } else { Ink::Busy }.say(&volume.phase);
+    let with = |policy: String| phase.clone().and(Ink::Muted.say(format!("({policy})")));
+    pen.write(
+        pen.plan.across(pen.y),
+        with(look.reclaim(volume)).or(with(volume.reclaim_policy.clone())),
+    );
+
+    let disk = Ink::Link.say(disk_symbol(look));
+    pen.line(words::title_after(&disk, &volume.id, Ink::Link), Some(&volume.id));
+}
+
+impl Look<'_> {
+    pub(super) fn reclaim(&self, volume: &Volume) -> String {
+        self.with("picture-reclaim", &[("policy", &volume.reclaim_policy)])
     }
 }
 
@@ -69,7 +89,16 @@ fn draw_row(pen: &mut Pen<'_>, claims: &[Claim], sockets: &[Socket<'_>]) {
                 next[lane] = draw_break(pen, claim, mount, sockets_of(lane, &next), row);
             }
         }
-        if claims.len() == 1 {
+        let is_idle = claim.mounts.is_empty() && claim.lanes.is_empty() && claim.mark.is_well();
+        if let Some(volume) = claim.volume.as_ref().filter(|_| is_idle) {
+            let look = pen.look;
+            let disk = Ink::Link.say(disk_symbol(look));
+            let policy = Ink::Muted.say(format!("({})", look.reclaim(volume)));
+            let title =
+                words::title_after(&disk, &volume.id, Ink::Link).each(|it| it.and(policy.clone()));
+            let used = pen.write(pen.plan.across(row), title.or(disk.and(policy)));
+            pen.place(used, &volume.id);
+        } else if claims.len() == 1 {
             draw_reach(pen, claim, top, &mut next);
         }
         pen.y = next.iter().copied().fold(area.bottom(), u16::max);
@@ -129,7 +158,7 @@ fn draw_disk(pen: &mut Pen<'_>, claim: &Claim, first: Rect, count: usize) -> Rec
     lines.truncate(count.max(1 + usize::from(is_full)));
 
     let area = pen.card(first, if is_full { Tint::Bad } else { Tint::Link }, lines);
-    pen.place(area, claim.volume.as_ref().unwrap_or(&claim.id));
+    pen.place(area, claim.volume.as_ref().map_or(&claim.id, |volume| &volume.id));
     area
 }
 

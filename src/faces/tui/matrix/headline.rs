@@ -149,6 +149,14 @@ fn sentence(
             let more = if *has_reasons { look.word("news-lanes-tell") } else { String::new() };
             (about("news-unscheduled", pod), Ink::Busy, more)
         }
+        Headline::JobFailed { job, reason } => {
+            let reason = reason.as_ref().map(|it| look.with("news-reason", &[("reason", it)]));
+            (about("news-job-failed", job), Ink::Alarm, reason.unwrap_or_default())
+        }
+        Headline::Held { namespace } => {
+            (about("news-namespace-held", namespace), Ink::Busy, String::new())
+        }
+        Headline::Preempted { pod } => calm(about("news-preempted", pod)),
         Headline::LeadsNowhere { service } => {
             (about("news-leads-nowhere", service), Ink::Alarm, String::new())
         }

@@ -161,6 +161,9 @@ fn draw_header(pen: &mut Pen<'_>, index: usize, lane: &Lane, name: &str) -> Vec<
     if lane.nodes.count == 1 {
         notes.extend(power(look, lane.power));
     }
+    notes.extend(lane.version.iter().map(|version| {
+        Ink::Muted.say("kubelet").and(Ink::Plain.say(version)).or(Ink::Plain.say(version))
+    }));
     if pen.picture.show.taints && pen.plan.density.has_details() {
         notes.extend(lane.taints.iter().map(|taint| taint_note(look, taint)));
     }
@@ -276,11 +279,7 @@ fn gauges(pen: &Pen<'_>) -> Vec<Gauge> {
     let used = Gauge { caption, short_caption: caption, amount: |meter| meter.used, ..requested };
 
     let is_measured = pen.picture.lane_unit == LaneUnit::Node;
-    if is_wanted && is_measured && density <= Density::Brief {
-        vec![requested, used]
-    } else {
-        vec![requested]
-    }
+    if is_wanted && is_measured { vec![requested, used] } else { vec![requested] }
 }
 
 fn draw_gauge(pen: &mut Pen<'_>, gauge: &Gauge) {

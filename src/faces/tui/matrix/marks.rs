@@ -17,6 +17,8 @@ use podlab_picture::{Id, Mark, Tally};
 use super::palette::{self, Ink};
 use super::pen::Pen;
 use super::phrase::Phrase;
+use super::plan::Density;
+use super::workload::set_title;
 use super::{Look, claims, gates, requests, words};
 
 /// From this width on, a cell is read from the left and may hold words.
@@ -86,12 +88,21 @@ pub(super) fn draw_count(pen: &mut Pen<'_>, label: Phrase, spread: &Spread, id: 
     pen.y += 1;
 }
 
-/// The Pods of a workload in one lane.
-pub(super) fn draw_cell(pen: &mut Pen<'_>, workload: &Workload, lane: usize, cell: Rect) {
+/// The Pods of a workload in one lane, or those of one of its sets.
+pub(super) fn draw_cell(
+    pen: &mut Pen<'_>,
+    workload: &Workload,
+    set: Option<usize>,
+    lane: usize,
+    cell: Rect,
+) {
     let look = pen.look;
-    let tally = workload.spread.lanes[lane];
-    let mut pods: Vec<&PodCard> =
-        workload.pods.iter().filter(|pod| pod.lane == Some(lane)).collect();
+    let tally = set.map_or(&workload.spread, |set| &workload.sets[set].spread).lanes[lane];
+    let mut pods: Vec<&PodCard> = workload
+        .pods
+        .iter()
+        .filter(|pod| pod.lane == Some(lane) && (set.is_none() || pod.set == set))
+        .collect();
     // Each ReplicaSet has slots of its own, and the newer ones come behind the older.
     pods.stable_sort_by_key(|pod| (std::cmp::Reverse(pod.set), pod.slot));
     let worst = pods.iter().max_by_key(|pod| pod.mark).filter(|pod| !pod.mark.is_well());
@@ -208,11 +219,17 @@ fn draw_workload(pen: &mut Pen<'_>, workload: &Workload) {
     let look = pen.look;
     let y = pen.y;
 
+    let has_more_rows = pen.plan.density <= Density::Marks;
+    let has_sets = has_more_rows && !workload.sets.is_empty();
     for (lane, tally) in workload.spread.lanes.iter().enumerate() {
         let cell = pen.plan.cell(lane, y);
         let mut refusals = workload.pods.iter().flat_map(|pod| &pod.refusals);
-        if tally.count > 0 {
-            draw_cell(pen, workload, lane, cell);
+        if tally.count > 0 && has_sets {
+            for set in 0..workload.sets.len() {
+                draw_cell(pen, workload, Some(set), lane, Rect { y: y + 1 + set as u16, ..cell });
+            }
+        } else if tally.count > 0 {
+            draw_cell(pen, workload, None, lane, cell);
         } else if let Some(refusal) = refusals.find(|refusal| refusal.lane == lane) {
             let words = Ink::Bad.say(look.misfit(&refusal.why)).whole(cell.width);
             pen.write(cell, words.unwrap_or_default());
@@ -240,6 +257,17 @@ fn draw_workload(pen: &mut Pen<'_>, workload: &Workload) {
         pen.place(Rect { x: label.right() - width, width, ..label }, &pod.id);
     }
     pen.y += 1;
+
+    for (index, set) in workload.sets.iter().enumerate().filter(|_| has_sets) {
+        let title = set_title(look, set, index).each(|it| Ink::Plain.say(" ").join(it));
+        pen.line(title, Some(&set.id));
+    }
+    for attachment in workload.attachments.iter().filter(|_| has_more_rows) {
+        if let Some(budget) = attachment.budget {
+            pen.write(pen.plan.across(pen.y), look.budget(budget));
+            pen.line(short_title(&attachment.id, Ink::Muted), Some(&attachment.id));
+        }
+    }
 }
 
 pub(super) fn draw_claims(pen: &mut Pen<'_>, claims: &[Claim]) {

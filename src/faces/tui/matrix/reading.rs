@@ -26,6 +26,10 @@ pub(crate) fn paragraphs(picture: &Picture, look: &Look<'_>) -> Vec<String> {
     picture.lanes.iter().for_each(|lane| reader.lane(lane));
     picture.stray_clients.iter().for_each(|client| reader.client(client));
     picture.bands.iter().for_each(|band| reader.band(band));
+    for volume in &picture.volumes {
+        reader.begin();
+        reader.tell(&title(&volume.id), [volume.phase.clone(), look.reclaim(volume)]);
+    }
     picture.access.holders.iter().for_each(|holder| reader.holder(holder));
     reader.more("picture-more", picture.access.more);
 
@@ -102,6 +106,7 @@ impl Reader<'_> {
         };
 
         let mut facts = vec![state];
+        facts.extend(lane.version.iter().map(|version| format!("kubelet {version}")));
         let power = lanes::power(look, lane.power).filter(|_| lane.nodes.count == 1);
         facts.extend(power.map(|it| it.to_string()));
         facts.extend(
@@ -143,7 +148,10 @@ impl Reader<'_> {
         }
 
         self.begin();
-        self.tell(&title(&band.id), []);
+        let finalizers = band.ending.iter().flatten();
+        let held = finalizers.map(|it| self.look.with("picture-waits-for", &[("names", it)]));
+        let state = band.ending.iter().map(|_| "Terminating".to_owned());
+        self.tell(&title(&band.id), state.chain(held).collect::<Vec<_>>());
         band.quotas.iter().for_each(|quota| self.quota(quota));
         band.entrances.iter().for_each(|entrance| self.entrance(entrance));
         for group in &band.groups {
@@ -242,7 +250,14 @@ impl Reader<'_> {
         facts.extend(labels.map(|label| format!("{} {label}", look.word("picture-label"))));
         if let Some(it) = &workload.autoscaler {
             facts.push(format!("{} {}-{}", look.word("picture-autoscaler"), it.min, it.max));
+            facts.extend(it.blindness.map(|blindness| look.blindness(blindness)));
         }
+        facts.extend(workload.failure.clone());
+        facts.extend(
+            workload.owner.iter().map(|it| look.with("picture-owned-by", &[("owner", it)])),
+        );
+        let empty_dirs = workload.empty_dirs.iter().map(|name| format!("emptyDir {name}"));
+        facts.extend(empty_dirs.map(|it| self.about("picture-read-has", &it)));
         if let Some(denial) = workload.denial {
             facts.push(look.counted("picture-refused", workload.missing.max(1).into()));
             facts.push(look.denial(denial));
@@ -251,6 +266,7 @@ impl Reader<'_> {
             let text =
                 if attachment.is_missing() { "picture-read-lacks" } else { "picture-read-has" };
             facts.push(self.about(text, &title(&attachment.id)));
+            facts.extend(attachment.budget.map(|budget| look.budget(budget).to_string()));
         }
 
         self.begin();

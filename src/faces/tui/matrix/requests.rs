@@ -218,7 +218,7 @@ pub(super) fn draw_group(pen: &mut Pen<'_>, band: &Band, group: &Group, trunk: O
             );
         }
         rows.push(pen.y);
-        draw_service(pen, service);
+        draw_service(pen, service, group);
     }
 
     let mut sockets = Vec::new();
@@ -277,7 +277,7 @@ fn draw_routes(pen: &mut Pen<'_>, routes: &[&Route]) {
 }
 
 /// Draws its card, and leaves the rows below its wire for what the lanes have to say.
-fn draw_service(pen: &mut Pen<'_>, service: &Service) {
+fn draw_service(pen: &mut Pen<'_>, service: &Service, group: &Group) {
     let look = pen.look;
     let density = pen.plan.density;
     let show = pen.picture.show;
@@ -286,10 +286,12 @@ fn draw_service(pen: &mut Pen<'_>, service: &Service) {
 
     let mut lines = vec![words::title(&service.id, if is_missing { Ink::Bad } else { Ink::Link })];
     let explains = service.gap == Some(Gap::PicksNoPod);
-    if !service.selector.is_empty() && (explains || show.labels && density.has_details()) {
-        let ink = if explains { Ink::Alarm } else { Ink::Plain };
-        let labels = ink.say(service.selector.join(","));
-        lines.push(Ink::Muted.say(look.word("picture-picks")).and(labels.clone()).or(labels));
+    let is_asked = show.labels && (density.has_details() || group.workloads.len() > 1);
+    if !service.selector.is_empty() && (explains || is_asked) {
+        let labels =
+            words::labels(&service.selector, if explains { Ink::Alarm } else { Ink::Plain });
+        let picks = Ink::Muted.say(look.word("picture-picks"));
+        lines.push(labels.each(|wording| picks.clone().and(wording.clone()).or(wording)));
     }
     if matches!(service.gap, Some(Gap::NoPort(_))) {
         lines.push(
@@ -302,7 +304,9 @@ fn draw_service(pen: &mut Pen<'_>, service: &Service) {
         let stale = |text| look.broken(look.counted(text, service.stale_endpoints as u64));
         lines.push(stale("picture-stale-endpoints").or(stale("picture-stale-count")));
     }
-    lines.extend(exposure(look, &service.exposure).filter(|_| density <= Density::Brief));
+    let is_shown =
+        density <= Density::Brief || matches!(service.exposure, Exposure::LoadBalancer(_));
+    lines.extend(exposure(look, &service.exposure).filter(|_| is_shown));
 
     let area = pen.card(pen.left_card(y), if is_missing { Tint::Bad } else { Tint::Link }, lines);
     if !is_missing {

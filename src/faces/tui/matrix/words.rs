@@ -1,12 +1,13 @@
 //! The words and small figures of the picture: names, reasons, rates and meters.
 
 use podlab_model::{Kind, Quantity};
+use podlab_picture::attachment::Budget;
 use podlab_picture::claim::DiskFault;
 use podlab_picture::client::{Loss, Traffic};
 use podlab_picture::placement::Misfit;
 use podlab_picture::pod::{Hindrance, PodCard, Probe};
 use podlab_picture::service::{Gap, LinkState};
-use podlab_picture::workload::Denial;
+use podlab_picture::workload::{Blindness, Denial};
 use podlab_picture::{Id, Mark};
 
 use super::Look;
@@ -153,8 +154,20 @@ impl Look<'_> {
                     "picture-probe",
                 ))
             }
-            Hindrance::OutOfMemory => {
+            Hindrance::Fails(probe) => {
+                let name = probe_name(probe);
+                let long = Ink::Bad.say(self.with("picture-probe-fails", &[("probe", name)]));
+                long.or(self.broken(name.to_owned()))
+            }
+            Hindrance::FailedMount => Ink::Bad.say("FailedMount"),
+            Hindrance::Preempted => Ink::Busy.say(self.word("picture-preempted")),
+            Hindrance::OutOfMemory(None) => {
                 Ink::Bad.say(self.word("picture-oom")).or(Ink::Bad.say("OOMKilled"))
+            }
+            Hindrance::OutOfMemory(Some(limit)) => {
+                let limit = memory(limit);
+                let long = Ink::Bad.say(self.with("picture-oom-at", &[("limit", &limit)]));
+                long.or(Ink::Bad.say(format!("OOM {limit}")))
             }
             Hindrance::Exited(code) => {
                 let long = self.with("picture-exit", &[("code", &code.to_string())]);
@@ -162,6 +175,25 @@ impl Look<'_> {
             }
             Hindrance::Finalizer => Ink::Busy.say("finalizer"),
         }
+    }
+
+    /// `3 healthy, needs 2: 1 may go`.
+    pub(super) fn budget(&self, budget: Budget) -> Phrase {
+        let ink = if budget.allowed > 0 { Ink::Muted } else { Ink::Busy };
+        let values = [
+            ("healthy", budget.healthy.unsigned_abs().into()),
+            ("needed", budget.needed.unsigned_abs().into()),
+            ("count", budget.allowed.unsigned_abs().into()),
+        ];
+        let say = |text| ink.say(self.locale.with(text, &values));
+        say("picture-budget").or(say("picture-budget-short")).or(say("picture-may-go"))
+    }
+
+    pub(super) fn blindness(&self, blindness: Blindness) -> String {
+        self.word(match blindness {
+            Blindness::NoMetrics => "picture-no-metrics",
+            Blindness::NoRequest => "picture-denial-unstated",
+        })
     }
 
     pub(super) fn misfit(&self, misfit: &Misfit) -> String {
@@ -242,6 +274,11 @@ pub(super) fn probe_name(probe: Probe) -> &'static str {
     }
 }
 
+/// `web:2` of `podlab/web:2`.
+pub(super) fn short_image(image: &str) -> &str {
+    image.rsplit('/').next().unwrap_or(image)
+}
+
 pub(super) fn per_second(rate: u64) -> String {
     format!("{rate}/s")
 }
@@ -272,4 +309,10 @@ pub(super) fn first_of(items: &[String]) -> String {
 /// `:80,443`.
 pub(super) fn ports(ports: &[u16]) -> String {
     format!(":{}", ports.iter().map(u16::to_string).collect::<Vec<_>>().join(","))
+}
+
+/// `app=shop,version=blue`, or only the values.
+pub(super) fn labels(labels: &[String], ink: Ink) -> Phrase {
+    let values = labels.iter().map(|label| label.split_once('=').map_or(&**label, |it| it.1));
+    ink.say(labels.join(",")).or(ink.say(values.collect::<Vec<_>>().join(",")))
 }

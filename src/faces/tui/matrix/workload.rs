@@ -12,7 +12,7 @@ use podlab_picture::gate::Direction;
 use podlab_picture::placement::Misfit;
 use podlab_picture::pod::PodCard;
 use podlab_picture::service::Gap;
-use podlab_picture::workload::{Autoscaler, Progress, Workload};
+use podlab_picture::workload::{Autoscaler, Progress, Set, Workload};
 use podlab_picture::{Id, Mark};
 
 use super::palette::{Ink, Tint};
@@ -50,10 +50,10 @@ pub(super) fn draw<'p>(
     let has_cards = workload.has_all_cards() && (is_low || pen.plan.density < Density::Tight);
     let mut sockets = Vec::new();
 
-    if !has_cards {
-        draw_labels(pen, workload);
+    if !has_cards && workload.sets.is_empty() {
+        draw_labels(pen, workload, group);
         for (lane, tally) in workload.spread.lanes.iter().enumerate() {
-            marks::draw_cell(pen, workload, lane, pen.lane_card(lane, top));
+            marks::draw_cell(pen, workload, None, lane, pen.lane_card(lane, top));
             if tally.well > 0 {
                 sockets.push(Socket {
                     workload: &workload.id,
@@ -68,11 +68,11 @@ pub(super) fn draw<'p>(
     } else if workload.sets.is_empty() {
         // The card of a Pod without a controller comes first, since it is where that Pod is.
         let bottom = draw_stacks(pen, workload, workload.pods.iter(), group, &mut sockets);
-        draw_labels(pen, workload);
+        draw_labels(pen, workload, group);
         draw_waiting(pen, workload.pods.iter(), bottom);
     } else {
-        draw_labels(pen, workload);
-        draw_sets(pen, workload, group, &mut sockets);
+        draw_labels(pen, workload, group);
+        draw_sets(pen, workload, group, has_cards, &mut sockets);
     }
 
     draw_denial(pen, workload);
@@ -116,7 +116,7 @@ fn draw_stacks<'p>(
     bottom
 }
 
-fn draw_labels(pen: &mut Pen<'_>, workload: &Workload) {
+fn draw_labels(pen: &mut Pen<'_>, workload: &Workload, group: &Group) {
     let look = pen.look;
     let density = pen.plan.density;
     let id = &workload.id;
@@ -124,14 +124,34 @@ fn draw_labels(pen: &mut Pen<'_>, workload: &Workload) {
 
     // A long name gets a line of its own, rather than lose its kind.
     let is_long = words::short_kind(id.kind).len() + 1 + id.name.len() > usize::from(width);
-    if is_long && density.has_details() {
+    // Where room is short, a Pod without a controller has its labels behind its name.
+    let mut brief_labels = Some(words::labels(&workload.labels, Ink::Plain)).filter(|_| {
+        !density.has_details() && !workload.labels.is_empty() && labels_decide(pen, group)
+    });
+    let title = words::title(id, Ink::Muted);
+    let labelled = brief_labels.clone().filter(|_| workload.progress == Progress::Single);
+    let labelled =
+        labelled.and_then(|labels| title.clone().each(|it| it.and(labels.clone())).whole(width));
+
+    if let Some(line) = labelled {
+        brief_labels = None;
+        pen.line(line, Some(id));
+    } else if is_long && density.has_details() {
         pen.line(Ink::Muted.say(id.kind.name()), None);
         pen.line(Ink::Strong.say(&*id.name), Some(id));
     } else {
-        pen.line(words::title(id, Ink::Muted), Some(id));
+        pen.line(title, Some(id));
     }
     if let Some(line) = progress(look, workload, width) {
         pen.line(line, None);
+    }
+
+    if let Some(reason) = &workload.failure {
+        pen.line(Ink::Bad.say(reason).or(Ink::Bad.say(reason.trim_end_matches("Exceeded"))), None);
+    }
+    if let Some(owner) = workload.owner.as_ref().filter(|_| density <= Density::Tight) {
+        let long = Ink::Muted.say(look.with("picture-owned-by", &[("owner", owner)]));
+        pen.line(long.or(Ink::Muted.say(owner)), None);
     }
 
     let explains = pen.picture.services().any(|it| it.gap == Some(Gap::PicksNoPod));
@@ -140,12 +160,19 @@ fn draw_labels(pen: &mut Pen<'_>, workload: &Workload) {
             let short = Ink::Plain.say(label.rsplit('/').next().unwrap_or(label));
             pen.line(Ink::Muted.say(look.word("picture-label")).and(short.clone()).or(short), None);
         }
+    } else if let Some(labels) = brief_labels {
+        pen.line(labels, None);
     }
     if let Some(autoscaler) = workload.autoscaler.as_ref().filter(|_| density <= Density::Brief) {
         draw_autoscaler(pen, autoscaler);
     }
 
-    let is_shown = |it: &&Attachment| it.is_missing() || density.has_details();
+    for name in workload.empty_dirs.iter().take(2).filter(|_| density.has_details()) {
+        pen.line(Ink::Faint.say("+").and(Ink::Muted.say(format!("emptyDir {name}"))), None);
+    }
+
+    let is_shown =
+        |it: &&Attachment| it.is_missing() || it.budget.is_some() || density.has_details();
     for attachment in workload.attachments.iter().filter(is_shown).take(ATTACHMENTS_MAX) {
         let lead = match attachment.mark {
             Mark::Ready => Ink::Faint.say("+"),
@@ -156,7 +183,16 @@ fn draw_labels(pen: &mut Pen<'_>, workload: &Workload) {
         let with = |kind| lead.clone().and(ink.say(kind)).and(ink.say(&*attachment.id.name));
         let line = with(attachment.id.kind.name()).or(with(words::short_kind(attachment.id.kind)));
         pen.line(line, Some(&attachment.id).filter(|_| !attachment.is_missing()));
+        if let Some(budget) = attachment.budget {
+            pen.line(look.budget(budget), None);
+        }
     }
+}
+
+/// Whether labels are asked for, and choose among Pods. Then they stay when room is short.
+fn labels_decide(pen: &Pen<'_>, group: &Group) -> bool {
+    let has_gates = pen.picture.workloads().any(|workload| !workload.gates.is_empty());
+    pen.picture.show.labels && (group.workloads.len() > 1 || has_gates)
 }
 
 /// `2 of 3 ready`.
@@ -210,7 +246,11 @@ fn draw_autoscaler(pen: &mut Pen<'_>, autoscaler: &Autoscaler) {
 
     let Some(target) = autoscaler.target else { return };
     let Some(current) = autoscaler.current else {
-        return pen.line(Ink::Busy.say(format!("<unknown>/{target}%")), None);
+        pen.line(Ink::Busy.say(format!("<unknown>/{target}%")), None);
+        if let Some(blindness) = autoscaler.blindness {
+            pen.line(look.broken(look.blindness(blindness)), None);
+        }
+        return;
     };
     let ink = if current > target { Ink::Busy } else { Ink::Plain };
     let current = format!("{current}%");
@@ -224,6 +264,7 @@ fn draw_sets<'p>(
     pen: &mut Pen<'_>,
     workload: &'p Workload,
     group: &Group,
+    has_cards: bool,
     sockets: &mut Vec<Socket<'p>>,
 ) {
     let look = pen.look;
@@ -236,17 +277,22 @@ fn draw_sets<'p>(
             pen.y += 1;
         }
         let pods = workload.pods.iter().filter(|pod| pod.set.unwrap_or(0) == index);
-        let bottom = draw_stacks(pen, workload, pods.clone(), group, sockets);
+        let y = pen.y;
+        let mut bottom = y + 1;
+        if has_cards {
+            bottom = draw_stacks(pen, workload, pods.clone(), group, sockets);
+        }
+        for (lane, tally) in set.spread.lanes.iter().enumerate().filter(|_| !has_cards) {
+            marks::draw_cell(pen, workload, Some(index), lane, pen.lane_card(lane, y));
+            if tally.well > 0 {
+                sockets.push(Socket { workload: &workload.id, pod: None, lane, y, bottom });
+            }
+        }
         pen.sheet.down(x, top - 1, pen.y, Wire::Thin);
         pen.sheet.across(pen.y, x, x + 1, Wire::Thin);
 
         pen.indent = x + 2;
-        let age =
-            Ink::Strong.say(look.word(if index == 0 { "picture-new" } else { "picture-old" }));
-        let hash = Ink::Muted.say(format!("{}{}", theme.ellipsis(), set.hash));
-        let kind = |kind| age.clone().and(Ink::Muted.say(kind));
-        let long = kind(Kind::ReplicaSet.name()).and(hash);
-        pen.line(long.or(kind(Kind::ReplicaSet.name())).or(kind("rs")), Some(&set.id));
+        pen.line(set_title(look, set, index), Some(&set.id));
 
         if pen.plan.density <= Density::Brief {
             let has = |mark| pods.clone().any(|pod| pod.mark == mark);
@@ -265,6 +311,23 @@ fn draw_sets<'p>(
         draw_waiting(pen, pods, bottom);
         pen.indent = x;
     }
+}
+
+/// `new ReplicaSet web:2`. The first set is the newest.
+pub(super) fn set_title(look: &Look<'_>, set: &Set, index: usize) -> Phrase {
+    let age = Ink::Strong.say(look.word(if index == 0 { "picture-new" } else { "picture-old" }));
+    let kind = |kind| age.clone().and(Ink::Muted.say(kind));
+    let (long, short) = (kind(Kind::ReplicaSet.name()), kind("rs"));
+
+    let Some(image) = &set.image else {
+        let hash = Ink::Muted.say(format!("{}{}", look.theme.ellipsis(), set.hash));
+        return long.clone().and(hash).or(long).or(short);
+    };
+    let image = Ink::Plain.say(words::short_image(image));
+    long.and(image.clone())
+        .or(short.clone().and(image.clone()))
+        .or(age.clone().and(image))
+        .or(short)
 }
 
 /// The Pods without a node stay on the left. The lanes are free from the row `free` on.

@@ -2,9 +2,11 @@
 
 mod access;
 mod data;
+mod details;
 mod lessons;
 mod network;
 mod sizes;
+mod truth;
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Rect, Size};
@@ -33,6 +35,39 @@ fn lesson(name: &str, commands: &[&str]) -> Run {
     let mut run = Run::open(catalog::find(name).unwrap().unwrap(), 1).unwrap();
     play(&mut run, commands);
     run
+}
+
+/// `spec` is the inside of a scenario's `spec`, in the flow style of YAML.
+fn cluster(spec: &str, commands: &[&str]) -> Run {
+    let text = format!(
+        "apiVersion: podlab.dev/v1\nkind: Scenario\nmetadata: {{name: a}}\n\
+         spec: {{title: A, summary: A, steps: [{{say: Look.}}], {spec}}}"
+    );
+    let mut run = Run::open(podlab_scenario::load("a.yaml", &text).unwrap().into(), 1).unwrap();
+    play(&mut run, commands);
+    run
+}
+
+fn two_nodes(commands: &[&str]) -> Run {
+    cluster("cluster: {nodes: [{name: node, count: 2}]}", commands)
+}
+
+/// The command that applies a manifest in the flow style. The comment keeps it from being read as
+/// JSON.
+fn apply(manifest: &str) -> String {
+    format!("(echo '#'; echo '{}') | kubectl apply -f -", manifest.replace('\n', " "))
+}
+
+/// Checks which words the large pane has, and which it lacks.
+#[track_caller]
+fn assert_seen(run: &Run, options: &Options, present: &[&str], absent: &[&str]) {
+    let shown = seen(run, options, LARGE);
+    for words in present {
+        assert!(shown.contains(words), "lacks {words:?}\n{shown}");
+    }
+    for words in absent {
+        assert!(!shown.contains(words), "has {words:?}\n{shown}");
+    }
 }
 
 fn play(run: &mut Run, commands: &[&str]) {
