@@ -237,6 +237,7 @@ spec:
         kubectl 还不知道这些事。管理员的 kubeconfig 是 `master-1` 上的 `/etc/kubernetes/admin.conf`。
 
         **任务**：创建集群，并把那个文件复制到你工作站的 `~/.kube/config`。
+    picture: {subject: [node/master-1, namespace/kube-system]}
     goal:
       title:
         en: the cluster is up, and your kubectl reaches it
@@ -313,7 +314,7 @@ spec:
         节点是 `NotReady`，CoreDNS 是 `Pending`。kubeadm 不会安装**网络插件**，这要由你来选。
 
         **任务**：用 `kube-flannel.yml` 安装 flannel。
-    picture: {subject: [deployment/coredns -n kube-system]}
+    picture: {subject: [deployment/coredns -n kube-system, node/master-1]}
     predict:
       ask:
         en: There is no Pod network. Why do etcd and the API server run all the same?

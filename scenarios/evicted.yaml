@@ -122,7 +122,7 @@ spec:
               - {name: TO, value: 600Mi}
               - {name: OVER, value: 40s}
               resources: {requests: {memory: 64Mi}}
-  picture: {subject: [deployment/reports, deployment/thumbs], show: []}
+  picture: {subject: [deployment/reports, deployment/thumbs]}
   steps:
   - say:
       en: |
@@ -155,6 +155,7 @@ spec:
         大约半分钟后，`reports` 所在的节点内存就不够了，那里的 kubelet 得驱逐一个 Pod。看着：
 
             kubectl get events -w --field-selector reason=Evicted
+    picture: {veil: [namespace/media]}
     predict:
       ask:
         en: That node runs db, shop, thumbs and reports. Which is evicted first?
@@ -222,6 +223,7 @@ spec:
         **任务**：连续两分钟大家都就绪，没有 Pod 被驱逐、没有 Pod 被杀掉，而且 `reports` 的 request 要有它使用的 600 MiB。
         只要每个 Pod 的 request 都符合用量，这个集群放得下全部。（内存不够过的节点，要再等一分钟才收新的 Pod；
         按 `esc +` 可以加快时间。）
+    picture: {veil: [namespace/media]}
     goal:
       title:
         en: reports requests enough; two minutes without evictions

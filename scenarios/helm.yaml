@@ -29,7 +29,7 @@ spec:
       menu --version 1.0.0 --set replicaCount=2,message=Noodles
       menu --version 1.0.0 --set message=Curry
       menu --version 1.1.0
-  picture: {subject: [deployment/web-hello]}
+  picture: {subject: [deployment/web-hello], veil: [namespace/canteen]}
   steps:
   - say:
       en: |

@@ -52,6 +52,7 @@ spec:
         - subjects: [{kind: User, user: {name: reports}}]
           resourceRules: [{verbs: [list], apiGroups: [""], resources: [pods], namespaces: ["*"]}]
   settle: 8s
+  picture: {subject: [node/master-1]}
   steps:
   - say:
       en: |
