@@ -399,7 +399,7 @@ spec:
       - `CrashLoopBackOff` is a symptom, not a cause: the kubelet waits 10 s, 20 s, 40 s and so on, up to 5 minutes, between
         restarts. Find the cause with `get`, `describe` and `logs`.
 
-      Press `esc`, type `:timeline` and press enter to see the events of everything you just did (`esc` brings you back).
+      To see the events of everything you just did, open `esc :timeline` (`esc` brings you back).
     zh-Hant: |
       - 你向控制平面要求一個 Pod，排程器選出節點，那裡的 kubelet 啟動容器。
       - 容器結束後怎麼辦，由**重啟策略**決定。伺服器用 `Always`，會結束的工作用 `Never` 或 `OnFailure`。

@@ -444,6 +444,7 @@ lesson-next = 下一课：{ $title }（{ $minutes } 分钟）
 lesson-deeds = 你做了什么
 lesson-no-hints = 这一步没有更多提示了
 lesson-solved = { $time } 解开，用了 { $hints } 个提示
+lesson-do-read-rest = 按 enter 读完总结。
 sheet-label = 按一个键
 sheet-rule = 之后键盘回到 shell。其他字母会直接输入。
 story-more = 按 enter 往下读
@@ -1290,6 +1291,8 @@ pages-plain-show = 显示：{ $summary }
 pages-plain-setting-up = 正在准备环境。
 pages-plain-ready = 环境准备好了。
 pages-plain-check-first = `check` 通过后这一步才会结束。`check --skip` 可以跳过它。
+pages-do-scroll = 按 shift-up 和 shift-down 滚动页面
+pages-do-read-on = 按 enter 往下读
 
 # Attempts
 attempt-loading = 正在回放：{ $percent }%（按 esc 取消）

@@ -444,6 +444,7 @@ lesson-next = 下一課：{ $title }（{ $minutes } 分鐘）
 lesson-deeds = 你做了什麼
 lesson-no-hints = 這一步沒有更多提示了
 lesson-solved = { $time } 解開，用了 { $hints } 個提示
+lesson-do-read-rest = 按 enter 讀完總結。
 sheet-label = 按一個鍵
 sheet-rule = 之後鍵盤回到 shell。其他字母會直接輸入。
 story-more = 按 enter 往下讀
@@ -1290,6 +1291,8 @@ pages-plain-show = 顯示：{ $summary }
 pages-plain-setting-up = 正在準備環境。
 pages-plain-ready = 環境準備好了。
 pages-plain-check-first = `check` 通過後這一步才會結束。`check --skip` 可以略過它。
+pages-do-scroll = 按 shift-up 和 shift-down 捲動頁面
+pages-do-read-on = 按 enter 往下讀
 
 # Attempts
 attempt-loading = 正在重播：{ $percent }%（按 esc 取消）

@@ -116,7 +116,7 @@ fn paths_name_only_what_exists_and_know_every_domain_of_the_lessons() {
     let mut app = at_home();
     assert_shows(&mut app, "tab", "Then: a ReplicationController");
     assert_shows(&mut app, "tab", "The core: begin here");
-    assert_shows(&mut app, "down down enter", "› Hello, Pod");
+    assert_shows(&mut app, "down down enter", "‹ Hello, Pod");
 }
 
 /// Does what the report recommends for a task.
@@ -138,7 +138,7 @@ fn solve(app: &mut App, task: usize) {
 #[test]
 fn an_exam_tells_nothing_until_it_is_handed_in() {
     let mut app = at_home();
-    assert_shows(&mut app, "tab tab enter", "CKA practice exam 1 (60:00 left)");
+    assert_shows(&mut app, "tab tab enter", "60:00 left");
     for key in ["space", "[", "x", "2 w"] {
         assert_shows(&mut app, key, "Not while the clock runs");
     }

@@ -63,7 +63,7 @@ test("join, stuck, raised hand, looked into, broken for all, handed in, graded",
   await picture(ada, "class-join");
   await ada.getByLabel("Code").fill(printed("Code").toLowerCase());
   await press(ada, "Enter");
-  await sees(ada, /Step 1\/2[^]*paused your cluster/);
+  await sees(ada, /1\/2[^]*paused your cluster/);
   // The others scan the QR code with their phones.
   const phones = [];
   const began = performance.now();
@@ -80,10 +80,12 @@ test("join, stuck, raised hand, looked into, broken for all, handed in, graded",
   await press(teacher, "p");
 
   await sees(ada, "Need help");
-  await press(ada, "ArrowDown", "Enter", "Enter", "h", ";");
+  await press(ada, "1", "Enter");
+  await sees(ada, "Press enter to go on");
+  await press(ada, "Enter", "Alt+h");
   await ada.keyboard.type("scale deployment web --replicas=3\n");
   await sees(ada, "web scaled");
-  await press(ada, "Escape", "Control+o", "Enter");
+  await press(ada, "Control+o", "Enter");
   await sees(teacher, /▶\s+Ada\s+hand up\s+2\/2\s+\S+\s+1\s+more-replicas/);
   await picture(teacher, "class-teacher");
   await press(teacher, "Enter");
@@ -104,7 +106,7 @@ test("join, stuck, raised hand, looked into, broken for all, handed in, graded",
   await Promise.all([projector, ...phones].map((page) => page.close()));
 
   await ada.context().setOffline(true);
-  await ada.keyboard.type(";scale deployment web --replicas=1\n");
+  await ada.keyboard.type("scale deployment web --replicas=1\n");
   await sees(ada, "No connection to the class");
   ada.on("dialog", (dialog) => dialog.accept());
   await ada.goto("about:blank");
@@ -115,7 +117,8 @@ test("join, stuck, raised hand, looked into, broken for all, handed in, graded",
   await ada.goto(printed("Address"));
   await sees(ada, /Full but idle[^]*Need help/);
   assert.ok(downloads.includes("module-file.js") && !downloads.some((name) => /\.(bin|wasm)$/.test(name)), downloads.join(" "));
-  await ada.keyboard.type(`++++;${SOLUTION}\n`);
+  await press(ada, "Escape", "+", "+", "+", "+", "Escape");
+  await ada.keyboard.type(`${SOLUTION}\n`);
   await sees(ada, "Handed in");
 
   const results = await open(printed("Results"));

@@ -31,8 +31,7 @@ await visit({ executablePath: findChromium({ isWhole: true }) }, async ({ page, 
   await page.goto(url);
   console.log(`first visit to home screen: ${await result()} ms`);
   await page.waitForTimeout(2000);
-  console.log(`enter to the first frame of a lesson: ${await measure("Enter", "Step 1")} ms`);
-  await press(";");
+  console.log(`enter to the first frame of a lesson: ${await measure("Enter", "1/5")} ms`);
   const times = [];
   while (times.length < KEYS) times.push(await measure("z", "z".repeat(times.length + 1)));
   times.sort((one, other) => one - other);

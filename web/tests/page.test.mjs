@@ -33,8 +33,10 @@ test("a lesson is played by keyboard from home to solved, with a reload in the m
     await page.keyboard.type("/full but idle\n");
     await sees("▶ ○ Full but idle");
     await press("Enter");
-    await sees("What do you think?");
-    await press("ArrowDown", "Enter", "Enter", ";");
+    await sees("GUESS FIRST");
+    await press("1", "Enter");
+    await sees("Press enter to go on");
+    await press("Enter");
     await page.keyboard.type("create configmap before-reload\n");
     await sees("configmap/before-reload created");
 
@@ -45,11 +47,13 @@ test("a lesson is played by keyboard from home to solved, with a reload in the m
     await devtools.send("Network.clearBrowserCache");
     stopServer();
     await page.reload();
-    await sees("Step 2/2");
-    await page.keyboard.type(";get configmaps -o jsonpath='found {.items[0].metadata.name}'\n");
+    await sees("●● 2/2");
+    await page.keyboard.type("get configmaps -o jsonpath='found {.items[0].metadata.name}'\n");
     await sees("found before-reload");
     await picture("lesson");
     await page.keyboard.type(`${SOLUTION}\n`);
+    await sees("Goal reached");
+    await press("Enter");
     await sees("Solved in");
 
     await page.getByText("Menu").click();
@@ -95,7 +99,7 @@ test("home needs only the first part of the module, and a lesson waits for the s
 
     // The whole module knows what the first part was told: which lesson is selected.
     response.end(packed.subarray(packed.length / 2));
-    await sees("What do you think?");
+    await sees("GUESS FIRST");
     assert.equal(await page.title(), "Full but idle · podlab");
   }));
 
@@ -108,7 +112,7 @@ test("a second part that broke off is fetched again, and without it the attempt 
     await refused;
     faults.clear();
     await press("Enter");
-    await sees("Step 1");
+    await sees("○ 1/5");
 
     faults.set(PARTS.second.name, refuse);
     await page.reload();
@@ -120,7 +124,7 @@ test("a second part that broke off is fetched again, and without it the attempt 
 
     faults.clear();
     await page.reload();
-    await sees("Step 1");
+    await sees("○ 1/5");
     problems.length = 0;
   }));
 
@@ -153,8 +157,8 @@ test("attempts of earlier releases go on, and one that replays differently is se
 test("an attempt waits at home, and travels as a file and as a link without replacing the reader's own", () =>
   visit({}, async ({ page, url, sees, press, drop, picture }) => {
     await page.goto(`${url}#pending-cpu`);
-    await sees("Step 1/2");
-    await page.keyboard.type(";create namespace shared\n");
+    await sees("●○ 1/2");
+    await page.keyboard.type("create namespace shared\n");
     await sees("namespace/shared created");
     await page.getByText("Menu").click();
     const [download] = await Promise.all([page.waitForEvent("download"), page.getByText("Export this attempt").click()]);
@@ -170,7 +174,7 @@ test("an attempt waits at home, and travels as a file and as a link without repl
     for (const open of [() => page.goto(link), async () => drop("a.jsonl", fs.readFileSync(await download.path(), "utf8"))]) {
       await open();
       await sees("A replay of");
-      await page.keyboard.type(";get namespace shared later\n");
+      await page.keyboard.type("get namespace shared later\n");
       await sees(/shared\s+Active[^]*"later" not found/);
       await press("Escape", "q");
       await sees("Go on where you were: Full but idle");
@@ -181,7 +185,6 @@ test("an attempt waits at home, and travels as a file and as a link without repl
     await sees("Go on where you were");
     await press("Enter");
     await sees("You are back at");
-    await press(";");
     await sees("namespace/later created");
   }));
 
@@ -199,7 +202,7 @@ test("three lessons are played from home to solved with the mouse alone", async 
       async until(text) {
         await click("‖ paused");
         await sees(text);
-        await click("▶ running");
+        await click("▶ ");
         await sees("‖ paused");
       },
     };
@@ -220,10 +223,10 @@ test("the time bar is dragged, and the page leads to its docs and has a preview"
     await page.goto(`${url}#sandbox@20s`);
     await sees("0:20");
     assert.equal(await page.title(), "Sandbox · podlab");
-    const [x, y] = await place("● 0:20");
+    const [x, y] = await place("─●");
     await page.mouse.move(x, y);
     await page.mouse.down();
-    await page.mouse.move(x - 300, y, { steps: 5 });
+    await page.mouse.move(x - 50, y, { steps: 5 });
     await page.mouse.up();
     await sees(/past\s+0:1\d/);
 
@@ -283,7 +286,7 @@ test("links, Chinese, paste, copy, mouse and the window's size", () =>
     await sees("滿了，卻閒著");
     await sees("0:30");
     await page.evaluate(() => navigator.clipboard.writeText("kubectl create configmap a -o yaml --from-literal=word="));
-    await press(";", "Control+v");
+    await press("Control+v");
     const devtools = await context.newCDPSession(page);
     await devtools.send("Input.imeSetComposition", { text: "ㄘㄨㄥ", selectionStart: 3, selectionEnd: 3 });
     await devtools.send("Input.insertText", { text: "叢集" });
@@ -300,10 +303,8 @@ test("links, Chinese, paste, copy, mouse and the window's size", () =>
     await press("Control+c");
     assert.equal(await page.evaluate(() => navigator.clipboard.readText()), "ConfigMap");
     await picture("chinese-light");
-    await press("Escape");
-    await page.locator(".xterm-rows", { hasNotText: "kind: ConfigMap" }).waitFor();
-    await clickAt("事件", 1);
-    await sees("FailedScheduling");
+    await page.mouse.click(...(await visitor.place("訊息")));
+    await sees("◆ kubectl create configmap");
     await page.setViewportSize({ width: 760, height: 480 });
     await page.locator(".xterm-rows > div").nth(30).waitFor({ state: "detached" });
     await sees("0:30");
@@ -349,7 +350,6 @@ test("the site's own lessons and those of a dropped folder are listed first, and
     await sees("k8s: there is no lesson in it");
     await page.locator("#folder").setInputFiles(path.join(folder, "team"));
     await sees("Look");
-    await press(";");
     await page.keyboard.type("kubectl get configmaps -o name\n");
     await sees("configmap/beside");
   }));
@@ -387,17 +387,19 @@ test("after a panic or a lack of memory the page says so and goes on from the in
   visit(SMALL_MEMORY, async ({ page, url, sees, drop, picture }) => {
     await page.goto(`${url}#sandbox@1s`);
     await sees("0:01");
-    await page.keyboard.type(";create namespace survivor\n");
+    await page.keyboard.type("create namespace survivor\n");
     await page.keyboard.press("Escape");
     await page.keyboard.type(">>>");
     await sees("0:04");
-    // Each step leaves the lesson's view, which is back once the lesson has been replayed.
+    await page.keyboard.press("Escape");
+    // Each step leaves the picture, which is back once the lesson has been replayed.
     const crashes = async (provoke, message) => {
-      await page.keyboard.press("2");
-      await sees("› Topology");
+      await page.keyboard.press("Escape");
+      await page.keyboard.press("5");
+      await sees("stored in etcd");
       await provoke();
       await sees(message);
-      await sees("› Lesson");
+      await sees("client visitors");
     };
     // The module asserts that it knows every request.
     const panic = async () => {
@@ -421,7 +423,7 @@ test("after a panic or a lack of memory the page says so and goes on from the in
     const greedy = scenario("cluster: {nodes: [{name: node, count: 5000}]}\n  settle: 1h\n  steps: [{say: Never}]");
     await crashes(() => drop("greedy.yaml", greedy), /ran out of memory[^]*goes on where it was/);
     await sees("0:03");
-    await page.keyboard.type(";get namespace survivor\n");
+    await page.keyboard.type("get namespace survivor\n");
     await sees(/survivor\s+Active/);
   }));
 

@@ -9,6 +9,7 @@ use serde::Serialize;
 use crate::action::{Action, Half};
 use crate::state::reading::Item;
 use crate::tab::Tab;
+use crate::theme::Meaning;
 use crate::topology_item::TopologyItem;
 
 /// What a part of a frame stands for.
@@ -89,8 +90,10 @@ pub struct HitAreas {
 #[derive(Debug, Default)]
 pub(crate) struct Seen {
     pub(crate) selected: Option<TopologyItem>,
-    /// Whether the story has to be read on before the options of its question appear.
-    pub(crate) hides_question: bool,
+    /// Whether the options of a question, or the end of the debrief, are still below the story.
+    pub(crate) must_read_on: bool,
+    /// What to do next on the page of a story in pages.
+    pub(crate) page_advice: Option<(String, Meaning)>,
     /// How many sections an answer of *why* has that a number unfolds.
     pub(crate) why_sections: Option<usize>,
 }

@@ -171,9 +171,9 @@ impl Theme {
             if cell.fg == Color::Reset {
                 cell.fg = ink;
             }
-            // tmux drops the blanks at the end of a row when it captures it, with their colours.
+            // tmux drops the blanks at the end of a row that it captures, back to a change of style.
             if position.x + 1 == area.right() && cell.symbol() == " " {
-                cell.set_symbol(self.pick("\u{a0}", " "));
+                cell.fg = cell.bg;
             }
         }
     }

@@ -21,7 +21,8 @@ pub struct Staging {
     #[serde(default)]
     pub show: Option<Vec<Detail>>,
     /// Workloads, Pods and Services whose state is hidden until the step's question is answered,
-    /// or without a question until its goal is reached.
+    /// or without a question until its goal is reached. A namespace is left out altogether. A veil
+    /// stays while the next step has the same one.
     #[serde(default)]
     pub veil: Option<Vec<ObjectName>>,
     /// Whether the learner has to find a cause. The picture then shows symptoms only, until the

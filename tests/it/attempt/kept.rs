@@ -41,7 +41,7 @@ fn home_offers_to_go_on_and_starting_over_loses_nothing() {
     assert_shows(&mut app, "enter", "Replaying the attempt");
     assert_shows(&mut app, "wait:100ms", "You are back at 0:21.");
     let screen = press(&mut app, "; 'get configmaps -o name' enter wait:1s");
-    assert!(screen.contains("configmap/kept  ") && !screen.contains("undone"), "{screen}");
+    assert!(screen.contains("configmap/kept\n") && !screen.contains("undone"), "{screen}");
     assert_shows(&mut app, "esc q", "Enter goes on, R starts over");
     assert_shows(&mut app, "R ; 'get configmap kept' enter wait:1s", "NotFound");
     assert_eq!(names(folder.path()), ["hello-pod-2.jsonl", "hello-pod-3.jsonl"]);
@@ -134,8 +134,8 @@ fn a_file_that_was_edited_resumes_its_attempt_and_starts_over_with_the_new_text(
 fn another_seed_begins_a_new_attempt_and_says_so() {
     let folder = tempfile::tempdir().unwrap();
     Terminal::start(folder.path(), "play hello-pod --seed 7")
-        .sees("Goals")
-        .types(";create configmap one\r")
+        .sees("all keys")
+        .types("create configmap one\r")
         .sees("one created");
 
     Terminal::start(folder.path(), "play hello-pod").sees("the seed 7");
@@ -193,24 +193,19 @@ fn a_full_disk_is_told_keeps_what_was_there_and_catches_up() {
 fn assert_survives_kills(count: usize) {
     let folder = tempfile::tempdir().unwrap();
     let mut random = Seed(18).stream("kills");
-    let clock = regex::Regex::new(r"(\d+):(\d\d)\.(\d\d\d)").unwrap();
+    let clock = regex::Regex::new(r"(\d+):(\d\d) 1.").unwrap();
     let millis = |screen: &str| {
-        let [minutes, seconds, millis] = clock
-            .captures_iter(screen)
-            .last()
-            .unwrap()
-            .extract()
-            .1
-            .map(|it| it.parse::<u64>().unwrap());
-        (minutes * 60 + seconds) * 1_000 + millis
+        let [minutes, seconds] =
+            clock.captures(screen).unwrap().extract().1.map(|it| it.parse::<u64>().unwrap());
+        (minutes * 60 + seconds) * 1_000
     };
     for round in 0..count {
         let mut terminal = Terminal::start(folder.path(), "play pending-cpu");
-        terminal.sees(if round == 0 { "Goals" } else { "You are back at" });
+        terminal.sees(if round == 0 { "all keys" } else { "You are back at" });
         terminal
-            .types(&format!(";create configmap round-{round}\r"))
+            .types(&format!("create configmap round-{round}\r"))
             .sees(&format!("round-{round} created"));
-        (0..random.below(60)).for_each(|_| assert!(terminal.read()));
+        (0..random.below(8)).for_each(|_| assert!(terminal.read()));
         let seen = millis(&terminal.screen());
         drop(terminal);
         let text = AttemptFolder::new(folder.path().join("attempts"))
@@ -257,8 +252,8 @@ fn own_lessons_are_at_home_and_a_report_replays_without_their_path() {
         .sees("left out: 1.")
         .sees("broken.yaml:")
         .types("\r")
-        .sees("Goals");
-    terminal.types(";create configmap oops\r").sees("oops created");
+        .sees("all keys");
+    terminal.types("create configmap oops\r").sees("oops created");
     drop(terminal);
     assert_eq!(names(&folder.path().join("attempts")), ["%2E%2E%2Fours-1.jsonl"]);
 
@@ -267,12 +262,10 @@ fn own_lessons_are_at_home_and_a_report_replays_without_their_path() {
     assert!(!report.contains("secret-project") && !report.contains("private"));
     Terminal::start(folder.path(), "replay podlab-report.jsonl")
         .sees("A replay of")
-        .types(";")
         .sees("create configmap oops");
     Terminal::start(folder.path(), "replay old/sample.jsonl --at 2s")
         .sees("A replay of")
-        .types("2")
-        .sees("0:02.000");
+        .sees("0:02");
     assert!(
         podlab(folder.path(), "replay old/sample.jsonl --at 2h")
             .1

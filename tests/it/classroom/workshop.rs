@@ -46,7 +46,7 @@ impl Room {
         );
         app.join_class(client, Box::new(move |text| Ok(_ = device.replace(text.to_owned()))));
         self.apps.push(app);
-        self.does(self.apps.len() - 1, "", "Step ");
+        self.does(self.apps.len() - 1, "", r" \d/\d ");
         self.apps.len() - 1
     }
 
@@ -157,7 +157,7 @@ fn the_teacher_pauses_breaks_shows_and_moves_on_for_everybody() {
     }
     room.does(
         TEACHER,
-        "ctrl-o enter ctrl-o enter ; 'create namespace 看這裡' enter",
+        "ctrl-o enter ctrl-o enter ; f4 'create namespace 看這裡' enter",
         "(?s)Invalid.*Everybody sees this screen",
     );
     room.does(late, "", "(?s)Invalid value: .看這裡.*This is the teacher's screen");
@@ -181,7 +181,7 @@ fn a_lost_connection_a_closed_laptop_and_a_second_device_lead_to_the_same_seat()
     let secret = room.server.join("Ada");
     let laptop = room.sit_down(SavedSeat::new(secret.clone()));
     room.server.kill();
-    room.does(laptop, "down down enter", "(?s)Waiting for the class's server.*No connection");
+    room.does(laptop, "down down enter", "(?s)Waiting for the class's.*No connection");
     room.does(laptop, "enter h ; 'create namespace offline' enter", "offline created");
     room.apps.pop();
     let saved = SavedSeat::parse(&room.saved.borrow()).unwrap();
@@ -219,13 +219,9 @@ fn podlab_join_asks_for_certificate_and_name_once() {
     assert!(code == 2 && text.contains("the server's fingerprint is"), "{text}");
     let mut terminal = Terminal::start(folder.path(), &join);
     terminal.sees("[y/N]").types("y\r").sees("first name").types("Zoë\r").sees("Welcome");
-    terminal.types(";create namespace mine\r").sees("mine created");
+    terminal.types("create namespace mine\r").sees("mine created");
     drop(terminal);
-    Terminal::start(folder.path(), &join)
-        .sees("Welcome")
-        .sees("Zoë.")
-        .types(";")
-        .sees("mine created");
+    Terminal::start(folder.path(), &join).sees("Welcome").sees("Zoë.").sees("mine created");
 }
 
 #[cfg(unix)]

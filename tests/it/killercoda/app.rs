@@ -40,7 +40,7 @@ fn the_foreground_script_waits_in_the_shell_for_the_background_script() {
     let mut app = in_shop();
     wait(&mut app, 1);
     assert_shows(&mut app, "", "Still setting up");
-    assert_shows(&mut app, "", "[image: The shop, shop.png]");
+    assert_shows(&mut app, "", "[image: The shop,");
 
     wait(&mut app, 4);
     assert_shows(&mut app, "", "Ready for you");
@@ -55,7 +55,8 @@ fn enter_runs_the_commands_and_the_check_but_opens_no_solution() {
 
     press(&mut app, "esc enter");
     wait(&mut app, 2);
-    assert_shows(&mut app, "", "shop does not have two Pods");
+    assert_shows(&mut app, "", "shop does not have two");
+    assert_shows(&mut app, "", "[ Skip this step ]");
     assert!(!press(&mut app, "").contains("--replicas"));
 
     assert_shows(&mut app, "h enter", "--replicas=2");

@@ -15,7 +15,7 @@ fn play(lesson: usize) {
             ("run", text) => terminal.clicks(text, 2),
             ("see", text) => terminal.sees(text),
             ("until", text) => {
-                terminal.clicks("‖ paused", 1).sees(text).clicks("▶ running", 1).sees("‖ paused")
+                terminal.clicks("‖ paused", 1).sees(text).clicks("▶ ", 1).sees("‖ paused")
             }
             _ => panic!("{step} is no step"),
         };

@@ -35,8 +35,8 @@ fn a_command_that_panics_is_reported_and_the_lesson_goes_on_before_it() {
     let mut terminal = Terminal::start(folder.path(), "play flag.yaml");
     // While time is paused the command runs before it is saved.
     terminal
-        .sees("Goals")
-        .types(" ;create configmap kept\r")
+        .sees("all keys")
+        .types("\x1d \x1dcreate configmap kept\r")
         .sees("kept created")
         .types(&format!("{PANICS}\r"));
     terminal
@@ -48,7 +48,7 @@ fn a_command_that_panics_is_reported_and_the_lesson_goes_on_before_it() {
 
     let mut terminal = Terminal::start(folder.path(), "play flag.yaml");
     terminal.sees("A bug in podlab ended this attempt").sees("just before");
-    terminal.types(";get configmap kept -o name\r").sees("configmap/kept  ");
+    terminal.types("get configmap kept -o name\r").sees("configmap/kept  ");
     assert!(!terminal.screen().contains(PANICS), "{}", terminal.screen());
     drop(terminal);
 

@@ -14,7 +14,7 @@ use crate::harness::{Terminal, command};
 fn when_the_terminal_goes_away_without_a_signal_the_app_ends() {
     for (line, shown) in [
         ("", "Scenarios"),
-        ("play flag.yaml", "Goals"),
+        ("play flag.yaml", "all keys"),
         ("play --plain flag.yaml", "flag"),
         ("watch flag.yaml", "flag"),
     ] {
@@ -52,7 +52,7 @@ fn sigterm_restores_the_terminal_and_removes_the_kubeconfig() {
     let mut command = command(folder.path(), "play --serve flag.yaml");
     command.env("XDG_RUNTIME_DIR", &runtime);
     let mut terminal = Terminal::run(command);
-    terminal.sees("Goals");
+    terminal.sees("all keys");
 
     let [own] = &names(&runtime)[..] else { panic!("one folder") };
     assert_ne!(*own, format!("podlab-{}", terminal.process_id()));
@@ -75,6 +75,12 @@ fn ctrl_c_in_the_users_shell_leaves_the_cluster_running() {
     let mut command = command(folder.path(), "play flag.yaml");
     command.env("SHELL", &shell);
     let mut terminal = Terminal::run(command);
-    terminal.sees("Goals").types("!").sees("waiting").types("\x03").sees("stopped").types("exit\r");
-    terminal.sees("Goals").types(";create configmap alive\r").sees("alive created");
+    terminal
+        .sees("all keys")
+        .types("\x1d!")
+        .sees("waiting")
+        .types("\x03")
+        .sees("stopped")
+        .types("exit\r");
+    terminal.sees("all keys").types("create configmap alive\r").sees("alive created");
 }

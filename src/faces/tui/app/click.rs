@@ -25,8 +25,12 @@ pub(super) fn perform(ui: &mut Ui, hit: &HitArea) {
             if !is_free_to_leave(ui) => {}
         Target::Tab(tab) => views::show(ui, *tab),
         Target::Key(action) => keyboard::press(ui, action),
-        Target::ForStory(Action::Enter) => _ = keyboard::go_on(ui),
-        Target::ForStory(action) => ui.dispatch_at(LESSON_DEPTH, action),
+        Target::ForStory(action) => {
+            // A click may do more than enter: it also leaves the wrong host of an exam.
+            if *action != Action::Enter || !keyboard::go_on(ui) {
+                ui.dispatch_at(LESSON_DEPTH, action);
+            }
+        }
         Target::Home => {
             // As the key does, this asks first if something would be lost.
             ui.stack.return_to_view();

@@ -6,6 +6,7 @@ use ratatui::style::Modifier;
 use ratatui::widgets::{Clear, Widget};
 
 use super::layout::Layout;
+use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
 use super::views;
 use crate::action::{Action, ClassCommand};
@@ -151,11 +152,18 @@ fn visible(ui: &Ui, layout: Layout, context: &ScreenContext<'_>, count: usize) -
 
     let mut covered: Vec<Rect> = Vec::new();
     let mut depths = Vec::new();
+    let mut why = Rect::ZERO;
     for (depth, screen) in ui.stack.screens()[..count].iter().enumerate().rev() {
         let area = layout.area_of(screen.as_ref(), context);
         let is_hidden = area.is_empty() || covered.iter().any(|it| it.union(area) == *it);
         let is_home_behind = depth == 0 && ui.active.is_some();
-        if !is_hidden && !is_home_behind && screen.name() != ScreenName::Prompt {
+        // Half a table is of no use beside the answer of *why*, so the picture takes its place.
+        let is_cut = why.intersects(area) && depth > LESSON_DEPTH;
+        if screen.name() == ScreenName::Why {
+            why = area;
+        }
+
+        if !is_hidden && !is_home_behind && !is_cut && screen.name() != ScreenName::Prompt {
             covered.push(area);
             depths.insert(0, depth);
         }

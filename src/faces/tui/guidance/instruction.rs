@@ -37,6 +37,7 @@ pub fn text(
     // The first case that applies wins.
     context.text(match lesson.shown_question() {
         _ if !has_focus && awaits_key(lesson) => "lesson-do-esc",
+        _ if has_more && lesson.is_finished() => "lesson-do-read-rest",
         _ if has_more => "lesson-do-read-on",
         Some(_) => "lesson-do-answer",
         None if ending::next_lesson(context).is_some() => "lesson-do-next",

@@ -132,7 +132,7 @@ fn for_enter(context: &ScreenContext<'_>, lesson: &Lesson, seen: &Seen) -> Vec<K
     match (seen.why_sections, lesson.shown_question()) {
         (Some(0), _) => vec![enter("key-back-to-story")],
         (Some(count), _) => vec![number(count, "key-unfold"), enter("key-back-to-story")],
-        _ if seen.hides_question => vec![enter("key-read-on")],
+        _ if seen.must_read_on => vec![enter("key-read-on")],
         (_, Some(question)) => vec![number(question.options.len(), "key-answer")],
         _ if is_away_from_host(context) => vec![enter("key-log-in")],
         _ => Vec::from_iter(instruction::awaits_key(lesson).then(|| enter("key-continue"))),
@@ -302,7 +302,10 @@ pub(crate) fn of_shell(context: &ScreenContext<'_>) -> Group {
 }
 
 fn is_at_question(context: &ScreenContext<'_>) -> bool {
-    context.active.is_some_and(|it| it.session.lesson().exam_question(it.task).is_some())
+    context.active.is_some_and(|active| {
+        let lesson = active.session.lesson();
+        !lesson.is_finished() && lesson.exam_question(active.task).is_some()
+    })
 }
 
 /// Whether the learner is on the base host, and has chosen a task with a host.

@@ -16,14 +16,19 @@ pub(crate) fn is_cause_secret(session: &Session) -> bool {
 }
 
 /// Whether the learner is looking for a cause that the screen could give away.
+/// A step that is done keeps the secret of the next.
 pub(crate) fn is_puzzle(lesson: &Lesson) -> bool {
-    let staging = Staging::of(lesson.scenario(), lesson.shown());
-    staging.is_some_and(|it| it.puzzle == Some(true)) && is_unsolved(lesson)
+    let step = lesson.shown() + usize::from(lesson.is_behind());
+    let staging = Staging::of(lesson.scenario(), step);
+    staging.is_some_and(|it| it.puzzle == Some(true)) && !lesson.is_finished()
 }
 
-/// Whether what the author has veiled is still hidden.
+/// Whether what the author has veiled is still hidden. A veil stays while the next step has it too.
 pub(crate) fn is_veil_down(lesson: &Lesson) -> bool {
-    match lesson.scenario().spec().steps.get(lesson.shown()) {
+    let (steps, shown) = (&lesson.scenario().spec().steps, lesson.shown());
+    let veil = |step| Staging::of(lesson.scenario(), step).and_then(|it| it.veil.as_ref());
+    match steps.get(shown) {
+        _ if shown + 1 < steps.len() && veil(shown) == veil(shown + 1) => true,
         Some(step) if step.predict.is_some() => lesson.shown_question().is_some(),
         _ => is_unsolved(lesson),
     }

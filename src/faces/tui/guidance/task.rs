@@ -5,6 +5,7 @@ use podlab_scenario::{GoalState, Lesson, Unmet, met_text};
 
 use super::{assessment, ending, instruction, pages, secrets, unmet};
 use crate::action::Action;
+use crate::hit::Seen;
 use crate::screen_context::ScreenContext;
 use crate::state::active_session::ActiveSession;
 use crate::theme::Meaning;
@@ -28,20 +29,24 @@ pub(crate) enum Next {
 }
 
 impl Task {
-    /// `hides_question` says that the learner has to read on before the options can be seen.
-    pub(crate) fn of(context: &ScreenContext<'_>, hides_question: bool) -> Option<Self> {
+    pub(crate) fn of(context: &ScreenContext<'_>, seen: &Seen) -> Option<Self> {
         let active = context.active?;
         let lesson = active.session.lesson();
         let mut task = match lesson.assessment() {
             Some(rules) => of_assessment(context, active, rules.kind),
             None if lesson.is_sandbox() => titled("task-free", context.text("task-sandbox")),
-            None => of_step(context, lesson, hides_question),
+            None => of_step(context, lesson, seen.must_read_on),
         };
 
-        if let Some(all) = lesson.scenario().pages().filter(|_| !lesson.is_finished()) {
+        if let Some(all) = lesson.scenario().pages() {
             let page = active.reading.page;
-            let name = pages::name(context, all, page);
-            task.title = format!("{name}  {}", all.get(page).title);
+            task.title = match lesson.is_finished() {
+                true => pages::conclusion(context, lesson),
+                false => format!("{}  {}", pages::name(context, all, page), all.get(page).title),
+            };
+        }
+        if let Some((advice, meaning)) = seen.page_advice.clone() {
+            task.next = Next::Advice(advice, meaning, Some(Action::Enter));
         }
         task.title = task.title.replace('`', "").replace('\n', " ").trim().to_owned();
         Some(task)
@@ -52,11 +57,11 @@ fn titled(label: &'static str, title: String) -> Task {
     Task { label, title, met: Vec::new(), next: Next::Nothing }
 }
 
-fn of_step(context: &ScreenContext<'_>, lesson: &Lesson, hides_question: bool) -> Task {
+fn of_step(context: &ScreenContext<'_>, lesson: &Lesson, must_read_on: bool) -> Task {
     let language = context.language();
     let index = lesson.shown();
     let advice = |meaning, action| {
-        Next::Advice(instruction::text(context, lesson, true, hides_question), meaning, action)
+        Next::Advice(instruction::text(context, lesson, true, must_read_on), meaning, action)
     };
     let go_on = |meaning| advice(meaning, Some(Action::Enter));
 
@@ -134,7 +139,8 @@ fn of_assessment(
     let goal = lesson.goals().find(|(step, ..)| *step == active.task);
     let title = goal.map_or("", |(_, goal, _)| goal.title.get(language));
     let way = assessment::way_to_host(lesson, active.task).map(|way| way.sentence(context));
-    let next = way.map_or(Next::Nothing, |way| Next::Advice(way, Meaning::Muted, None));
+    let next =
+        way.map_or(Next::Nothing, |way| Next::Advice(way, Meaning::Muted, Some(Action::Enter)));
     Task { next, ..titled("task-exam", format!("{heading}  {title}")) }
 }
 

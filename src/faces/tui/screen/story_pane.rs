@@ -297,7 +297,9 @@ impl StoryPane {
         scroll::bar(buffer, bar, context.theme, page.top - first, page.end().saturating_sub(first));
 
         let has_more = page.next_top().is_some();
-        hits.seen.hides_question = has_more && page.story.question.is_some() && !page.is_pinned;
+        let is_finished = context.session().is_some_and(|it| it.lesson().is_finished());
+        let hides_question = page.story.question.is_some() && !page.is_pinned;
+        hits.seen.must_read_on = has_more && (hides_question || is_finished);
         if has_more {
             let row = Rect { y: rows.y + height, height: 1, ..rows }.intersection(area);
             let id = if context.is_beside_program() { "story-more-beside" } else { "story-more" };

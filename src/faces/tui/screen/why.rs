@@ -101,6 +101,17 @@ impl WhyScreen {
     }
 
     fn page(&self, context: &ScreenContext<'_>, inside: Rect) -> Page {
+        let page = self.page_with(&self.unfolded, context, inside);
+
+        // At first every heading is in sight, so that the learner knows what there is.
+        let is_crowded = page.sections.last().is_some_and(|it| it.line >= inside.height.into());
+        if self.unfolded == Unfolded::Source && is_crowded {
+            return self.page_with(&Unfolded::Nothing, context, inside);
+        }
+        page
+    }
+
+    fn page_with(&self, unfolded: &Unfolded, context: &ScreenContext<'_>, inside: Rect) -> Page {
         let Some(reader) = Reader::of(context) else { return Page::default() };
         let columns = usize::from(inside.width);
         // A script has no number to unfold with.
@@ -109,7 +120,12 @@ impl WhyScreen {
         let mut page = Page { lines: self.heading(context, columns), ..Page::default() };
         for row in self.with_answer(&reader, |answer| answer.rows(&reader)) {
             if let (Row::Heading(title), true) = (&row, folds) {
-                self.add_section(context, title, columns, &mut page);
+                let is_unfolded = match unfolded {
+                    Unfolded::Source => *title == context.text("why-source"),
+                    Unfolded::Section(unfolded) => title == unfolded,
+                    Unfolded::Nothing => false,
+                };
+                self.add_section(context, title, is_unfolded, columns, &mut page);
                 continue;
             }
             if page.sections.last().is_some_and(|section| !section.is_unfolded) {
@@ -139,14 +155,10 @@ impl WhyScreen {
         &self,
         context: &ScreenContext<'_>,
         title: &str,
+        is_unfolded: bool,
         columns: usize,
         page: &mut Page,
     ) {
-        let is_unfolded = match &self.unfolded {
-            Unfolded::Source => title == context.text("why-source"),
-            Unfolded::Section(unfolded) => title == unfolded,
-            Unfolded::Nothing => false,
-        };
         let lesson = context.session().map(|session| session.lesson());
         let has_hints = lesson.is_some_and(|it| !it.is_behind() && it.hints_left() > 0);
         let is_fix = ["why-remedies", "why-if"].iter().any(|id| title == context.text(id));

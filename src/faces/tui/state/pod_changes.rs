@@ -128,7 +128,8 @@ impl PodChanges {
     /// The node of a Pod of the same controller that has just left it.
     fn claim_predecessor(&mut self, pod: &Pod) -> Option<Arc<str>> {
         let node = pod.node()?;
-        let controller = pod.metadata.controller()?;
+        // The Pods of a DaemonSet never take each other's place.
+        let controller = pod.metadata.controller().filter(|it| it.kind != "DaemonSet")?;
 
         let mark = self.marks.values_mut().find(|mark| {
             matches!(mark.change, Change::Stopping | Change::Gone)

@@ -11,7 +11,7 @@ const SCALE: &str = "space ; 'scale deployment web --replicas=5' enter wait:500m
 fn whoever_scales_sees_it_without_leaving_the_shell() {
     for size in [SMALL, LARGE] {
         let shown = seen(SCALE, size);
-        assert!(shown.contains("+2 new"), "{shown}");
+        assert!(shown.contains("●●●◐◐") && shown.matches("[◐ ").count() == 2, "{shown}");
     }
 }
 
@@ -21,15 +21,15 @@ fn a_mark_fades_but_not_while_time_is_paused() {
     let mut after = |keys: &str| picture::text(&frame(&mut app, keys, LARGE));
 
     after(SCALE);
-    assert!(after("esc space wait:10s").contains("+2 new"));
-    assert!(!after("space wait:4s").contains("+2 new"));
+    assert_eq!(after("esc space wait:10s").matches(" new]").count(), 2);
+    assert!(!after("space wait:4s").contains(" new]"));
 }
 
 #[test]
 fn a_deleted_pod_is_marked_and_so_is_its_replacement() {
     let shown = seen("space ; 'delete pod -l app=web --wait=false' enter esc 2 wait:300ms", LARGE);
-    // A replacement on another node counts as moved.
-    assert!(shown.contains("+1 new  +2 moved  -3 stopping"), "{shown}");
+    let count = |mark| shown.matches(mark).count();
+    assert_eq!((count(" -]"), count(" +]") + count(" new]")), (3, 3), "{shown}");
 }
 
 #[test]
@@ -37,7 +37,7 @@ fn lost_requests_are_shown_at_the_pod_that_loses_them() {
     let healthy = seen("2 space wait:2s", LARGE);
     assert!(healthy.contains("20/s 0 lost") && !healthy.contains('✘'), "{healthy}");
 
-    let shown = seen("space ; 'fault NodeDown node-2' enter esc 2 wait:6s", LARGE);
+    let shown = seen("space ; 'fault NodeDown node-2' enter wait:6s", LARGE);
     assert!(shown.contains("Client visitors loses"), "{shown}");
     let column =
         |wanted| shown.lines().find_map(|line| Some(line[..line.find(wanted)?].chars().count()));

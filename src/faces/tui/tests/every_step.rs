@@ -4,9 +4,9 @@
 use std::sync::Arc;
 
 use podlab_engine::SimDuration;
-use podlab_scenario::{Language, Lesson, Scenario, Size, catalog};
+use podlab_scenario::{Language, Scenario, Size, catalog};
 
-use super::learner::Learner;
+use super::learner::{Learner, Look};
 use super::{LARGE, SMALL};
 use crate::action::Action;
 use crate::guidance::task::{Next, Task};
@@ -16,44 +16,23 @@ use crate::widget::text;
 
 /// Plays a lesson, and calls `look` at the beginning of each step, after each command that was
 /// typed, and at the end.
-pub(super) fn play(scenario: &Arc<Scenario>, look: &mut dyn FnMut(&mut Learner, Option<&str>)) {
+pub(super) fn play(scenario: &Arc<Scenario>, look: &mut Look<'_>) {
     let mut learner = Learner::of(scenario.in_size(Size::Small).unwrap(), LARGE);
+    // A timeline may create the subject of the first step.
+    learner.wait(SimDuration::from_secs(2));
     look(&mut learner, None);
-    go_on(&mut learner, 0, look);
-
     for line in &scenario.spec().solutions[0].run {
-        let shown = learner.session().lesson().shown();
-        learner.run(line);
-        look(&mut learner, Some(line));
-        go_on(&mut learner, shown, look);
+        learner.follow(line, look);
     }
 
     for _ in 0..600 {
-        let shown = learner.session().lesson().shown();
+        learner.go_on(look);
         if learner.session().lesson().is_finished() {
-            return;
+            return look(&mut learner, None);
         }
         learner.wait(SimDuration::from_secs(1));
-        go_on(&mut learner, shown, look);
     }
     panic!("{} was not finished\n{}", scenario.name(), learner.screen());
-}
-
-/// Leaves the steps that are done. `shown` is the one that was looked at last.
-fn go_on(learner: &mut Learner, shown: usize, look: &mut dyn FnMut(&mut Learner, Option<&str>)) {
-    if learner.session().lesson().shown() != shown {
-        look(learner, None);
-    }
-    while is_done(learner.session().lesson()) {
-        learner.leave_step();
-        learner.wait(SimDuration::from_millis(1));
-        look(learner, None);
-    }
-}
-
-/// A solution says nothing about a step that only tells or asks.
-fn is_done(lesson: &Lesson) -> bool {
-    lesson.is_behind() || lesson.awaits_reading()
 }
 
 /// Wrapping moves blanks, and nothing else.
@@ -72,7 +51,7 @@ fn flaws(learner: &mut Learner, is_new_step: bool) -> Vec<String> {
     }
 
     let context = learner.app.ui.context(ScreenName::Prompt);
-    let task = Task::of(&context, learner.app.hit_areas().seen.hides_question).unwrap();
+    let task = Task::of(&context, &learner.app.hit_areas().seen).unwrap();
     let next = match task.next {
         Next::Nothing => String::new(),
         Next::Unmet(text) | Next::Advice(text, ..) => text,
@@ -125,9 +104,11 @@ fn draw_all(part: usize, parts: usize) {
                 }
             }
         });
-        assert_eq!(steps.len(), scenario.spec().steps.len() + 1, "{}", scenario.name());
+        if steps.len() != scenario.spec().steps.len() + 1 {
+            found.push(format!("{}: only the steps {steps:?} were seen", scenario.name()));
+        }
     }
-    assert!(found.is_empty(), "{} flaws\n{}", found.len(), found[..found.len().min(8)].join("\n"));
+    assert!(found.is_empty(), "{} flaws\n{}", found.len(), found[..found.len().min(20)].join("\n"));
 }
 
 #[test]

@@ -25,18 +25,14 @@ pub(super) fn expect(app: &mut App, keys: &str, expected: &[&str]) -> String {
 #[test]
 fn a_question_waits_although_the_goal_is_reached() {
     let mut app = hello();
-    expect(
-        &mut app,
-        &format!("{RUN_HELLO} space wait:10s"),
-        &["Step 3/5", "✔ Goal: hello", "Which part"],
-    );
-    expect(&mut app, "enter enter", &["Choose an answer first"]);
+    expect(&mut app, &format!("{RUN_HELLO} space wait:10s"), &[" 3/5 ", "A question follows."]);
+    expect(&mut app, "enter enter enter", &["Which part", "Type the number of your guess"]);
     expect(
         &mut app,
         "down enter",
-        &["Not quite.", "starts the container.", "Goal reached. Press enter"],
+        &["Not quite.", "kubectl only sends", "Goal reached. Press enter"],
     );
-    expect(&mut app, "enter", &["Step 4/5"]);
+    expect(&mut app, "enter", &[" 4/5 "]);
     let again = Attempt::parse("attempt", &app.session().unwrap().attempt_text())
         .unwrap()
         .replay()
@@ -80,27 +76,23 @@ fn a_question_waits_in_the_plain_mode_too() {
 }
 
 #[test]
-fn the_first_lesson_offers_two_views_and_esc_returns_from_all() {
-    let tabs = |keys: &str| first_lesson(keys, SMALL).lines().nth(1).unwrap().trim().to_owned();
-    assert_eq!(tabs(""), "1 Lesson  2 Topology");
-    assert_eq!(tabs("4"), "1 Lesson  2 Topology  4 Events");
+fn the_first_lesson_offers_one_view_and_esc_returns_from_all() {
+    expect(&mut hello(), "", &["3/5 [Cluster]   "]);
+    expect(&mut hello(), "4", &["3/5  Cluster [Events]"]);
     for key in "2 3 4 5 6 7 8 9 t v N T tab".split(' ') {
-        expect(&mut hello(), &format!("{key} esc"), &["Step 3/5"]);
+        expect(&mut hello(), &format!("{key} esc"), &[" 3/5 ", "[Cluster]"]);
     }
 }
 
 #[test]
 fn any_command_opens_the_prompt_and_its_first_letter_leaves_no_trace() {
-    for (view, title) in [("1", "Lesson"), ("3", "pods")] {
+    for (view, title) in [("1", "[Cluster]"), ("3", "[pods]")] {
         for command in ["get pods", "delete pod", "logs", "scale", "exec", "top", "vi a", "ls"] {
-            expect(
-                &mut hello(),
-                &format!("{view} '{command}'"),
-                &[&format!("Pod › {title} › shell"), &format!(" {command}")],
-            );
+            expect(&mut hello(), &format!("{view} '{command}'"), &[title, &format!("$ {command}")]);
         }
     }
-    assert_eq!(first_lesson("'get' esc", SMALL), first_lesson("", SMALL));
+    let above_shell = |keys| first_lesson(keys, SMALL).lines().take(16).collect::<String>();
+    assert_eq!(above_shell("'get' esc"), above_shell(""));
     expect(&mut hello(), "s 'cat'", &["exec greeter -n default -- cat"]);
     expect(&mut hello(), "'docker ps' enter", &["CONTAINER ID   IMAGE"]);
 }
@@ -130,24 +122,23 @@ fn a_fault_says_what_it_costs_and_how_to_undo_it() {
     let shown = expect(&mut app, "enter down", &["stops at once"]);
     assert!(shown.lines().find(|line| line.contains("▶ ✂")).unwrap().contains("node-1"), "{shown}");
     expect(&mut app, "'master'", &["You lose the control plane"]);
-    expect(&mut app, "enter", &["Done: power off master-1. To undo: x, then \"power on\""]);
+    expect(&mut app, "enter", &["Done: power off master-1. To undo: esc x, then \"power on\""]);
 }
 
 #[test]
 fn a_started_controller_manager_counts_down_the_old_lease() {
     let mut app = hello();
-    expect(
-        &mut app,
-        "x 'stop manager' enter > x enter > > > > >",
-        &["waiting for the old lease: 15 s"],
-    );
-    assert!(!expect(&mut app, "space wait:15s 2", &["● controllers"]).contains("old lease"));
+    expect(&mut app, "x 'stop manager' enter > x enter > > > > >", &["nobody at work", " 9s "]);
+    assert!(!expect(&mut app, "space wait:15s 2", &["● master-1"]).contains("nobody at work"));
 }
 
 #[test]
-fn help_is_shown_from_its_examples_and_wide_tables_keep_their_rows() {
-    expect(&mut hello(), "'run --help' enter", &["--restart=Never -- echo", "pgup, pgdn"]);
-    expect(&mut hello(), "'run --help' enter pgdn", &["--restart=Always|OnFailure|Never"]);
+fn the_examples_of_help_can_be_paged_to_and_wide_tables_keep_their_rows() {
+    let mut app = hello();
+    expect(&mut app, "'run --help' enter", &["more lines above; pgup shows them"]);
+    let pages = ["pgup"; 20].map(|key| expect(&mut app, key, &[])).concat();
+    assert!(pages.contains("--restart=Never -- echo"), "{pages}");
+    assert!(pages.contains("--restart=Always|OnFailure|Never"), "{pages}");
     expect(&mut hello(), "'get pods -o wide' enter", &["hidden: NOMINATED NODE, READINESS GATES"]);
 }
 
@@ -172,7 +163,7 @@ fn languages_are_chosen_by_their_own_names() {
 #[test]
 fn the_sandbox_is_never_solved_and_asks_before_a_fork_is_lost() {
     let mut app = sandbox(plain(), Language::English);
-    let shown = expect(&mut app, "enter enter", &["yours to experiment"]);
+    let shown = expect(&mut app, "enter enter enter", &["nothing to solve"]);
     assert!(!shown.contains("Goal") && !app.session().unwrap().lesson().is_solved(), "{shown}");
     expect(&mut app, "f esc q", &["the other branch"]);
 }
@@ -182,7 +173,8 @@ fn the_load_has_a_scale_and_a_legend_and_names_stay_whole() {
     let shown = seen("9", LARGE);
     assert!(["/s ", "└0:15", "ok ▲", "lost ▼"].iter().all(|text| shown.contains(text)), "{shown}");
     let shown = seen("", (100, 30));
-    assert!(!shown.contains('…'), "{shown}");
+    assert!(shown.contains("Deployment web") && shown.matches(" …").count() == 3, "{shown}");
+    assert_eq!(shown.matches('…').count(), 3, "only the names of Pods are shortened\n{shown}");
 }
 
 #[test]
@@ -192,5 +184,7 @@ fn nothing_is_suggested_that_is_used_up() {
         "space 'run hello --image=nginx' enter wait:10s",
         &[" kubectl get pods -o wide  (right"],
     );
-    expect(&mut hello(), "down enter h h h", &["▶ Type a kubectl command"]);
+    let mut app = hello();
+    expect(&mut app, "down enter h h h", &["Hint 3"]);
+    assert!(!expect(&mut app, "", &["esc w why"]).contains("esc h hint"));
 }

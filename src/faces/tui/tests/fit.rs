@@ -107,9 +107,9 @@ fn every_instruction_fits_its_row() {
         .filter_map(|line| line.split(' ').next());
     for locale in Language::ALL.map(Locale::new) {
         for id in ids.clone().filter(|id| id.starts_with("lesson-do-")) {
-            let row =
-                format!("▶ {}", locale.with(id, &[("seconds", 100.into()), ("hold", 600.into())]));
-            assert!(widths().iter().all(|columns| text::width(&row) <= *columns), "{row}");
+            // The label of the task takes the first columns.
+            let row = locale.with(id, &[("seconds", 100.into()), ("hold", 600.into())]);
+            assert!(text::width(&row) + 10 <= SMALL.0.into(), "{row}");
         }
     }
 }

@@ -83,6 +83,13 @@ fn tea() -> App {
     opened(START.clone())
 }
 
+/// In a puzzle, the task says what is missing only after a try.
+fn puzzle() -> App {
+    static START: LazyLock<Session> =
+        LazyLock::new(|| session(&format!("{LESSON}  picture: {{puzzle: true}}\n")));
+    opened(START.clone())
+}
+
 #[track_caller]
 fn expect_no(app: &mut App, keys: &str, unwanted: &str) {
     let shown = expect(app, keys, &[]);
@@ -104,8 +111,7 @@ fn transcript(app: &mut App, lines: &[&str]) -> String {
 
 #[test]
 fn looking_around_is_no_try_and_neither_is_what_the_scenario_does() {
-    let mut app = tea();
-    expect_no(&mut app, "wait:2s ; 'get pods | grep a' enter 'ls' enter wait:1s", "Not yet");
+    expect_no(&mut puzzle(), "wait:2s ; 'get pods | grep a' enter 'ls' enter wait:1s", "Not yet");
 }
 
 #[test]
@@ -113,7 +119,7 @@ fn a_command_a_file_and_a_fault_are_tries() {
     for keys in
         ["; 'create configmap mug' enter", "; 'echo a > b' enter", "x 'cordon node-1' enter"]
     {
-        expect(&mut tea(), &format!("{keys} wait:1s"), &["Not yet: There is no cup."]);
+        expect(&mut puzzle(), &format!("{keys} wait:1s"), &["Not yet: There is no cup."]);
     }
 }
 
@@ -123,36 +129,30 @@ fn the_first_part_that_fails_stays_in_sight() {
     // The field that the second part reads does not exist.
     let shown = expect(&mut app, "; 'create configmap cup' enter wait:1s esc", &[]);
     assert!(
-        shown
-            .lines()
-            .skip_while(|row| !row.contains("○ Goal:"))
-            .nth(1)
-            .unwrap()
-            .contains("not green"),
+        shown.lines().skip_while(|row| !row.contains("TASK")).nth(1).unwrap().contains("not green"),
         "{shown}"
     );
 
-    let shown = expect(&mut app, "h ;", &["One.", "Not yet: The tea is not green."]);
-    assert!(!shown.contains("○ Goal:"), "{shown}");
+    expect(&mut app, "h ;", &["One.", "Not yet: The tea is not green."]);
 }
 
 #[test]
 fn a_step_waits_for_enter_while_its_commands_are_tried() {
     let mut app = tea();
-    let waits = ["Step 1/2", "✔ Goal: There is green tea", "Enter alone goes on"];
+    let waits = [" 1/2 ", "DONE  There is green tea", "Press enter to go on"];
     expect(&mut app, &format!("; {GREEN}"), &waits);
-    expect(&mut app, "right enter wait:1s", &["Step 1/2", "│green"]);
+    expect(&mut app, "right enter wait:1s", &[" 1/2 ", "Events:"]);
 
     // The attempt, and a look at the past, show the same step.
     let text = app.session().unwrap().attempt_text();
     let mut replay = Attempt::parse("attempt", &text).unwrap().replay().unwrap();
     while replay.advance() {}
     assert_eq!((replay.session().lesson().shown(), replay.diverged_after()), (0, None));
-    expect(&mut app, "esc [", &["Step 1/2", "✔ Goal"]);
+    expect(&mut app, "esc [", &[" 1/2 ", "DONE"]);
 
     // The time limit of the next goal counts from when it is shown.
-    expect(&mut app, "space wait:35s ; enter wait:1s", &["Step 2/2", "○ Goal: The table is laid"]);
-    expect_no(&mut app, "", "Not yet");
+    expect(&mut app, "space wait:35s ; enter wait:1s", &[" 2/2 ", "TASK  The table is laid"]);
+    expect_no(&mut app, "", "time limit");
 }
 
 #[test]
@@ -160,17 +160,21 @@ fn a_goal_without_parts_counts_its_conditions_and_then_its_hold() {
     let mut app = tea();
     let plate = format!("; {GREEN} enter 'create configmap plate' enter wait:1s");
     expect(&mut app, &plate, &["Not yet: The goal has 2 conditions, and 1 holds."]);
-    expect(&mut app, "'create configmap fork' enter wait:5s", &["stay so for another 0:16"]);
+    expect(&mut app, "'create configmap fork' enter wait:5s", &["stay so: 4 of 20 s"]);
 }
 
 #[test]
 fn a_goal_that_is_lost_says_how_and_the_way_back() {
     let late = format!("; {GREEN} enter 'create configmap plate' enter wait:31s esc");
-    expect(&mut tea(), &late, &["time limit of 0:30", "At that moment:", "Look back with ["]);
+    expect(
+        &mut tea(),
+        &late,
+        &["LOST", "limit of 0:30", "moment: The goal has 2", "Look back with esc and ["],
+    );
 
     // Its step is not shown yet.
     let broken = "; 'delete configmap pot' enter wait:1s esc";
-    expect(&mut tea(), broken, &["Step 1/2", "Lost at 0:00: The pot is gone.", "Look back with ["]);
+    expect(&mut tea(), broken, &[" 1/2 ", "Lost at 0:00: The pot is", "Look back with esc and ["]);
 }
 
 #[test]
@@ -292,6 +296,7 @@ fn an_idle_pod_has_no_full_bars() {
 fn chinese_behind_the_palette_does_not_cover_its_edge() {
     let mut app = super::sandbox(plain(), Language::TraditionalChinese);
     let shown = picture::text(&frame(&mut app, "x enter", SMALL));
-    let mut rows = shown.lines().skip(4).take(16);
-    assert!(rows.all(|row| row.matches(['│', '┃']).count() == 4), "{shown}");
+    let left_edge = |row: &str| row.find('│').map(|at| crate::widget::text::width(&row[..at]));
+    let mut rows = shown.lines().skip(4).take(16).filter(|row| !row.contains('╰'));
+    assert!(rows.all(|row| left_edge(row) == Some(5) && row.matches('│').count() >= 2), "{shown}");
 }

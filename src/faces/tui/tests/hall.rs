@@ -13,7 +13,8 @@ fn the_hall_zooms_to_a_rack_a_server_and_its_pods() {
     app.attach(Session::open(lesson.in_size(Size::Small).unwrap(), 1).unwrap());
     app.settle();
     for (keys, expected) in [
-        ("wait:6s", "8 running  4 no power  Nodes:  12 Ready"),
+        ("wait:6s", "8 running  4 no power"),
+        ("", "Nodes:  12 Ready"),
         (";", "$ dcim status"),
         ("esc 2", "Failed: pdu-2"),
         ("", "rack-1        rack-2"),

@@ -228,5 +228,5 @@ fn the_keys_in_the_footer_and_on_the_sheet_can_be_clicked() {
     assert!(learner.click("esc all keys").contains("ONE KEY"));
     assert!(learner.click("pause").contains("paused"));
     assert!(!learner.click("back to the shell").contains("ONE KEY"));
-    assert!(learner.click("Requests").contains("[Requests]"));
+    assert!(learner.click("Requests  Messages").contains("[Requests]"));
 }

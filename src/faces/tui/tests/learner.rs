@@ -26,6 +26,8 @@ pub(super) struct Learner {
     pub(super) size: (u16, u16),
 }
 
+pub(super) type Look<'l> = dyn FnMut(&mut Learner, Option<&str>) + 'l;
+
 /// The text of each pane.
 pub(super) struct Panes {
     pub(super) story: String,
@@ -83,8 +85,8 @@ impl Learner {
         };
         self.app.on(Event::Paste(line.clone()));
         self.app.on(Event::Key(KeyEvent::new(KeyCode::Enter, KeyModifiers::NONE)));
-        for _ in 0..20_000 {
-            self.wait(SimDuration::from_millis(100));
+        for round in 1..300 {
+            self.wait(SimDuration::from_millis(100 * (1 + round * round / 100).min(100)));
             let terminal = self.app.ui.active.as_ref().unwrap().terminal();
             if terminal.is_none_or(|it| it.is_at_prompt() || it.is_at_prompt_of_program()) {
                 return;
@@ -102,7 +104,32 @@ impl Learner {
         if let Some(action) = self.session().lesson().next_action() {
             self.session_mut().perform(action);
         }
-        self.app.settle();
+        self.wait(SimDuration::from_millis(1));
+    }
+
+    /// Goes on to the step that a line of a solution is for, and enters the line. `look` is called
+    /// at the beginning of each step, and with the line after it has run.
+    pub(super) fn follow(&mut self, line: &str, look: &mut Look<'_>) {
+        let is_reached = line.starts_with("wait-goal") && self.session().lesson().is_behind();
+        self.go_on(look);
+        if is_reached {
+            return;
+        }
+
+        let shown = self.session().lesson().shown();
+        self.run(line);
+        look(self, Some(line));
+        if self.session().lesson().shown() != shown {
+            look(self, None);
+        }
+    }
+
+    /// Leaves the steps that are done, and those that only tell or ask.
+    pub(super) fn go_on(&mut self, look: &mut Look<'_>) {
+        while self.session().lesson().is_behind() || self.session().lesson().awaits_reading() {
+            self.leave_step();
+            look(self, None);
+        }
     }
 
     pub(super) fn wait(&mut self, span: SimDuration) {

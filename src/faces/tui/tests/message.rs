@@ -49,7 +49,9 @@ fn every_row_of_a_long_message_has_the_background_of_a_bar() {
     let theme = Theme { colours: Colours::True, ..plain() };
     let buffer = frame(&mut at_the_limit(theme, Language::English), "", SMALL);
 
-    for row in 19..22 {
+    let shown = picture::text(&buffer);
+    let first = shown.lines().position(|row| row.contains("limit is reached")).unwrap() as u16;
+    for row in first..first + 3 {
         assert!(
             (0..80).all(|column| Some(buffer[(column, row)].bg) == theme.style(Meaning::Bar).bg),
             "row {row}"

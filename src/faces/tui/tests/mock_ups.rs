@@ -24,12 +24,9 @@ fn solved_until(lesson: &str, last: &str) -> Learner {
     let scenario = catalog::find(lesson).unwrap().unwrap();
     let mut learner = after(lesson, &[]);
     for line in &scenario.spec().solutions[0].run {
-        learner.run(line);
+        learner.follow(line, &mut |_, _| {});
         if line.starts_with(last) {
             return learner;
-        }
-        while learner.session().lesson().is_behind() {
-            learner.leave_step();
         }
     }
     panic!("no line of {lesson} begins with {last}");
@@ -49,15 +46,15 @@ fn a_service_sends_to_the_wrong_port_at_each_size_with_the_sheet_and_in_ascii() 
     learner.run("kubectl exec early -- wget -qO- web");
     assert_snapshot!("02-service-wrong-port", learner.screen());
 
-    assert_snapshot!("12-keys", learner.press("esc left up"));
-    learner.press("esc enter");
-
     learner.app.ui.theme.glyphs = Glyphs::Ascii;
     assert_snapshot!("14-ascii-no-colour", learner.screen());
 
     learner.app.ui.theme.glyphs = Glyphs::Unicode;
     learner.size = SMALL;
     assert_snapshot!("07-service-80x24", learner.screen());
+
+    learner.size = LARGE;
+    assert_snapshot!("12-keys", learner.press("esc left up"));
 }
 
 #[test]
@@ -67,12 +64,10 @@ fn a_rollout_has_a_ruler_and_then_its_cost_is_charted() {
     let lines = &scenario.spec().solutions[0].run;
     let last = lines.iter().rposition(|line| line.contains("rollout restart")).unwrap();
     for line in &lines[..=last] {
-        learner.run(line);
-        while learner.session().lesson().is_behind() {
-            learner.leave_step();
-        }
+        learner.follow(line, &mut |_, _| {});
     }
 
+    learner.click("Cluster");
     let has_ruler = |learner: &mut Learner| learner.press("").contains("SIGTERM in");
     assert!((0..100).any(|_| has_ruler(&mut learner)), "{}", learner.screen());
     assert_snapshot!("03-rollout", learner.screen());
@@ -86,12 +81,13 @@ fn a_rollout_has_a_ruler_and_then_its_cost_is_charted() {
 fn a_disk_is_still_attached_to_a_dead_node() {
     let mut learner = solved_until("disk-elsewhere", "fault");
     learner.run("wait 7m");
+    learner.leave_step();
     assert_snapshot!("04-disk-on-dead-node", learner.press("wait:4s"));
 }
 
 #[test]
 fn a_quota_shows_who_fills_it() {
-    let mut learner = after("quota", &["", "kubectl get deployments -n team"]);
+    let mut learner = after("quota", &["wait 5s", "", "kubectl get deployments -n team"]);
     assert_snapshot!("05-quota", learner.screen());
 }
 
@@ -118,7 +114,7 @@ fn the_answer_of_why_stands_beside_the_picture() {
 
 #[test]
 fn a_crowded_cluster_has_marks_for_its_pods() {
-    let text = catalog::sandbox().unwrap().text.replacen("count: 3}", "count: 12}", 1);
+    let text = catalog::sandbox().unwrap().text.replacen("count: 3,", "count: 12,", 1);
     let mut learner =
         Learner::of(podlab_scenario::load("crowd.yaml", &text).unwrap().into(), LARGE);
     learner.app.set_motion(Motion::Reduced);

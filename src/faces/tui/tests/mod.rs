@@ -221,7 +221,7 @@ fn the_end_of_a_pod_is_told_moment_by_moment() {
 
 #[test]
 fn the_inside_of_a_pod_shows_its_processes_and_where_they_listen() {
-    let shown = seen("3 i", LARGE);
+    let shown = seen("3 i", (120, 48));
     for expected in ["nginx: master", "port 80, PID 1", "handles", "Signals"] {
         assert!(shown.contains(expected), "{expected} is missing\n{shown}");
     }
@@ -284,7 +284,9 @@ fn two_futures_are_compared_where_they_differ() {
         LARGE,
     ));
     assert!(shown.contains("≠"), "{shown}");
-    assert!(shown.contains("1 of 1 ready") && shown.matches("nodes").count() == 2, "{shown}");
+    let is_compared =
+        |row: &str| row.contains("deploy web") && row.contains("3/3") && row.contains("1/1");
+    assert!(shown.lines().any(is_compared), "{shown}");
 }
 
 #[test]
@@ -371,7 +373,7 @@ fn a_shell_in_a_container_has_the_prompt_until_it_ends() {
         &format!("; 'exec -it {name} -- sh' enter 'echo a$((1+1))b' enter"),
         SMALL,
     ));
-    assert!(shown.contains("# echo a$((1+1))b") && shown.contains("\u{2502}a2b"), "{shown}");
+    assert!(shown.contains("# echo a$((1+1))b") && shown.contains("\n a2b"), "{shown}");
     assert!(shown.contains(" exit leave this shell "), "{shown}");
     let shown = picture::text(&frame(&mut app, "'exit' enter 'get ns' enter", SMALL));
     assert!(shown.contains(" get ns") && shown.contains("kube-system"), "{shown}");

@@ -55,22 +55,22 @@ fn in_sandbox(keys: &str) -> App {
 #[test]
 fn a_command_of_the_story_goes_to_the_prompt_and_the_next_click_runs_it() {
     let mut app = hello();
-    click(&mut app, "kubectl run hello", 1);
+    click(&mut app, "kubectl run hello \\", 1);
     assert_shows(&mut app, "$ kubectl run hello --image=nginx:1.27");
+    assert_shows(&mut app, "Click the command again");
     assert!(!screen(&mut app).contains("pod/hello created"));
 
-    click(&mut app, "kubectl run hello", 1);
+    click(&mut app, "kubectl run hello \\", 1);
     assert_shows(&mut app, "pod/hello created");
 }
 
 #[test]
-fn the_way_back_from_the_shell_answers_no_question() {
+fn a_click_on_the_task_answers_no_question() {
     let mut app = hello();
     frame(&mut app, ";", LARGE);
-    click(&mut app, "Press esc to answer", 1);
+    click(&mut app, "Type the number of your guess", 1);
 
-    assert_shows(&mut app, "Click one, or use");
-    assert!(!screen(&mut app).contains("Choose an answer first"));
+    assert!(app.session().unwrap().lesson().shown_question().is_some());
 }
 
 #[test]
@@ -92,13 +92,16 @@ fn a_node_is_selected_asked_and_broken() {
 }
 
 #[test]
-fn tabs_rows_and_the_path_lead_where_they_say() {
+fn tabs_rows_and_the_way_home_lead_where_they_say() {
     let mut app = in_sandbox("");
-    click(&mut app, "3 pods", 1);
+    click(&mut app, "Messages", 1);
+    assert_shows(&mut app, "[Messages]");
+
+    frame(&mut app, "3", LARGE);
     click(&mut app, "web-", 2);
     assert_shows(&mut app, "Service Account:");
 
-    click(&mut app, "podlab", 1);
+    click(&mut app, "‹", 1);
     assert_shows(&mut app, "Test yourself");
 }
 
@@ -106,40 +109,40 @@ fn tabs_rows_and_the_path_lead_where_they_say() {
 fn dragging_the_time_bar_looks_back_and_changes_nothing() {
     let mut app = in_sandbox("");
     let present = app.session().unwrap().present();
-    let knob = place(&mut app, "● 0:");
+    let knob = Position::new(LARGE.0 - 2, 0);
 
-    drag(&mut app, knob, Position { x: knob.x - 40, ..knob });
+    drag(&mut app, knob, Position { x: knob.x - 12, ..knob });
     let session = app.session().unwrap();
     assert!(present.since(session.now()) > SimDuration::from_secs(2));
     assert_eq!(session.present(), present);
 
-    drag(&mut app, Position { x: knob.x - 40, ..knob }, Position { x: LARGE.0 - 1, ..knob });
+    drag(&mut app, Position { x: knob.x - 12, ..knob }, Position { x: LARGE.0 - 1, ..knob });
     assert!(!app.session().unwrap().is_in_the_past());
 }
 
 #[test]
 fn the_borders_of_the_story_and_of_the_shell_can_be_dragged() {
     let mut app = in_sandbox(";");
-    let edge = place(&mut app, "╭ shell");
-    drag(&mut app, Position { x: 60, ..edge }, Position::new(60, edge.y + 5));
-    assert_eq!(place(&mut app, "╭ shell").y, edge.y + 5);
+    let task = place(&mut app, "FREE");
+    drag(&mut app, task, Position { y: task.y + 3, ..task });
+    assert_eq!(place(&mut app, "FREE").y, task.y + 3);
 
-    frame(&mut app, "esc", LARGE);
-    let edge = place(&mut app, "╭ Topology");
-    drag(&mut app, Position { y: 10, ..edge }, Position::new(edge.x - 15, 10));
-    assert_eq!(place(&mut app, "╭ Topology").x, edge.x - 15);
+    let picture = place(&mut app, "control plane");
+    let edge = Position::new(picture.x - 1, 10);
+    drag(&mut app, edge, Position { x: edge.x + 10, ..edge });
+    assert_eq!(place(&mut app, "control plane").x, edge.x + 10);
 }
 
 #[test]
 fn a_drag_over_text_copies_it_without_the_pane_beside_it() {
     let mut app = hello();
-    let from = place(&mut app, "kubectl run hello");
+    let from = place(&mut app, "kubectl run hello \\");
     let to = place(&mut app, "-o wide");
     drag(&mut app, from, Position { x: to.x + 6, ..to });
 
     let copied = app.take_copied().unwrap();
-    assert_eq!(copied, "kubectl run hello --image=nginx:1.27\nkubectl get pods -o wide");
-    assert!(!screen(&mut app).contains("╭ shell"), "the drag was no click");
+    assert_eq!(copied, "kubectl run hello \\\n    --image=nginx:1.27\nkubectl get pods -o wide");
+    assert!(!screen(&mut app).contains("Click the command again"), "the drag was no click");
 }
 
 #[test]

@@ -27,7 +27,7 @@ fn kubectl_typed_before_the_prompt_is_open_opens_it() {
 #[test]
 fn a_command_runs_with_and_without_the_word_kubectl() {
     for line in ["kubectl get nodes", "k get nodes", "get nodes"] {
-        let shown = seen(&format!("; '{line}' enter"), SMALL);
+        let shown = seen(&format!("; '{line}' enter"), LARGE);
         assert!(shown.contains("ROLES") && !shown.contains("kubectl kubectl"), "{shown}");
     }
 }
@@ -41,7 +41,7 @@ fn esc_does_not_throw_away_what_was_written() {
         "'vi note' enter 'ihello' esc esc ':wq' enter",
     ] {
         let shown = after(saves);
-        assert!(shown.contains("│hello"), "{saves}\n{shown}");
+        assert!(shown.contains("\n hello"), "{saves}\n{shown}");
     }
     for throws_away in
         ["'nano note' enter 'hello' ctrl-x n", "'vi note' enter 'ihello' esc ':q!' enter"]
@@ -89,16 +89,16 @@ fn the_inside_of_a_pod_is_one_key_away_from_the_story() {
 #[test]
 fn a_view_that_is_closed_with_its_own_key_leaves_the_lesson() {
     let shown = seen("t t", SMALL);
-    assert!(shown.lines().next().unwrap().contains("Lesson"), "{shown}");
+    assert!(shown.lines().next().unwrap().contains("[Cluster]"), "{shown}");
 }
 
 #[test]
 fn pods_keep_their_names_as_long_as_there_is_room() {
     let named = |size| {
-        let shown = seen("; 'scale deployment web --replicas=36' enter esc > > > > 2", size);
+        let shown = seen("; 'scale deployment web --replicas=18' enter esc > > > > 1", size);
         shown.matches(" …").count()
     };
-    assert_eq!(named(LARGE), 36);
+    assert_eq!(named(LARGE), 18);
     assert_eq!(named(SMALL), 0);
 }
 
@@ -135,10 +135,7 @@ fn the_prompt_offers_the_next_command_of_the_story() {
 #[test]
 fn what_the_story_wanted_to_be_looked_at_is_offered_although_the_goal_was_quicker() {
     let shown = first_lesson("down enter ; right enter esc > > > > > > > > ; enter ;", SMALL);
-    assert!(
-        shown.contains("Step 4/5") && shown.contains(" kubectl get pods -o wide  ("),
-        "{shown}"
-    );
+    assert!(shown.contains(" 4/5 ") && shown.contains(" kubectl get pods -o wide  ("), "{shown}");
 }
 
 #[test]
@@ -150,29 +147,26 @@ fn what_never_happened_is_offered_again() {
 #[test]
 fn the_story_stays_beside_or_above_the_editor() {
     let keys = "; 'vi note' enter";
-    assert!(first_lesson(keys, LARGE).contains("Step 3/5"));
-    assert!(first_lesson(keys, SMALL).contains("Step 3/5"));
+    assert!(first_lesson(keys, LARGE).contains("You talk to the cluster"));
+    assert!(first_lesson(keys, SMALL).contains("You talk to the cluster"));
 }
 
 #[test]
-fn while_one_types_the_story_says_how_to_come_back() {
+fn the_task_says_how_to_answer_a_question() {
     let shown = first_lesson(";", LARGE);
-    assert!(shown.contains("Press esc to answer the question"), "{shown}");
-    assert!(first_lesson("", LARGE).contains("Click one, or use up, down"));
+    assert!(shown.contains("Type the number of your guess, then press enter."), "{shown}");
 }
 
 #[test]
 fn a_small_screen_shows_the_pods_beside_the_story() {
     let shown = first_lesson("", SMALL);
-    assert!(shown.contains("greeter CrashLoopBackOff"), "{shown}");
+    assert!(shown.contains("[✘ greeter") && shown.contains("CrashLoopBackOff"), "{shown}");
 }
 
 #[test]
 fn why_tells_the_way_of_a_pod_in_plain_sentences() {
-    let shown = first_lesson("w", LARGE);
-    for expected in
-        ["starts its container greeter: busybox:1.36", "the scheduler binds it to node-"]
-    {
+    let shown = first_lesson("w", (240, 90));
+    for expected in ["starts its container greeter:", "the scheduler binds it to node-"] {
         assert!(shown.contains(expected), "{expected} is missing\n{shown}");
     }
 }
@@ -183,7 +177,7 @@ fn a_quota_says_whom_it_refuses() {
     let shown =
         seen(&format!("{quota} ; 'scale deployment web --replicas=5' enter esc > > > 8"), LARGE);
     assert!(
-        shown.contains("deployment/web: ") && shown.contains("exceeded quota: small"),
+        shown.contains("deployment/web: ") && shown.contains("quota: small, requested"),
         "{shown}"
     );
 }

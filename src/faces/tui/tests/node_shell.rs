@@ -66,7 +66,7 @@ fn the_commands_for_a_node_are_suggested_at_its_prompt() {
     let mut app = logged_in();
     expect(&mut app, "'cat /e'", &["# cat /etc/hostname  (right"]);
     expect(&mut app, "right enter", &["# echo   (right"]);
-    expect(&mut app, "down 'tea' enter", &["│tea", "# exit  (right"]);
+    expect(&mut app, "down 'tea' enter", &["\n tea", "# exit  (right"]);
     expect(&mut app, "right enter", &["$ KUBE_EDITOR=nano kubectl edit ns default  (right"]);
 }
 
@@ -108,8 +108,10 @@ fn the_end_lists_what_has_changed_something_also_on_a_node() {
     let changes = "'ls > made.txt' enter 'create namespace tea' enter";
 
     let keys = format!("enter ; {looks} {on_node} {changes} esc");
-    let shown = expect(&mut app, &keys, &["What you did"]);
-    let timed = shown.lines().filter_map(|row| row.strip_prefix("│  0:"));
-    let listed: Vec<&str> = timed.map(|row| row[3..].trim_end_matches([' ', '│', '┃'])).collect();
+    expect(&mut app, &keys, &["What you did"]);
+    let shown = super::mouse::screen(&mut app);
+    let timed = shown.lines().filter_map(|row| row.trim_start().strip_prefix("0:"));
+    let listed: Vec<&str> =
+        timed.map(|row| row[3..].split(['│', '┃']).next().unwrap().trim()).collect();
     assert_eq!(listed, ["master-1: touch again", "ls > made.txt", "create namespace tea"]);
 }

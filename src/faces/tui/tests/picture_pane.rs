@@ -2,6 +2,7 @@
 
 use podlab_scenario::{Language, catalog};
 
+use super::learner::Learner;
 use super::{LARGE, app, frame, plain, sandbox, seen};
 use crate::capture::picture::text;
 
@@ -27,9 +28,9 @@ spec:
 #[test]
 fn a_service_is_selected_with_the_arrows_and_asked_why() {
     let shown = seen("2 left up", LARGE);
-    assert!(shown.contains("─ Service web ─"), "{shown}");
+    assert!(shown.contains("service/web  type ClusterIP"), "{shown}");
     let shown = seen("2 left up w", LARGE);
-    assert!(shown.contains("why service/web"), "{shown}");
+    assert!(shown.contains("WHY service/web"), "{shown}");
 }
 
 #[test]
@@ -67,6 +68,34 @@ fn an_exam_shows_only_symptoms() {
     assert!(lesson.contains("Pending") && lesson.contains("no room"), "{lesson}");
     let exam = shown("assessment: {kind: exam, timeLimit: 20m, passMark: 50}");
     assert!(exam.contains("[Pending") && !exam.contains("no room"), "{exam}");
+}
+
+#[test]
+fn a_step_that_is_done_keeps_the_secret_of_the_puzzle_after_it() {
+    let shown = |is_puzzle: bool| {
+        let steps = format!(
+            "  steps:\n  - say: One.\n    goal: {{title: Tea, expr: \"exists('Namespace', 'tea')\"}}\n  \
+             - picture: {{puzzle: {is_puzzle}}}\n    say"
+        );
+        let yaml = UNSCHEDULABLE.replace("  steps:\n  - say", &steps);
+        let mut learner =
+            Learner::of(podlab_scenario::load("large.yaml", &yaml).unwrap().into(), LARGE);
+        learner.run("kubectl create namespace tea");
+        learner.press("wait:3s")
+    };
+
+    for is_puzzle in [false, true] {
+        let shown = shown(is_puzzle);
+        assert!(shown.contains("DONE") && shown.contains("no room") != is_puzzle, "{shown}");
+    }
+}
+
+#[test]
+fn a_pod_that_has_the_name_of_a_deleted_one_is_not_marked_as_gone() {
+    let mut learner = Learner::of(catalog::sandbox().unwrap().into(), LARGE);
+    learner.run("kubectl run box --image=nginx; sleep 5; kubectl delete pod box; kubectl run box --image=nginx");
+    let shown = learner.press("wait:1s");
+    assert!(shown.contains(" box ") && !shown.contains("gone"), "{shown}");
 }
 
 #[test]

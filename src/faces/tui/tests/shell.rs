@@ -37,9 +37,9 @@ fn sizes(app: &App) -> Vec<(u16, u16)> {
 #[test]
 fn an_empty_pane_says_what_it_is_and_pipes_work() {
     let mut app = shell();
-    expect(&mut app, "", &["This is bash", " esc close ", " f2 new tab ", " f4 whole screen"]);
+    expect(&mut app, "", &["This is bash", " esc all keys"]);
 
-    let shown = expect(&mut app, "'kubectl get nodes -o name | grep -c node-' enter", &["│3 "]);
+    let shown = expect(&mut app, "'kubectl get nodes -o name | grep -c node-' enter", &["\n 3\n"]);
     assert!(!shown.contains("This is bash"), "{shown}");
 }
 
@@ -47,11 +47,11 @@ fn an_empty_pane_says_what_it_is_and_pipes_work() {
 fn the_size_is_journalled_only_when_it_changes() {
     let mut app = shell();
     frame(&mut app, "'seq 40' enter 'true' enter esc ; pgup", SMALL);
-    assert_eq!(sizes(&app), [(78, 10)]);
+    assert_eq!(sizes(&app), [(78, 7)]);
 
     frame(&mut app, "f4 f4", SMALL);
     frame(&mut app, "", LARGE);
-    assert_eq!(sizes(&app), [(78, 10), (78, 18), (78, 10), (118, 15)]);
+    assert_eq!(sizes(&app), [(78, 7), (78, 20), (78, 7), (118, 10)]);
     assert_eq!(session(&app).learner_actions().count(), 2);
 }
 
@@ -71,9 +71,9 @@ fn while_time_is_paused_typing_takes_none() {
 #[test]
 fn esc_belongs_to_vim_and_another_key_leaves_it_open() {
     let mut app = shell();
-    expect(&mut app, "'vi note' enter 'ihello' esc", &["│hello", " ctrl-] leave "]);
-    assert!(!expect(&mut app, "ctrl-]", &["yours to experiment"]).contains("│hello"));
-    expect(&mut app, "; ':wq' enter 'wc -c note' enter", &["│6 note"]);
+    expect(&mut app, "'vi note' enter 'ihello' esc", &["\n hello", " ctrl-] all keys"]);
+    expect(&mut app, "ctrl-]", &["Deployment web"]);
+    expect(&mut app, "; ':wq' enter 'wc -c note' enter", &["\n 6 note"]);
 }
 
 #[test]
@@ -87,21 +87,22 @@ fn keys_of_other_screens_never_type_into_an_editor_or_half_a_line() {
 }
 
 #[test]
-fn exit_closes_the_tab_and_the_last_one_the_pane() {
+fn exit_closes_the_tab_and_a_new_shell_follows_the_last() {
     let mut app = shell();
-    expect(&mut app, "'echo one' enter f2 'echo two' enter", &[" 1 bash [2 bash]", "│two"]);
-    let shown = expect(&mut app, "'exit' enter", &["│one"]);
+    expect(&mut app, "'echo one' enter f2 'echo two' enter", &[" 1 bash [2 bash]", "\n two"]);
+    let shown = expect(&mut app, "'exit' enter", &["\n one"]);
     assert!(!shown.contains("2 bash"), "{shown}");
 
-    assert!(!expect(&mut app, "ctrl-d", &[]).contains("› shell"));
-    assert!(!expect(&mut app, "; 'echo three' enter", &["│three"]).contains("│one"));
+    expect(&mut app, "ctrl-d", &[]);
+    assert!(!expect(&mut app, "; 'echo three' enter", &["\n three"]).contains("\n one"));
 }
 
 #[test]
 fn a_tab_can_be_clicked_and_there_are_nine() {
     let mut app = shell();
     expect(&mut app, &"f2 ".repeat(9), &["[9 ", "All nine terminals"]);
-    app.on(Event::Click { column: 3, row: 11 });
+    let first = picture::find(&frame(&mut app, "", SMALL), "1 bash").unwrap();
+    app.on(Event::Click { column: first.x, row: first.y });
     expect(&mut app, "", &["[1 "]);
 }
 
@@ -110,23 +111,22 @@ fn the_command_after_a_watch_gets_another_tab() {
     let mut app = shell();
     expect(&mut app, "space 'kubectl get ns -w' enter wait:1s", &["gets another tab"]);
     expect(&mut app, "'kubectl create ns tea' enter wait:1s", &["1 get ns -w", "tea created"]);
-    expect(&mut app, "f3", &["│tea "]);
+    expect(&mut app, "f3", &["\n tea "]);
 }
 
 #[test]
-fn a_long_output_is_read_from_its_top_while_the_next_command_is_typed() {
+fn a_long_output_shows_its_end_and_is_paged_while_the_next_command_is_typed() {
     let mut app = shell();
-    let shown =
-        expect(&mut app, "'seq 101 140' enter 'echo next'", &["│101", "echo next", "pgup, pgdn"]);
-    assert!(shown.contains("seq 101 140") && !shown.contains("│140"), "{shown}");
+    let end = ["35 more lines above; pgup", "\n 140", "echo next"];
+    let shown = expect(&mut app, "'seq 101 140' enter 'echo next'", &end);
 
     // No line is skipped from page to page.
-    let pages = shown + &["pgdn"; 5].map(|key| expect(&mut app, key, &["echo next"])).concat();
-    assert!((101..=140).all(|number| pages.contains(&format!("│{number}"))), "{pages}");
+    let pages = shown + &["pgup"; 10].map(|key| expect(&mut app, key, &["echo next"])).concat();
+    assert!((101..=140).all(|number| pages.contains(&format!("\n {number}"))), "{pages}");
 
-    expect(&mut app, "enter", &["│140", "│next"]);
+    expect(&mut app, "enter", &["\n 140", "\n next"]);
     app.on(Event::ScrollUp);
-    assert!(!expect(&mut app, "", &["│131"]).contains("│next"));
+    assert!(!expect(&mut app, "", &["\n 135"]).contains("\n next"));
 }
 
 #[test]
@@ -139,12 +139,12 @@ fn a_cleared_pane_begins_at_its_top() {
     let mut app = shell();
     let shown = expect(&mut app, "'seq 101 103' enter ctrl-l", &[]);
     assert!(!shown.contains("101"), "{shown}");
-    expect(&mut app, "pgup", &["│101"]);
+    expect(&mut app, "pgup", &["\n 101"]);
 }
 
 #[test]
 fn output_without_a_line_break_does_not_run_into_the_prompt() {
-    expect(&mut shell(), "'printf abc' enter", &["│abc   "]);
+    expect(&mut shell(), "'printf abc' enter", &["\n abc\n"]);
 }
 
 #[test]
@@ -168,10 +168,10 @@ fn the_past_shows_the_terminal_as_it_was_and_typing_ends_the_view() {
     let inputs = session(&app).journal().len();
 
     let shown = picture::text(&frame(&mut app, "", LARGE));
-    assert!(shown.contains("│early") && !shown.contains("late"), "{shown}");
+    assert!(shown.contains("\n early") && !shown.contains("late"), "{shown}");
     assert!(session(&app).is_in_the_past() && session(&app).journal().len() == inputs);
 
-    expect(&mut app, "e", &["│late"]);
+    expect(&mut app, "e", &["\n late"]);
     assert!(!session(&app).is_in_the_past());
 }
 
@@ -184,7 +184,7 @@ fn an_open_editor_is_there_again_when_the_attempt_is_resumed() {
     let attempt = Attempt::parse("attempt", &session(&first).attempt_text()).unwrap();
     second.load(attempt, Opening::Continued).unwrap();
     second.finish_loading();
-    expect(&mut second, ";", &["│unsaved"]);
+    expect(&mut second, ";", &["\n unsaved"]);
 }
 
 #[test]
@@ -197,7 +197,7 @@ fn commands_from_before_the_workstation_stand_above_the_first_prompt() {
     expect(
         &mut app,
         "; 'echo new' enter",
-        &["$ kubectl create namespace tea", "tea created", "│new"],
+        &["$ kubectl create namespace tea", "tea created", "\n new"],
     );
 }
 
@@ -222,7 +222,7 @@ fn the_task_of_an_exam_is_whole_beside_or_above_an_editor() {
 #[test]
 fn the_alias_of_kubectl_opens_the_pane_and_its_space_pauses_nothing() {
     let mut app = hello();
-    expect(&mut app, "space 'k get pods' enter wait:100ms", &[" k get pods", "│greeter"]);
+    expect(&mut app, "space 'k get pods' enter wait:100ms", &[" k get pods", "\n greeter"]);
     assert!(app.is_running());
 }
 
@@ -231,11 +231,11 @@ fn a_page_without_a_shell_of_its_own_opens_the_workstation() {
     let mut app = sandbox(plain(), Language::English);
     app.ui.dispatch(&crate::action::Action::OwnShell);
     app.redirect_shell_request();
-    expect(&mut app, "'echo here' enter", &["│here"]);
+    expect(&mut app, "'echo here' enter", &["\n here"]);
 }
 
 #[test]
 fn the_key_that_edits_starts_the_editor_of_the_shell() {
     let shown = seen("; 'export KUBE_EDITOR=vim' enter esc 3 e", LARGE);
-    assert!(shown.contains("kind: Pod") && shown.contains("ctrl-] leave"), "{shown}");
+    assert!(shown.contains("kind: Pod") && shown.contains("ctrl-] all keys"), "{shown}");
 }

@@ -123,22 +123,22 @@ fn home_remembers_which_lesson_was_played_last() {
 }
 
 #[test]
-fn the_story_says_what_the_keys_do_that_are_pressed_now() {
+fn the_screen_says_what_the_keys_do_that_are_pressed_now() {
     let says = |keys: &str, what: &str| {
         let shown = seen(keys, LARGE);
-        assert!(shown.contains(what), "{keys}: {what} is missing\\n{shown}");
+        assert!(shown.contains(what), "{keys}: {what} is missing\n{shown}");
     };
-    says("", "▶ Type a command, or press h for a hint");
-    says(";", "▶ Need a hint? Press esc, then h");
-    says("; 'vi tea.yaml' enter", "▶ shift-up and shift-down scroll this");
-    let holds = "; 'create namespace tea' enter enter ; 'create namespace cake' enter esc > > >";
-    says(holds, "(+ speeds up)");
+    says("", "If you are stuck, type hint.");
+    says(";", "esc h hint");
+    says("; 'vi tea.yaml' enter", "shift-up/down scroll story");
+    let holds = "; 'create namespace tea' enter enter ; 'create namespace cake' enter esc > > > space";
+    says(holds, "esc + faster");
 }
 
 #[test]
-fn the_caption_names_the_goal_where_there_is_no_room_for_the_list() {
+fn a_small_screen_names_the_task_and_counts_the_steps() {
     let shown = seen(";", SMALL);
-    assert!(shown.contains("Goals ○ ○  there is a room for tea"), "{shown}");
+    assert!(shown.contains("●○ 1/2") && shown.contains("TASK  there is a room for tea"), "{shown}");
 }
 
 #[test]
@@ -149,30 +149,31 @@ fn what_was_made_is_offered_again_behind_what_deletes_it() {
 
 #[test]
 fn a_small_screen_shows_the_story_above_the_editor_and_scrolls_it() {
-    let edits = "; 'vi tea.yaml' enter shift-up shift-up";
-    let top = seen(edits, SMALL);
-    assert!(top.contains("○ there is a room for cake") && !top.contains("Make a room"), "{top}");
+    let edits = "; 'vi tea.yaml' enter";
+    let first = super::seen(edits, SMALL);
+    assert!(first.contains("yours to experiment") && first.contains(" NORMAL "), "{first}");
 
-    let next = seen(&format!("{edits} shift-down"), SMALL);
-    assert!(next.contains("Make a room") && next.contains("- name: A"), "{next}");
+    let next = super::seen(&format!("{edits} shift-down"), SMALL);
+    assert!(!next.contains("yours to experiment") && next.contains("esc tab goes"), "{next}");
+    assert!(next.contains(" NORMAL "), "{next}");
 }
 
 #[test]
 fn yaml_is_written_in_line_and_lines_are_cut_whole() {
     let writes = "; 'nano new.yaml' enter 'env:' enter '- name: A' enter 'value: b' enter backspace backspace 'ports: []' ctrl-s ctrl-x 'cat new.yaml' enter";
     let shown = seen(writes, LARGE);
-    for line in ["│env:", "│  - name: A", "│    value: b", "│ports: []"] {
-        assert!(shown.contains(line), "{line} is missing\\n{shown}");
+    for line in ["\n env:", "\n   - name: A", "\n     value: b", "\n ports: []"] {
+        assert!(shown.contains(line), "{line} is missing\n{shown}");
     }
     let cut = seen("; 'nano tea.yaml' enter down ctrl-k ctrl-s ctrl-x 'cat tea.yaml' enter", LARGE);
-    assert!(cut.contains("│env:") && !cut.contains("name: A"), "{cut}");
+    assert!(cut.contains("\n env:") && !cut.contains("name: A"), "{cut}");
 }
 
 #[test]
 fn a_command_that_is_longer_than_its_row_is_shown_whole() {
     let long = "get pods --all-namespaces --selector=app=a-very-long-name-of-an-app --output=wide";
     let shown = seen(&format!("; '{long}'"), SMALL);
-    assert!(shown.replace("│\n│", "").contains(long), "{shown}");
+    assert!(shown.replace("\n ", "").contains(long), "{shown}");
 }
 
 #[test]
@@ -192,8 +193,8 @@ fn nobody_goes_home_before_the_debrief_was_read() {
     let solves = "; 'create namespace tea' enter enter ; 'create namespace cake' enter esc + + + + + + space wait:1s";
     let mut app = tea();
     let shown = picture::text(&frame(&mut app, solves, SMALL));
-    assert!(shown.contains("More below: press enter") && !shown.contains("last"), "{shown}");
-    let shown = picture::text(&frame(&mut app, "enter", SMALL));
+    assert!(shown.contains("read the rest of the summary") && !shown.contains("last"), "{shown}");
+    let shown = picture::text(&frame(&mut app, "enter enter", SMALL));
     assert!(
         shown.contains("Press enter for the list of lessons") && shown.contains("last"),
         "{shown}"

@@ -3,7 +3,7 @@
 use insta::assert_snapshot;
 use podlab_scenario::Language;
 
-use super::{SMALL, app, frame, plain};
+use super::{app, frame, plain};
 use crate::app::App;
 use crate::capture::picture;
 use crate::event::Event;
@@ -17,7 +17,7 @@ fn asked(language: Language) -> App {
 }
 
 fn screen(app: &mut App, keys: &str) -> String {
-    picture::text(&frame(app, keys, SMALL))
+    picture::text(&frame(app, keys, (120, 50)))
 }
 
 #[test]
@@ -27,32 +27,9 @@ fn a_remedy_is_tried_between_frames_while_time_stands_still() {
     assert!(screen(&mut app, "").contains("Trying that in a copy"));
     assert!(app.needs_ticks());
 
-    assert_snapshot!(screen(&mut app, "wait:10s"), @r#"
-     podlab  › Full but idle › deployments › why deployment/web
-     1 Lesson  2 Topology  3 deployments  4 Events  6 Scheduler
-    ╭ why deployment/web ──────────────────────────────────────────────────────────╮
-    │ deployment/web has 0 of 1 Pod ready.                                         ┃
-    │ pod/web-bf8d8c599-chlvf: The Pod requests 1 cpu. The most that is free on a  ┃
-    │ node that could take it is 500m, on node-1.                                  ┃
-    │ • On those nodes, deployment/reports has requested 4500m cpu.                ┃
-    │ • The scheduler says: 0/4 nodes are available: 1 node(s) had untolerated     ┃
-    │   taint(s), 3 Insufficient cpu.                                              ┃
-    │                                                                              ┃
-    │ Where it comes from                                                          │
-    │ ↓ pod/web-bf8d8c599-chlvf                                                    │
-    │ ● deployment/web has                                                         │
-    │   spec.template.spec.containers[0].resources.requests.cpu: "1"               │
-    │   That is how the scenario begins.                                           │
-    │                                                                              │
-    │ What would have to be different                                              │
-    │ • Request 500m cpu, if that is enough for the program.                       │
-    │   Tried in a copy of the cluster: the problem is gone after 4s.              │
-    │   $ kubectl patch deployment/web --type=json -p \                            │
-    │     '[{"op":"replace","path":"/spec/template/spec/containers/0/'\            │
-    ╰──────────────────────────────────────────────────────────────────────────────╯
-     ‖ paused  0:00.000  1×  ●──────────────────────────────────────────── 0:00.000
-     ? help  space resume  enter open  tab next object  ; shell  esc back  w why
-    "#);
+    let tried = screen(&mut app, "wait:10s");
+    assert!(!tried.contains("Trying that"), "{tried}");
+    assert_snapshot!("tried-remedy", tried);
     assert!(!app.needs_ticks());
     assert_eq!(app.session().unwrap().cluster().revision(), before);
 }
@@ -60,13 +37,12 @@ fn a_remedy_is_tried_between_frames_while_time_stands_still() {
 #[test]
 fn a_link_opens_by_key_or_click_and_a_command_goes_to_the_prompt() {
     let mut app = asked(Language::English);
-    let top = |screen: String| screen.lines().next().unwrap().to_owned();
-    assert!(top(screen(&mut app, "tab enter")).contains("why pod/web-"));
+    assert!(screen(&mut app, "tab enter").contains("WHY pod/web-"));
     assert!(screen(&mut app, "esc y").contains("kind: Pod"));
 
     let row = screen(&mut app, "esc").lines().position(|line| line.contains("▶ pod/web-"));
     app.on(Event::Click { column: 10, row: row.unwrap() as u16 });
-    assert!(top(screen(&mut app, "")).contains("why pod/web-"));
+    assert!(screen(&mut app, "").contains("WHY pod/web-"));
 
     let prompt = screen(&mut app, "esc tab enter wait:1s");
     assert!(prompt.contains("$ kubectl patch deployment/web"), "{prompt}");

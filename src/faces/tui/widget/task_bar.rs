@@ -6,7 +6,7 @@ use ratatui::style::Modifier;
 
 use super::text;
 use crate::guidance::task::{self, Next, Task};
-use crate::hit::{Border, HitAreas, Target};
+use crate::hit::{Border, HitAreas, Seen, Target};
 use crate::screen_context::ScreenContext;
 use crate::theme::{Meaning, Surface};
 use crate::typeset::line_wrap::{Piece, wrap};
@@ -21,10 +21,13 @@ fn columns(width: u16) -> usize {
 }
 
 pub(crate) fn rows(context: &ScreenContext<'_>, width: u16) -> u16 {
-    let Some(task) = Task::of(context, false) else { return 0 };
+    let Some(task) = Task::of(context, &Seen::default()) else { return 0 };
     let columns = columns(width);
     let least = |met: usize, next: &Next| {
-        wrap(&[marks(context, met), ending(context, next, false)].concat(), columns).len()
+        let pieces = [marks(context, met), ending(context, next, false)].concat();
+        // This runs whenever the layout is asked for, and wrapping is slow.
+        let width: usize = pieces.iter().map(|(words, _)| text::width(words)).sum();
+        if width <= columns { 1 } else { wrap(&pieces, columns).len() }
     };
 
     let possible = task::possible_unmet(context);
@@ -97,7 +100,7 @@ pub(crate) fn paint(
     buffer: &mut Buffer,
     hits: &mut HitAreas,
 ) {
-    let Some(task) = Task::of(context, hits.seen.hides_question) else { return };
+    let Some(task) = Task::of(context, &hits.seen) else { return };
     buffer.set_style(area, context.theme.surface(Surface::Task));
     hits.add(area, Target::Pane);
     hits.add(Rect { width: INDENT.min(area.width), ..area }, Target::Border(Border::Shell));

@@ -1,7 +1,7 @@
-//! Draws a page: its text with the marks beside it, and what to do now.
+//! Draws a page with the marks beside its text, and tells the task what to do now.
 
 use ratatui::buffer::Buffer;
-use ratatui::layout::{Position, Rect};
+use ratatui::layout::Rect;
 
 use podlab_scenario::pages::CheckState;
 
@@ -37,14 +37,11 @@ impl PageView<'_> {
         self.paint_items(inside, rows, buffer);
         self.add_targets(rows, hits);
 
-        let (instruction, meaning) = self.instruction();
-        let symbol = if meaning == Meaning::Key { Meaning::Selected } else { meaning };
-        let instruction = format!("{} {instruction}", context.theme.symbol(symbol));
-        let instruction = text::cut(&instruction, rows.width.into(), context.theme.ellipsis());
-        text::put_at(buffer, inside, (1, rows.height), &instruction, context.style(meaning));
-
-        let at = Position::new(1, rows.height);
-        hits.add_text(inside, at, text::width(&instruction), Target::Button(Action::Enter));
+        hits.seen.page_advice = Some(self.instruction());
+        if self.top + self.height < lines.len() {
+            let more = context.theme.pick("↓", "v");
+            text::put_at(buffer, inside, (1, rows.height), more, context.style(Meaning::Key));
+        }
     }
 
     /// The cells of a place, if it is in sight.
@@ -118,7 +115,7 @@ impl PageView<'_> {
         }
 
         let id = match next {
-            _ if context.is_beside_program() => "story-more-beside",
+            _ if context.is_beside_program() => "pages-do-scroll",
             Next::Choose(placed) if self.only_offers(placed) => "pages-do-offer",
             _ => self.what_enter_does(&next),
         };
@@ -135,7 +132,7 @@ impl PageView<'_> {
                 Role::Button if placed.item == Item::Skip => "pages-do-skip",
                 Role::Button => "pages-do-check",
             },
-            Next::ReadOn(_) => "story-more",
+            Next::ReadOn(_) => "pages-do-read-on",
             Next::TurnForward => "pages-do-forward",
             Next::Check | Next::WaitForCheck => "pages-do-check",
             Next::Step(_) if self.lesson.is_behind() => "pages-do-passed",

@@ -240,13 +240,19 @@ impl Setter<'_> {
     }
 
     fn buttons(&mut self, buttons: Vec<(Item, String, Meaning)>) {
-        let row =
-            self.sheet.text.append_paragraph(vec![self.context.line("", Meaning::Text)]).start;
+        let blank = || self.context.line("", Meaning::Text);
+        let mut row = self.sheet.text.append_paragraph(vec![blank()]).start;
         let mut spans = Vec::new();
         let mut column = 0;
 
         for (item, label, meaning) in buttons {
             let label = format!("[ {label} ]");
+            if column > 0 && column + text::width(&label) > self.columns {
+                self.sheet.text.lines[row] = self.context.spans(std::mem::take(&mut spans));
+                self.sheet.text.lines.push(blank());
+                (row, column) = (row + 1, 0);
+            }
+
             let columns = column..column + text::width(&label);
             column = columns.end + FOLD_INDENT.len();
 

@@ -15,6 +15,7 @@ use podlab_session::Session;
 use crate::guidance::{assessment, secrets};
 use crate::matrix::{Density, Drawing, Look, RecentChange};
 use crate::screen_context::ScreenContext;
+use crate::state::pod_changes::Change;
 use crate::topology_item::TopologyItem;
 use crate::wording::activity;
 
@@ -68,7 +69,9 @@ impl Scene {
         let mut picture =
             Picture::of_lists(session.cluster(), &|kind| context.objects(kind), &options);
 
-        let changes = active.pod_changes.all().map(|mark| RecentChange {
+        // A Pod that is drawn may have the name of one that has gone.
+        let present = active.pod_changes.all().filter(|mark| mark.change != Change::Gone);
+        let changes = present.map(|mark| RecentChange {
             pod: Object::from(mark.pod.clone()).key(),
             word: activity::change_word(context, mark),
             sign: mark.change.sign(context.theme),
@@ -131,7 +134,8 @@ pub(crate) fn options(context: &ScreenContext<'_>, session: &Session) -> Options
 
     // Unless the author has veiled it, any reason in the picture may answer the question.
     let veil = staging.veil.as_deref().filter(|_| secrets::is_veil_down(lesson));
-    let is_guessing = lesson.shown_question().is_some() && veil.is_none();
+    let hides_answer = veil.into_iter().flatten().any(|it| it.0.kind != Kind::Namespace);
+    let is_guessing = lesson.shown_question().is_some() && !hides_answer;
     let symptoms_only = is_exam || is_guessing || secrets::is_puzzle(lesson);
     Options { subject, show, veil: veil.map(keys).unwrap_or_default(), symptoms_only }
 }
