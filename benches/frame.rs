@@ -1,13 +1,14 @@
-//! Benchmarks of drawing one 160×48 TUI frame with 1,000 nodes and 3,000 Pods.
+//! Benchmarks of drawing one frame of the app: in lessons, in the hall, and with 3,000 Pods.
 
+use std::cell::RefCell;
 use std::sync::Arc;
 
 use crossterm::event::{Event, KeyCode, KeyEvent};
 use divan::Bencher;
 use podlab::cli::play::{Options, app};
 use podlab::engine::SimDuration;
-use podlab::scenario::Scenario;
 use podlab::scenario::load::load;
+use podlab::scenario::{Scenario, catalog};
 use podlab::tui::app::App;
 use podlab::tui::theme::{Colours, Glyphs, Theme};
 use ratatui::buffer::Buffer;
@@ -16,28 +17,29 @@ use ratatui::layout::Rect;
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-const AREA: Rect = Rect::new(0, 0, 160, 48);
+const AREA: Rect = Rect::new(0, 0, 120, 36);
 /// Long enough for every Pod to be running.
 const BOOT: SimDuration = SimDuration::from_secs(20);
+const FRAME: SimDuration = SimDuration::from_millis(100);
 
 fn main() {
     divan::main();
 }
 
 /// The sandbox with a thousand nodes and three thousand Pods, which nothing probes.
-fn scenario() -> Arc<Scenario> {
+fn crowded_sandbox() -> Arc<Scenario> {
     let text = include_str!("../assets/sandbox.yaml");
     let large =
-        text.replacen("count: 3}", "count: 1000}", 1).replacen("replicas: 3", "replicas: 3000", 1);
+        text.replacen("count: 3,", "count: 1000,", 1).replacen("replicas: 3", "replicas: 3000", 1);
     let probe = "            readinessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 2}\n";
     assert_eq!(large.len(), text.len() + 6, "the sandbox is not written as this expects");
     Arc::new(load("sandbox.yaml", &large.replacen(probe, "", 1)).expect("the sandbox loads"))
 }
 
-fn app_after_keys(keys: &[KeyCode]) -> App {
+fn app_after_keys(scenario: Arc<Scenario>, keys: &[KeyCode]) -> App {
     let theme = Theme { colours: Colours::True, glyphs: Glyphs::Unicode };
     let options = Options { seed: 1, speed: 1_000, language: None, progress: None, theme };
-    let mut app = app(Some(scenario()), options).expect("the sandbox opens");
+    let mut app = app(Some(scenario), options).expect("the scenario opens");
     let session = app.session_mut().expect("a session is open");
     session.run_for(BOOT);
     session.pace_mut().pause();
@@ -50,12 +52,38 @@ fn app_after_keys(keys: &[KeyCode]) -> App {
 }
 
 fn draw(bencher: Bencher<'_, '_>, keys: &[KeyCode]) {
-    let mut app = app_after_keys(keys);
+    let mut app = app_after_keys(crowded_sandbox(), keys);
     bencher.bench_local(|| {
         let mut buffer = Buffer::empty(AREA);
         app.draw(AREA, &mut buffer);
         buffer
     });
+}
+
+/// A frame after time has moved on, so that nothing of the last one can be used again. The
+/// simulation between two frames is not timed.
+fn draw_while_running(bencher: Bencher<'_, '_>, lesson: &str) {
+    let scenario = catalog::find(lesson).expect("the lessons load").expect("the lesson exists");
+    let app = RefCell::new(app_after_keys(scenario, &[]));
+    let advance = || app.borrow_mut().session_mut().expect("a session is open").run_for(FRAME);
+
+    bencher.with_inputs(advance).bench_local_values(|()| {
+        let mut buffer = Buffer::empty(AREA);
+        app.borrow_mut().settle();
+        app.borrow_mut().draw(AREA, &mut buffer);
+        buffer
+    });
+}
+
+#[divan::bench(args = ["hello-pod", "zero-lost", "ha-masters", "opening-the-door"], sample_size = 1)]
+fn lesson(bencher: Bencher<'_, '_>, name: &str) {
+    draw_while_running(bencher, name);
+}
+
+/// The floor of 5,000 servers.
+#[divan::bench(sample_size = 1)]
+fn hall(bencher: Bencher<'_, '_>) {
+    draw_while_running(bencher, "pdu-gone");
 }
 
 /// Every node with its Pods.
