@@ -295,11 +295,7 @@ test("links, Chinese, paste, copy, mouse and the window's size", () =>
     await press("Alt+Backspace", "Enter");
     await sees("word: 叢集");
 
-    const clickAt = async (text, clickCount) => {
-      const box = await page.locator(".xterm-rows span", { hasText: text }).first().boundingBox();
-      await page.mouse.click(box.x + box.width - 14, box.y + 5, { clickCount });
-    };
-    await clickAt("kind: ConfigMap", 2);
+    await page.mouse.dblclick(...(await visitor.place("ConfigMap")));
     await press("Control+c");
     assert.equal(await page.evaluate(() => navigator.clipboard.readText()), "ConfigMap");
     await picture("chinese-light");

@@ -79,6 +79,9 @@ fn release(ui: &mut Ui, held: &Letter) {
 }
 
 pub(super) fn on_key(ui: &mut Ui, key: &KeyEvent) {
+    // A paused session may have arrived since the last key: a replayed attempt, or a seat's.
+    settle(ui);
+
     let letter = match key.code {
         KeyCode::Char(letter) if !key.modifiers.ctrl && !key.modifiers.alt => Some(letter),
         _ => None,
