@@ -140,10 +140,9 @@ impl<'a> Targets<'a> {
         let control_plane_names =
             self.cluster.control_plane.nodes.iter().map(|control_plane| &*control_plane.name);
         // A hall may have thousands of machines, so the message names only twenty.
-        let known: Vec<&str> = control_plane_names
-            .chain(self.cluster.nodes.iter().map(|node| &*node.name))
-            .take(20)
-            .collect();
+        let nodes = self.cluster.nodes.iter().map(|node| &*node.name);
+        let workers = nodes.filter(|name| control_plane_names.clone().all(|other| other != *name));
+        let known: Vec<&str> = control_plane_names.clone().chain(workers).take(20).collect();
         FaultError::UnknownNode { name: name.to_owned(), known: known.join(", ") }
     }
 
