@@ -131,7 +131,8 @@ fn the_screen_says_what_the_keys_do_that_are_pressed_now() {
     says("", "If you are stuck, type hint.");
     says(";", "esc h hint");
     says("; 'vi tea.yaml' enter", "shift-up/down scroll story");
-    let holds = "; 'create namespace tea' enter enter ; 'create namespace cake' enter esc > > > space";
+    let holds =
+        "; 'create namespace tea' enter enter ; 'create namespace cake' enter esc > > > space";
     says(holds, "esc + faster");
 }
 
