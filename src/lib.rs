@@ -66,6 +66,7 @@
 //! |---|---|---|
 //! | a lesson | `scenarios/NAME.yaml`, by the schema of `podlab schema`; `podlab lint` and `podlab test` prove it | [`scenario::catalog::FILES`], the table in `docs/lessons.md` |
 //! | a task or a question of exams, an incident of nights | an entry in `assets/pools/` | |
+//! | a term of the reference | an entry in `assets/reference/`; tests apply its manifest | |
 //! | an image | an entry in `assets/images/`, as `docs/images.md` says | |
 //! | a tool of containers, like `ls` | a file in `guests/tools/` with a function, or with a [`Guest`](machine::guest::Guest) if it takes time; a filter like `rev` goes into `guests/tools/filters/` | the table in `guests/tools/table.rs`, which also says which images have it; its options in `assets/tools.txt` |
 //! | a server with code of its own, like nginx | a file in `guests/web/` or `guests/apps/` with a [`Guest`](machine::guest::Guest) | [`BuiltinKind`](machine::image::spec::BuiltinKind), `start_builtin` in `guests/all/lib.rs` |

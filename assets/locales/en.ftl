@@ -889,6 +889,7 @@ key-read-on = read on
 key-speed = faster, slower
 key-deeds = by your actions
 key-one-key = one of these keys
+key-docs = look up a term
 key-tabs = new, next tab
 key-direct = without esc
 key-scroll-shell = scroll output
@@ -1297,6 +1298,7 @@ plain-help =
     - `next`, `hint`, `story`: the next step, a hint, the whole story again
     - `tasks`, `task 3`, `flag`: in an exam, list the tasks, show one, flag it
     - `picture`: the picture of the cluster, in sentences
+    - `docs WORD`: what a term means, with a manifest to copy
     - `why pod/NAME`: why an object is in its current state
     - `fault`: break or repair something
     - `pause`, `resume`, `wait 30s`, `rewind 30s`: time; one wait is 10 minutes at most
@@ -1517,3 +1519,19 @@ class-need-paused = paused
 class-need-away = away
 class-need-finished = finished
 plain-class = `hand` raises or lowers your hand, `look` prints the teacher's screen, `claim` takes your seat back.
+
+# The reference
+docs-label = DOCS
+docs-title = All terms
+docs-index = Click a name, or type `docs` and any word, such as `docs pod`.
+docs-in-step = In this step
+docs-example = Example
+docs-save = Click the example to copy it, or save it with `docs { $name } --yaml > FILE`.
+docs-commands = Commands
+docs-more = Learn more
+docs-see = See also { $names }.
+docs-lessons = Lessons about it:
+docs-opened = The reference is open in the place of the story. Press enter to read on.
+docs-unknown = The reference has no entry for "{ $word }". `docs` lists all entries.
+docs-offers = The reference has no entry for "{ $word }". Try { $names }.
+docs-no-example = The entry { $name } has no manifest. Read it with `docs { $name }`.

@@ -848,6 +848,7 @@ key-read-on = 往下读
 key-speed = 加速、减速
 key-deeds = 按你的操作跳
 key-one-key = 按一个这里的键
+key-docs = 查询术语
 key-tabs = 新标签、下一个
 key-direct = 不必先按 esc
 key-scroll-shell = 滚动输出
@@ -1250,6 +1251,7 @@ plain-help =
     - `next`, `hint`, `story`：下一步、提示、重看整个故事
     - `tasks`、`task 3`、`flag`：考试时列出题目、显示某一题、加上标记
     - `picture`：用文字描述集群的图
+    - `docs 术语`：术语的含义，以及可以复制的清单
     - `why pod/NAME`：对象为什么是这样
     - `fault`：弄坏或修好某样东西
     - `pause`, `resume`, `wait 30s`, `rewind 30s`：控制时间；一次最多等 10 分钟
@@ -1470,3 +1472,18 @@ class-need-paused = 已暂停
 class-need-away = 离线
 class-need-finished = 已完成
 plain-class = `hand` 举手或放下，`look` 显示老师的画面，`claim` 取回自己的座位。
+
+docs-label = 参考
+docs-title = 所有术语
+docs-index = 点击一个名称，或输入 `docs` 加上任意术语，例如 `docs pod`。
+docs-in-step = 这一步提到的
+docs-example = 示例
+docs-save = 点击示例即可复制，也可以用 `docs { $name } --yaml > FILE` 保存为文件。
+docs-commands = 常用命令
+docs-more = 延伸阅读
+docs-see = 另见 { $names }。
+docs-lessons = 相关课程：
+docs-opened = 参考资料已在课文的位置打开。按 enter 往下读。
+docs-unknown = 参考资料里没有“{ $word }”。输入 `docs` 可以列出所有条目。
+docs-offers = 参考资料里没有“{ $word }”。可以试试 { $names }。
+docs-no-example = 条目 { $name } 没有清单。请用 `docs { $name }` 阅读。

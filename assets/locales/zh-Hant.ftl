@@ -848,6 +848,7 @@ key-read-on = 往下讀
 key-speed = 加速、減速
 key-deeds = 按你的操作跳
 key-one-key = 按一個這裡的鍵
+key-docs = 查詢名詞
 key-tabs = 新分頁、下一個
 key-direct = 不必先按 esc
 key-scroll-shell = 捲動輸出
@@ -1250,6 +1251,7 @@ plain-help =
     - `next`, `hint`, `story`：下一步、提示、重看整個故事
     - `tasks`、`task 3`、`flag`：考試時列出題目、顯示某一題、加上標記
     - `picture`：用文字描述叢集的圖
+    - `docs 名詞`：名詞的意思，以及可以複製的清單檔案
     - `why pod/NAME`：物件為什麼是這樣
     - `fault`：弄壞或修好某樣東西
     - `pause`, `resume`, `wait 30s`, `rewind 30s`：控制時間；一次最多等 10 分鐘
@@ -1470,3 +1472,18 @@ class-need-paused = 已暫停
 class-need-away = 離線
 class-need-finished = 已完成
 plain-class = `hand` 舉手或放下，`look` 顯示老師的畫面，`claim` 取回自己的座位。
+
+docs-label = 參考
+docs-title = 所有名詞
+docs-index = 點一個名稱，或輸入 `docs` 加上任何名詞，例如 `docs pod`。
+docs-in-step = 這一步提到的
+docs-example = 範例
+docs-save = 點一下範例即可複製，也可以用 `docs { $name } --yaml > FILE` 存成檔案。
+docs-commands = 常用指令
+docs-more = 延伸閱讀
+docs-see = 另見 { $names }。
+docs-lessons = 相關課程：
+docs-opened = 參考資料已在課文的位置打開。按 enter 往下讀。
+docs-unknown = 參考資料裡沒有「{ $word }」。輸入 `docs` 可以列出所有條目。
+docs-offers = 參考資料裡沒有「{ $word }」。可以試試 { $names }。
+docs-no-example = 條目 { $name } 沒有清單檔案。請用 `docs { $name }` 閱讀。

@@ -93,6 +93,8 @@ mod parsers;
 mod readme;
 /// Scheduling by measured usage.
 mod real_use;
+/// The manifests of the reference.
+mod reference;
 /// Files that released versions wrote.
 mod released;
 /// Determinism, viewing the past and rewinding.

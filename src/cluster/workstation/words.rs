@@ -61,7 +61,7 @@ impl WordCall {
 }
 
 pub(super) fn install(root: &mut Directory) {
-    for name in Word::ALL.map(Word::name) {
+    for name in podlab_guest_words::names() {
         let tool = Executable::Tool(Tool { name: name.into(), flavour: Flavour::Gnu });
         let file = File { content: Content::Executable(Arc::new(tool)), ..File::new([], 0o755) };
         root.put(&["usr", "local", "bin", name], Node::File(file)).expect("only folders are above");

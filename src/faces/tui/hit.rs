@@ -45,6 +45,10 @@ pub(crate) enum Target {
         item: Item,
         top: usize,
     },
+    /// It opens the entry of the reference that has this name.
+    Term(&'static str),
+    /// It goes to the clipboard, and into an editor that is open.
+    Copy(String),
     /// The running cluster of home, and the action that opens one like it.
     Cluster(Action),
     /// It does what a key of the key sheet does.
@@ -94,6 +98,7 @@ pub(crate) struct Seen {
     pub(crate) must_read_on: bool,
     /// What to do next on the page of a story in pages.
     pub(crate) page_advice: Option<(String, Meaning)>,
+    pub(crate) has_more_reference: bool,
     /// How many sections an answer of *why* has that a number unfolds.
     pub(crate) why_sections: Option<usize>,
 }
@@ -212,6 +217,8 @@ impl Target {
                 | Self::Row { .. }
                 | Self::Command { .. }
                 | Self::OnPage { .. }
+                | Self::Term(_)
+                | Self::Copy(_)
         )
     }
 }

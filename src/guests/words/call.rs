@@ -6,7 +6,7 @@ use podlab_machine::cri::{ChannelId, Message};
 use podlab_machine::guest::{Context, Guest, GuestContext, Step};
 use podlab_machine::kernel::channel::Received;
 
-use crate::word::Word;
+use crate::word::{DOCS, Word};
 
 #[derive(Clone, Debug)]
 pub struct Request {
@@ -37,7 +37,10 @@ impl Call {
         let mut ancestors = std::iter::successors(own, |process| processes.get(&process.parent?));
         let session = ancestors.find_map(|process| process.exec);
 
-        let request = Request { word, arguments: context.argv[1..].to_vec(), session };
+        let name = (context.name() == DOCS).then(|| DOCS.to_owned());
+        let arguments = name.into_iter().chain(context.argv[1..].iter().cloned()).collect();
+
+        let request = Request { word, arguments, session };
         let channel = context.kernel.open_channel(context.host);
         context.kernel.send_message(channel, Message::new(request));
         Self { channel, until }

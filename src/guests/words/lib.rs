@@ -12,18 +12,29 @@ mod write;
 use podlab_machine::guest::{Command, Context, Guest, Installed, boxed_or_message};
 
 pub use call::{Reply, Request};
-pub use word::{USAGE_ERROR, Word, parse_duration};
+pub use word::{DOCS, DOCS_USAGE, USAGE_ERROR, Word, parse_duration};
 
 use call::Call;
 use write::WriteFile;
 
+/// The names of the programs.
+pub fn names() -> impl Iterator<Item = &'static str> {
+    Word::ALL.map(Word::name).into_iter().chain([DOCS])
+}
+
 /// One for each word. No image has them; the workstation installs them itself.
 pub fn commands() -> Vec<Command> {
-    let words = Word::ALL.iter();
-    words.map(|word| Command::guest(word.name(), Installed::OnRequest, start)).collect()
+    names().map(|name| Command::guest(name, Installed::OnRequest, start)).collect()
 }
 
 fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, (i32, String)> {
+    if context.name() == DOCS {
+        return match &context.argv[1..] {
+            [only] if only == "--help" || only == "-h" => message(0, DOCS_USAGE.to_owned()),
+            _ => Ok(Box::new(Call::send(Word::Story, None, context))),
+        };
+    }
+
     let word = Word::from_name(context.name()).expect("the registry has found it by this name");
     let arguments = match &context.argv[1..] {
         // The shell puts the name of an implied program before the whole command.

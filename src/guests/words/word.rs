@@ -5,6 +5,12 @@ use podlab_engine::SimDuration;
 /// The exit code of a word with wrong arguments.
 pub const USAGE_ERROR: i32 = 2;
 
+/// The program that opens the reference. [`Word`] is released and cannot grow, so it calls as
+/// [`Word::Story`], which has no arguments of its own, with this name before its arguments.
+pub const DOCS: &str = "docs";
+pub const DOCS_USAGE: &str = "usage: docs [WORD [--yaml]]\n\
+    Explains a term of Kubernetes, or lists them all. --yaml prints only its manifest.";
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Word {
     Answer,

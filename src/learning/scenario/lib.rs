@@ -11,7 +11,7 @@
 //! `borrowed_image`, [`bundle`](mod@bundle) with [`folder`] and `origins`, [`scenario`] with `prelude`, [`goal`],
 //! [`goals`], [`lesson`] with [`step_progress`], `unmet`, `tries`, `mistakes`, [`lesson_action`], [`words`] and
 //! [`timeline`], [`assessment`] with [`host`], [`lint`](mod@lint), [`command`], [`script`], [`run`], [`test`](mod@test),
-//! [`mutation`], [`reference`](mod@reference), [`schema`](mod@schema), [`catalog`], [`pages`], [`killercoda`].
+//! [`mutation`], [`reference`](mod@reference), [`schema`](mod@schema), [`catalog`], [`glossary`], [`pages`], [`killercoda`].
 
 pub mod assessment;
 mod borrowed_image;
@@ -25,6 +25,7 @@ mod exported_manifest;
 pub mod fault_syntax;
 mod field_suggestion;
 pub mod folder;
+pub mod glossary;
 pub mod goal;
 mod goal_parts;
 pub mod goals;

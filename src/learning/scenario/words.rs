@@ -8,10 +8,11 @@ use podlab_cluster::workstation::WordCall;
 use podlab_cluster::{Cluster, Input};
 use podlab_engine::SimTime;
 
-pub use podlab_guest_words::{USAGE_ERROR, Word, parse_duration};
+pub use podlab_guest_words::{DOCS, DOCS_USAGE, USAGE_ERROR, Word, parse_duration};
 
 use super::assessment::AssessmentKind;
 use super::fault_syntax::{self, FAULTS};
+use super::glossary::Lookup;
 use super::lesson::Lesson;
 use super::lesson_action::LessonAction;
 use super::pages::PageAction;
@@ -51,10 +52,22 @@ impl Answerer {
     }
 }
 
-/// The reply to a word that needs the app, where there is none.
+/// The arguments of a call of [`DOCS`].
+#[must_use]
+pub fn docs_arguments(call: &WordCall) -> Option<&[String]> {
+    call.arguments.get(1..).filter(|_| call.word == Word::Story)
+}
+
+/// The reply to a word that needs the app, where there is none. `docs WORD --yaml` does not.
 #[must_use]
 pub fn not_available(call: &WordCall) -> Input {
-    let name = call.word.name();
+    let name = match docs_arguments(call).map(Lookup::parse) {
+        Some(Ok(Lookup::Example(entry))) => {
+            return call.reply(0, entry.example().expect("the lookup has checked it"));
+        }
+        Some(_) => DOCS,
+        None => call.word.name(),
+    };
     call.reply(1, format!("podlab: `{name}` is not available here; it needs `podlab play`\n"))
 }
 

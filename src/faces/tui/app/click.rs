@@ -3,9 +3,11 @@
 
 use ratatui::layout::Position;
 
+use podlab_scenario::glossary;
+
 use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
-use super::{keyboard, pages, shell, views};
+use super::{keyboard, pages, reference, shell, views};
 use crate::action::{Action, Half, TimeCommand};
 use crate::hit::{Border, HitArea, Target};
 use crate::screen::ui_command::UiCommand;
@@ -16,6 +18,8 @@ pub(super) fn perform(ui: &mut Ui, hit: &HitArea) {
     match &hit.target {
         Target::Command { line, node } => shell::offer(ui, line, node.as_deref()),
         Target::OnPage { item, top } => pages::click(ui, *item, *top),
+        Target::Term(name) => reference::open(ui, glossary::named(name)),
+        Target::Copy(text) => pages::copy_file(ui, text),
         Target::Outside => ui.dispatch(&Action::Back),
         Target::AppButton(action) => ui.dispatch_to_app(action),
         Target::Time | Target::Border(_) => {}
@@ -56,7 +60,7 @@ pub(super) fn repeat(ui: &mut Ui, first: &HitArea, is_double: bool) -> bool {
         Target::Command { .. } if is_in_shell => perform(ui, first),
         Target::Row { opens: false, .. } => give(ui, first, &[Action::Enter]),
         Target::Item { is_selected: false, .. } => open_menu(ui, first),
-        Target::OnPage { .. } if is_double => {}
+        Target::OnPage { .. } | Target::Term(_) | Target::Copy(_) if is_double => {}
         // Whoever double-clicks a lesson does not mean the answer that has appeared there.
         Target::Choice(_) | Target::Cluster(_) | Target::Row { opens: true, .. } if is_double => {}
         _ => return false,

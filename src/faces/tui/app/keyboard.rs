@@ -9,7 +9,7 @@ use podlab_scenario::staging::{FirstView, Staging};
 
 use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
-use super::{App, shell, views};
+use super::{App, reference, shell, views};
 use crate::action::{Action, Half, TimeCommand};
 use crate::event::{KeyCode, KeyEvent, KeyModifiers};
 use crate::guidance::keys;
@@ -267,7 +267,10 @@ pub(super) fn go_on(ui: &mut Ui) -> bool {
     if context.session().is_some_and(|session| session.is_in_the_past()) {
         ui.execute(UiCommand::Time(TimeCommand::ReturnToPresent));
     } else if depth != LESSON_DEPTH {
-        ui.stack.truncate(depth);
+        let has_read_on = reference::is_open(ui) && ui.offer_at(depth, &Action::Enter);
+        if !has_read_on {
+            ui.stack.truncate(depth);
+        }
     } else if is_exam && panes::keeps_keyboard(&context, ScreenName::Tasks) {
         ui.stack.remove(ScreenName::Prompt);
     } else if is_exam && !keys::is_away_from_host(&context) {

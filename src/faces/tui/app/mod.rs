@@ -38,6 +38,7 @@ mod mouse;
 mod notifier;
 mod page;
 mod pages;
+pub(crate) mod reference;
 mod screen_stack;
 mod selection;
 mod session_command;

@@ -70,12 +70,22 @@ fn copy(ui: &mut Ui, snippet: &Snippet) {
         code.lines().any(|line| line.starts_with("apiVersion:")) && !code.contains("<<");
     let is_command = !is_manifest && (snippet.is_shell() || story_commands::is_command(code));
 
-    if active.has_full_screen_program() && !is_command {
-        shell::open(ui);
-        ui.dispatch(&Action::Paste(format!("{code}\n")));
-    } else if is_command {
+    if is_command {
         let host = active.terminal().and_then(node_shell::prompt).map(|prompt| prompt.host);
         shell::offer(ui, code, host.as_deref());
+    } else {
+        copy_file(ui, code);
+    }
+}
+
+/// Copies text that belongs in a file, and pastes it if an editor is open.
+pub(super) fn copy_file(ui: &mut Ui, text: &str) {
+    let Some(active) = &mut ui.active else { return };
+    active.reading.copied = Some(text.to_owned());
+
+    if active.has_full_screen_program() {
+        shell::open(ui);
+        ui.dispatch(&Action::Paste(format!("{}\n", text.trim_end_matches('\n'))));
     } else {
         ui.notifier.show(ui.locale.text("pages-copied"), Meaning::Accent);
     }

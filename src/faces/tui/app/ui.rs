@@ -236,7 +236,9 @@ impl Ui {
 
     /// Applies the default of all screens, whichever is in front.
     pub(super) fn dispatch_to_app(&mut self, action: &Action) {
-        if !self.refuses(action)
+        if *action == Action::Filter {
+            super::reference::toggle(self);
+        } else if !self.refuses(action)
             && let Some(command) = default_action::command(self, action)
         {
             self.execute(command);
@@ -330,6 +332,7 @@ impl Ui {
     pub(super) fn settle(&mut self) {
         super::pages::settle(self);
         keyboard::settle(self);
+        super::reference::settle(self);
         shell::settle(self);
         let Some(active) = &mut self.active else { return };
         active.console.run_queued(&mut active.session);

@@ -130,6 +130,7 @@ fn for_enter(context: &ScreenContext<'_>, lesson: &Lesson, seen: &Seen) -> Vec<K
         return vec![enter("key-present")];
     }
     match (seen.why_sections, lesson.shown_question()) {
+        _ if seen.has_more_reference => vec![enter("key-read-on")],
         (Some(0), _) => vec![enter("key-back-to-story")],
         (Some(count), _) => vec![number(count, "key-unfold"), enter("key-back-to-story")],
         _ if seen.must_read_on => vec![enter("key-read-on")],
@@ -225,6 +226,7 @@ fn own_keys(
     let is_own = |entry: &Entry| match entry.action {
         Action::Logs | Action::PreviousLogs | Action::Shell | Action::Decision => is_pod,
         Action::Route => selected.is_some(),
+        Action::Filter if entry.hint == "key-docs" => false,
         Action::Enter | Action::Back | Action::NextPane if has_shell => false,
         Action::Hint | Action::Flag | Action::HandIn | Action::Help | Action::Interrupt => false,
         _ => {
@@ -278,6 +280,7 @@ fn view_keys(context: &ScreenContext<'_>) -> Vec<Key> {
         context,
         [
             ("tab", "key-next-tab-view", Action::NextPane),
+            ("/", "key-docs", Action::Filter),
             (":", "key-command", Action::Command),
             ("f4", "key-whole-screen", Action::WholeScreen),
             ("!", "key-own-shell", Action::OwnShell),

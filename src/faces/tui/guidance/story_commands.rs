@@ -9,9 +9,9 @@ use crate::screen_context::ScreenContext;
 use crate::state::command_line;
 
 /// A line of code in a story is a command for the workstation if it begins with one of these.
-const PROGRAMS: [&str; 19] = [
+const PROGRAMS: [&str; 20] = [
     "kubectl", "k", "helm", "vi", "vim", "nano", "cat", "ssh", "scp", "dcim", "watch", "openssl",
-    "jq", "yq", "sed", "curl", "export", "docker", "podman",
+    "jq", "yq", "sed", "curl", "export", "docker", "podman", "docs",
 ];
 
 /// A command for the workstation.

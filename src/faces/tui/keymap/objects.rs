@@ -73,6 +73,13 @@ pub(super) fn objects() -> Vec<Entry> {
             Scope::On(&[S::Table, S::Text, S::Events]),
             3,
         ),
+        entry(
+            letter('/'),
+            Action::Filter,
+            "key-docs",
+            Scope::On(&[S::Lesson, S::Tasks, S::Why, S::Topology, S::Hall, S::Load, S::Trace]),
+            9,
+        ),
         entry(letter('0'), Action::AllNamespaces, "key-all-namespaces", table, 5),
         entry(letter('n'), Action::Namespace, "key-namespace", table, 5),
         entry(letter('S'), Action::Sort, "key-sort", table, 7),

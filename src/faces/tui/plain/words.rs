@@ -5,13 +5,14 @@
 
 use podlab_engine::SimDuration;
 use podlab_explain::diagnosis::Subject;
-use podlab_scenario::words::{USAGE_ERROR, Word, parse_duration};
+use podlab_scenario::glossary::{Lookup, LookupError};
+use podlab_scenario::words::{DOCS, USAGE_ERROR, Word, docs_arguments, parse_duration};
 use podlab_session::workstation::WordCall;
 
-use super::block::Block;
+use super::block::{Block, from_markdown};
 use super::{commands, story};
 use crate::action::Action;
-use crate::app::App;
+use crate::app::{self, App};
 use crate::class::{ClassCommand, ClassLink};
 use crate::guidance::assessment;
 use crate::screen::ScreenName;
@@ -20,6 +21,7 @@ use crate::screen::why::WhyScreen;
 use crate::state::preferences::Keyboard;
 use crate::why::{Answer, Question, Reader};
 use crate::widget::shared_screen;
+use crate::wording::reference;
 
 /// How many calls are answered at once. While time is paused, each reply may lead to the next call.
 const CALLS_MAX: usize = 100;
@@ -34,10 +36,16 @@ pub(crate) fn answer_words(app: &mut App) {
         };
 
         let subject = subject_for_pane(app, &call);
+        let lookup = docs_arguments(&call).filter(|_| is_for_pane(app, DOCS)).map(Lookup::parse);
         app.session_mut().expect("it has the call").reply_to_word(call.reply(code, text));
         if code == 0 {
             subject.into_iter().flat_map(WhyScreen::open).for_each(|it| app.ui.execute(it));
             carry_out(app, &call);
+        }
+        match lookup {
+            Some(Ok(Lookup::Index)) => app::reference::open(&mut app.ui, None),
+            Some(Ok(Lookup::Entry(entry))) => app::reference::open(&mut app.ui, Some(entry)),
+            _ => {}
         }
 
         // The prompt has to come back although time stands still.
@@ -82,6 +90,7 @@ fn output(app: &App, call: &WordCall) -> Result<Vec<Block>, (i32, String)> {
         }
         Word::Why => commands::why(app, &call.arguments)
             .map_err(|offers| (1, offers.iter().map(Block::to_string).collect())),
+        Word::Story if let Some(arguments) = docs_arguments(call) => docs(app, arguments),
         Word::Story => {
             let context = app.ui.context(ScreenName::Lesson);
             let lesson = app.session().expect("it has the call").lesson();
@@ -111,15 +120,37 @@ fn output(app: &App, call: &WordCall) -> Result<Vec<Block>, (i32, String)> {
     }
 }
 
-/// What `why` is asked about, if the answer goes beside the picture: the word has been typed by
-/// itself, and not for a pipe, a file or a script.
+fn docs(app: &App, arguments: &[String]) -> Result<Vec<Block>, (i32, String)> {
+    let locale = &app.ui.locale;
+    let lookup = Lookup::parse(arguments).map_err(|error| {
+        let code = if matches!(error, LookupError::Usage) { USAGE_ERROR } else { 1 };
+        (code, reference::refusal(&error, locale))
+    })?;
+
+    let lesson = app.session().expect("it has the call").lesson();
+    Ok(match lookup {
+        Lookup::Example(entry) => Vec::from_iter(entry.example().map(Block::Code)),
+        _ if is_for_pane(app, DOCS) => vec![Block::Text(locale.text("docs-opened"))],
+        Lookup::Index => from_markdown(&reference::index(lesson, locale)),
+        Lookup::Entry(entry) => {
+            let title = Block::Text(entry.title.get(locale.language()).to_owned());
+            [vec![title], from_markdown(&reference::entry(entry, locale))].concat()
+        }
+    })
+}
+
+/// Whether the answer to a word goes into the story's pane: it has been typed by itself, and not
+/// for a pipe, a file or a script.
+fn is_for_pane(app: &App, word: &str) -> bool {
+    let active = app.ui.active.as_ref().filter(|_| app.ui.preferences.keyboard == Keyboard::Shell);
+    let command = active.and_then(|active| active.terminal()?.running());
+    command.is_some_and(|it| it.line.starts_with(word) && !it.line.contains(['|', '>', ';', '&']))
+}
+
+/// What `why` is asked about, if the answer goes beside the picture.
 fn subject_for_pane(app: &App, call: &WordCall) -> Option<Subject> {
-    let active =
-        app.ui.active.as_ref().filter(|_| app.ui.preferences.keyboard == Keyboard::Shell)?;
-    let line = &active.terminal()?.running()?.line;
-    if call.word != Word::Why || !line.starts_with("why") || line.contains(['|', '>', ';', '&']) {
-        return None;
-    }
+    let is_asked = call.word == Word::Why && is_for_pane(app, call.word.name());
+    let active = app.ui.active.as_ref().filter(|_| is_asked)?;
     // A wrong question gets its message from the usual answer.
     Question::parse(&call.arguments).ok()?.subject(active.session.cluster()).ok()
 }

@@ -41,6 +41,7 @@ mod page;
 pub(crate) mod panes;
 pub mod prompt;
 pub mod quota;
+pub(crate) mod reference;
 pub mod releases;
 pub mod route;
 pub mod scheduler;

@@ -15,6 +15,8 @@ use crate::widget::text;
 
 /// On a narrower terminal, the story is a view like the others.
 const STORY_BESIDE_MIN: u16 = 80;
+/// The widest line of a manifest in the reference, with the margins of the pane.
+const REFERENCE_COLUMNS: u16 = 52;
 /// A narrower picture is of no use.
 const SIDE_COLUMNS_MIN: u16 = 30;
 
@@ -40,6 +42,9 @@ pub(crate) fn story_columns(context: &ScreenContext<'_>, body: Rect) -> u16 {
     let Some(lesson) = context.session().map(|session| session.lesson()) else { return usual };
     let is_editing = context.is_beside_program();
 
+    if context.active.is_some_and(|active| active.shows_reference) {
+        return usual.max(REFERENCE_COLUMNS).min(body.width);
+    }
     if lesson.assessment().is_some() {
         let has_picture = !lesson.is_at_base() && !keeps_keyboard(context, ScreenName::Tasks);
         let shares = is_editing || has_picture && body.width >= BESIDE_MIN;

@@ -1,11 +1,16 @@
-//! The code in a story: marks the commands that were run and the next one, and makes commands and
-//! keys clickable.
+//! What can be clicked in a story: commands, with marks for those that were run and the next one,
+//! keys, and the terms that the reference explains.
 
 use std::ops::Range;
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
+use ratatui::style::Modifier;
+use ratatui::text::Line;
 
+use podlab_scenario::glossary::{self, Entry};
+
+use crate::action::Action;
 use crate::guidance::story_code::{BlockCommand, commands_in_block, is_inline_command, named_key};
 use crate::guidance::story_commands;
 use crate::hit::{HitAreas, Target};
@@ -69,6 +74,56 @@ pub(super) fn paint(
     }
 }
 
+/// A text in which terms are looked for.
+pub(super) struct Prose<'p> {
+    pub(super) lines: &'p [Line<'static>],
+    pub(super) code: &'p [Code],
+    /// The entry whose text it is.
+    pub(super) own: Option<&'static Entry>,
+}
+
+/// Underlines the first mention of each term in the `rows` that begin at the top of `area`.
+pub(super) fn mark_terms(
+    prose: &Prose<'_>,
+    rows: Range<usize>,
+    area: Rect,
+    buffer: &mut Buffer,
+    hits: &mut HitAreas,
+) {
+    let mut marked: Vec<&str> = prose.own.iter().map(|entry| &*entry.name).collect();
+    for (cells, row) in area.rows().zip(rows) {
+        let line = prose.lines[row].to_string();
+        for mention in glossary::mentions(&line) {
+            let column = text::width(&line[..mention.bytes.start]);
+            let mut code = prose.code.iter().flat_map(|code| &code.places);
+            if code.any(|place| place.row == row && place.columns.contains(&column)) {
+                continue;
+            }
+
+            let (name, width) = (&*mention.entry.name, text::width(&line[mention.bytes]) as u16);
+            let word = Rect { x: cells.x + column as u16, width, ..cells }.intersection(cells);
+            hits.add(word, Target::Term(name));
+            if !marked.contains(&name) {
+                marked.push(name);
+                buffer.set_style(word, Modifier::UNDERLINED);
+            }
+        }
+    }
+}
+
+/// Says in one row that the text above goes on, and by which key.
+pub(super) fn paint_more(
+    context: &ScreenContext<'_>,
+    row: Rect,
+    buffer: &mut Buffer,
+    hits: &mut HitAreas,
+) {
+    let id = if context.is_beside_program() { "story-more-beside" } else { "story-more" };
+    let more = format!("{} {}", context.theme.pick("↓", "v"), context.text(id));
+    text::put_at(buffer, row, (0, 0), &more, context.style(Meaning::Key));
+    hits.add(row, Target::Button(Action::PageDown));
+}
+
 pub(super) struct PlacedCommand {
     pub(super) command: BlockCommand,
     pub(super) rows: Range<usize>,
@@ -93,6 +148,9 @@ fn places_of<'c>(code: &'c Code, command: &BlockCommand) -> impl Iterator<Item =
 }
 
 fn inline_target(code: &str) -> Option<Target> {
+    if let Some(entry) = code.strip_prefix("docs ").and_then(glossary::find) {
+        return Some(Target::Term(&entry.name));
+    }
     if is_inline_command(code) {
         return Some(Target::Command { line: code.to_owned(), node: None });
     }

@@ -8,14 +8,13 @@ use ratatui::layout::Rect;
 use podlab_scenario::Lesson;
 
 use super::story::{RenderedStory, Story, Typeset};
-use super::story_links::PlacedCommand;
+use super::story_links::{PlacedCommand, Prose};
 use super::ui_command::UiCommand;
 use super::{panes, story_links};
 use crate::action::Action;
 use crate::guidance::{ending, story_commands};
 use crate::hit::{HitAreas, Target};
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::typeset::passage::Code;
 use crate::widget::{pane, scroll, text};
 
@@ -113,6 +112,12 @@ impl Page {
         let area = Rect { height: area.height.min(lines.len() as u16), ..area };
         text::put_lines(buffer, area, &self.story.lines[lines.clone()]);
         story_links::paint(context, &self.code, lines.start, area, buffer, hits);
+
+        // A click on an option answers the question, so no term is marked from there on.
+        let first_option = self.story.options.first().map_or(lines.end, |option| option.start);
+        let prose = Prose { lines: &self.story.lines, code: &self.code, own: None };
+        let end = self.next_lesson.as_ref().map_or(first_option, |rows| rows.start).min(lines.end);
+        story_links::mark_terms(&prose, lines.start..end, area, buffer, hits);
 
         let options = self.story.question.as_ref().map_or(&[][..], |_| &self.story.options);
         for (row, line) in area.rows().zip(lines) {
@@ -302,10 +307,7 @@ impl StoryPane {
         hits.seen.must_read_on = has_more && (hides_question || is_finished);
         if has_more {
             let row = Rect { y: rows.y + height, height: 1, ..rows }.intersection(area);
-            let id = if context.is_beside_program() { "story-more-beside" } else { "story-more" };
-            let more = format!("{} {}", context.theme.pick("↓", "v"), context.text(id));
-            text::put_at(buffer, row, (0, 0), &more, context.style(Meaning::Key));
-            hits.add(row, Target::Button(Action::PageDown));
+            story_links::paint_more(context, row, buffer, hits);
         }
     }
 }

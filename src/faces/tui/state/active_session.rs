@@ -28,6 +28,8 @@ pub struct ActiveSession {
     pub console: Console,
     pub(crate) shell: ShellPane,
     pub(crate) reading: Reading,
+    /// Whether an entry of the reference is in the place of the story.
+    pub(crate) shows_reference: bool,
     pub object_cache: ObjectCache,
     /// The selected task of an exam.
     pub task: usize,
@@ -57,6 +59,7 @@ impl ActiveSession {
             console,
             shell: ShellPane::default(),
             reading: Reading::default(),
+            shows_reference: false,
             object_cache: ObjectCache::default(),
             task,
             host: None,

@@ -230,3 +230,10 @@ fn the_keys_in_the_footer_and_on_the_sheet_can_be_clicked() {
     assert!(!learner.click("back to the shell").contains("ONE KEY"));
     assert!(learner.click("Requests  Messages").contains("[Requests]"));
 }
+
+#[test]
+fn esc_opens_the_sheet_in_a_session_that_has_arrived_paused_since_the_last_key() {
+    let mut learner = Learner::with(app(Language::English, plain()), LARGE);
+    learner.app.attach(super::SANDBOX.clone());
+    assert!(learner.press("esc").contains("ONE KEY"));
+}

@@ -34,6 +34,7 @@ mod mouse;
 mod newcomer;
 mod node_shell;
 mod picture_pane;
+mod reference;
 mod shell;
 mod story;
 mod users;
@@ -333,6 +334,7 @@ fn every_text_that_is_asked_for_exists() {
             "\"why-",
             "\"picture-",
             "\"news-",
+            "\"docs-",
         ] {
             for (at, _) in text.match_indices(call) {
                 let quoted = text[at..].split('"').nth(1).unwrap_or_default();

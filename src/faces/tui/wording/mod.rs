@@ -7,5 +7,6 @@ pub(crate) mod control_plane_problem;
 pub(crate) mod exceeded_limit;
 pub mod explanation;
 pub mod fault_effect;
+pub(crate) mod reference;
 pub mod signal_outcome;
 pub mod status;

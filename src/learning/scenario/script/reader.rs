@@ -6,7 +6,6 @@ use podlab_cluster::workstation::ImageTool;
 use podlab_engine::SortedSet;
 use podlab_guest_shell::builtin::is_builtin;
 use podlab_guest_shell::parse::{self, Parser, SyntaxError};
-use podlab_guest_words::Word;
 use podlab_machine::Catalogue;
 use podlab_machine::fs::{Node, host};
 use podlab_machine::image::Dialect;
@@ -28,7 +27,7 @@ static PROGRAMS: LazyLock<SortedSet<String>> = LazyLock::new(|| {
 
     let tools = folder.iter().map(|(name, _)| name.to_string());
     let tools = tools.chain(ImageTool::ALL.map(|tool| tool.name().to_owned()));
-    tools.chain(Word::ALL.map(|word| word.name().to_owned())).collect()
+    tools.chain(podlab_guest_words::names().map(str::to_owned)).collect()
 });
 
 /// Reads the commands of one script. What a command means depends on those before it.

@@ -1,0 +1,140 @@
+//! Shows an entry of the reference, or its index, in the place of the story. There it stays in
+//! sight beside an editor.
+
+use ratatui::buffer::Buffer;
+use ratatui::layout::{Position, Rect};
+
+use podlab_scenario::glossary::{self, Entry};
+
+use super::story_pane::text_area;
+use super::ui_command::UiCommand;
+use super::{Cover, Screen, ScreenName, panes, story_links};
+use crate::action::Action;
+use crate::hit::{HitAreas, Target};
+use crate::screen_context::ScreenContext;
+use crate::theme::Meaning;
+use crate::typeset::markdown;
+use crate::typeset::passage::Passage;
+use crate::widget::{scroll, text};
+use crate::wording::reference;
+
+pub(crate) struct ReferenceScreen {
+    /// `None` for the index.
+    entry: Option<&'static Entry>,
+    top: usize,
+}
+
+impl ReferenceScreen {
+    pub(crate) fn new(entry: Option<&'static Entry>) -> Self {
+        Self { entry, top: 0 }
+    }
+
+    fn passage(&self, context: &ScreenContext<'_>, columns: u16) -> Passage {
+        let Some(session) = context.session() else { return Passage::default() };
+        let source = match self.entry {
+            Some(entry) => reference::entry(entry, context.locale),
+            None => reference::index(session.lesson(), context.locale),
+        };
+
+        let label = (format!("{} ", context.text("docs-label")), context.style(Meaning::Key));
+        let heading = text::spans(vec![label, (self.title(context), context.theme.strong())]);
+        let mut passage = Passage::from(vec![heading]);
+        passage.append_paragraph(markdown::passage(&source, columns.into(), context.theme));
+        passage
+    }
+
+    /// A click on the example copies it, and one on the name of an entry opens that.
+    fn add_targets(&self, passage: &Passage, top: usize, rows: Rect, hits: &mut HitAreas) {
+        let example = self.entry.filter(|entry| entry.annotated().is_some());
+        for code in &passage.code {
+            let target = match example {
+                _ if !code.is_block => glossary::named(&code.text).map(|it| Target::Term(&it.name)),
+                Some(entry) if entry.annotated().map(str::trim) == Some(code.text.trim()) => {
+                    entry.example().map(Target::Copy)
+                }
+                _ => None,
+            };
+            let Some(target) = target else { continue };
+
+            for place in code.places.iter().filter(|place| place.row >= top) {
+                let at = Position::new(place.columns.start as u16, (place.row - top) as u16);
+                hits.add_text(rows, at, place.columns.len(), target.clone());
+            }
+        }
+    }
+}
+
+impl Screen for ReferenceScreen {
+    /// It has the place and the keys of an answer of *why*, and the names are a released type.
+    fn name(&self) -> ScreenName {
+        ScreenName::Why
+    }
+
+    fn title(&self, context: &ScreenContext<'_>) -> String {
+        let title = self.entry.map(|entry| entry.title.get(context.language()).to_owned());
+        title.unwrap_or_else(|| context.text("docs-title"))
+    }
+
+    /// This tells it from an answer of *why*.
+    fn cover(&self, _: &ScreenContext<'_>) -> Cover {
+        Cover::Beside
+    }
+
+    fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
+        let rows = text_area(context.body);
+        let (count, height) = (self.passage(context, rows.width).lines.len(), rows.height.into());
+
+        // Enter reads on, and closes the entry once it has been read.
+        let reads_on = *action == Action::Enter && self.top + height < count;
+        let action = if reads_on { &Action::PageDown } else { action };
+        let Some(top) = scroll::scrolled(self.top, action, count, height) else {
+            return Vec::new();
+        };
+        self.top = top;
+        vec![UiCommand::Handled]
+    }
+
+    fn paint(
+        &self,
+        context: &ScreenContext<'_>,
+        area: Rect,
+        buffer: &mut Buffer,
+        hits: &mut HitAreas,
+    ) {
+        let inside = panes::paint_ground(context, area, buffer);
+        let rows = text_area(area);
+        let passage = self.passage(context, rows.width);
+        let (count, height) = (passage.lines.len(), usize::from(rows.height));
+        let top = self.top.min(count.saturating_sub(height));
+
+        text::put_lines(buffer, rows, &passage.lines[top..]);
+        scroll::bar(
+            buffer,
+            Rect { y: rows.y, height: rows.height, ..inside },
+            context.theme,
+            top,
+            count,
+        );
+        story_links::paint(context, &passage.code, top, rows, buffer, hits);
+        self.add_targets(&passage, top, rows, hits);
+
+        // The first line is the heading.
+        let prose =
+            story_links::Prose { lines: &passage.lines, code: &passage.code, own: self.entry };
+        let first = top.max(1);
+        let below = Rect { y: rows.y + (first - top) as u16, ..rows }.intersection(rows);
+        story_links::mark_terms(&prose, first..count, below, buffer, hits);
+
+        let has_more = top + height < count;
+        hits.seen.why_sections = Some(0);
+        hits.seen.has_more_reference = has_more;
+        if has_more {
+            story_links::paint_more(
+                context,
+                Rect { y: rows.bottom(), height: 1, ..rows }.intersection(area),
+                buffer,
+                hits,
+            );
+        }
+    }
+}
