@@ -119,6 +119,8 @@ test("join, stuck, raised hand, looked into, broken for all, handed in, graded",
   assert.ok(downloads.includes("module-file.js") && !downloads.some((name) => /\.(bin|wasm)$/.test(name)), downloads.join(" "));
   await press(ada, "Escape", "+", "+", "+", "+", "Escape");
   await ada.keyboard.type(`${SOLUTION}\n`);
+  await sees(ada, "Goal reached");
+  await press(ada, "Enter");
   await sees(ada, "Handed in");
 
   const results = await open(printed("Results"));

@@ -236,7 +236,7 @@ fn containers(pod: &Pod, sandbox: Option<&Sandbox>) -> Vec<ContainerLine> {
         let is_deleted = pod.metadata.is_terminating();
         let will_restart = role != ContainerRole::Init && !pod.is_terminal() && !is_deleted;
         let runs = sandbox.filter(|_| is_deleted).into_iter().flat_map(|it| it.containers.values());
-        let last = runs.filter(|it| *it.config.name == container.name).last();
+        let last = runs.rev().find(|it| *it.config.name == container.name);
         let mark = match last.and_then(|it| it.exit.as_ref()) {
             Some(exit) if exit.code == 0 => Mark::Done,
             Some(_) => Mark::Broken,

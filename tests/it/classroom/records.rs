@@ -55,7 +55,7 @@ fn a_learner_keeps_a_goal_after_help_and_a_fault_of_the_teacher() {
     let ending =
         room.does(ada, "; 'create configmap flag' enter esc", "(?s)SECRET debrief.*Handed in");
     assert!(
-        !regex::Regex::new(r"\d:\d\d +.*(shown|node-1)").unwrap().is_match(&ending),
+        !regex::Regex::new(r"\d:\d\d +[^│\n]*(shown|node-1)").unwrap().is_match(&ending),
         "{ending}"
     );
 

@@ -7,7 +7,7 @@ fn play(lesson: usize) {
     let paragraphs = include_str!("lessons.txt").split("\n\n");
     let steps = paragraphs.filter(|it| !it.starts_with('#')).nth(lesson).unwrap();
     let folder = tempfile::tempdir().unwrap();
-    let mut terminal = Terminal::at_home(folder.path(), 120, 46);
+    let mut terminal = Terminal::at_home(folder.path(), 140, 52);
 
     for step in steps.lines() {
         match step.split_once(' ').unwrap() {

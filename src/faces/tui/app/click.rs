@@ -42,7 +42,9 @@ pub(super) fn perform(ui: &mut Ui, hit: &HitArea) {
         }
 
         Target::Pane => give(ui, hit, &[]),
-        Target::Button(action) | Target::Cluster(action) => give(ui, hit, &[action.clone()]),
+        Target::Button(action) | Target::Cluster(action) => {
+            give(ui, hit, std::slice::from_ref(action))
+        }
         Target::Row { index, opens: false } => give(ui, hit, &[Action::Select(*index)]),
         Target::Row { index, opens: true } | Target::Choice(index) => {
             give(ui, hit, &[Action::Select(*index), Action::Enter]);

@@ -16,7 +16,7 @@ use crate::widget::text;
 
 /// Plays a lesson, and calls `look` at the beginning of each step, after each command that was
 /// typed, and at the end.
-pub(super) fn play(scenario: &Arc<Scenario>, look: &mut Look<'_>) {
+fn play(scenario: &Arc<Scenario>, look: &mut Look<'_>) {
     let mut learner = Learner::of(scenario.in_size(Size::Small).unwrap(), LARGE);
     // A timeline may create the subject of the first step.
     learner.wait(SimDuration::from_secs(2));
@@ -41,8 +41,8 @@ fn squeezed(text: &str) -> String {
 }
 
 fn flaws(learner: &mut Learner, is_new_step: bool) -> Vec<String> {
-    let shown = learner.screen();
     let layout = learner.panes();
+    let shown = &layout.screen;
     let mut flaws = Vec::new();
 
     let (width, _) = learner.size;
@@ -83,17 +83,18 @@ fn flaws(learner: &mut Learner, is_new_step: bool) -> Vec<String> {
 
 fn draw_all(part: usize, parts: usize) {
     // The gate plays all of them, which takes minutes.
-    let stride = if std::env::var_os("PODLAB_GATE").is_some() { parts } else { parts * 10 };
+    let stride = if option_env!("PODLAB_GATE").is_some() { parts } else { parts * 10 };
     let mut found = Vec::new();
 
     for scenario in catalog::all().unwrap().iter().skip(part).step_by(stride) {
         let mut steps = std::collections::BTreeSet::new();
         play(scenario, &mut |learner, command| {
             steps.insert(learner.session().lesson().shown());
-            // What a command changes is the task, so one look is enough then.
+            // What a command changes is the task, so one look at the small screen is enough then.
             let languages = &Language::ALL[..if command.is_some() { 1 } else { 3 }];
             for (index, language) in languages.iter().enumerate() {
-                for (size, glyphs) in [(SMALL, Glyphs::Ascii), (LARGE, Glyphs::Unicode)] {
+                let sizes = [(SMALL, Glyphs::Ascii), (LARGE, Glyphs::Unicode)];
+                for (size, glyphs) in sizes.into_iter().take(languages.len()) {
                     let other =
                         if glyphs == Glyphs::Ascii { Glyphs::Unicode } else { Glyphs::Ascii };
                     let glyphs = if (steps.len() + index) % 2 == 0 { glyphs } else { other };

@@ -28,8 +28,9 @@ pub(super) struct Learner {
 
 pub(super) type Look<'l> = dyn FnMut(&mut Learner, Option<&str>) + 'l;
 
-/// The text of each pane.
+/// The text of the whole screen, and of each pane.
 pub(super) struct Panes {
+    pub(super) screen: String,
     pub(super) story: String,
     /// The last column of the story's pane.
     pub(super) edge: String,
@@ -174,6 +175,7 @@ impl Learner {
         let halves = panes::halves(&self.app.ui.context(ScreenName::Prompt), layout.body);
         let story = Rect { width: halves.story.width - 1, ..halves.story };
         Panes {
+            screen: picture::text(&frame),
             story: text(story),
             edge: text(Rect { x: story.right(), width: 1, ..story }),
             side: text(halves.side.unwrap_or_default()),

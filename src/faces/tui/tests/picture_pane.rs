@@ -92,7 +92,7 @@ fn a_step_that_is_done_keeps_the_secret_of_the_puzzle_after_it() {
 
 #[test]
 fn a_pod_that_has_the_name_of_a_deleted_one_is_not_marked_as_gone() {
-    let mut learner = Learner::of(catalog::sandbox().unwrap().into(), LARGE);
+    let mut learner = Learner::of(catalog::sandbox().unwrap(), LARGE);
     learner.run("kubectl run box --image=nginx; sleep 5; kubectl delete pod box; kubectl run box --image=nginx");
     let shown = learner.press("wait:1s");
     assert!(shown.contains(" box ") && !shown.contains("gone"), "{shown}");

@@ -41,7 +41,7 @@ static ROLLOUTS: LazyLock<Session> = LazyLock::new(|| {
 });
 
 fn lesson(name: &str) -> Session {
-    Session::open(catalog::find(name).unwrap().unwrap().into(), 1).unwrap()
+    Session::open(catalog::find(name).unwrap().unwrap(), 1).unwrap()
 }
 
 fn run(session: &mut Session, line: &str, seconds: u64) {
